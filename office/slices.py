@@ -73,6 +73,7 @@ SLICES = (
     "office.record.life",
     "office.ledger",
     "office.publishing.outcomes",
+    "office.privacy",
     "office.feedback",
     "office.feedback.screening",
     "office.feedback.cases",

@@ -5,7 +5,7 @@ import re
 from office.letters.masking import MASK, Writer, masked
 
 # A telephone or identity number. A sum has its unit or its thousands marked, and no leading zero.
-_NUMBER = re.compile(
+NUMBER = re.compile(
     r"(?<!\d)(?<!\d[.,/])(?:(?:\((?=[+\d]{2,5}\)))?"
     r"(?:0|\+?84[ .)-]*)\d(?:[ .)-]{0,2}\d){7,10}|\d{9}|\d{12})"
     r"(?![\d/]| ?(?:đồng|đ|vn[dđ])\b)",
@@ -15,7 +15,7 @@ _SELF = re.compile(r"(?i)\b(?:t[ôo]i|em|ch[áa]u|t[êe]n)(?: t[êe]n| t[ôo]i)?
 
 
 def numbers_in(words: str) -> list[str]:
-    return _NUMBER.findall(words)
+    return NUMBER.findall(words)
 
 
 def own_name(words: str) -> str:
@@ -26,7 +26,7 @@ def own_name(words: str) -> str:
 def without_person(words: str, name: str = "", phone: str = "") -> str:
     """Take out numbers, e-mail addresses and the reporter's name, given or told in the words."""
     writer = Writer(name=name, phone=phone, representatives=own_name(words))
-    return _NUMBER.sub(MASK, masked(writer, words))
+    return NUMBER.sub(MASK, masked(writer, words))
 
 
 def name_at(words: str, start: int) -> str:

@@ -6,17 +6,17 @@ from office.feedback.masking import name_at, without_person
 from office.letters.masking import MASK
 
 _TITLE = re.compile(r"(?i)\b(?:ông|bà|anh|chị|cụ|cô|chú|bác|tên là|tôi là|mrs?\.?) ")
-_PLATE = re.compile(r"(?i)\b\d\d-?(?!km)[A-Z]{1,2}\d?[ -]?\d{3}\.?\d\d?\b")
-_DOOR = r"\d+[a-z]?(?:/\d+[a-z]?)*\b"
-_HOUSE = re.compile(
+PLATE = re.compile(r"(?i)\b\d\d-?(?!km)[A-Z]{1,2}\d?[ -]?\d{3}\.?\d\d?\b")
+DOOR = r"\d+[a-z]?(?:/\d+[a-z]?)*\b"
+HOUSE = re.compile(
     rf"(?i)\b(s[ốo] nh[àa]:? |sn ?|nh[àa] (?:t[ôo]i |em |ch[áa]u )?(?:[ởo] )?s[ốo] "
-    rf"|s[ốo] (?={_DOOR},? (?:đường|duong|ph[ốo]|ng[õo]|h[ẻe]m|ki[ệe]t)\b)){_DOOR}"
+    rf"|s[ốo] (?={DOOR},? (?:đường|duong|ph[ốo]|ng[õo]|h[ẻe]m|ki[ệe]t)\b)){DOOR}"
 )
 
 
 def without_people(words: str, name: str = "", phone: str = "") -> str:
     """Take out plates, house numbers and the names that follow a title too."""
-    words = _HOUSE.sub(rf"\1{MASK}", _PLATE.sub(MASK, without_person(words, name, phone)))
+    words = HOUSE.sub(rf"\1{MASK}", PLATE.sub(MASK, without_person(words, name, phone)))
     for title in reversed(list(_TITLE.finditer(words))):
         # A capital within a sentence belongs to a place: `chợ Bà Chiểu`, `xã Anh Sơn`.
         place = title[0][0].isupper() and words[: title.start()].rstrip(" ")[-1:].isalpha()

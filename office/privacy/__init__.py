@@ -1,0 +1,1 @@
+"""Finds personal data in a text that is about to be published."""

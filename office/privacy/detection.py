@@ -1,0 +1,94 @@
+"""Flags names, addresses, numbers and matters of health. The clerk decides what to do."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING, NamedTuple
+from unicodedata import normalize
+
+from hub.meeting.base import Refused
+from office.feedback.masking import NUMBER
+from office.feedback.strangers import PLATE
+from office.kit.form_marks import mark_of
+from office.letters.masking import MASK
+from office.privacy.addresses import address_spans
+from office.privacy.names import name_spans
+from office.privacy.vocabulary import Clause, clauses
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator, Mapping
+
+_NUMBERS = (
+    NUMBER,
+    PLATE,
+    re.compile(r"(?i)(?<![\w.+-])[\w.+-]+@(?![\w.-]*\.gov\.vn\b)[\w-]+(?:\.[\w-]+)+"),
+    re.compile(r"(?i)\b(?:[a-z]{2}(?: ?\d){13}|[a-z]\d{7,8})\b"),  # health insurance, passport
+    re.compile(
+        r"(?i)\b(?:cccd|cmnd|c[ăa]n c[ưu][ớo]c|bhyt|bhxh|stk|t[àa]i kho[ảa]n|s[ốo] thu[ếe])"
+        r"(?: s[ốo]| l[àa])?:? \d(?:[ -]?\d){7,18}"
+    ),
+    re.compile(r"(?i)(?<!h[ọo]c )\b(?:sinh (?:ng[àa]y|n[ăa]m)|ng[àa]y sinh):? \d[\d/.-]{2,8}\d"),
+)
+
+
+class Segment(NamedTuple):
+    text: str
+    kind: str = ""  # name, address, number or health; empty for ordinary text
+
+
+def segments(text: str) -> list[Segment]:
+    """Split a text into flagged and ordinary parts."""
+    text = normalize("NFC", text)
+    parsed = clauses(text)
+    found = [(*span, "name") for it in parsed for span in name_spans(it)]
+    found += [(*span, "address") for span in address_spans(text)]
+    found += [(*it.span(), "number") for pattern in _NUMBERS for it in pattern.finditer(text)]
+    if found or MASK in text or any(_phrases(parsed, "individuals")):
+        found += [(*span, "health") for span in _phrases(parsed, "conditions")]
+    return _split(text, found)
+
+
+def flagged_kinds(texts: Iterable[str]) -> list[str]:
+    return list(dict.fromkeys(it.kind for text in texts for it in segments(text) if it.kind))
+
+
+def confirmation_token(texts: Iterable[str]) -> str:
+    """Return what a form must send to publish these flagged parts; empty if there are none."""
+    flagged = {it for text in texts for it in segments(text) if it.kind}
+    return mark_of(sorted(flagged)) if flagged else ""
+
+
+def require_confirmation(texts: Iterable[str], form: Mapping[str, str]) -> None:
+    if confirmation_token(texts) not in ("", form.get("confirmed")):
+        raise Refused("privacy.unconfirmed")
+
+
+def mask_flagged(text: str) -> str:
+    return _masked(segments(text))
+
+
+def mask_addresses(text: str) -> str:
+    return _masked(_split(text, [(*span, "address") for span in address_spans(text)]))
+
+
+def _masked(parts: Iterable[Segment]) -> str:
+    return "".join(MASK if it.kind else it.text for it in parts)
+
+
+def _phrases(parsed: Iterable[Clause], name: str) -> Iterator[tuple[int, int]]:
+    for clause in parsed:
+        for at in range(len(clause.words)):
+            if (length := clause.phrase_length(name, at)) and not clause.has("groups", at - 1, 2):
+                yield clause.span(at, length)
+
+
+def _split(text: str, found: Iterable[tuple[int, int, str]]) -> list[Segment]:
+    """Spans that overlap become one."""
+    parts, done = list[Segment](), 0
+    for start, end, kind in sorted(found):
+        if start < done:
+            parts[-1] = Segment(parts[-1].text + text[done:end], parts[-1].kind)
+        else:
+            parts += [Segment(text[done:start]), Segment(text[start:end], kind)]
+        done = max(done, end)
+    return [*parts, Segment(text[done:])]

@@ -1,0 +1,122 @@
+"""Finds people's names, with or without capitals and accents."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from office.privacy.vocabulary import Clause
+
+LONGEST_NAME = 5
+_TITLES_WITHOUT_ACCENTS = ("anh", "em", "trai", "mr", "mrs", "ms")
+_GENDER_MIDDLES = ("thị", "thi", "văn", "van")
+
+
+def name_spans(clause: Clause) -> Iterator[tuple[int, int]]:
+    for at in range(len(clause.words)):
+        if length := max(_full_name(clause, at), _name_after_title(clause, at)):
+            yield clause.span(at, length)
+
+
+def _full_name(clause: Clause, at: int) -> int:
+    """Return the number of words in a name that starts here with a family name."""
+    if not (clause.has("families", at) or _is_rare_family(clause, at)):
+        return 0
+    if _has_title(clause, at) or clause.follows("introductions", at):
+        return _name_length(clause, at)
+    if _follows_place(clause, at):
+        return 0
+    if (capitals := _capitals(clause, at)) > 1:
+        return capitals if _is_capitalised_name(clause, at, capitals) else 0
+    return _name_length(clause, at) if _is_lowercase_name(clause, at) else 0
+
+
+def _is_rare_family(clause: Clause, at: int) -> bool:
+    middle = clause.word(at + 1)
+    if middle.lower() not in _GENDER_MIDDLES or _is_ordinary(clause, at + 1):
+        return False
+    titled = clause.follows("titles", at) and clause.has("given", at + 2)
+    return titled or (middle == "Thị" and _capitals(clause, at) > 2)
+
+
+def _is_capitalised_name(clause: Clause, at: int, length: int) -> bool:
+    if clause.has("ordinary", at, 2) and clause.word(at + 1) != "Thi":
+        return False
+    if length > 2 and clause.word(at + 1).lower() in _GENDER_MIDDLES:
+        return True
+    if at > 1 and clause.is_capitalised(at - 1):
+        return False
+    clear = clause.has("clear_families", at)
+    if length == 2:  # Cao Bằng and Hà Giang are provinces
+        return clear and clause.has("given", at + 1)
+    return clear or clause.has("middles", at + 1) or clause.follows("roles", at)
+
+
+def _is_lowercase_name(clause: Clause, at: int) -> bool:
+    if not clause.word(at + 2).isalpha() or _is_ordinary(clause, at):
+        return False
+    unaccented = "".join(clause.words[at : at + 3]).isascii()
+    clear = clause.has("clear_unaccented_families" if unaccented else "clear_families", at)
+    clear = clear or clause.follows("roles", at) or clause.follows("titles", at)
+    given = clause.has("given", at + 2)
+    if clause.word(at + 1).lower() not in _GENDER_MIDDLES:
+        long = clause.has("middles", at + 2) and clause.has("given", at + 3)
+        ordinary = _is_ordinary(clause, at + 2) and not clear
+        return clause.has("middles", at + 1) and (long or given) and not ordinary
+    if clause.has("ordinary", at + 1, 2):
+        return clear and given
+    return clear or given or clause.word(at + 1).lower() in ("thị", "văn")
+
+
+def _name_length(clause: Clause, at: int) -> int:
+    end = at + (3 if clause.word(at + 1).lower() in (*_GENDER_MIDDLES, "a") else 1)
+    while end - at < LONGEST_NAME and (clause.has("given", end) or clause.has("middles", end)):
+        end += 1
+    length = min(end, len(clause.words)) - at
+    return length if length > 1 else 0
+
+
+def _name_after_title(clause: Clause, at: int) -> int:
+    if clause.follows("introductions", at) and clause.word(at).lower() not in ("là", "la"):
+        return _capitals(clause, at) or _name_length(clause, at) or 1
+    if not clause.follows("titles", at):
+        return 0
+    if _has_title(clause, at):
+        return _capitals(clause, at) or int(clause.has("given", at))
+    # `ba Lan` or `ba do thi lan`: an ambiguous title needs more evidence.
+    if _is_ordinary(clause, at - 1) or _follows_place(clause, at):
+        return 0
+    if clause.has("families", at) and clause.has("middles", at + 1) and clause.has("given", at + 2):
+        return _name_length(clause, at)
+    lone = _capitals(clause, at) == 1 and clause.has("given", at)
+    return int(lone and (at == 1 or clause.word(at - 1).islower()))
+
+
+def _has_title(clause: Clause, at: int) -> bool:
+    title = clause.word(at - 1)
+    if not clause.follows("titles", at) or _is_ordinary(clause, at - 1):
+        return False
+    # `chợ Bà Chiểu`, `xa chau son` and `huyện Đông Anh Hà Nội` are places.
+    if (title.istitle() or title.isascii()) and _follows_place(clause, at - 1):
+        return False
+    if title.istitle() and at > 2 and clause.is_capitalised(at - 2):
+        return False
+    if title.lower() in _TITLES_WITHOUT_ACCENTS and clause.is_capitalised(at):
+        return True
+    return not title.isascii() or clause.follows("clear_unaccented_titles", at)
+
+
+def _follows_place(clause: Clause, at: int) -> bool:
+    """`cho` and `den` are far more often "for" and "to" than an unaccented market and temple."""
+    return clause.follows("places", at) and clause.word(at - 1).lower() not in ("cho", "den")
+
+
+def _is_ordinary(clause: Clause, at: int) -> bool:
+    return clause.has("ordinary", at - 1, 2) or clause.has("ordinary", at, 2)
+
+
+def _capitals(clause: Clause, at: int) -> int:
+    lowercase = (it for it in range(LONGEST_NAME) if not clause.is_capitalised(at + it))
+    return next(lowercase, LONGEST_NAME)
