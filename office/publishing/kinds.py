@@ -1,6 +1,6 @@
 """How a kind of thing joins the overview, with its keys to preview, publish and withdraw."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from functools import cache
 from importlib import import_module
 from typing import Protocol, TypeVar
@@ -9,7 +9,10 @@ from msgspec import Struct
 from sqlalchemy import Connection
 
 from hub.web.asking import Ask
+from office.kit.form_marks import mark_of
+from office.privacy.detection import flagged_kinds
 from office.publishing.editions import Draft
+from office.publishing.outcomes.public_texts import apply_edits, free_texts, read_edits
 
 # One a line, in the overview's order: a module that has a `KIND`.
 MODULES: tuple[str, ...] = (
@@ -30,6 +33,22 @@ class Offer(Struct, frozen=True, kw_only=True):
     draft: Draft | None = None  # the overview previews it, publishes it and sees when it changes
     page: str = ""  # in place of a draft: the office's page on which it is published
     behind: bool = False  # without a draft: what is public is known to be out of date
+    source: object = None  # the draft's content before the clerk's edits
+    edits: Mapping[str, str] = {}
+
+    @property
+    def texts(self) -> dict[str, str]:
+        return free_texts(self.draft.content) if self.draft else {}
+
+    @property
+    def flagged(self) -> list[str]:
+        return flagged_kinds(self.texts)
+
+    @property
+    def has_outdated_edits(self) -> bool:
+        """A text that has changed at its source would go out without the clerk's edit."""
+        sources = set(map(mark_of, free_texts(self.source))) if self.edits else set()
+        return bool(sources and self.edits.keys() - sources)
 
 
 class Kind(Struct, frozen=True):
@@ -55,10 +74,14 @@ def offering(
 ) -> Callable[[Ask], list[Offer]]:
     """Return the `offers` of a kind whose things are each published as they are read."""
 
+    def offer(it: Thing, edits: Mapping[str, str]) -> Offer:
+        own = draft_of(apply_edits(it, edits))
+        return Offer(key=it.key, title=own.title, path=it.path, draft=own, source=it, edits=edits)
+
     def offers(ask: Ask) -> list[Offer]:
         with ask.site.office.connect() as connection:
-            found = [(it, draft_of(it)) for it in read(connection, ask)]
-        return [Offer(key=it.key, title=own.title, path=it.path, draft=own) for it, own in found]
+            edits = read_edits(connection)
+            return [offer(it, edits[it.path]) for it in read(connection, ask)]
 
     return offers
 

@@ -17,14 +17,16 @@ from office.kit.changes import change
 from office.kit.rendering import show
 from office.kit.tables.words import plain
 from office.kit.written import id_in, iso_time
+from office.privacy.detection import confirmation_token
 from office.publishing import editions
 from office.publishing.kinds import kinds
+from office.publishing.outcomes.public_texts import withdraw_corrected
 from office.publishing.secrecy import refuse_secrets
 from office.publishing.standing import IN_ORDER, SHAPES, Standing, standings
 from office.publishing.tables import acts
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
+    from collections.abc import Container, Iterator, Mapping
 
     from sqlalchemy import Connection
     from starlette.responses import Response
@@ -42,6 +44,8 @@ def overview(ask: Ask, refusal: Refused | None = None) -> Response:
     kind, wanted, words = _listed(ask), ask.query.get("state", ""), ask.query.get("q", "")
     every, bare = _standings(ask, kind), plain(words)
     rows = [it for it in every if wanted in ("", it.state) and bare in plain(it.offer.title)]
+    if flagged_only := bool(ask.query.get("flagged")):
+        rows = [it for it in rows if it.offer.flagged]
     last = max(1, -(-len(rows) // A_PAGE))
     page = min(id_in(ask.query.get("page", "")) or 1, last)
     counts = Counter(one.state for one in every)
@@ -50,22 +54,40 @@ def overview(ask: Ask, refusal: Refused | None = None) -> Response:
         kinds=kinds().values(), kind=kind, rows=rows[(page - 1) * A_PAGE : page * A_PAGE],
         counts={state: counts[state] for state in SHAPES if counts[state] or state == wanted},
         wanted=wanted, words=words, page=page, last=last, total=len(rows),
-        chosen=ask.ticked.get("chosen", ()), **_common(ask),
+        chosen=ask.ticked.get("chosen", ()), flagged_only=flagged_only, **_common(ask),
     )  # fmt: skip
 
 
 def publish_chosen(ask: Ask) -> Response:
+    """Free texts are shown in full before they are published."""
     kind = _listed(ask)
-    ticked = (value.partition(":") for value in ask.ticked.get("chosen", ()))
+    chosen, confirmed, reviewed = (_ticked(ask, it) for it in ("chosen", "confirmed", "reviewed"))
+    offers = [it for it in kind.offers(ask) if it.draft and it.key in (reviewed or chosen)]
+    if not reviewed and any(it.texts for it in offers):
+        return _review(ask, kind, offers)
     try:
-        _publish(ask, kind, {key: digest for digest, _, key in ticked})
+        _publish(ask, kind, offers, chosen | confirmed, confirmed)
     except Refused as refusal:
-        return overview(ask, refusal)
+        return _review(ask, kind, offers, refusal) if reviewed else overview(ask, refusal)
     return ask.go(f"{PATH}?kind={kind.name}")
 
 
+def _ticked(ask: Ask, name: str) -> dict[str, str]:
+    """Return by key the digest of what the clerk saw."""
+    values = (value.partition(":") for value in ask.ticked.get(name, ()))
+    return {key: digest for digest, _, key in values}
+
+
+def _review(ask: Ask, kind: Kind, offers: list[Offer], refusal: Refused | None = None) -> Response:
+    flagged_first = sorted(offers, key=lambda it: not (it.flagged or it.has_outdated_edits))
+    return show(
+        ask, "publishing/review.html", 400 if refusal else 200, refusal=refusal, kind=kind,
+        offers=flagged_first, chosen=ask.ticked.get("chosen", ()), **_common(ask),
+    )  # fmt: skip
+
+
 def one(ask: Ask, refusal: Refused | None = None) -> Response:
-    kind, offer = _named(ask)
+    kind, offer = requested_offer(ask)
     if offer.page:
         return ask.go(offer.page)
     with ask.site.office.connect() as connection:
@@ -77,15 +99,17 @@ def one(ask: Ask, refusal: Refused | None = None) -> Response:
 
 def publish(ask: Ask) -> Response:
     kind, key = _kind(ask.path["kind"]), ask.path["key"]
+    offers, token = [it for it in kind.offers(ask) if it.key == key], ask.form.get("confirmed")
+    confirmed = [it.key for it in offers if token == confirmation_token(it.texts)]
     try:
-        _publish(ask, kind, {key: ask.form.get("seen", "")})
+        _publish(ask, kind, offers, {key: ask.form.get("seen", "")}, confirmed)
     except Refused as refusal:
         return one(ask, refusal)
     return ask.go(ONE.format(kind=kind.name, key=key))
 
 
 def withdraw(ask: Ask) -> Response:
-    kind, offer = _named(ask)
+    kind, offer = requested_offer(ask)
     act = editions.call_off if "waiting" in ask.form else editions.withdraw
     with change(ask.site.office, ask.by, ask.now) as c:
         act(c, kind.name, offer.key)
@@ -128,16 +152,23 @@ def texts_in(content: object) -> Iterator[str]:
             yield from texts_in(part)
 
 
-def _publish(ask: Ask, kind: Kind, seen: Mapping[str, str]) -> None:
+def _publish(
+    ask: Ask, kind: Kind, offers: list[Offer], seen: Mapping[str, str], confirmed: Container[str]
+) -> None:
     """Publish all or none of some things, each only as the clerk has seen it."""
     if not seen:
         raise Refused("publishing.none_chosen")
-    drafts, at = {it.key: it.draft for it in kind.offers(ask) if it.key in seen}, hour_of(ask)
+    by_key, at = {it.key: it for it in offers if it.key in seen}, hour_of(ask)
+    if any(it.has_outdated_edits for it in by_key.values()):
+        raise Refused("publishing.edits_outdated")
+    if any(key not in confirmed and it.flagged for key, it in by_key.items()):
+        raise Refused("privacy.unconfirmed")
     with change(ask.site.office, ask.by, ask.now) as c:
         for key, digest in seen.items():
-            if (draft := drafts.get(key)) is None or draft.digest != digest:
+            if key not in by_key or (draft := by_key[key].draft) is None or draft.digest != digest:
                 raise Refused("publishing.changed_meanwhile")
             refuse_secrets(c.connection, draft)
+            withdraw_corrected(c, kind.name, by_key[key])
             editions.publish(c, kind.name, key, draft, at)
 
 
@@ -155,7 +186,7 @@ def _standings(ask: Ask, kind: Kind) -> list[Standing]:
         return standings(connection, kind.name, offers, ask.now)
 
 
-def _named(ask: Ask) -> tuple[Kind, Offer]:
+def requested_offer(ask: Ask) -> tuple[Kind, Offer]:
     kind = _kind(ask.path["kind"])
     for found in _standings(ask, kind):
         if found.offer.key == ask.path["key"]:

@@ -2,7 +2,7 @@
 
 from office.kit.roles import RECORDING
 from office.kit.slice import SESSION, Area, Entry, Page, Slice
-from office.publishing import pages, secrecy
+from office.publishing import announcing, pages, secrecy
 from office.publishing.sessions import pages as session
 from office.publishing.sessions.annulling import WATCH
 from office.publishing.sessions.demo import PUBLISH, publish_demo_session
@@ -25,7 +25,7 @@ SLICE = Slice(
         Entry(Area.PORTAL, "publishing.session", OF_SESSION),
     ],
     jobs=[PREPARE, PUBLISH, WATCH],
-    today=today,
+    today=lambda ask: [*today(ask), *announcing.today(ask)],
     made_secret=secrecy.made_secret,
     erased=secrecy.erased,
     demo=publish_demo_session,

@@ -19,6 +19,7 @@ from office.official.files import official_pdf
 from office.outgoing import flow
 from office.outgoing.series import next_number
 from office.petitions.tables import answers
+from office.privacy.detection import flagged_kinds
 from office.publishing.editions import publish
 from office.publishing.outcomes.demo_additions import (
     Files,
@@ -98,7 +99,8 @@ def _make(job: Job) -> None:
         for promise in promises.drafts(c.connection):
             publish(c, PROMISES, promise.key, promise_draft(promise))
         for petition in petitions.drafts(c.connection)[1:]:  # the newest waits for the visitor
-            publish(c, PETITIONS, petition.key, petition_draft(petition))
+            if not flagged_kinds([petition.text]):
+                publish(c, PETITIONS, petition.key, petition_draft(petition))
 
 
 def _report(c: Change, files: dict[str, Files]) -> None:

@@ -15,7 +15,13 @@ from office.ledger.tables import promises, watched
 from office.petitions.tables import petitions
 from office.publishing.editions import HEADS, State, erase
 from office.publishing.outcomes.proofs import lapsed
-from office.publishing.outcomes.tables import english_titles, guidance, proofs, wordings
+from office.publishing.outcomes.tables import (
+    english_titles,
+    guidance,
+    proofs,
+    public_texts,
+    wordings,
+)
 from office.publishing.petitions.drafting import SENT
 from office.publishing.petitions.shapes import PETITIONS
 from office.publishing.promises.shapes import PROMISES
@@ -27,7 +33,7 @@ from office.record.resolutions.tables import texts
 from office.record.transcripts.erasing import OVERWRITE
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterable, Iterator
 
     from sqlalchemy import Connection
 
@@ -49,6 +55,9 @@ def erase_lost(c: Change, *_: object) -> None:
     if secret := _secret_wordings(c.connection):
         own = wordings.c.resolution.in_(secret)
         c.connection.execute(wordings.delete().where(own, wordings.c.amending != ""))
+        enqueue(c.connection, OVERWRITE)
+    if paths := _lost_edits(c.connection, c.now):
+        c.connection.execute(public_texts.delete().where(public_texts.c.path.in_(paths)))
         enqueue(c.connection, OVERWRITE)
     c.connection.execute(english_titles.delete().where(_SECRET_TITLE))
     c.connection.execute(guidance.delete().where(_SECRET_GUIDANCE))
@@ -86,11 +95,24 @@ def _lost(connection: Connection, now: int) -> Iterator[int]:
     yield from connection.scalars(taken_back).all()
 
 
+def _lost_edits(connection: Connection, now: int) -> set[str]:
+    """Return the paths of edited texts whose source may no longer be public."""
+    if not (edited := set(connection.scalars(select(public_texts.c.path)))):
+        return edited
+    standing: dict[str, Iterable[str]] = {
+        PETITIONS: connection.scalars(select(petitions.c.code).where(SENT)).all(),
+        PROMISES: [it.replace(":", "-", 1) for it in connection.scalars(select(promises.c.id))],
+        RESOLUTIONS: Register(connection, hall_time(now).date()).open,
+    }
+    return edited - {f"/{kind}/{key}" for kind, keys in standing.items() for key in keys}
+
+
 def _sweep(job: Job) -> None:
     with job.office.connect() as connection:
         lost = [*_lost(connection, job.now), *_secret_wordings(connection), *lapsed(connection)]
         lost += connection.scalars(select(_TITLED).where(_SECRET_TITLE))
         lost += connection.scalars(select(_GUIDED).where(_SECRET_GUIDANCE))
+        lost += _lost_edits(connection, job.now)
     if lost:
         with change(job.office, HUB, job.now) as c:
             erase_lost(c)

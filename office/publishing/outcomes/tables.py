@@ -37,3 +37,12 @@ guidance = Table(
     Column("resolution", Text, primary_key=True),
     Column("papers", Text, nullable=False),
 )
+
+# What a clerk has written for the public in place of a text of the register.
+public_texts = Table(
+    "public_text",
+    office,
+    Column("path", Text, primary_key=True),  # on the portal: /petitions/KN-0012
+    Column("source", Text, primary_key=True),  # the digest of the text that it replaces
+    Column("text", Text, nullable=False),
+)

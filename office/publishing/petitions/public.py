@@ -13,6 +13,7 @@ from office.petitions import tables
 from office.petitions.evaluation.places import places_of
 from office.petitions.rules import Source, State
 from office.publishing import editions
+from office.publishing.outcomes.public_texts import apply_edits, read_edits
 from office.publishing.outcomes.work import current
 from office.publishing.petitions.drafting import GIVEN, SENT
 from office.publishing.petitions.shapes import PETITIONS, Course, Petition, Place
@@ -99,9 +100,10 @@ def _places(
 ) -> Iterator[Place]:
     """A remark that its voters have since changed is not quoted."""
     published = {it.code: it for it in petition.origins}
+    edits = read_edits(connection, petition.path)[petition.path]
     for place in places_of(connection, row, today):
         if own := [published[it["code"]] for it in place.raised if it["code"] in published]:
-            remark = without_person(place.remark)
+            remark = apply_edits(without_person(place.remark), edits)
             quoted = remark if any(it.remark == remark for it in own) else ""
             first = place.raised[0]  # its own row has the word if no voice was taken down
             noted = first["confirmation"], first["confirmed_on"]

@@ -59,7 +59,11 @@ class Council:
         chosen = re.findall(r'name="chosen" value="([^"]+)', page)
         assert chosen, f"no {kind} are on offer"
         action = html.unescape(re.search(r'id="publish".*?action="([^"]+)', page)[1])
-        assert self.clerk.fill_in(action, chosen=chosen).status_code == 303
+        answer = self.clerk.fill_in(action, chosen=chosen)
+        if answer.status_code == 200:
+            action = f"/office/publishing?kind={kind}"
+            answer = self.clerk.fill_in(action, reviewed=chosen, confirmed=chosen)
+        assert answer.status_code == 303
 
     def reads(self, path: str, days_later: int = 0) -> httpx.Response:
         """Ask the portal as a citizen."""

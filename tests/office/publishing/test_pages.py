@@ -1,13 +1,17 @@
 """The clerk publishes only what they have read, and can take it back."""
 
+import re
 from datetime import date, datetime
 
 import pytest
 
 from hub.meeting.base import SECOND
 from office.documents.pipeline.erasing import erase
+from office.publishing.sessions.making import PREPARE
 from tests.days import day_ahead
-from tests.office.publishing.council import OPEN_ITEMS, PAGE, WITHDRAW, Council, portal_on
+from tests.office.documents.dossiers.sittings import work_off
+from tests.office.documents.papers import papers_in
+from tests.office.publishing.council import OPEN_ITEMS, PAGE, PREVIEW, WITHDRAW, Council, portal_on
 from tests.office.publishing.published import ASKED
 from tests.office.record.archive.issued import mark_secret
 
@@ -77,3 +81,16 @@ def test_a_state_secret_takes_its_versions_off_at_once(council: Council) -> None
     mark_secret(council.office.hub.data, "nq")
     assert statuses() == [404, 404]
     assert "publish the rest again" in council.clerk.open("/office").text
+
+
+def test_the_clerk_is_offered_to_announce_a_meeting_and_needs_no_agenda_for_it(office) -> None:
+    office.hub.environment["NGHITRUONG_PORTAL"] = "apart"
+    clerk, link = office.opens().visitor("C1"), f'href="{PAGE}">Announce on the portal'
+    assert link in clerk.open("/office").text
+    assert "The portal says nothing of this meeting" in clerk.open(PAGE).text
+    clerk.fill_in(PAGE, item=None)
+    with papers_in(office.hub.data) as papers:
+        work_off(papers, PREPARE)
+    seen = re.search(r'name="seen" value="(\w+)"', clerk.open(PREVIEW).text)[1]
+    assert clerk.fill_in(PREVIEW, seen=seen).status_code == 303
+    assert link not in clerk.open("/office").text

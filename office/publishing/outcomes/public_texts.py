@@ -1,0 +1,94 @@
+"""The free texts of a petition, promise or resolution, and the clerk's edits of them."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from typing import TYPE_CHECKING, Any
+
+from msgspec.structs import replace
+from sqlalchemy import select
+
+from office.kit.form_marks import mark_of
+from office.privacy.detection import flagged_kinds
+from office.publishing import editions, tables
+from office.publishing.outcomes.proofs import Proof
+from office.publishing.outcomes.tables import public_texts
+from office.publishing.outcomes.work import Statement, Task
+from office.publishing.petitions.shapes import Origin, Petition
+from office.publishing.promises.shapes import Promise
+from office.publishing.resolutions.shapes import Resolution
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from sqlalchemy import Connection
+
+    from office.kit.changes import Change
+    from office.publishing.kinds import Offer
+
+_PLACE = "outcomes.text_place"
+# The fields that hold free text, with their labels. One without a label holds further structs.
+_FIELDS: dict[type, dict[str, str]] = {
+    Petition: {"text": "outcomes.text_petition", "place": _PLACE}
+    | dict.fromkeys(("origins", "answers", "tasks"), ""),
+    Promise: {"text": "outcomes.text_promise", "places": _PLACE, "tasks": ""},
+    Resolution: {"tasks": ""},
+    Origin: {"place": _PLACE, "remark": "outcomes.text_remark"},
+    Task: {"title": "outcomes.task", "report": ""},
+    Statement: {"text": "outcomes.text_answer", "proofs": ""},
+    Proof: {"title": "outcomes.text_proof"},
+}
+
+
+def free_texts(content: object) -> dict[str, str]:
+    """Return each text with the key of its label."""
+    return dict(_labelled(content, ""))
+
+
+def _labelled(value: object, label: str) -> Iterator[tuple[str, str]]:
+    if isinstance(value, tuple):
+        yield from (found for it in value for found in _labelled(it, label))
+    # A commune's bare name often reads like a person's; a place counts only if it says more.
+    elif isinstance(value, str) and value and (label != _PLACE or flagged_kinds([f"xã {value}"])):
+        yield value, label
+    for name, own in _FIELDS.get(type(value), {}).items():
+        yield from _labelled(getattr(value, name), own)
+
+
+def apply_edits(value: Any, edits: Mapping[str, str]) -> Any:
+    if not edits or value is None:
+        return value
+    if isinstance(value, str):
+        return edits.get(mark_of(value), value)
+    if isinstance(value, tuple):
+        return tuple(apply_edits(it, edits) for it in value)
+    fields = {it: apply_edits(getattr(value, it), edits) for it in _FIELDS[type(value)]}
+    return replace(value, **fields)
+
+
+def read_edits(connection: Connection, path: str = "") -> defaultdict[str, dict[str, str]]:
+    """Return by path, and then by the digest of its source, each edited text."""
+    found, query = defaultdict[str, dict[str, str]](dict), select(public_texts)
+    for row in connection.execute(query.filter_by(path=path) if path else query):
+        found[row.path][row.source] = row.text
+    return found
+
+
+def save_edits(connection: Connection, path: str, edits: Mapping[str, str]) -> None:
+    connection.execute(public_texts.delete().filter_by(path=path))
+    for source, text in edits.items():
+        connection.execute(public_texts.insert().values(path=path, source=source, text=text))
+
+
+def withdraw_corrected(c: Change, kind: str, offer: Offer) -> None:
+    """Withdraw the earlier versions that would still show what has been taken out."""
+    if type(offer.source) not in _FIELDS:
+        return
+    query = editions.HEADS.where(editions.named(kind, offer.key))
+    heads = c.connection.execute(query.filter_by(state=editions.State.PUBLISHED)).all()
+    for head, old in zip(
+        heads, editions.opened(c.connection, heads, type(offer.source)), strict=True
+    ):
+        removed = free_texts(old.content).keys() - offer.texts.keys()
+        if head.shows_at <= c.now and removed and (offer.edits or flagged_kinds(removed)):
+            editions.mark(c, tables.editions.c.id == head.id, editions.State.WITHDRAWN)
