@@ -74,6 +74,7 @@ def _receive(site: Site, line: Line, number: int, at: int) -> int:
 
 def _screen(c: Change, case: int, line: Line) -> None:
     records.amend(c, case, title=line["title"], text=line["said"], public=True)
+    records.amend(c, case, public_place=line["kind"] == "road")
     _pass_photos(c, case)
     routing.route(c, case, Body(**Directory(c.connection).body(line["body"])))
     if line["upto"] == "asking":

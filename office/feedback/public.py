@@ -8,11 +8,14 @@ from enum import StrEnum, auto
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
+from msgspec.structs import replace
 from sqlalchemy import select
 
 from office.feedback import records
+from office.feedback.positions import public_position
 from office.feedback.rules import UNCOUNTED, AnswerState, Mark, State, days_late, mark_of
 from office.feedback.tables import answers, photos
+from office.privacy.detection import mask_addresses
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -71,6 +74,7 @@ class PublicCase(Struct, frozen=True, kw_only=True):
     village: str = ""
     lat: float | None = None
     lon: float | None = None
+    position_rounded: bool = False
     body: str = ""
     people: int = 0
     photos: tuple[Photo, ...] = ()  # from reporters, oldest first
@@ -79,7 +83,7 @@ class PublicCase(Struct, frozen=True, kw_only=True):
 
 _ALWAYS = ("code", "kind", "commune", "place", "public", "extended", "received_at", "first_due")
 _DAYS = ("received_on", "due", "stopped_on", "done_on", "published_on", "reopened_on", "moved_on")
-_PASSED = ("title", "text", "village", "lat", "lon", "body", "people")
+_PASSED = ("title", "text", "village", "body", "people")
 
 
 def public_cases(
@@ -126,14 +130,33 @@ def _case(
     row: Case, today: date, eyes: Eyes, before: list[Photo], given: list[Answer]
 ) -> PublicCase:
     names = (*_ALWAYS, *_DAYS, *(_PASSED if is_open_to(row, eyes) else ()))
-    return PublicCase(
+    position = public_position(row) if is_open_to(row, eyes) else None
+    case = PublicCase(
         **{it: row[it] for it in names},
         state=State(row["state"]),
         mark=mark_of(row, today),
         days_late=days_late(row, today),
         photos=tuple(before),
         answers=tuple(given),
+        lat=position[0] if position else None,
+        lon=position[1] if position else None,
+        position_rounded=bool(position) and not row["public_place"],
     )
+    return case if row["public_place"] or eyes == Eyes.REPORTER else _without_address(case)
+
+
+def _without_address(case: PublicCase) -> PublicCase:
+    """A house number, or the distance from what a photo shows, would undo the rounding."""
+    given = tuple(
+        replace(
+            it,
+            text=mask_addresses(it.text),
+            photos=tuple(replace(photo, metres=None) for photo in it.photos),
+        )
+        for it in case.answers
+    )
+    title, text, village = map(mask_addresses, (case.title, case.text, case.village))
+    return replace(case, title=title, text=text, village=village, answers=given)
 
 
 def _photos(connection: Connection, ids: list[int]) -> dict[tuple[int, int | None], list[Photo]]:

@@ -111,7 +111,7 @@ def join(c: Change, seal: Key, case: int, report: Report) -> RowMapping:
 
 def new_case(code: str) -> dict[str, object]:
     """Return the columns that are alike in every new case."""
-    flags = dict.fromkeys(("public", "urgent", "extended", "proven"), False)
+    flags = dict.fromkeys(("public", "public_place", "urgent", "extended", "proven"), False)
     begun = {"code": code, "state": State.RECEIVED, "last_step": Step.RECEIVED, "people": 1}
     return blank(cases) | flags | begun
 

@@ -45,21 +45,17 @@ def by_code(connection: Connection, typed: str) -> RowMapping | None:
 
 
 def near(
-    connection: Connection,
-    at: Point,
-    today: date,
-    *which: ColumnElement[bool],
-    within: int = NEAR_METRES,
+    connection: Connection, at: Point, today: date, *which: ColumnElement[bool]
 ) -> list[tuple[int, RowMapping]]:
     """Return recent cases around a point with their distances in metres, the nearest first."""
-    north = within / METRES_A_DEGREE
+    north = NEAR_METRES / METRES_A_DEGREE
     east = north / max(cos(radians(at[0])), 0.01)
     found = select(cases).where(COUNTED, cases.c.received_on >= today - NEAR_DAYS, *which)
     found = found.where(cases.c.lat.between(at[0] - north, at[0] + north))
     found = found.where(cases.c.lon.between(at[1] - east, at[1] + east)).limit(MOST_NEAR)
     rows = connection.execute(found).mappings()
     around = ((round(metres(at, (it["lat"], it["lon"]))), it) for it in rows)
-    return sorted((it for it in around if it[0] <= within), key=lambda it: it[0])
+    return sorted((it for it in around if it[0] <= NEAR_METRES), key=lambda it: it[0])
 
 
 def amend(c: Change, case: int, /, **values: Any) -> None:

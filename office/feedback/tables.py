@@ -35,6 +35,7 @@ cases = Table(
     *text_columns("place", "village"),
     Column("lat", Double),
     Column("lon", Double),
+    Column("public_place", Boolean),  # confirmed by a clerk; otherwise the position is rounded
     Column("people", Integer, nullable=False),  # who have reported it
     Column("received_at", BigInteger, nullable=False),
     Column("received_on", Date, nullable=False, index=True),

@@ -10,6 +10,7 @@ from sqlalchemy import select
 from starlette.responses import JSONResponse
 
 from office.feedback import records
+from office.feedback.positions import public_near
 from office.feedback.public import public_cases
 from office.feedback.rules import OPEN, Mark, mark_of
 from office.feedback.tables import cases
@@ -61,10 +62,11 @@ def to_join(visit: Visit) -> Response:
     """For the place step of a new report: what is still open, the nearest first."""
     at = point_in(visit.query)
     with visit.office.connect() as connection:
-        which = cases.c.public, records.IS_OPEN
-        found = records.near(connection, at, visit.today, *which)[:TO_JOIN] if at else []
+        which, within = records.IS_OPEN, records.NEAR_METRES
+        found = public_near(connection, at, visit.today, which, within=within) if at else []
+        found = found[:TO_JOIN]
         shown = public_cases(connection, (it for _, it in found), visit.today)
-    names = "code", "kind", "people", "lat", "lon"
+    names = "code", "kind", "people", "lat", "lon", "position_rounded"
     return JSONResponse(
         [
             {name: getattr(it, name) for name in names}
@@ -76,7 +78,7 @@ def to_join(visit: Visit) -> Response:
 
 def _found(connection: Connection, visit: Visit, at: Point | None, commune: int | None) -> Found:
     if at:
-        return records.near(connection, at, visit.today, cases.c.public, within=AROUND_METRES)
+        return public_near(connection, at, visit.today, within=AROUND_METRES)
     recent = cases.c.received_on >= visit.today - records.NEAR_DAYS
     rows = select(cases).filter_by(commune=commune).where(cases.c.public, records.COUNTED, recent)
     rows = rows.order_by(cases.c.received_on.desc(), cases.c.id.desc()).limit(records.MOST_NEAR)

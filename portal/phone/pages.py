@@ -27,6 +27,7 @@ if TYPE_CHECKING:
 SCRIPTS = ("importing", "view", "photo", "pictures", "place", "outbox", "sent", "report")
 SPOKEN = (  # by the scripts
     *("no_picture", "covered", "uncovered", "small", "photo_label", "shrinking", "near_facts"),
+    "near_rounded",
     *("list_question", "list_about", "locating", "here", "accuracy", "on_map", "map_how", "no_map"),
     *("need_place", "need_kind", "bad_telephone", "load", "sending", "not_sent", "written_at"),
     *("kept", "not_kept", "discard_sure", "full", "map_coming", "no_position"),

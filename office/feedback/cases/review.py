@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
-from unicodedata import normalize
 
 from sqlalchemy import select
 
@@ -15,12 +14,12 @@ from office.feedback.cases.forms import ReviewForm
 from office.feedback.photos.keeping import is_unjudged, photos_of
 from office.feedback.previews import preview_url
 from office.feedback.rules import AnswerState, State, in_pairs
-from office.feedback.strangers import without_people
 from office.feedback.tables import answers, cases
 from office.kit.acts import act_once
 from office.kit.form_marks import mark_of
 from office.kit.rendering import show
 from office.kit.written import id_in
+from office.privacy.detection import require_confirmation
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
@@ -60,15 +59,9 @@ def page(ask: Ask, form: ReviewForm | None = None, refusal: Refused | None = Non
     form.why.required = True  # to return an answer, as its label says
     values = {"review": review, "case": review.case, "form": form, "following": following}
     values |= {"code": in_pairs(review.case["code"]), "today": ask.today, "refusal": refusal}
-    values |= {"reused": reused, "personal": review.waits and _names_somebody(form)}
+    values |= {"reused": reused}
     values["preview"] = settings.portal_url and preview_url(settings, id, ask.now)
     return show(ask, "cases/review.html", 400 if refusal or form.errors else 200, **values)
-
-
-def _names_somebody(form: ReviewForm) -> bool:
-    """It only warns: a body may well give its own telephone number."""
-    said = normalize("NFC", f"{form.text.typed}\n{form.team.typed}")
-    return without_people(said) != said
 
 
 def _form(ask: Ask, review: Review) -> ReviewForm:
@@ -102,6 +95,8 @@ def _act(c: Change, ask: Ask, form: ReviewForm) -> str:
         raise Refused("cases.look_again")
     if act in ("publish", "accept") and review.unjudged:
         raise Refused("cases.photos_first")
+    if act == "publish" and review.waits and review.case["public"]:
+        require_confirmation([form.text.data, form.team.data], ask.form)
     if review.waits and review.answer:
         c.update(answers, review.answer["id"], text=form.text.data, team=form.team.data)
     why = form.why.data or text(OFFICIAL, "cases.proof_wanted")

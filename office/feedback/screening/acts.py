@@ -15,8 +15,10 @@ from office.feedback.rules import OPEN, UNCOUNTED, AnswerState, Reason, State, S
 from office.feedback.screening import erasing, forms
 from office.feedback.screening.reading import Leads, Voices, refuses, reporters_of
 from office.feedback.screening.tables import moved
+from office.feedback.tables import answers
 from office.kit.rights.actors import people_of
 from office.kit.rights.tables import unit
+from office.privacy.detection import require_confirmation
 from office.tasks.assigning import Body
 
 if TYPE_CHECKING:
@@ -53,16 +55,21 @@ def set_words(c: Change, case: RowMapping, form: forms.WordsForm) -> None:
     columns = form.columns(case)
     if columns["public"] and refuses(reporters_of(c.connection, case["id"])):
         raise Refused("screening.no_consent")
+    if columns["public"]:
+        require_confirmation(form.public_texts(case), form.ask.form)
     records.amend(c, case["id"], **columns)
+    for answer, texts in form.answer_fields(case).items():
+        c.update(answers, answer, text=texts["text"], team=texts["team"])
 
 
 def words_of(case: RowMapping) -> dict[str, Any]:
-    choices = {"commune": str(case["commune"] or ""), "public": "yes" if case["public"] else "no"}
-    return {**case, **choices}
+    choices = {it: "yes" if case[it] else "no" for it in ("public", "public_place")}
+    return {**case, **choices, "commune": str(case["commune"] or "")}
 
 
 def _words_form(connection: Connection, ask: Ask, case: RowMapping) -> forms.WordsForm:
-    form = forms.WordsForm(connection, ask, words_of(case))
+    begun = words_of(case) | forms.answer_values(connection, case)
+    form = forms.words_form_with_answers(connection, case)(connection, ask, begun)
     form.offer(Leads(connection, ask.today), case["commune"])
     return form
 

@@ -5,11 +5,14 @@ from __future__ import annotations
 from difflib import get_close_matches
 from typing import TYPE_CHECKING, Any
 
+from sqlalchemy import select
+
 from office.feedback import records
 from office.feedback.masking import numbers_in
 from office.feedback.receiving import KINDS
-from office.feedback.rules import Reason
+from office.feedback.rules import AnswerState, Reason
 from office.feedback.screening.reading import Leads
+from office.feedback.tables import answers
 from office.kit.derived_columns import text_key
 from office.kit.forms import ChoiceField, Field, Form, Invalid, LongTextField, TextField
 from office.kit.written import id_in
@@ -21,7 +24,7 @@ from office.tasks.detail.forms import NameField
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from sqlalchemy import Connection
+    from sqlalchemy import Connection, RowMapping
 
     from hub.web.asking import Ask
 
@@ -65,6 +68,19 @@ class WordsForm(CaseForm):
     commune = NameField("screening.commune")
     village = TextField("screening.village", validators=[_impersonal])
     public = ChoiceField("screening.public", YES_NO, default="no")
+    public_place = ChoiceField("screening.public_place", YES_NO, default="no")
+
+    def answer_fields(self, case: Mapping[Any, Any]) -> dict[int, dict[str, str]]:
+        """Return by id the texts of the published answers, as edited here."""
+        typed = {it.name: it.data for it in self if it.name in self.ask.form}
+        return {
+            it["id"]: {name: typed.get(f"{name}_{it['id']}", it[name]) for name in ("text", "team")}
+            for it in _published_answers(self.connection, case)
+        }
+
+    def public_texts(self, case: Mapping[Any, Any]) -> list[str]:
+        answered = (text for it in self.answer_fields(case).values() for text in it.values())
+        return [self.title.data, self.text.data, self.village.data, *answered]
 
     def offer(self, leads: Leads, had: int | None) -> None:
         """A case keeps a commune that has been merged since."""
@@ -77,7 +93,27 @@ class WordsForm(CaseForm):
         same = commune == case["commune"]
         place = case["place"] if same else self.commune.choices.get(self.commune.data, "")
         words = {it: self[it].data for it in ("title", "text", "kind", "village")}
+        words["public_place"] = self.public_place.data == "yes"
         return words | {"commune": commune, "place": place, "public": self.public.data == "yes"}
+
+
+def words_form_with_answers(connection: Connection, case: Mapping[Any, Any]) -> type[WordsForm]:
+    """Publishing a case also publishes the answers that only its reporter could read so far."""
+    fields: dict[str, Field] = {}
+    for it in _published_answers(connection, case):
+        fields[f"text_{it['id']}"] = LongTextField("screening.answer_published")
+        fields[f"team_{it['id']}"] = TextField("cases.team", width=6)
+    return type("WordsAndAnswersForm", (WordsForm,), fields)
+
+
+def answer_values(connection: Connection, case: Mapping[Any, Any]) -> dict[str, str]:
+    given = _published_answers(connection, case)
+    return {f"{name}_{it['id']}": it[name] for it in given for name in ("text", "team")}
+
+
+def _published_answers(connection: Connection, case: Mapping[Any, Any]) -> Sequence[RowMapping]:
+    query = select(answers).filter_by(feedback=case["id"], state=AnswerState.PUBLISHED)
+    return connection.execute(query.order_by(answers.c.id)).mappings().all()
 
 
 class ScreenForm(WordsForm):

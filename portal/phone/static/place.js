@@ -25,7 +25,7 @@ self.NtPlace = (() => {
     list("near", near, (part, it, index) => {
       part(".no").textContent = index + 1;
       part("b").textContent = it.title;
-      part("small").textContent = say("near_facts", it);
+      part("small").textContent = say(it.position_rounded ? "near_rounded" : "near_facts", it);
       part("button").onclick = () => NtPlace.onjoin(it);
     });
   }
