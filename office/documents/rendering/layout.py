@@ -40,6 +40,11 @@ class Box(NamedTuple):
         near = size / 2 < other.middle - self.middle < 2 * size
         return near and self.left < other.right and other.left < self.right
 
+    def holds(self, other: Box) -> bool:
+        """Say whether the centre of another box lies in this one."""
+        centre = (other.left + other.right) / 2
+        return self.left <= centre <= self.right and self.top <= other.middle <= self.bottom
+
 
 Line = list[Box]
 
@@ -79,6 +84,25 @@ def _cut(row: Line) -> Iterator[Line]:
             line = []
         line.append(word)
     yield line
+
+
+def beside_labels(lines: list[Line], fields: list[Box]) -> list[Line]:
+    """Move the values of form fields, which a page holds last, to where they are read."""
+    if not fields:
+        return lines
+    placed: list[Line] = []
+    values: list[Line] = []
+    for line in lines:
+        is_value = all(any(field.holds(word) for field in fields) for word in line)
+        (values if is_value else placed).append(line)
+    for value in values:
+        earlier = (at for at, line in enumerate(placed) if _precedes(line[0], value[0]))
+        placed.insert(max(earlier, default=-1) + 1, value)
+    return placed
+
+
+def _precedes(one: Box, other: Box) -> bool:
+    return one.left <= other.left if one.is_level_with(other) else one.middle < other.middle
 
 
 def paragraphs_of(lines: list[Line], width: float, height: float) -> list[list[Word]]:

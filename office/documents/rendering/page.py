@@ -9,7 +9,7 @@ from pypdfium2 import raw
 
 from office.documents.rendering import ocr, pictures
 from office.documents.rendering.frames import has_framed_stamp
-from office.documents.rendering.layout import Box, Line, joined, paragraphs_of
+from office.documents.rendering.layout import Box, Line, beside_labels, joined, paragraphs_of
 from office.documents.rendering.messages import Made
 from office.documents.rendering.repainting import hide_old_fonts, repaint
 from office.documents.rendering.stamps import has_stamp
@@ -29,7 +29,7 @@ A4_INCHES = 11.69
 _GARBLED = re.compile("[\ufffd\ue000-\uf8ff]")
 
 
-def made_of(page: pdfium.PdfPage, sample: list[Passage], with_ocr: bool) -> Made:
+def made_of(page: pdfium.PdfPage, sample: list[Passage], with_ocr: bool, fields: list[Box]) -> Made:
     """Look at a page and return it, or only that it is stamped."""
     size = page.get_size()
     lines = in_unicode(lines_on(page), sample)
@@ -47,6 +47,7 @@ def made_of(page: pdfium.PdfPage, sample: list[Passage], with_ocr: bool) -> Made
         blurred = reading.is_poor or (not reading.sure and not lines and bool(images))
     if with_ocr and (images or scanned) and has_framed_stamp(picture):
         return Made(stamped=True)
+    lines = beside_labels(lines, fields)
     return _finished(picture, paragraphs_of(lines, *size), bool(images), scanned, blurred)
 
 

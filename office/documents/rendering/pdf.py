@@ -12,6 +12,7 @@ from pypdfium2 import raw
 
 from hub.meeting.base import Refused
 from office.documents.content import GRID, Heading
+from office.documents.rendering.annotations import flatten
 from office.documents.rendering.messages import Made, Survey
 from office.documents.rendering.page import made_of
 from office.documents.rendering.text_layer import lines_on, passage_of
@@ -29,23 +30,33 @@ _FOREIGN = re.compile("[¡-\xac®¶\xb8¹ÄÅÆÇËÎÏÑÖØÛÜÞßäåæçë�
 def unlock(source: IO[bytes], target: IO[bytes], password: str) -> bool:
     """Write a copy without password; False if the file opens without one."""
     try:
-        _opened(source).close()
+        open_pdf(source).close()
     except Refused as refusal:
         if refusal.reason != "pipeline.password" or not password:
             raise
-        with _opened(source, password) as document:
+        with open_pdf(source, password) as document:
             document.save(target, flags=raw.FPDF_REMOVE_SECURITY)
         return True
     return False
 
 
-def _opened(file: IO[bytes], password: str = "") -> pdfium.PdfDocument:
+def open_pdf(file: IO[bytes], password: str = "") -> pdfium.PdfDocument:
     try:
         return pdfium.PdfDocument(file, password or None)
     except pdfium.PdfiumError as failure:
         if failure.err_code != raw.FPDF_ERR_PASSWORD:
             raise Refused("pipeline.damaged") from failure
         raise Refused("pipeline.wrong_password" if password else "pipeline.password") from failure
+
+
+def open_page(document: pdfium.PdfDocument, index: int) -> pdfium.PdfPage:
+    """Load a page with its annotations and form values as ordinary text and ink.
+
+    This changes the document in memory: open each page once, and do not save the document.
+    """
+    page = document[index]
+    flatten(page, index)
+    return page
 
 
 class Pdf:
@@ -56,7 +67,7 @@ class Pdf:
 
     def survey(self, every_page: bool) -> Survey:
         """Sample the text. To look for old fonts on `every_page` would keep a long scan waiting."""
-        with _opened(self._file) as document:
+        with open_pdf(self._file) as document:
             if (count := len(document)) > MOST_PAGES:
                 raise Refused("pipeline.too_many_pages", count=count, limit=MOST_PAGES)
             passages = [*_passages(document)]
@@ -67,11 +78,10 @@ class Pdf:
 
     def page(self, number: int, with_ocr: bool) -> Made:
         # Opened anew, for pdfium keeps every scan that it has read until the file is closed.
-        with _opened(self._file) as document:
-            with closing(document[number - 1]) as page:
-                if raw.FPDFPage_GetAnnotCount(page):  # stamps and signatures become text and ink
-                    raw.FPDFPage_Flatten(page, raw.FLAT_NORMALDISPLAY)
-            return made_of(document[number - 1], self._sample, with_ocr)
+        with open_pdf(self._file) as document:
+            page = document[number - 1]
+            fields = flatten(page, number - 1)
+            return made_of(page, self._sample, with_ocr, fields)
 
     def _bookmarks(self, document: pdfium.PdfDocument) -> list[Heading]:
         marks = [mark for mark in islice(document.get_toc(4), MOST_BOOKMARKS) if mark.get_dest()]
