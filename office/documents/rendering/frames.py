@@ -2,82 +2,63 @@
 
 from __future__ import annotations
 
-import re
-from typing import TYPE_CHECKING
-
 from PIL import Image, ImageChops, ImageFilter, ImageOps
 
 from office.documents.rendering import ocr
-from office.documents.rendering.layout import joined
+from office.documents.rendering.lettering import Lettering, is_print
 from office.documents.rendering.pictures import coloured, dark
+from office.documents.rendering.shapes import Area, connected
 from office.documents.rendering.stamps import is_framed_stamp
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-Area = tuple[int, int, int, int]
 
 COARSE = 2  # blots are sought on a picture so many times smaller
 WIDTHS, HEIGHTS = (0.045, 0.42), (0.016, 0.16)  # of a stamp, in parts of the page's short side
 MOST = 12
-ROW = 44  # the height at which each is read
-_INK = re.compile(rb"[^\x00]+")
 
 
-def has_framed_stamp(picture: Image.Image) -> bool:
-    """Say whether a page bears a secrecy stamp in a frame or in coloured ink, even askew."""
-    grey = picture.convert("L")
-    black, colour = dark(grey), coloured(picture, 50)
-    blots = [(colour, area) for area in _blots(colour, 7)]
-    blots += [(black, area) for area in _blots(black, 1) if _is_hollow(black.crop(area))]
-    ink = ImageOps.invert(grey)
+def has_inked_stamp(picture: Image.Image) -> bool:
+    """Say whether the picture of a page bears a secrecy stamp, even askew."""
+    side, grey = min(picture.size), picture.convert("L")
+    black, ink = dark(grey), ImageOps.invert(grey)
+    if not (used := ink.getbbox()):
+        return False
+    picture, grey, black, ink = (one.crop(used) for one in (picture, grey, black, ink))
+    colour, shapes = coloured(picture, 50), _shapes(black, 1)
+    blots = [(colour, area) for area in _blots(_shapes(colour, 7), side)]
+    blots += [(black, area) for area in _blots(shapes, side) if _is_hollow(black.crop(area))]
     cuts = (_lettering(ink.crop(area), mask.crop(area)) for mask, area in blots[:MOST])
-    return _reads_as_stamp([cut for cut in cuts if cut])
+    framed, lettering = [cut for cut in cuts if cut and is_print(cut)], Lettering(grey, shapes)
+    texts = ocr.read_rows([*framed, *lettering.suspects.values()])
+    in_frames, others = texts[: len(framed)], texts[len(framed) :]
+    return any(map(is_framed_stamp, in_frames)) or lettering.has_stamp(others)
 
 
-def _blots(mask: Image.Image, reach: int) -> list[Area]:
-    """Return the areas of a stamp's size in which ink hangs together, from the top."""
+def _shapes(mask: Image.Image, reach: int) -> list[Area]:
+    """Return the areas in which ink hangs together, from the top."""
     if not mask.getbbox():
         return []
     small = mask.reduce(COARSE).filter(ImageFilter.BoxBlur((reach - 1, 0)))
-    side = min(small.size)
+    width, height = mask.size
     return [
-        (left * COARSE, top * COARSE, right * COARSE, bottom * COARSE)
-        for left, top, right, bottom in sorted(_connected(small), key=lambda area: area[1])
+        (left * COARSE, top * COARSE, min(right * COARSE, width), min(bottom * COARSE, height))
+        for left, top, right, bottom in connected(small)
+    ]
+
+
+def _blots(shapes: list[Area], side: int) -> list[Area]:
+    """Return the shapes of a stamp's size."""
+    return [
+        (left, top, right, bottom)
+        for left, top, right, bottom in shapes
         if WIDTHS[0] < (right - left) / side < WIDTHS[1]
         and HEIGHTS[0] < (bottom - top) / side < HEIGHTS[1]
         and right - left > 1.2 * (bottom - top)
     ]
 
 
-def _connected(mask: Image.Image) -> Iterator[Area]:
-    """Yield the bounds of each shape, found by joining the runs of ink in neighbouring rows."""
-    pixels, width = mask.tobytes(), mask.width
-    rows = [
-        {run.span() for run in _INK.finditer(pixels[start : start + width])}
-        for start in range(0, len(pixels), width)
-    ]
-    for y, row in enumerate(rows):
-        while row:
-            yield _take_shape(rows, y, row.pop())
-
-
-def _take_shape(rows: list[set[tuple[int, int]]], y: int, run: tuple[int, int]) -> Area:
-    shape = [(y, *run)]
-    for at, left, right in shape:  # which grows
-        for near in (at - 1, at + 1):
-            runs = rows[near] if 0 <= near < len(rows) else set()
-            touching = [other for other in runs if other[0] <= right and left <= other[1]]
-            runs.difference_update(touching)
-            shape += [(near, *other) for other in touching]
-    ys, lefts, rights = zip(*shape, strict=True)
-    return min(lefts), min(ys), max(rights), max(ys) + 1
-
-
 def _is_hollow(mask: Image.Image) -> bool:
     """Say whether a shape has a frame: words of large print are as big as a stamp."""
     level = mask.rotate(_skew(mask), expand=True)
-    return _rule(level.crop(level.getbbox()), 0.3, 0.6) > 0
+    return _rule(level.crop(level.getbbox()), 0.15, 0.6) > 0
 
 
 def _skew(mask: Image.Image) -> float:
@@ -102,7 +83,6 @@ def _lettering(ink: Image.Image, mask: Image.Image) -> Image.Image | None:
     ink = ink.crop(mask.getbbox())
     if not mask.getbbox() or not 1 < ink.width / ink.height < 15:
         return None
-    ink = ink.resize((ink.width * ROW // ink.height, ROW), Image.Resampling.LANCZOS)
     return ImageOps.invert(ImageOps.autocontrast(ink))
 
 
@@ -112,15 +92,3 @@ def _rule(mask: Image.Image, depth: float, share: float) -> int:
     rows = thick.resize((1, mask.height), Image.Resampling.BOX).tobytes()
     ruled = [y for y in range(int(mask.height * depth)) if rows[y] > 255 * share]
     return ruled[-1] + 2 if ruled else 0
-
-
-def _reads_as_stamp(cuts: list[Image.Image]) -> bool:
-    """Read all on one sheet, for tesseract takes longer to start than to read."""
-    if not cuts:
-        return False
-    sheet = Image.new(
-        "L", (max(cut.width for cut in cuts) + 2 * ROW, (2 * len(cuts) + 1) * ROW), 255
-    )
-    for number, cut in enumerate(cuts):
-        sheet.paste(cut, (ROW, (2 * number + 1) * ROW))
-    return any(is_framed_stamp(joined(line).text) for line in ocr.read(sheet, 300, ocr.BLOCK).lines)

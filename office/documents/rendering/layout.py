@@ -86,6 +86,18 @@ def _cut(row: Line) -> Iterator[Line]:
     yield line
 
 
+def turned(lines: list[Line], degrees: int, width: float, height: float) -> list[Line]:
+    """Return where lines are once a page of this size is turned clockwise."""
+    for _ in range(degrees % 360 // 90):
+        lines = [[_quarter_turned(word, height) for word in line] for line in lines]
+        width, height = height, width
+    return lines
+
+
+def _quarter_turned(word: Box, height: float) -> Box:
+    return Box(word.text, height - word.bottom, word.left, height - word.top, word.right, word.font)
+
+
 def beside_labels(lines: list[Line], fields: list[Box]) -> list[Line]:
     """Move the values of form fields, which a page holds last, to where they are read."""
     if not fields:

@@ -28,6 +28,7 @@ class Made(Struct, frozen=True, kw_only=True):
     height: int = 0
     picture: bytes = b""
     thumbnail: bytes = b""
+    tiles: list[list[bytes]] = []  # in rows; only where `picture` is too coarse, as for a map
     paragraphs: list[list[Word]] = []
     scanned: bool = False
     blurred: bool = False

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import cmath
 import math
-import re
 import subprocess
 import unicodedata
+from collections import Counter
 from io import BytesIO
 from itertools import groupby, pairwise
 from statistics import median
@@ -15,13 +15,17 @@ from typing import NamedTuple
 from PIL import Image
 
 from hub.meeting.base import Refused
-from office.documents.rendering.layout import Box, Line, lines_of
+from office.documents.rendering.layout import Box, Line, joined, lines_of
 from office.documents.rendering.messages import ENDED_FROM_OUTSIDE
 from office.documents.rendering.pictures import dark, paper_of
+from office.documents.rendering.shapes import print_on
 
 SECONDS = 120
 SURE = 60  # of 100: tesseract's own confidence in a word
-COLUMN, BLOCK, ORIENTATION = 4, 6, 0  # its modes
+VERY_SURE = 85
+COLUMN, BLOCK = 4, 6  # its modes
+ROW = 44  # the height at which a single line is read
+SAMPLE_INCHES = 2
 
 
 class Reading(NamedTuple):
@@ -34,6 +38,11 @@ class Reading(NamedTuple):
     @property
     def is_poor(self) -> bool:
         return self.unsure > max(self.sure / 3, 5)
+
+    @property
+    def is_doubtful(self) -> bool:
+        """Whether the picture may lie sideways or upside down."""
+        return self.unsure >= self.sure / 4
 
 
 def read_page(picture: Image.Image, dpi: int) -> Reading:
@@ -65,20 +74,81 @@ def _slant(picture: Image.Image) -> float:
 
 
 def read(picture: Image.Image, dpi: int, mode: int) -> Reading:
+    rows = _words(picture, dpi, mode)
+    groups = [[*own] for _, own in groupby(rows, lambda row: row[2:5])]
+    sure = sum(float(row[10]) >= SURE for own in groups if not _is_vertical(own) for row in own)
+    return Reading(
+        [part for own in groups for part in lines_of(_line(own))], sure, len(rows) - sure
+    )
+
+
+def read_rows(cuts: list[Image.Image]) -> list[str]:
+    """Read pictures of a line each on one sheet: tesseract takes longer to start than to read."""
+    if not cuts:
+        return []
+    sizes = [(max(cut.width * ROW // cut.height, 1), ROW) for cut in cuts]
+    sheet = Image.new("L", (max(sizes)[0] + 2 * ROW, (2 * len(cuts) + 1) * ROW), 255)
+    for number, (cut, size) in enumerate(zip(cuts, sizes, strict=True)):
+        sheet.paste(cut.resize(size, Image.Resampling.LANCZOS), (ROW, (2 * number + 1) * ROW))
+    lines = [joined(line) for line in read(sheet, 300, BLOCK).lines]
+    return [
+        " ".join(line.text for line in lines if (line.middle - ROW / 2) // (2 * ROW) == number)
+        for number in range(len(cuts))
+    ]
+
+
+def upright_turn(picture: Image.Image, dpi: int) -> int:
+    """Return the clockwise turn in which a sample of a page reads best.
+
+    tesseract's own detection gives up on a page of few lines.
+    """
+    sample = _densest_print(picture, dpi)
+    if sample is None:
+        return 0
+    step = sample.height + ROW
+    sheet = Image.new("L", (step, 4 * step), paper_of(sample))
+    for quarter in range(4):
+        sheet.paste(sample.rotate(-90 * quarter), (ROW // 2, quarter * step + ROW // 2))
+    letters = Counter[int]()
+    for row in _words(sheet, dpi, BLOCK):
+        if float(row[10]) >= VERY_SURE and len(row[11]) > 1:
+            letters[(int(row[7]) + int(row[9]) // 2) // step] += len(row[11])
+    best = max(range(4), key=letters.__getitem__)
+    return 90 * best if letters[best] > letters[0] + 5 else 0
+
+
+def _densest_print(picture: Image.Image, dpi: int) -> Image.Image | None:
+    factor, side = round(dpi / 75), min(SAMPLE_INCHES * dpi, *picture.size)
+    shapes = print_on(dark(picture).reduce(factor))
+    # Each shape counts for the four overlapping squares that hold it.
+    squares = Counter(
+        (2 * left * factor // side - across, 2 * top * factor // side - down)
+        for left, top, _, _ in shapes
+        for across, down in ((0, 0), (0, 1), (1, 0), (1, 1))
+    )
+    if not squares:
+        return None
+    column, row = (max(at, 0) for at in squares.most_common(1)[0][0])
+    x, y = (
+        min(column * side // 2, picture.width - side),
+        min(row * side // 2, picture.height - side),
+    )
+    return picture.crop((x, y, x + side, y + side))
+
+
+def _words(picture: Image.Image, dpi: int, mode: int) -> list[list[str]]:
+    """Return the rows of tesseract's table that describe words."""
     table = _tesseract(picture, dpi, mode, "-l", "vie", "-c", "tessedit_create_tsv=1")
     if table is None:
         raise Refused("pipeline.too_big")  # pixels can't be damaged
     rows = [row for row in (line.split("\t") for line in table.splitlines()) if row[0] == "5"]
-    rows = [row for row in rows if row[11].strip(" |_")]  # rules of tables are no words
-    lines = [_line([*own]) for _, own in groupby(rows, lambda row: row[2:5])]
-    sure = sum(float(row[10]) >= SURE for row in rows)
-    return Reading([part for line in lines for part in lines_of(line)], sure, len(rows) - sure)
+    return [row for row in rows if row[11].strip(" |_")]  # rules of tables are no words
 
 
-def upright_turn(picture: Image.Image, dpi: int) -> int:
-    """Return by how many degrees a picture seems to need turning clockwise."""
-    found = re.search(r"Rotate: (\d+)", _tesseract(picture, dpi, ORIENTATION) or "")
-    return int(found[1]) if found else 0
+def _is_vertical(rows: list[list[str]]) -> bool:
+    """tesseract reads a line that runs downwards with confidence, but the page needs turning."""
+    width, height = (sum(int(row[column]) for row in rows) for column in (8, 9))
+    return height > width and any(len(row[11]) > 2 for row in rows)
 
 
 def _line(rows: list[list[str]]) -> Line:

@@ -2,75 +2,88 @@
 
 from __future__ import annotations
 
-import re
+from contextlib import nullcontext
+from io import BytesIO
 from typing import TYPE_CHECKING
 
-from pypdfium2 import raw
+from PIL import Image
 
-from office.documents.rendering import ocr, pictures
-from office.documents.rendering.frames import has_framed_stamp
-from office.documents.rendering.layout import Box, Line, beside_labels, joined, paragraphs_of
+from office.documents.rendering import ocr, pictures, scans
+from office.documents.rendering.frames import has_inked_stamp
+from office.documents.rendering.layout import Box, Line, beside_labels, paragraphs_of, turned
 from office.documents.rendering.messages import Made
+from office.documents.rendering.objects import PageObjects
 from office.documents.rendering.repainting import hide_old_fonts, repaint
 from office.documents.rendering.stamps import has_stamp
 from office.documents.rendering.text_layer import in_unicode, lines_on
-from office.kit.old_fonts import readable_words
+from office.documents.rendering.tiling import tile_scale, tiles_of
 
 if TYPE_CHECKING:
     import pypdfium2 as pdfium
-    from PIL import Image
 
-    from office.documents.content import Word
     from office.kit.old_fonts import Passage
 
-FEW_WORDS = 60  # a digital signature or a scanner's footer, not the page's text
 OCR_SIDES = (2339, 3508)  # A4's long side at 200 and 300 dpi
 A4_INCHES = 11.69
-_GARBLED = re.compile("[\ufffd\ue000-\uf8ff]")
 
 
 def made_of(page: pdfium.PdfPage, sample: list[Passage], with_ocr: bool, fields: list[Box]) -> Made:
     """Look at a page and return it, or only that it is stamped."""
     size = page.get_size()
-    lines = in_unicode(lines_on(page), sample)
-    if has_stamp(lines):
+    lines = typed = in_unicode(lines_on(page), sample)
+    if has_stamp(typed):
         return Made(stamped=True)
-    images = list(page.get_objects([raw.FPDF_PAGEOBJ_IMAGE], max_depth=4))
-    picture = _picture(page, lines)
-    scanned, blurred = _needs_ocr(lines, images, size, picture), False
+    objects, old_fonts = PageObjects(page), hide_old_fonts(page)
+    scale, has_graphics = pictures.scale_for(*size), bool(objects.images) or objects.has_outlines
+    picture = graphics = _drawn(page, scale)
+    if old_fonts:
+        repaint(picture, typed, old_fonts, scale)
+    if has_graphics and typed:
+        graphics = _graphics(page, objects, typed, scale)
+    scanned, blurred, turn = scans.needs_ocr(typed, objects, graphics, scale), False, 0
     if scanned and with_ocr:
-        reading, turn = _recognised(page, images)
+        reading, turn = _recognised(page, objects, typed)
         if has_stamp(reading.lines, recognised=True):
             return Made(stamped=True)
-        picture, size = picture.rotate(-turn, expand=True), size[::-1] if turn % 180 else size
-        lines = _merged(reading.lines, [] if turn else lines)
-        blurred = reading.is_poor or (not reading.sure and not lines and bool(images))
-    if with_ocr and (images or scanned) and has_framed_stamp(picture):
+        lines = scans.merged(turned(reading.lines, -turn, *_turned(size, turn)), typed, objects)
+        blurred = reading.is_poor or (not reading.sure and not lines and bool(objects.images))
+    if (
+        with_ocr
+        and (has_graphics or scanned)
+        and _is_stamped(graphics, {0, turn, objects.text_turn})
+    ):
         return Made(stamped=True)
-    lines = beside_labels(lines, fields)
-    return _finished(picture, paragraphs_of(lines, *size), bool(images), scanned, blurred)
-
-
-def _finished(
-    picture: Image.Image, paragraphs: list[list[Word]], images: bool, scanned: bool, blurred: bool
-) -> Made:
+    sharper = tile_scale(size, typed, objects)
+    tiles = tiles_of(page, sharper, turn, typed, old_fonts) if sharper else []
+    if with_ocr and tiles and has_graphics and _has_stamp_in_corner(tiles):
+        return Made(stamped=True)
+    picture = picture.rotate(-turn, expand=True) if turn else picture
+    lines = turned(beside_labels(lines, fields), turn, *size)
     return Made(
         width=picture.width,
         height=picture.height,
-        picture=pictures.encoded(picture, images),
+        picture=pictures.encoded(picture, bool(objects.images)),
         thumbnail=pictures.thumbnail(picture),
-        paragraphs=paragraphs,
+        tiles=tiles,
+        paragraphs=paragraphs_of(lines, *_turned(size, turn)),
         scanned=scanned,
-        blurred=blurred,
+        blurred=blurred and not tiles,  # OCR reads only the large print of a map
     )
 
 
-def _picture(page: pdfium.PdfPage, lines: list[Line]) -> Image.Image:
-    scale, hidden = pictures.scale_for(*page.get_size()), hide_old_fonts(page)
-    picture = _drawn(page, scale)
-    if hidden:
-        repaint(picture, lines, hidden, scale)
-    return picture
+def _turned(size: tuple[float, float], turn: int) -> tuple[float, float]:
+    return (size[1], size[0]) if turn % 180 else size
+
+
+def _is_stamped(graphics: Image.Image, turns: set[int]) -> bool:
+    """A stamp that was added to the file is upright even where the scan is not."""
+    return any(has_inked_stamp(graphics.rotate(-turn, expand=True)) for turn in turns)
+
+
+def _has_stamp_in_corner(tiles: list[list[bytes]]) -> bool:
+    """On the picture of a whole map, a rubber stamp is too small to read."""
+    corners = {tiles[row][column] for row in (0, -1) for column in (0, -1)}
+    return any(has_inked_stamp(Image.open(BytesIO(tile)).convert("RGB")) for tile in corners)
 
 
 def _drawn(page: pdfium.PdfPage, scale: float, *, grey: bool = False) -> Image.Image:
@@ -79,60 +92,29 @@ def _drawn(page: pdfium.PdfPage, scale: float, *, grey: bool = False) -> Image.I
     return picture.convert("L" if grey else "RGB")
 
 
-def _needs_ocr(
-    lines: list[Line],
-    images: list[pdfium.PdfImage],
-    size: tuple[float, float],
-    picture: Image.Image,
-) -> bool:
-    words = [word.text for line in lines for word in line]
-    if not words:
-        return bool(pictures.dark(picture.convert("L").reduce(2)).getbbox())  # not a blank page
-    if sum(bool(_GARBLED.search(word)) for word in words) > len(words) / 4:
-        return True
-    if sum(map(_area, images)) < size[0] * size[1] / 2:
-        return False
-    # Copiers lay the result of an English OCR over a Vietnamese page.
-    return len(words) < FEW_WORDS or readable_words(" ".join(words)) < len(words) / 5
+def _graphics(
+    page: pdfium.PdfPage, objects: PageObjects, typed: list[Line], scale: float, grey: bool = False
+) -> Image.Image:
+    """Draw a page without the text that is already known: a signature may lie over a stamp."""
+    with nullcontext() if not typed or scans.is_garbled(typed) else objects.without_text():
+        return _drawn(page, scale, grey=grey)
 
 
-def _area(image: pdfium.PdfObject) -> float:
-    """Return how much of the page an image covers, through the forms that hold it."""
-    area, holder = 1.0, image
-    while holder is not None:
-        a, b, c, d, _, _ = holder.get_matrix().get()
-        area, holder = area * abs(a * d - b * c), holder.container
-    return area
-
-
-def _recognised(page: pdfium.PdfPage, images: list[pdfium.PdfImage]) -> tuple[ocr.Reading, int]:
+def _recognised(
+    page: pdfium.PdfPage, objects: PageObjects, typed: list[Line]
+) -> tuple[ocr.Reading, int]:
     """Read a page at its scan's own resolution; return its lines in points, and its turn."""
-    native = max((max(image.get_px_size()) for image in images), default=0)
+    native = max((max(image.get_px_size()) for image in objects.images), default=0)
     side = min(max(native, OCR_SIDES[0]), OCR_SIDES[1])
     scale, dpi = side / max(page.get_size()), round(side / A4_INCHES)
-    picture = _drawn(page, scale, grey=True)
+    picture = _graphics(page, objects, typed, scale, grey=True)
     reading, turn = ocr.read_page(picture, dpi), 0
-    if reading.is_poor and (tried := ocr.upright_turn(picture, dpi)):
-        turned = ocr.read_page(picture.rotate(-tried, expand=True), dpi)
-        reading, turn = (turned, tried) if turned.sure > reading.sure else (reading, 0)
+    if reading.is_doubtful and (tried := ocr.upright_turn(picture, dpi)):
+        other = ocr.read_page(picture.rotate(-tried, expand=True), dpi)
+        reading, turn = (other, tried) if other.sure > reading.sure else (reading, 0)
     lines = [[_scaled(word, 1 / scale) for word in line] for line in reading.lines]
     return reading._replace(lines=lines), turn
 
 
 def _scaled(word: Box, by: float) -> Box:
     return Box(word.text, word.left * by, word.top * by, word.right * by, word.bottom * by)
-
-
-def _merged(recognised: list[Line], typed: list[Line]) -> list[Line]:
-    """Keep a few typed lines, which are surer than OCR of the same place."""
-    words = [word.text for line in typed for word in line]
-    if len(words) >= FEW_WORDS or any(map(_GARBLED.search, words)):
-        return recognised
-    taken = [joined(line) for line in typed]
-    free = ([word for word in line if not _is_within(word, taken)] for line in recognised)
-    return [*filter(None, free), *typed]
-
-
-def _is_within(word: Box, lines: list[Box]) -> bool:
-    centre = (word.left + word.right) / 2
-    return any(line.is_level_with(word) and line.left < centre < line.right for line in lines)

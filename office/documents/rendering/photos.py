@@ -2,17 +2,22 @@
 
 from __future__ import annotations
 
+import math
 from io import BytesIO
 from typing import IO
 
 import pypdfium2 as pdfium
-from PIL import Image, ImageOps, ImageSequence
+from PIL import ExifTags, Image, ImageOps, ImageSequence
 
 from hub.meeting.base import Refused
 from office.documents.rendering.pdf import MOST_PAGES
+from office.documents.rendering.tiling import A3_SIDE
 
 A4_POINTS, A4_PIXELS = 842, 3508  # of its long side, at 300 dpi
 MOST_PIXELS = 80_000_000
+MOST_MAP_PIXELS = 145_000_000  # A0 at 300 dpi
+A0_POINTS, A0_PIXELS = 3370, 9400  # at 200 dpi
+MAP_PIXELS = 5000  # more than A3 has at 300 dpi
 _FORMATS = ("PNG", "JPEG", "GIF", "TIFF", "WEBP")
 
 
@@ -20,16 +25,44 @@ def bind(source: IO[bytes], target: IO[bytes]) -> None:
     Image.MAX_IMAGE_PIXELS = None  # ours is checked for each sheet, after a JPEG is scaled down
     source.seek(0)
     with Image.open(source, formats=_FORMATS) as photo, pdfium.PdfDocument.new() as bound:
-        photo.draft(None, (A4_PIXELS * 2 // 3,) * 2)
+        points = _long_side(photo)  # before `draft` changes the size
+        if points > A4_POINTS:
+            factor = math.ceil(max(photo.size) / A0_PIXELS)
+            photo.draft(None, (photo.width // factor or 1, photo.height // factor or 1))
+        else:
+            photo.draft(None, (A4_PIXELS * 2 // 3,) * 2)
         # The other frames of a GIF or a phone's JPEG are no pages.
         for sheet in ImageSequence.Iterator(photo) if photo.format == "TIFF" else [photo]:
-            if sheet.width * sheet.height > MOST_PIXELS or len(bound) >= MOST_PAGES:
+            points = _long_side(sheet) if photo.format == "TIFF" else points
+            is_map = points > A4_POINTS
+            if (
+                sheet.width * sheet.height > (MOST_MAP_PIXELS if is_map else MOST_PIXELS)
+                or len(bound) >= MOST_PAGES
+            ):
                 raise Refused("pipeline.too_big")
-            _add(bound, _on_paper(sheet))
+            paper = _on_paper(_reduced(sheet), A0_PIXELS) if is_map else _on_paper(sheet, A4_PIXELS)
+            _add(bound, paper, points)
         bound.save(target)
 
 
-def _on_paper(sheet: Image.Image) -> Image.Image:
+def _long_side(sheet: Image.Image) -> float:
+    """Return the long side of a sheet's page in points: A4's, unless it is a map."""
+    dpi, pixels = float(sheet.info.get("dpi", (0, 0))[0]), max(sheet.size)
+    exif = sheet.getexif().get_ifd(ExifTags.IFD.Exif) if "exif" in sheet.info else {}
+    if pixels <= A4_PIXELS or ExifTags.Base.ExposureTime in exif:
+        return A4_POINTS  # a camera's dpi says nothing of the paper
+    if dpi >= 99:
+        return points if (points := pixels * 72 / dpi) > A3_SIDE else A4_POINTS
+    return A0_POINTS if pixels > MAP_PIXELS else A4_POINTS  # 72 and 96 are mere defaults
+
+
+def _reduced(sheet: Image.Image) -> Image.Image:
+    """Shrink a map before it is copied: memory has no room for two."""
+    factor = math.ceil(max(sheet.size) / A0_PIXELS)
+    return sheet.reduce(factor) if factor > 1 and sheet.mode in ("L", "RGB") else sheet
+
+
+def _on_paper(sheet: Image.Image, pixels: int) -> Image.Image:
     across, down = (float(dots) for dots in sheet.info.get("dpi", (0, 0)))
     if sheet.mode.startswith("I;16"):
         sheet = sheet.point(lambda grey: grey / 256)
@@ -39,12 +72,13 @@ def _on_paper(sheet: Image.Image) -> Image.Image:
     sheet = sheet.convert("L" if sheet.mode in ("1", "L") else "RGB")
     if down and 1.5 < across / down < 2.5:  # a fax has half as many lines as dots
         sheet = sheet.resize((sheet.width, round(sheet.height * across / down)))
-    sheet.thumbnail((A4_PIXELS, A4_PIXELS))
-    return ImageOps.exif_transpose(sheet)
+    sheet.thumbnail((pixels, pixels))
+    ImageOps.exif_transpose(sheet, in_place=True)
+    return sheet
 
 
-def _add(bound: pdfium.PdfDocument, sheet: Image.Image) -> None:
-    width, height = (side * A4_POINTS / max(sheet.size) for side in sheet.size)
+def _add(bound: pdfium.PdfDocument, sheet: Image.Image, points: float) -> None:
+    width, height = (side * points / max(sheet.size) for side in sheet.size)
     sheet.save(content := BytesIO(), "JPEG", quality=88)
     content.seek(0)
     image = pdfium.PdfImage.new(bound)

@@ -30,14 +30,19 @@ def hide_old_fonts(page: pdfium.PdfPage) -> set[str]:
     return hidden
 
 
-def repaint(picture: Image.Image, lines: list[Line], fonts: set[str], scale: float) -> None:
+def repaint(
+    picture: Image.Image, lines: list[Line], fonts: set[str], scale: float, top: int = 0
+) -> None:
+    """`top` is where the picture begins on the page, in pixels."""
     from office.kit.letters import letters
 
     plain, bold = (ImageFont.truetype(letters("serif", weight), SIZE) for weight in (400, 700))
     for word in (word for line in lines for word in line if word.font in fonts):
+        if word.bottom * scale < top or word.top * scale > top + picture.height:
+            continue
         font = bold if "Bold" in word.font else plain
         ink = Image.new("L", (int(font.getlength(word.text)) + 2, sum(font.getmetrics())))
         ImageDraw.Draw(ink).text((0, 0), word.text, 255, font)
         size = (word.right - word.left) * scale, word.height * scale
         fitted = ink.resize((int(size[0]) + 1, int(size[1]) + 1), Image.Resampling.LANCZOS)
-        picture.paste("black", (round(word.left * scale), round(word.top * scale)), fitted)
+        picture.paste("black", (round(word.left * scale), round(word.top * scale) - top), fitted)

@@ -45,6 +45,17 @@ def pdf_of(*pages: str | Image.Image, password: str = "") -> bytes:
     return bytes(pdf.output())
 
 
+def map_pdf(size: tuple[int, int] = (3370, 2384), points: float = 6) -> bytes:
+    """Return a map with 11 by 11 labels, of which "Thửa 161" is in the middle."""
+    pdf = blank_pdf()
+    pdf.add_page(format=size)
+    pdf.set_font_size(points)
+    for at in range(121):
+        x, y = (at % 11 + 0.5) * size[0] / 11, (at // 11 + 0.5) * size[1] / 11
+        pdf.text(x, y, f"Thửa {101 + at} rộng {700 + at} m2")
+    return bytes(pdf.output())
+
+
 def scan(lines: Sequence[str] = PROSE, slant: float = 0.6) -> Image.Image:
     """Return an A4 sheet at 150 dpi."""
     require("tesseract")

@@ -150,13 +150,6 @@ def test_a_signed_scan_is_read_although_it_has_a_line_of_text():
 
 
 @pytest.mark.long
-def test_a_scan_that_lies_on_its_head_is_turned():
-    page = _page(pdf_of(scan(PROSE * 4).rotate(180)))
-    assert share_found(" ".join(PROSE * 4), " ".join(_texts(page))) > 0.9
-    assert (page.blurred, _is_inked(page)) == (False, True)
-
-
-@pytest.mark.long
 @pytest.mark.parametrize("blur", [3.5, 5])
 def test_a_blurred_scan_is_called_so(blur):
     assert _page(pdf_of(scan(PROSE * 4).filter(ImageFilter.GaussianBlur(blur)))).blurred

@@ -1,11 +1,15 @@
 """A secrecy stamp is found, typed or inked; words about secrets are left alone."""
 
 import io
+from pathlib import Path
 
 import pytest
-from PIL import ImageFilter
+from fontTools.pens.svgPathPen import SVGPathPen
+from fontTools.pens.transformPen import TransformPen
+from fontTools.ttLib import TTFont
+from PIL import Image, ImageFilter
 
-from office.documents.rendering.frames import has_framed_stamp
+from office.documents.rendering.frames import has_inked_stamp
 from office.documents.rendering.layout import Box
 from office.documents.rendering.stamps import has_stamp
 from office.documents.rendering.tasks import Tasks
@@ -13,6 +17,7 @@ from tests.machine import require
 from tests.office.documents.pipeline.samples import (
     BLACK,
     RED,
+    SERIF,
     blank_pdf,
     pdf_of,
     saved,
@@ -86,7 +91,7 @@ def test_ocr_may_mistake_the_accents():
     ],
 )
 def test_a_rubber_stamp_is_found(text, ink, slant, more):
-    assert has_framed_stamp(stamped(scan(), text, ink, slant, **more))
+    assert has_inked_stamp(stamped(scan(), text, ink, slant, **more))
 
 
 @pytest.mark.slow
@@ -94,7 +99,7 @@ def test_other_rubber_stamps_are_left_alone():
     sheet = scan()
     for number, text in enumerate(("HỎA TỐC", "DỰ THẢO", "BẢO MẬT", "MẬT ĐỘ", "MẶT TRẬN")):
         sheet = stamped(sheet, text, (RED, BLACK)[number % 2], number, (150, 700 + 120 * number))
-    assert not has_framed_stamp(sheet)
+    assert not has_inked_stamp(sheet)
 
 
 @LONG
@@ -104,13 +109,49 @@ def test_a_stamp_on_a_grey_scan_is_found(frame):
     assert _is_stamped(pdf_of(sheet))
 
 
-@pytest.mark.slow
-def test_a_picture_of_a_stamp_on_a_typed_page_is_found():
+def _typed_with(picture: Image.Image, width: float) -> bytes:
     made = blank_pdf()
     made.add_page()
+    made.text(70, 105, "Số: 12/BC-UBND")
+    made.image(io.BytesIO(saved(picture, "PNG")), 60, 90, width)
+    return bytes(made.output())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("text", "ink", "frame", "width"),
+    [
+        ("TỐI MẬT", RED, 4, 140),
+        ("MẬT", BLACK, 0, 120),
+        ("TUYỆT MẬT", BLACK, 2, 450),
+        pytest.param("MẬT", RED, 0, 100, marks=LONG),
+        pytest.param("MẬT", BLACK, 3, 140, marks=LONG),
+    ],
+)
+def test_a_picture_of_a_stamp_on_a_typed_page_is_found(text, ink, frame, width):
+    stamp = stamped(Image.new("RGBA", (280, 70)), text, ink, at=(5, 5), frame=frame)
+    assert _is_stamped(_typed_with(stamp, width))
+
+
+@pytest.mark.slow
+def test_a_picture_of_words_about_honey_is_no_stamp():
+    label = Image.new("RGB", (280, 300), "white")
+    for text, y in (("MẬT", 0), ("ONG", 40), ("BẢO MẬT", 120), ("LUẬT", 220)):
+        label = stamped(label, text, BLACK, at=(5, y), frame=0)
+    assert not _is_stamped(_typed_with(label, 140))
+
+
+@pytest.mark.slow
+def test_a_stamp_whose_letters_are_outlines_is_found():
+    made, font = blank_pdf(), TTFont(io.BytesIO(Path(SERIF.format("Bold")).read_bytes()))
+    made.add_page()
     made.text(70, 200, "Báo cáo tình hình")
-    stamp = stamped(scan(), "TỐI MẬT").crop((130, 200, 380, 300))
-    made.image(io.BytesIO(saved(stamp, "PNG")), 60, 90, 120)
+    pen = SVGPathPen(glyphs := font.getGlyphSet())
+    for letter, x in zip("MẬT", (0, 20, 35), strict=True):
+        glyphs[font.getBestCmap()[ord(letter)]].draw(TransformPen(pen, (0.01, 0, 0, -0.01, x, 25)))
+    path = f'<path d="{pen.getCommands()}"/>'
+    svg = f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 60 40">{path}</svg>'
+    made.image(io.BytesIO(svg.encode()), 70, 90, 60, 40)
     assert _is_stamped(bytes(made.output()))
 
 
