@@ -51,6 +51,17 @@ pages = Table(
     sqlite_autoincrement=True,
 )
 
+# A sharper picture of a page such as a map, in parts of one size. `x` and `y` count from 1.
+tiles = Table(
+    "rendition_tile",
+    office,
+    Column("rendition", ForeignKey(renditions.c.id), primary_key=True),
+    Column("page", Integer, primary_key=True),
+    Column("y", Integer, primary_key=True),
+    Column("x", Integer, primary_key=True),
+    Column("picture", ForeignKey(files.c.digest), nullable=False, index=True),
+)
+
 documents = Table(
     "document",
     office,

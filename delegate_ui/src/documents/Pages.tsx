@@ -7,9 +7,9 @@ import type { Version } from "../../../hub/client/documents/shelf.ts";
 import { say } from "../../../hub/client/documents/words.ts";
 import { Key } from "../../../hub/client/parts/Key.tsx";
 import { theme } from "../../../hub/client/theme.ts";
-import { ZOOM_STEP, abreast, pageBeside, pagesShown, sideBySide, step, wide } from "./layout.ts";
+import { abreast, pageBeside, pagesShown, sideBySide, step, wide } from "./layout.ts";
 import { type Reader, ZOOM } from "./reader.ts";
-import { keepInStep } from "./scrolling.ts";
+import { keepInStep, zoomStep } from "./scrolling.ts";
 
 interface PagesProps { reader: Reader; version: Version; over: (page: number) => ComponentChildren }
 
@@ -54,9 +54,9 @@ export function PageKeys({ reader }: { reader: Reader }): JSX.Element {
     <div class="rd-keys">
       <Key look="plain" icon="back" off={off(pageBeside(reader, -1) !== undefined)} onPress={() => step(reader, -1)}><span class="rd-word">{say("reader.previous_page")}</span></Key>
       <div>
-        <Key look="bare" icon="minus" label={say("reader.smaller")} off={off(zoom > ZOOM.least)} onPress={() => reader.zoomTo(zoom / ZOOM_STEP)} />
+        <Key look="bare" icon="minus" label={say("reader.smaller")} off={off(zoom > ZOOM.least)} onPress={() => zoomStep(reader, -1)} />
         <Key look="plain" onPress={() => reader.zoomTo(1)}>{Math.round(zoom * 100)} %<span class="vh">{say("reader.fit")}</span></Key>
-        <Key look="bare" icon="plus" label={say("reader.larger")} off={off(zoom < ZOOM.most)} onPress={() => reader.zoomTo(zoom * ZOOM_STEP)} />
+        <Key look="bare" icon="plus" label={say("reader.larger")} off={off(zoom < reader.mostZoom.value)} onPress={() => zoomStep(reader, 1)} />
         {wide.value && <Key look="plain" pressed={abreast.value === 2} onPress={both}>{say("reader.two_pages")}</Key>}
       </div>
       <Key look="plain" icon="next" iconLast off={off(pageBeside(reader, 1) !== undefined)} onPress={() => step(reader, 1)}><span class="rd-word">{say("reader.next_page")}</span></Key>

@@ -36,6 +36,8 @@ interface Position {
   readonly jumps: ReadonlySignal<number>;
   /** 1 is the width of the screen. */
   readonly zoom: Signal<number>;
+  /** The limit of `zoom`, which is higher on a map. */
+  readonly mostZoom: ReadonlySignal<number>;
   /** Goes somewhere on another's behalf; opens the reader if need be. */
   show(version: number, page: number, y?: number): void;
   /** The person opens a version: at a page, else where a plugin resumes it. */
@@ -74,7 +76,7 @@ export interface Reader extends Position, Shelving {
   plug(plugin: Plugin): void;
 }
 
-export const ZOOM = { least: 0.5, most: 4 } as const;
+export const ZOOM = { least: 0.5, most: 4, perTile: 2.5 } as const;
 
 export function createReader(from: Source): Reader {
   const source = keepingRecent(from);
@@ -103,29 +105,38 @@ function createPosition(plugins: ReadonlySignal<readonly Plugin[]>, loaded: Read
   const asked = signal<Place | undefined>(undefined);
   const place = computed(() => asked.value && within(asked.value, loaded.value));
   const [jumps, zoom] = [signal(0), signal(1)];
+  const mostZoom = computed(() => mostZoomAt(place.value, loaded.value));
   const listeners = new Set<(did: Hand) => void>();
   const byHand = (did: Hand, act: (at: Place | undefined) => void): void => batch(() => untracked(() => {
     for (const listener of listeners) listener(did);
     act(place.value);
   }));
   const show = (version: number, page: number, y = 0): void => batch(() => {
+    const isOtherPage = asked.peek()?.version !== version || place.peek()?.page !== page;
+    if (isOtherPage && zoom.peek() > ZOOM.most) zoom.value = 1; // a map's zoom would show an empty corner
     asked.value = { version, page, y };
     jumps.value = jumps.peek() + 1;
   });
   const resumed = (version: number): Spot => plugins.value.map((plugin) => plugin.resume?.(version)).find(Boolean) ?? { page: 1, y: 0 };
   return {
-    place, jumps, zoom, show, page: computed(() => place.value?.page ?? 1),
+    place, jumps, zoom, mostZoom, show, page: computed(() => place.value?.page ?? 1),
     open: (version, page, y) => byHand("open", () => show(version, page ?? resumed(version).page, page === undefined ? resumed(version).y : y)),
     turn: (page, y) => byHand("turn", (at) => at && show(at.version, page, y)),
     wrote: () => byHand("write", () => undefined),
     scrolled: (y) => byHand("scroll", (at) => { asked.value = at && { ...at, y }; }),
-    zoomTo: (to) => byHand("zoom", () => { zoom.value = Math.min(ZOOM.most, Math.max(ZOOM.least, to)); }),
+    zoomTo: (to) => byHand("zoom", () => { zoom.value = Math.min(mostZoom.value, Math.max(ZOOM.least, to)); }),
     close: () => byHand("close", () => { asked.value = undefined; zoom.value = 1; }),
     onHand(listener) {
       listeners.add(listener);
       return () => void listeners.delete(listener);
     },
   };
+}
+
+/** Both pages of a pair count, since they may lie side by side. */
+function mostZoomAt(place: Place | undefined, version: Version | undefined): number {
+  const pair = place && version?.id === place.version ? version.pages.filter(({ number }) => Math.ceil(number / 2) === Math.ceil(place.page / 2)) : [];
+  return Math.max(ZOOM.most, ...pair.map(({ tiles }) => (tiles?.columns ?? 0) * ZOOM.perTile));
 }
 
 /** An address may name any page. */

@@ -3,8 +3,19 @@
 import { effect } from "@preact/signals";
 import { GRID } from "../../../hub/client/documents/shelf.ts";
 import { type Gestures, type Point, roomIn, watchPinches, watchSwipes } from "./gestures.ts";
-import { ZOOM_STEP, step } from "./layout.ts";
+import { ZOOM_STEP, pagesShown, step } from "./layout.ts";
 import type { Reader } from "./reader.ts";
+
+const MAP_ZOOM_STEP = 1.6;
+/** How each reader on the screen zooms around the middle of its frame. */
+const centredZooms = new WeakMap<Reader, (factor: number) => void>();
+
+/** Text keeps the beginnings of its lines in sight; a map keeps its middle. */
+export function zoomStep(reader: Reader, way: 1 | -1): void {
+  const isMap = pagesShown(reader).some((page) => reader.version.peek()?.pages[page - 1]?.tiles);
+  if (isMap) centredZooms.get(reader)?.(MAP_ZOOM_STEP ** way);
+  else reader.zoomTo(reader.zoom.peek() * ZOOM_STEP ** way);
+}
 
 /** `frame` scrolls, and `sheets` in it holds the pages. Returns what ends it. */
 export function keepInStep(reader: Reader, frame: HTMLElement, sheets: HTMLElement): () => void {
@@ -26,6 +37,11 @@ export function keepInStep(reader: Reader, frame: HTMLElement, sheets: HTMLEleme
   for (const element of [frame, sheets]) watcher.observe(element);
   const stop = effect(() => { void [reader.jumps.value, reader.zoom.value]; follow(); });
   const gestures = gesturesOn(reader, frame, sheets, tell);
+  centredZooms.set(reader, (factor) => {
+    const [view, page] = [frame.getBoundingClientRect(), sheets.getBoundingClientRect()];
+    const middle = { x: view.x + frame.clientWidth / 2, y: view.y + frame.clientHeight / 2 };
+    gestures.pinch(factor, page.height < frame.clientHeight ? { ...middle, y: page.y + page.height / 2 } : middle, middle);
+  });
   watchSwipes(frame, gestures, signal);
   watchPinches(frame, gestures, signal);
   document.addEventListener("keydown", (event) => gestures.allowed() && onKey(reader, frame, event), { signal });
@@ -60,8 +76,8 @@ function onKey(reader: Reader, frame: HTMLElement, event: KeyboardEvent): void {
     ArrowLeft: !room.left && (() => step(reader, -1)),
     PageDown: atEnd && (() => step(reader, 1)),
     PageUp: frame.scrollTop <= 0 && (() => step(reader, -1)),
-    "+": () => reader.zoomTo(reader.zoom.peek() * ZOOM_STEP),
-    "-": () => reader.zoomTo(reader.zoom.peek() / ZOOM_STEP),
+    "+": () => zoomStep(reader, 1),
+    "-": () => zoomStep(reader, -1),
     "0": () => reader.zoomTo(1),
   };
   const act = acts[event.key];

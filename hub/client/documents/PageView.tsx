@@ -13,6 +13,7 @@ import { useAddress, useLoaded } from "./loading.ts";
 import { photographsOn } from "./photographs.ts";
 import { GRID, type Paragraph, type Source, type Version } from "./shelf.ts";
 import { TextLayer } from "./TextLayer.tsx";
+import { Tiles } from "./Tiles.tsx";
 import { say } from "./words.ts";
 
 export interface PageViewProps {
@@ -21,7 +22,7 @@ export interface PageViewProps {
   page: Version["pages"][number];
   /** No text layer, as on the wall. */
   pictureOnly?: boolean;
-  /** Light letters on a dark page. */
+  /** Light letters on a dark page. A map keeps its colours, which have meanings. */
   night?: boolean;
   children?: ComponentChildren;
 }
@@ -39,7 +40,8 @@ export function PageView({ source, version, page, pictureOnly, night, children }
       class="leaf" role="group" aria-label={say("reader.page", { page: page.number })} aria-busy={address === undefined && !picture.failed}
       data-page={page.number} style={{ aspectRatio: `${page.width} / ${page.height}` }}
     >
-      {address ? <Picture key={address} address={address} night={night === true} /> : <p class="leaf-wait">{say(picture.failed ? "reader.page_failed" : "reader.loading")}</p>}
+      {address ? <Picture key={address} address={address} night={night === true && !page.tiles} /> : <p class="leaf-wait">{say(picture.failed ? "reader.page_failed" : "reader.loading")}</p>}
+      {page.tiles && <Tiles source={source} version={version} page={page.number} grid={page.tiles} />}
       {!pictureOnly && <Words source={source} version={version} page={page} />}
       <div class="leaf-over">{children}</div>
     </div>

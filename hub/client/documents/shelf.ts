@@ -47,11 +47,17 @@ export interface Shelf {
   readonly token: string;
 }
 
+/** A page such as a map also comes in sharper tiles of one size. "3-1" names the third of the first row. */
+export interface TileGrid {
+  readonly columns: number;
+  readonly rows: number;
+}
+
 export interface Version {
   readonly id: number;
   readonly number: number;
   readonly document: DocumentFacts;
-  readonly pages: readonly { number: number; width: number; height: number }[];
+  readonly pages: readonly { number: number; width: number; height: number; tiles?: TileGrid }[];
   readonly outline: readonly { title: string; page: number; y: number; level: number }[];
 }
 
@@ -61,6 +67,7 @@ export interface Source {
   version(id: number): Promise<Version>;
   picture(version: number, page: number): Promise<Blob>;
   thumbnail(version: number, page: number): Promise<Blob>;
+  tile(version: number, page: number, name: string): Promise<Blob>;
   words(version: number, page: number): Promise<readonly Paragraph[]>;
   opened(version: number, token: string): Promise<void>;
 }
@@ -106,6 +113,7 @@ export function hubSource(door: "seat" | "desk" | "wall"): Source {
     version: async (id) => (await get(`/versions/${id}`)).json(),
     picture: async (version, page) => (await get(pageOf(version, page))).blob(),
     thumbnail: async (version, page) => (await get(`${pageOf(version, page)}/thumbnail`)).blob(),
+    tile: async (version, page, name) => (await get(`${pageOf(version, page)}/tiles/${name}`)).blob(),
     words: async (version, page) => (await get(`${pageOf(version, page)}/words`)).json(),
     opened: async (version, token) => {
       const body = new URLSearchParams({ token });

@@ -13,6 +13,7 @@ from office.documents.dossiers import paths
 from office.documents.dossiers.dossier import asked_version, show_dossier
 from office.documents.dossiers.tables import returns
 from office.documents.filing import address, move
+from office.documents.page_tiles import delete_tiles
 from office.documents.pipeline.erasing import discard
 from office.documents.rules import State
 from office.documents.tables import documents, pages, renditions, versions
@@ -125,7 +126,8 @@ def _empty_rendition(connection: Connection, row: Version) -> list[str]:
     empty: dict[str, object] = {"source": None, "pdf": None, "pages": 0, "outline": []}
     connection.execute(renditions.update().filter_by(id=row.rendition).values(empty))
     pictures = (digest for page in gone for digest in (page.picture, page.thumbnail))
-    return sorted(filter(None, {row.source, row.pdf, *pictures}))
+    tiles = delete_tiles(connection, row.rendition)
+    return sorted(filter(None, {row.source, row.pdf, *pictures, *tiles}))
 
 
 RETURN = Question("return", (State.SUBMITTED, State.APPROVED), _return)

@@ -15,6 +15,7 @@ from office.documents.content import GRID, Word
 from office.documents.dossiers.folders import papers_where
 from office.documents.dossiers.showing import pending, show_page
 from office.documents.fulltext.tables import page_terms
+from office.documents.page_tiles import tile_grids
 from office.documents.tables import pages, versions
 from office.kit.files.content import send_file
 from office.kit.search.rules import Query, marked, parse, tidy_query
@@ -40,11 +41,13 @@ def read(ask: Ask) -> Response:
         number = max(1, min(wanted, found.pages))
         own = select(pages).filter_by(rendition=found.rendition, number=number)
         page = connection.execute(own).first()
+        tiles = tile_grids(connection, found.rendition).get(number)
         its = findable(reader_of(ask)) & (versions.c.document == found.document)
         paper = papers_where(connection, its)[0]
         changes = changes_of(connection, [row.id for row in paper.versions])
     about = {"paper": paper, "changes": changes, "names": accounts.names(ask.site.doors)}
     shown = {"number": number, "page": page, "boxes": _boxes(query, page), "grid": GRID}
+    shown |= {"tiles": tiles, "enlarged": bool(tiles and ask.query.get("enlarged"))}
     sought = {"typed": typed, "hits": hits, "pieces": marked(query, (page and page.text) or "")}
     roles = _roles(ask, found.session)
     step = pending(roles, [paper] if paper.latest.id == found.id else [])

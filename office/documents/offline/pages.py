@@ -17,6 +17,7 @@ from hub.web.rendering import dressed
 from hub.web.visit import set_copies
 from office.documents.access import readable, reader_of, version_for
 from office.documents.offline import rules
+from office.documents.page_tiles import tile_digests, tile_grids
 from office.documents.shelf.answers import as_json, for_scripts
 from office.documents.tables import pages
 from office.kit.files.content import read_kept
@@ -78,19 +79,28 @@ def pack(ask: Ask) -> Response:
             pages.c.rendition == found.rendition, pages.c.number >= id_in(ask.path["page"])
         )
         rows = connection.execute(wanted.order_by("number").limit(PACK)).all()
+        tiled, tiles = tile_grids(connection, found.rendition), dict[str, str]()
+        if first := next((row.number for row in rows if row.number in tiled), None):
+            rows = [row for row in rows if row.number <= first]  # one map fills a pack
+            tiles = tile_digests(connection, found.rendition, first)
     if not rows or found.session != reader.session or not rules.may_keep(found.offline, meeting):
         raise Refused("doors.no_page")
-    answer = _as_form(_parts(ask, rows))
+    answer = _as_form(_parts(ask, rows, tiles))
     answer.headers["x-pause"] = f"{_TURNS.pause_after(len(answer.body), meeting):.3f}"
     return answer
 
 
-def _parts(ask: Ask, rows: Sequence[Row[Any]]) -> Iterator[tuple[str, bytes]]:
+def _parts(
+    ask: Ask, rows: Sequence[Row[Any]], tiles: dict[str, str]
+) -> Iterator[tuple[str, bytes]]:
+    """`tiles` are those of the last page."""
     settings = ask.site.doors.settings
     for row in rows:
         yield f"{row.number}/picture", read_kept(settings, row.picture)
         yield f"{row.number}/thumbnail", read_kept(settings, row.thumbnail)
         yield f"{row.number}/words", json.encode(row.paragraphs)
+    for name, digest in tiles.items():
+        yield f"{rows[-1].number}/tiles/{name}", read_kept(settings, digest)
 
 
 def _as_form(parts: Iterable[tuple[str, bytes]]) -> Response:

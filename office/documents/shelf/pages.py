@@ -13,6 +13,7 @@ from hub.meeting.base import Refused
 from hub.web.rendering import reason
 from hub.web.visit import form_token
 from office.documents.access import findable, reader_of, version_for
+from office.documents.page_tiles import tile_digests, tile_grids
 from office.documents.rules import State
 from office.documents.shelf.answers import as_json, for_scripts
 from office.documents.shelf.listing import described, shelf_of, withdrawal_of
@@ -49,6 +50,10 @@ def version(ask: Ask) -> Response:
             raise
         sizes = select(*pages.c["number", "width", "height"]).filter_by(rendition=found.rendition)
         made = [dict(row) for row in connection.execute(sizes.order_by("number")).mappings()]
+        grids = tile_grids(connection, found.rendition)
+    for page in made:
+        if grid := grids.get(page["number"]):
+            page["tiles"] = grid
     facts = {"id": found.id, "number": found.number, "document": described(found)}
     return as_json({**facts, "pages": made, "outline": found.outline})
 
@@ -61,6 +66,16 @@ def picture(ask: Ask) -> Response:
 @for_scripts
 def thumbnail(ask: Ask) -> Response:
     return picture_of(ask, _page(ask, "thumbnail"))
+
+
+@for_scripts
+def tile(ask: Ask) -> Response:
+    with ask.site.office.connect() as connection:
+        rendition = asked_version(connection, ask).rendition
+        digest = tile_digests(connection, rendition, id_in(ask.path["page"])).get(ask.path["tile"])
+    if digest is None:
+        raise Refused("doors.no_page")
+    return picture_of(ask, digest)
 
 
 @for_scripts

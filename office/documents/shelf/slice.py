@@ -16,6 +16,7 @@ SLICE = Slice(
         Page(f"{VERSION}/opened", READERS, post=pages.opened, doors=SEAT_DOOR),
         Page(PAGE, READERS, get=pages.picture, doors=SEAT_DOOR),
         Page(f"{PAGE}/thumbnail", READERS, get=pages.thumbnail, doors=SEAT_DOOR),
+        Page(PAGE + "/tiles/{tile}", READERS, get=pages.tile, doors=SEAT_DOOR),
         Page(f"{PAGE}/words", READERS, get=pages.words, doors=SEAT_DOOR),
     ]
 )

@@ -9,15 +9,16 @@ from pathlib import Path
 from typing import Any
 
 from PIL import Image, ImageDraw, ImageFont
-from sqlalchemy import Engine
+from sqlalchemy import Engine, select
 
 from db.engine import write
 from hub.auth.audit import By
 from hub.settings import Settings
 from office.documents.content import GRID, Word
 from office.documents.filing import Facts, add_document, add_version, address, issue, move
+from office.documents.page_tiles import replace_tiles
 from office.documents.rules import State
-from office.documents.tables import documents, pages, renditions
+from office.documents.tables import documents, pages, renditions, versions
 from office.kit.changes import Change, change
 from office.kit.database.engine import open_office
 from office.kit.files.content import save_file
@@ -109,6 +110,13 @@ class Papers:
         """Set the issuer's rule for copies on tablets."""
         with self.change() as c:
             c.update(documents, self.documents[version], offline=offline)
+
+    def tile(self, version: int, page: int) -> None:
+        """Make a map of a page, with two rows of three tiles."""
+        rows = [[self._keep(drawn(f"Ô {x}-{y}")[0]) for x in (1, 2, 3)] for y in (1, 2)]
+        with write(self.office) as connection:
+            rendition = connection.scalar(select(versions.c.rendition).filter_by(id=version))
+            replace_tiles(connection, rendition, page, rows)
 
     def _filed(self, c: Change, document: int, version: int, issued: bool) -> int:
         if issued:

@@ -23,15 +23,16 @@ type Pages = Omit<Source, "shelf" | "opened">;
 function keptOr(other: Pages): Pages {
   const from = (version: number) => (listed.peek().has(version) ? vault.peek() : undefined);
   const json = <T>(version: number, name: string) => from(version)?.json<T>(`${version}/${name}`).catch(() => undefined);
-  const picture = (part: "picture" | "thumbnail") => async (version: number, page: number): Promise<Blob> => {
-    const bytes = await from(version)?.read(`${version}/${page}/${part}`).catch(() => undefined);
-    return bytes ? new Blob([bytes], { type: "image/webp" }) : other[part](version, page);
+  const picture = async (version: number, name: string): Promise<Blob | undefined> => {
+    const bytes = await from(version)?.read(`${version}/${name}`).catch(() => undefined);
+    return bytes && new Blob([bytes], { type: "image/webp" });
   };
   return {
     version: async (id) => (await json<Version>(id, "version")) ?? other.version(id),
     words: async (id, page) => (await json<Paragraph[]>(id, `${page}/words`)) ?? other.words(id, page),
-    picture: picture("picture"),
-    thumbnail: picture("thumbnail"),
+    picture: async (id, page) => (await picture(id, `${page}/picture`)) ?? other.picture(id, page),
+    thumbnail: async (id, page) => (await picture(id, `${page}/thumbnail`)) ?? other.thumbnail(id, page),
+    tile: async (id, page, name) => (await picture(id, `${page}/tiles/${name}`)) ?? other.tile(id, page, name),
   };
 }
 
@@ -90,5 +91,5 @@ async function keptNow(): Promise<Shelf> {
 /** The offline page's source. Each shelf applies the time limits anew. */
 export function copiesAlone(): Source {
   const none = (): Promise<never> => Promise.reject(new Gone("not kept"));
-  return { ...keptOr({ version: none, picture: none, thumbnail: none, words: none }), shelf: () => keptNow().catch(() => NOTHING), opened: noteOpened };
+  return { ...keptOr({ version: none, picture: none, thumbnail: none, tile: none, words: none }), shelf: () => keptNow().catch(() => NOTHING), opened: noteOpened };
 }

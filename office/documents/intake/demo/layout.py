@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 LEFT, TOP, WIDTH, AUTHOR = 30, 22, 163, 66  # millimetres
 SIZE, LINE = 12.5, 7
 PROVINCE = " tỉnh Hương Giang"
+LAND_USES = (("đất lúa", "#fffc8c"), ("đất ở", "#ffd0ff"), ("đất rừng", "#b4ffb4"))
 _HEADING = re.compile(r"Điều \d+\.|[IVX]+\. |\d\. [^.:]{1,40}$")
 _CENTRED = re.compile(r"QUYẾT NGHỊ|Kính gửi|\(Kèm theo")
 
@@ -34,7 +35,22 @@ def typeset(sample: Sample, opening: date, now: int) -> bytes:
         (_table if is_table else _paragraphs)(paper, list(lines))
     if sample.kind is not Kind.ANNEX:
         _signature(paper, sample)
+    if sample.map_title:
+        _parcel_map(paper, sample.map_title)
     return paper.done()
+
+
+def _parcel_map(paper: Paper, title: str) -> None:
+    """Add an A1 sheet whose labels can be read only when it is enlarged."""
+    paper.add_page(format=(841, 594))
+    _centred(paper, title, 36, LEFT, 780)
+    paper.set_font(SERIF, size=6)
+    for number in range(13 * 10):
+        x, y = LEFT + number % 13 * 60, 55 + number // 13 * 50
+        use, colour = LAND_USES[number * number // 7 % len(LAND_USES)]
+        with paper.local_context(fill_color=colour):
+            paper.rect(x, y, 60, 50, style="DF")
+        paper.text(x + 14, y + 25, f"Thửa {number + 1}: {use}, {700 + number * 37 % 99} m²")
 
 
 def _letterhead(paper: Paper, sample: Sample, day: date | None) -> None:

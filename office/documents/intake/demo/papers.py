@@ -27,6 +27,7 @@ class Sample(msgspec.Struct, frozen=True, kw_only=True):
     issued: bool = True
     opened: int = 0
     waits: bool = False
+    map_title: str = ""  # of a parcel map on its last page
 
     def day(self, opening: date) -> date | None:
         """Return its date in a session that opens on this day; a draft has none."""

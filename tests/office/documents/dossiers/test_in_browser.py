@@ -71,6 +71,21 @@ def test_the_clerk_issues_to_most_of_a_group_and_withdraws(
     assert [on_tablet(office.visitor(who, Door.SEAT)) for who in ("A5", "A13")] == [[1, 2], []]
 
 
+@pytest.mark.long
+def test_a_click_enlarges_that_part_of_a_map(
+    context: BrowserContext, office: Secretariat, papers: Papers
+) -> None:
+    papers.tile(version := papers.add(), 1)
+    page = signed_in(context, office.opens(programme()), "C1")
+    page.goto(f"/office/documents/versions/{version}")
+    look_at(page, "dossiers_map")
+    press(page, "a[href$='#tile-3-2']")
+    expect(page.locator("#tile-3-2")).to_be_in_viewport()
+    expect(page.locator("#tile-3-2")).to_have_js_property("naturalWidth", 640)
+    expect(page.locator("#tile-1-1")).not_to_be_in_viewport()
+    look_at(page, "dossiers_map_enlarged")
+
+
 def every_screen(page: Page, papers: Papers) -> Iterator[str]:
     page.goto(LIST)
     yield "empty"

@@ -4,7 +4,7 @@ import pytest
 
 from hub.auth.doors import Door
 from office.documents.rules import Kind
-from tests.office.documents.papers import TEXT, Papers
+from tests.office.documents.papers import TEXT, Papers, drawn
 from tests.office.secretariat import Secretariat, Visitor
 
 
@@ -36,6 +36,20 @@ def test_a_delegate_reads_what_is_issued_and_it_counts_as_opened_once_they_say_s
         assert delegate.browser.post(f"{at}/opened", data={"token": token}).status_code == 204
     shelf = delegate.browser.get("/shelf").json()
     assert [document["versions"][0]["opened"] for document in shelf["documents"]] == [True, False]
+
+
+def test_the_tiles_of_a_map_go_to_its_readers_only(office: Secretariat, papers: Papers) -> None:
+    own, theirs = papers.add(), papers.add(TEXT[:1], to=["A2"])
+    papers.tile(own, 2)
+    papers.tile(theirs, 1)
+    get, at = office.opens().visitor("A5", Door.SEAT).browser.get, f"/shelf/versions/{own}"
+    grids = [page.get("tiles") for page in get(at).json()["pages"]]
+    assert grids == [None, {"columns": 3, "rows": 2}, None]
+    assert get(f"{at}/pages/2/tiles/3-1").content == drawn("Ô 3-1")[0]
+    assert get(f"{at}/pages/2/tiles/1-3").status_code == 404
+    assert get(f"/shelf/versions/{theirs}/pages/1/tiles/1-1").status_code == 404
+    pack = get(f"{at}/packs/1").content
+    assert (pack.count(b'name="2/tiles/'), b'name="3/picture"' in pack) == (6, False)
 
 
 def test_only_whoever_had_a_withdrawn_version_learns_why_and_which_one_stands(

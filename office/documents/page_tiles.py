@@ -1,0 +1,44 @@
+"""Stores and finds the tiles in which a large page is shown when it is enlarged."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from sqlalchemy import func, select
+
+from office.documents.tables import tiles
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
+
+def replace_tiles(
+    connection: Connection, rendition: int, page: int, rows: list[list[str]]
+) -> list[str]:
+    """Set a page's tiles, given as rows of digests; return the digests it had before."""
+    key = {"rendition": rendition, "page": page}
+    earlier = delete_tiles(connection, **key)
+    for y, row in enumerate(rows, 1):
+        new = [{**key, "y": y, "x": x, "picture": digest} for x, digest in enumerate(row, 1)]
+        connection.execute(tiles.insert(), new)
+    return earlier
+
+
+def delete_tiles(connection: Connection, rendition: int, page: int | None = None) -> list[str]:
+    """Delete the tiles of a page, or of all pages; return their digests."""
+    own = tiles.delete().filter_by(rendition=rendition)
+    own = own if page is None else own.filter_by(page=page)
+    return [*connection.scalars(own.returning(tiles.c.picture))]
+
+
+def tile_grids(connection: Connection, rendition: int) -> dict[int, dict[str, int]]:
+    """Return the numbers of columns and rows of each page that has tiles."""
+    sizes = select(tiles.c.page, func.max(tiles.c.x), func.max(tiles.c.y))
+    own = connection.execute(sizes.where(tiles.c.rendition == rendition).group_by(tiles.c.page))
+    return {page: {"columns": columns, "rows": rows} for page, columns, rows in own}
+
+
+def tile_digests(connection: Connection, rendition: int, page: int) -> dict[str, str]:
+    """Return a page's tiles by their names: "3-1" is the third of the first row."""
+    own = connection.execute(select(tiles).filter_by(rendition=rendition, page=page))
+    return {f"{tile.x}-{tile.y}": tile.picture for tile in own}
