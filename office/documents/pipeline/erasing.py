@@ -15,6 +15,7 @@ from hub.clock import machine_time
 from office.documents.content import Remark
 from office.documents.dossiers.bundle.keeping import drop_bundles
 from office.documents.notes.tables import notes
+from office.documents.page_tiles import delete_tiles
 from office.documents.pipeline.tables import erasures, unfinished
 from office.documents.pipeline.traces import forget_name, overwrite_deleted
 from office.documents.tables import pages, renditions, versions
@@ -102,7 +103,8 @@ def _erase_rows(c: Change, row: Row[Any], page: int | None) -> set[str]:
     erased = renditions.update().filter_by(id=row.id).values(state="erased", **empty)
     c.connection.execute(erased.values(remarks=to_builtins([why])))
     c.insert(erasures, rendition=row.id, page=page)
-    return {digest for one in gone for digest in (one.picture, one.thumbnail)}
+    tiles = delete_tiles(c.connection, row.id)
+    return {digest for one in gone for digest in (one.picture, one.thumbnail)}.union(tiles)
 
 
 def _finish(office: Engine, settings: Settings, job: int, left: dict[str, Any]) -> None:

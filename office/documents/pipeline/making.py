@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from contextlib import contextmanager, suppress
 from io import BytesIO
+from itertools import chain
 from tempfile import TemporaryFile
 from time import monotonic
 from typing import IO, TYPE_CHECKING, Any
@@ -14,6 +15,7 @@ from db.engine import write
 from hub.auth.keys import load_key
 from hub.meeting.base import Refused
 from office.documents.content import Remark
+from office.documents.page_tiles import replace_tiles
 from office.documents.pipeline import parts, results, viruses
 from office.documents.pipeline.children import child_with
 from office.documents.pipeline.converting import Bench, convert
@@ -136,8 +138,10 @@ class Making:
 
     def _publish(self, number: int, page: Made, with_ocr: bool) -> None:
         pictures = self._save(BytesIO(page.picture)), self._save(BytesIO(page.thumbnail))
-        with self._keeping(*pictures) as connection:
+        tiles = [[self._save(BytesIO(tile)) for tile in row] for row in page.tiles]
+        with self._keeping(*pictures, *chain(*tiles)) as connection:
             earlier = results.add_page(connection, self._id, number, page, pictures, with_ocr)
+            earlier += replace_tiles(connection, self._id, number, tiles)
         discard(self._job.office, self._job.settings, earlier)
 
     def _erase(self, page: int) -> None:
