@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import re
+import shutil
 from typing import IO, TYPE_CHECKING, NamedTuple
 
 from hub.meeting.base import Refused
 from office.documents.content import Remark
 from office.documents.pipeline import libre_office, parts
 from office.documents.rendering.messages import Survey
+from office.documents.rendering.packages import Prepared
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -22,6 +24,16 @@ OFFICE = {
     **dict.fromkeys(("xlsx", "xls", "ods"), parts.CALC),
     **dict.fromkeys(("pptx", "ppt", "odp"), parts.IMPRESS),
 }
+# What an office file may hold and its PDF does not, in the order of the remarks.
+REMOVED = (
+    "changes",
+    "comments",
+    "hidden_text",
+    "hidden_sheets",
+    "hidden_cells",
+    "hidden_slides",
+    "notes",
+)
 
 
 class Bench(NamedTuple):
@@ -59,27 +71,50 @@ def _from_office(bench: Bench, type: str, password: str) -> Converted:
         if parts.CONTAINER in lacking:
             raise Refused(parts.CONTAINER.key)
         raise Refused("pipeline.part_missing", command=parts.command_for(lacking))
-    locked = bench.child.ask(bool, "prepare", type)
-    suffix, password = "docx" if type == "ooxml" else type, password if locked else ""
-    if not libre_office.convert(bench.source, suffix, bench.made, "pdf", password):
-        wrong = "pipeline.wrong_password" if password else "pipeline.password"
-        raise Refused(wrong if locked else "pipeline.crashed")
+    file = bench.child.ask(Prepared, "prepare", type)
+    had_password = file.locked and bool(password)
+    if file.type == "ooxml":
+        file = _decrypt(bench, file, password)
+    removed = {*file.removed, *_export(bench, file, "pdf", password)}
     survey = bench.child.ask(Survey, "open", False)
-    remarks = _remarks(bool(password), survey)
+    remarks = _remarks(had_password, survey)
+    remarks += [Remark(f"pipeline.removed_{kind}") for kind in REMOVED if kind in removed]
     if survey.encodings:  # without the old fonts, the pictures show Western letters
-        _retype(bench, suffix, password)
+        _retype(bench, file, password)
         survey = bench.child.ask(Survey, "open", False)
     return Converted(False, survey, remarks)
 
 
-def _retype(bench: Bench, suffix: str, password: str) -> None:
+def _export(bench: Bench, file: Prepared, to: str, password: str = "") -> list[str]:
+    """Run LibreOffice, and return the kinds of content that it removed."""
+    password = password if file.locked else ""
+    result = libre_office.convert(
+        bench.source, file.type, bench.made, to, password, file.may_hide_text
+    )
+    if not result.succeeded:
+        wrong = "pipeline.wrong_password" if password else "pipeline.password"
+        raise Refused(wrong if file.locked else "pipeline.crashed")
+    return result.removed
+
+
+def _decrypt(bench: Bench, file: Prepared, password: str) -> Prepared:
+    """Replace the source by the package within it, so that it is cleaned like any other."""
+    _export(bench, file, "decrypted", password)
+    bench.made.seek(0)
+    bench.source.seek(0)
+    bench.source.truncate()
+    with open(bench.source.fileno(), "wb", closefd=False) as copy:
+        shutil.copyfileobj(bench.made, copy)
     bench.still_wanted()
-    if not libre_office.convert(bench.source, suffix, bench.made, "flat", password):
-        raise Refused("pipeline.crashed")
+    return bench.child.ask(Prepared, "prepare", file.type)
+
+
+def _retype(bench: Bench, file: Prepared, password: str) -> None:
+    bench.still_wanted()
+    _export(bench, file, "flat", password)
     bench.child.ask(object, "retype")
     bench.still_wanted()
-    if not libre_office.convert(bench.source, "xml", bench.made, "pdf"):
-        raise Refused("pipeline.crashed")
+    _export(bench, Prepared("xml"), "pdf")
 
 
 def _remarks(unlocked: bool, survey: Survey) -> list[Remark]:

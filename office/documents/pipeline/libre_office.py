@@ -4,25 +4,42 @@ from __future__ import annotations
 
 import os
 from pathlib import Path
-from subprocess import DEVNULL, Popen
-from typing import IO
+from subprocess import Popen
+from typing import IO, NamedTuple
 
 from office.documents.pipeline.children import limited
 from office.documents.pipeline.jail import jailed
 
 SECONDS = 300
-PROFILE = Path(__file__).with_name("profile")  # with the macro that does the work
-_SCRIPT = """cat >"in.$1" && cp -r --no-preserve=mode /profile profile &&
+PROFILE = Path(__file__).with_name("profile")  # with the macros that do the work
+_REPORT_BYTES = 1024
+# LibreOffice's own messages are dropped, because they may quote the file.
+_SCRIPT = """cat >"in.$1" && mkdir removed && cp -r --no-preserve=mode /profile profile &&
 soffice --headless --norestore --nolockcheck -env:UserInstallation=file:///tmp/profile \
-    "macro:///Standard.Convert.Main($1,$2)" >&2 && cat out"""
+    "macro:///Standard.Convert.Main($1,$2,$3)" >/dev/null 2>&1 && cat out && ls removed >&2"""
 
 
-def convert(source: IO[bytes], suffix: str, made: IO[bytes], to: str, password: str = "") -> bool:
-    """Write a file as "pdf", or as "flat" OpenDocument; False if LibreOffice could not."""
+class Result(NamedTuple):
+    succeeded: bool
+    removed: list[str]  # kinds of content, such as "comments"
+
+
+def convert(
+    source: IO[bytes],
+    suffix: str,
+    made: IO[bytes],
+    to: str,
+    password: str = "",
+    may_hide_text: bool = True,
+) -> Result:
+    """Write a file as "pdf" or "flat" OpenDocument, or encrypted Open XML as "decrypted"."""
     source.seek(0)
     made.seek(0)
     made.truncate()
-    with open(os.memfd_create("password"), "r+b", 0) as secret:  # any user sees a command line
+    with (
+        open(os.memfd_create("password"), "r+b", 0) as secret,  # any user sees a command line
+        open(os.memfd_create("report"), "r+b", 0) as report,
+    ):
         secret.write(f"{password}\n".encode())
         secret.seek(0)
         given = (
@@ -33,17 +50,21 @@ def convert(source: IO[bytes], suffix: str, made: IO[bytes], to: str, password: 
             str(secret.fileno()),
             "/tmp/password",
         )
-        command = jailed("sh", "-c", _SCRIPT, "sh", suffix, to, given=given)
-        return _run(command, source, made, secret.fileno()) == 0
+        command = jailed("sh", "-c", _SCRIPT, "sh", suffix, to, str(may_hide_text), given=given)
+        code = _run(command, source, made, report, secret.fileno())
+        report.seek(0)
+        return Result(code == 0, report.read(_REPORT_BYTES).decode(errors="replace").split())
 
 
-def _run(command: list[str], source: IO[bytes], made: IO[bytes], secret: int) -> int:
+def _run(
+    command: list[str], source: IO[bytes], made: IO[bytes], report: IO[bytes], secret: int
+) -> int:
     with (
         Popen(
             command,
             stdin=source,
             stdout=made,
-            stderr=DEVNULL,  # it may quote the file
+            stderr=report,
             pass_fds=[secret],
             env={
                 "PATH": os.environ.get("PATH", os.defpath)

@@ -1,29 +1,85 @@
-"""Looks into an office file before LibreOffice gets it."""
+"""Checks and cleans the copy of an office file before LibreOffice gets it."""
 
 from __future__ import annotations
 
+import re
 import struct
-from typing import IO
+from contextlib import suppress
+from typing import IO, NamedTuple
 from zipfile import ZipFile
 
 from hub.meeting.base import Refused
+from office.documents.rendering.cleaning.archive import Archive
+from office.documents.rendering.cleaning.docx import clean_docx
+from office.documents.rendering.cleaning.excel import clean_xlsx, freeze_xls_formulas
+from office.documents.rendering.cleaning.odf import clean_odf
+from office.documents.rendering.cleaning.pptx import clean_pptx
+from office.documents.rendering.cleaning.word_fields import freeze_doc_fields, freeze_rtf_fields
 
 UNPACKED = 1024 << 20
 UNPACKED_XML = 150 << 20  # a tree takes ten times the memory of its text
 LONGEST_TEXT = 10 << 20
 _FILE_PASS = 0x2F
+_HIDDEN_TEXT = {"doc": rb"\x3c\x08[\x01\x81]", "rtf": rb"\\v1?\b"}  # sprmCFVanish, and \v
+_OPEN_XML = {"docx": clean_docx, "xlsx": clean_xlsx, "pptx": clean_pptx}
+_ZIPPED = (*_OPEN_XML, "odt", "ods", "odp")
 
 
-def prepare(file: IO[bytes], type: str) -> bool:
-    """Refuse what unpacks to too much, put a text file into UTF-8; say whether it is encrypted."""
+class Prepared(NamedTuple):
+    type: str
+    locked: bool = False
+    may_hide_text: bool = False  # then LibreOffice looks for it, which takes time
+    removed: tuple[str, ...] = ()  # kinds of content, such as "comments"
+
+
+def prepare(file: IO[bytes], type: str) -> Prepared:
+    """Refuse what unpacks to too much, and clean in place what is not encrypted."""
+    if type == "ooxml":  # once decrypted, it shows which of the three it is
+        from office.kit.files.sniffing import type_of
+
+        if (type := type_of(file)) not in (*_OPEN_XML, "ooxml"):
+            raise Refused("pipeline.damaged")
     file.seek(0)
-    if type == "txt":
-        _recode(file)
     if type in ("doc", "xls"):
-        return _is_encrypted_binary(file, type)
-    if type in ("docx", "xlsx", "pptx", "odt", "ods", "odp"):
-        return _check_package(file)
-    return type == "ooxml"
+        locked = _is_encrypted_binary(file, type)
+    else:
+        locked = _check_package(file) if type in _ZIPPED else type == "ooxml"
+    if locked:
+        return Prepared(type, locked=True, may_hide_text=True)
+    removed = tuple(sorted(_clean(file, type)))
+    return Prepared(type, may_hide_text=_may_hide_text(file, type), removed=removed)
+
+
+def _may_hide_text(file: IO[bytes], type: str) -> bool:
+    file.seek(0)
+    if type == "odt":
+        with ZipFile(file) as package:
+            return Archive(package).contains(r"(content|styles)\.xml", ":display=.none")
+    return type in _HIDDEN_TEXT and bool(re.search(_HIDDEN_TEXT[type], file.read()))
+
+
+def _clean(file: IO[bytes], type: str) -> set[str]:
+    file.seek(0)
+    match type:
+        case "txt":
+            _recode(file)
+        case "rtf":
+            # LibreOffice does not know the mark of moved text, and would show it in both places.
+            _overwrite(file, re.sub(rb"\\mvf1?\b", rb"\\deleted", freeze_rtf_fields(file.read())))
+        case "doc" | "xls":
+            # LibreOffice opens containers that are too flawed for olefile to write to.
+            with suppress(OSError, ValueError):
+                (freeze_doc_fields if type == "doc" else freeze_xls_formulas)(file)
+    return _clean_package(file, type) if type in _ZIPPED else set()
+
+
+def _clean_package(file: IO[bytes], type: str) -> set[str]:
+    with ZipFile(file) as package:
+        archive = Archive(package)
+        removed = _OPEN_XML[type](archive) if type in _OPEN_XML else clean_odf(archive, type)
+        if archive.changed:
+            _overwrite(file, archive.repack())
+    return removed
 
 
 def _check_package(file: IO[bytes]) -> bool:
@@ -61,6 +117,11 @@ def _recode(file: IO[bytes]) -> None:
         text = decode(content)
     except Unreadable:  # lost letters spoil a table, but a reader can guess them
         text = unicode_text(content)
+    _overwrite(file, text.encode("utf-8-sig"))
+
+
+def _overwrite(file: IO[bytes], content: bytes) -> None:
     file.seek(0)
     file.truncate()
-    file.write(text.encode("utf-8-sig"))
+    while content:  # an unbuffered file reports a full disk only at the next write
+        content = content[file.write(content) :]

@@ -63,12 +63,12 @@ def test_a_cell_has_the_font_of_its_column_and_a_letter_may_lie_in_two_runs():
 def test_a_file_with_a_password_is_known_as_such_and_keeps_its_name(suffix):
     file = io.BytesIO((LOCKED / f"locked.{suffix}").read_bytes())
     assert name_for(f"a.{suffix}", type := type_of(file)) == f"a.{suffix}"
-    assert packages.prepare(file, type)
+    assert packages.prepare(file, type).locked
 
 
 def test_what_unpacks_to_too_much_is_refused(monkeypatch):
     file = io.BytesIO(docx_of("một"))
-    assert not packages.prepare(file, "docx")
+    assert not packages.prepare(file, "docx").locked
     monkeypatch.setattr(packages, "UNPACKED_XML", 1000)
     with pytest.raises(Refused, match="inflated"):
         packages.prepare(file, "docx")

@@ -1,0 +1,1 @@
+"""Edits a copy of an office file where LibreOffice would lose what was saved or show too much."""

@@ -1,0 +1,179 @@
+"""Accepts the tracked changes of a DOCX, and removes its comments and hidden text.
+
+LibreOffice can't be left to do it: it ignores deleted cells, and these marks in grouped shapes.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from office.documents.rendering.cleaning.archive import (
+    attribute,
+    descendants,
+    local_name,
+    qualified,
+    remove,
+    replace,
+    switch,
+)
+from office.documents.rendering.cleaning.word_fields import freeze_docx_fields
+
+if TYPE_CHECKING:
+    from office.documents.rendering.cleaning.archive import Archive, Element
+
+_TEXT_PARTS = r"word/(?!styles|numbering|settings|webSettings|fontTable|comments)[^/]+\.xml"
+_REVISIONS = (
+    *("ins", "del", "moveFrom", "moveTo", "cellIns", "cellDel", "cellMerge", "numberingChange"),
+    *(f"move{way}Range{end}" for way in ("From", "To") for end in ("Start", "End")),
+    *(f"{owner}Change" for owner in ("rPr", "pPr", "sectPr", "tblPr", "tblPrEx", "trPr", "tcPr")),
+    "tblGridChange",
+)
+_COMMENTS = ("commentReference", "commentRangeStart", "commentRangeEnd")
+_MARKS = (*_REVISIONS, *_COMMENTS, "vanish", "hidden", "sdt", "fldChar", "fldSimple")
+_NEEDS_CLEANING = rf":(?:(?:{'|'.join(_MARKS)})\b|docPr [^<>]*hidden=)"
+_OBJECTS = ("drawing", "pict", "object", "sym", "footnoteReference", "endnoteReference")
+_STYLE_DEPTH = 50  # styles may inherit in a circle
+
+
+def clean_docx(archive: Archive) -> set[str]:
+    """Return the kinds of content that were removed."""
+    styles, removed = HiddenStyles(archive), set[str]()
+    for name, root in archive.trees(_TEXT_PARTS, "" if styles.exist else _NEEDS_CLEANING):
+        found = {
+            "comments": _remove_comments(root),
+            "changes": _accept_changes(root),
+            "hidden_text": remove_hidden(root, styles),
+        }
+        removed.update(kind for kind in found if found[kind])
+        if freeze_docx_fields(root) or any(found.values()):
+            archive.changed[name] = root
+    if removed and "word/document.xml" in archive.changed:
+        _remove_unused_notes(archive, "footnote")
+        _remove_unused_notes(archive, "endnote")
+    return removed
+
+
+def _remove_comments(root: Element) -> bool:
+    remove(*(marks := descendants(root, *_COMMENTS)))
+    return bool(marks)
+
+
+def _accept_changes(root: Element) -> bool:
+    marks, joined = descendants(root, *_REVISIONS), []
+    for mark in marks:
+        parent = mark.getparent()
+        match local_name(mark), local_name(parent):
+            case ("del", "trPr") | ("cellDel", "tcPr"):
+                _remove_from_table(parent.getparent())
+            case "del" | "moveFrom", "rPr" if local_name(parent.getparent()) == "pPr":
+                joined.append(parent.getparent().getparent())
+            case "ins" | "moveTo", _:
+                replace(mark, *mark)
+        remove(mark)
+    for paragraph in joined:
+        _join_with_next(paragraph)
+    return bool(marks)
+
+
+def _remove_from_table(element: Element) -> None:
+    """Remove a cell or a row, and then a row or a table that has none left."""
+    if local_name(element) not in ("tc", "tr"):  # the mark is among former properties
+        return
+    owner = next(element.iterancestors("{*}tr", "{*}tbl"), None)
+    remove(element)
+    if owner is not None and not descendants(owner, "tc"):
+        _remove_from_table(owner)
+        remove(owner)
+
+
+def _join_with_next(paragraph: Element) -> None:
+    following = next(paragraph.itersiblings("{*}p", "{*}tbl", "{*}sdt"), None)
+    if following is not None and local_name(following) == "p":
+        start = len(following.findall("{*}pPr"))
+        following[start:start] = [child for child in paragraph if local_name(child) != "pPr"]
+        remove(paragraph)
+    elif not _has_content(paragraph):  # a cell needs a last paragraph, but not its number
+        remove(*paragraph.findall("{*}pPr"))
+
+
+def _has_content(element: Element) -> bool:
+    has_text = any((text.text or "").strip() for text in element.iter("{*}t"))
+    return has_text or bool(descendants(element, *_OBJECTS))
+
+
+class HiddenStyles:
+    """Knows which styles hide their text."""
+
+    def __init__(self, archive: Archive) -> None:
+        roots = [root for _, root in archive.trees(r"word/styles\d*\.xml", "vanish")]
+        styles = [style for root in roots for style in descendants(root, "style")]
+        self._styles = {attribute(style, "styleId"): style for style in styles}
+        self._hidden = set(filter(self._hides, self._styles))
+        self.exist = bool(self._hidden)
+
+    def hide(self, owner: Element) -> bool:
+        """Say whether a run is hidden or, given a paragraph's properties, its end mark."""
+        if (own := switch(owner.find("{*}rPr/{*}vanish"))) is not None or not self.exist:
+            return bool(own)
+        used = [owner.find("{*}rPr/{*}rStyle")]
+        for tag, path in (("{*}p", "{*}pPr/{*}pStyle"), ("{*}tbl", "{*}tblPr/{*}tblStyle")):
+            used.append(next(owner.iterancestors(tag), owner).find(path))
+        return any(attribute(style, "val") in self._hidden for style in used)
+
+    def _hides(self, name: str) -> bool:
+        for _ in range(_STYLE_DEPTH):
+            if (style := self._styles.get(name)) is None:
+                break
+            if (hidden := switch(style.find("{*}rPr/{*}vanish"))) is not None:
+                return hidden
+            name = attribute(style.find("{*}basedOn"), "val")
+        return False
+
+
+def remove_hidden(root: Element, styles: HiddenStyles) -> bool:
+    """Remove a part's hidden runs, rows and shapes; say whether they held anything."""
+    shapes = [one for one in root.iter("{*}docPr") if one.get("hidden") in ("1", "true")]
+    drawings = [shape.getparent().getparent() for shape in shapes]
+    found = any(list(drawing.iter("{*}t", "{*}blip", "{*}chart")) for drawing in drawings)
+    remove(*drawings)
+    if not styles.exist and not descendants(root, "vanish", "hidden"):
+        return found
+    rows = [row for row in descendants(root, "tr") if _is_hidden_row(row, styles)]
+    for row in rows:
+        _remove_from_table(row)
+    runs = [run for run in root.iter("{*}r") if styles.hide(run) and _has_content(run)]
+    for run in runs:
+        remove(*(one for one in run if local_name(one) not in ("rPr", "fldChar", "instrText")))
+    for paragraph, run in {next(run.iterancestors("{*}p"), root): run for run in runs}.items():
+        # With a hidden space, a hidden paragraph takes no line and still counts in its list.
+        if not _has_content(paragraph):
+            run.append(space := run.makeelement(qualified(run, "t")))
+            space.text = "\N{NO-BREAK SPACE}"
+    return found or bool(rows or runs)
+
+
+def _is_hidden_row(row: Element, styles: HiddenStyles) -> bool:
+    marks = (paragraph.find("{*}pPr") for paragraph in descendants(row, "p"))
+    marked = switch(row.find("{*}trPr/{*}hidden"))
+    if not marked and not all(mark is not None and styles.hide(mark) for mark in marks):
+        return False
+    runs = list(filter(_has_content, descendants(row, "r")))
+    return bool(runs) and all(map(styles.hide, runs))
+
+
+def _remove_unused_notes(archive: Archive, kind: str) -> None:
+    """LibreOffice finds a note by its position, so an unused one would take the next's place."""
+    references = descendants(archive.changed["word/document.xml"], f"{kind}Reference")
+    for name, root in archive.trees(rf"word/{kind}s\.xml"):
+        notes = {
+            attribute(note, "id"): note
+            for note in descendants(root, kind)
+            if attribute(note, "type", "normal") == "normal"
+        }
+        remove(*notes.values())
+        for number, reference in enumerate(references, min(map(int, notes), default=1)):
+            if (note := notes.get(attribute(reference, "id"))) is not None:
+                root.append(note)
+                note.set(qualified(note, "id"), str(number))
+                reference.set(qualified(note, "id"), str(number))
+        archive.changed[name] = root

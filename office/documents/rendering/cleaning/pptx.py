@@ -1,0 +1,32 @@
+"""Replaces the automatic dates of a PPTX by the text that was saved."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from office.documents.rendering.cleaning.archive import qualified, remove
+
+if TYPE_CHECKING:
+    from office.documents.rendering.cleaning.archive import Archive, Element
+
+_AUTOMATIC = ("datetime", "file", "author")
+
+
+def clean_pptx(archive: Archive) -> set[str]:
+    """Return the kinds of content that LibreOffice leaves out without a sign."""
+    for name, root in archive.trees(r"ppt/slide\w+/[^/]+\.xml", "|".join(_AUTOMATIC)):
+        for field in [one for one in root.iter("{*}fld") if _needs_freezing(one, name)]:
+            field.tag = qualified(field, "r")
+            field.attrib.clear()
+            remove(*field.findall("{*}pPr"))
+            archive.changed[name] = root
+    return {"comments"} if archive.contains(r"ppt/comments/.+\.xml", r"[<:]cm\b") else set()
+
+
+def _needs_freezing(field: Element, part: str) -> bool:
+    value = field.findtext("{*}t", "")
+    if not field.get("type", "").startswith(_AUTOMATIC) or not value or value.startswith("<"):
+        return False  # LibreOffice saves "<date>" in place of a value
+    # Nearly every layout has a placeholder for the date, which no slide shows.
+    is_placeholder = next(field.iterancestors("{*}sp"), field).find(".//{*}ph") is not None
+    return part.startswith("ppt/slides/") or not is_placeholder
