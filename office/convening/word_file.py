@@ -19,6 +19,8 @@ from docx.shared import Mm, Pt
 
 from hub.meeting.base import Refused
 from office.convening.placeholders import AGENDA, BRACKETS, known, name_in, spelled, value_for
+from office.documents.rendering.cleaning.archive import Archive
+from office.documents.rendering.cleaning.docx import HiddenStyles, remove_hidden
 from office.kit.letters import tidied
 from office.kit.tables.words import plain
 
@@ -76,12 +78,18 @@ def filled(
 def _opened(template: bytes) -> Document:
     try:
         with ZipFile(io.BytesIO(template)) as package:
-            unpacked = sum(part.file_size for part in package.infolist())
-        if unpacked <= UNPACKED_LIMIT:
-            return docx.Document(io.BytesIO(template))
+            if sum(part.file_size for part in package.infolist()) <= UNPACKED_LIMIT:
+                return _without_hidden_text(docx.Document(io.BytesIO(template)), package)
     except Exception as broken:  # the readers raise all sorts; a file with macros is refused too
         raise Refused("convening.template_unreadable") from broken
     raise Refused("convening.template_inflated", limit=UNPACKED_LIMIT >> 20)
+
+
+def _without_hidden_text(document: Document, package: ZipFile) -> Document:
+    styles = HiddenStyles(Archive(package))
+    for part in _parts(document):
+        remove_hidden(part, styles)
+    return document
 
 
 def _parts(document: Document) -> list[Element]:

@@ -16,7 +16,7 @@ from office.kit.tables.formats import DAMAGED, signatures
 from office.kit.tables.formats.book import joined
 from office.kit.tables.formats.docx import opened, table_of
 from office.kit.tables.formats.docx_layout import lines_of
-from office.kit.tables.formats.docx_paragraphs import within
+from office.kit.tables.formats.docx_paragraphs import joins_next, within
 from office.kit.tables.formats.markup import child, setting
 from office.kit.tables.formats.package import Package
 from office.kit.tables.limits import FILE_LIMIT, MB
@@ -117,14 +117,16 @@ class Reader:
                 continue
             spans += [span for span in self._paragraphs.read(element) if not span[1].struck]
             marks.update(bookmarks.get(element, {}))
-            if element.find("pPr/rPr/del") is None and element.find("pPr/rPr/moveFrom") is None:
+            if not joins_next(element):
                 yield Text(spans, self._style(element), self._is_centred(element), marks)
                 spans, marks = [], Counter()
             yield from self._pictures_in(element)
         yield Text(spans, "", False, marks)
 
     def _pictures_in(self, element: Element) -> Iterator[Picture | Paragraph]:
-        return filter(None, map(self._picture, within(element, "drawing")))
+        paragraphs = [element] if element.tag == "p" else within(element, "p")
+        runs = (run for one in paragraphs for run in self._paragraphs.shown_runs(one))
+        return filter(None, (self._picture(one) for run in runs for one in within(run, "drawing")))
 
     def _style(self, paragraph: Element) -> str:
         styles = self._paragraphs.styles_of(paragraph)

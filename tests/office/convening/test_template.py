@@ -74,6 +74,13 @@ def test_a_wrong_template_is_told_in_the_clerks_words(make, told):
     assert told in reason("vi", refusal.value)
 
 
+def test_hidden_text_reaches_no_delegate():
+    document = template("[tổ]| nháp [")
+    document.paragraphs[0].runs[1].font.hidden = True
+    assert checked(saved(document), "vi") == ["[tổ]"]
+    assert "nháp" not in words_of(filled(saved(document), {"group": "Tổ 3"}, ROWS, ""))
+
+
 def test_the_excerpt_keeps_line_breaks_and_tabs():
     content = saved(template("[chức vụ]\n[người ký]\tký"))
     assert checked(content, "vi") == ["[chức vụ]\n[người ký] ký"]

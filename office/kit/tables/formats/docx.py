@@ -2,10 +2,17 @@
 
 from __future__ import annotations
 
+from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from office.kit.tables.formats.docx_layout import Block, Table, TableCell, lay_out
-from office.kit.tables.formats.docx_paragraphs import Paragraphs, clear_prompts, within
+from office.kit.tables.formats.docx_paragraphs import (
+    Paragraphs,
+    clear_prompts,
+    joins_next,
+    remove_deleted_cells,
+    within,
+)
 from office.kit.tables.formats.markup import child, setting
 from office.kit.tables.problems import Unreadable
 
@@ -13,7 +20,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
     from xml.etree.ElementTree import Element
 
-    from office.kit.tables.formats.book import Book
+    from office.kit.tables.formats.book import Book, Span
     from office.kit.tables.formats.package import Package
 
 
@@ -30,25 +37,30 @@ def opened(package: Package) -> tuple[Element, Paragraphs]:
     if body.find("altChunk") is not None:
         raise Unreadable("office.import.file_web_page")
     clear_prompts(body)
+    remove_deleted_cells(body)
     return body, Paragraphs(package.linked(main, "styles"), package.linked(main, "numbering"))
 
 
 def _blocks(parent: Element, paragraphs: Paragraphs) -> Iterator[Block]:
-    for element in within(parent, "p", "tbl"):
+    spans: list[Span] = []
+    for element, following in pairwise([*within(parent, "p", "tbl"), parent]):
         if element.tag == "tbl":
             yield table_of(element, paragraphs)
             continue
-        yield paragraphs.read(element)
-        for box in within(element, "txbxContent"):
-            yield from _blocks(box, paragraphs)
+        spans += paragraphs.read(element)
+        if following.tag != "p" or not joins_next(element):
+            yield spans
+            spans = []
+        for run in paragraphs.shown_runs(element):
+            for box in within(run, "txbxContent"):
+                yield from _blocks(box, paragraphs)
 
 
 def table_of(element: Element, paragraphs: Paragraphs) -> Table:
     table, above = Table([]), dict[int, TableCell]()
     for row in within(element, "tr"):
-        if row.find("trPr/del") is None:
-            above = _row(row, above, paragraphs)
-            table.rows.append([cell for cell in above.values() if cell.height == 1])
+        above = _row(row, above, paragraphs)
+        table.rows.append([cell for cell in above.values() if cell.height == 1])
     return table
 
 

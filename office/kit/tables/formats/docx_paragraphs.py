@@ -28,6 +28,21 @@ def within(parent: Element, *tags: str) -> Iterator[Element]:
             yield from within(element, *tags)
 
 
+def remove_deleted_cells(body: Element) -> None:
+    """Remove the rows and cells whose deletion is tracked; their text need not be marked."""
+    for parent in [one for one in body.iter() if one.tag in ("tbl", "tr", "sdtContent")]:
+        parent[:] = [
+            one
+            for one in parent
+            if one.find("trPr/del") is None and one.find("tcPr/cellDel") is None
+        ]
+
+
+def joins_next(paragraph: Element) -> bool:
+    """Say whether the end of a paragraph was deleted."""
+    return any(change.tag in _UNSEEN for change in child(paragraph, "pPr/rPr"))
+
+
 def clear_prompts(body: Element) -> None:
     """Empty the content controls that still say "Click here to enter text"."""
     for control in body.iter("sdt"):
@@ -55,14 +70,25 @@ class Paragraphs:
         font = self._font
         for style in styles:
             font = _font(style, font)
-        spans = [span for run in within(paragraph, "r") if (span := self._span(run, font))[0]]
-        mark = child(paragraph, "pPr/rPr")
-        if not spans and any(change.tag in _UNSEEN for change in mark):
+        spans = [span for run in self.shown_runs(paragraph) if (span := self._span(run, font))[0]]
+        if not spans and joins_next(paragraph):
             return []
         label = self._label([*styles, paragraph])
+        if not spans and self._is_hidden(child(paragraph, "pPr"), _hide(styles)):
+            return []
         if label and spans:
             return [(f"{label} ", spans[0][1]), *spans]
         return [(label, _font(child(paragraph, "pPr"), font))] if label else spans
+
+    def shown_runs(self, paragraph: Element) -> Iterator[Element]:
+        """Yield the runs that are neither deleted nor hidden."""
+        by_style = _hide(self.styles_of(paragraph))
+        return (run for run in within(paragraph, "r") if not self._is_hidden(run, by_style))
+
+    def _is_hidden(self, run: Element, by_paragraph: bool) -> bool:
+        if (own := run.find("rPr")) is None:
+            return by_paragraph
+        return is_on(own, "vanish", by_paragraph or _hide(self._inherited(setting(own, "rStyle"))))
 
     def styles_of(self, paragraph: Element) -> list[Element]:
         """Return a paragraph's style after those it is based on."""
@@ -79,7 +105,7 @@ class Paragraphs:
     def _span(self, run: Element, font: Font) -> Span:
         for owner in (*self._inherited(setting(run, "rPr/rStyle")), run):
             font = _font(owner, font)
-        return "" if is_on(run, "rPr/vanish") else "".join(map(_letters, run)), font
+        return "".join(map(_letters, run)), font
 
     def _label(self, owners: list[Element]) -> str:
         name, depth = "", "0"
@@ -87,6 +113,14 @@ class Paragraphs:
             listed = child(owner, "pPr/numPr")
             name, depth = setting(listed, "numId", name), setting(listed, "ilvl", depth)
         return self._numbering.next_label(name, int(depth))
+
+
+def _hide(styles: list[Element]) -> bool:
+    """Say whether a style, given after those it is based on, hides its text."""
+    hidden = False
+    for style in styles:
+        hidden = is_on(child(style, "rPr"), "vanish", hidden)
+    return hidden
 
 
 def _letters(element: Element) -> str:

@@ -6,6 +6,7 @@ import pytest
 
 from office.kit.tables.formats import open_file
 from office.kit.tables.grid import Area, GridRow
+from tests.office.documents.pipeline.unclean import report
 from tests.office.kit.tables.formats.made import document, package, refusal, saved, values
 
 
@@ -48,6 +49,16 @@ def test_tracked_changes_are_accepted() -> None:
     changes = f"<del>{run('7')}</del><moveFrom>{run('9')}</moveFrom><ins>{run('8')}</ins>"
     rows = table("<trPr><del/></trPr>" + cell("bỏ"), cell("giữ"))
     assert values(word(f"<p>{changes}{run('h30')}</p>{rows}")) == [("8h30",), ("giữ",)]
+
+
+def test_deleted_cells_and_text_hidden_by_a_style_are_not_read() -> None:
+    assert values(report())[:7] == [
+        (line,)
+        for line in ("Heading 50%", "Body 50%", "Stays ", "Moved", "Joined", "Cell 50%", "Box 50%")
+    ]
+    gone = cell("bỏ", "<tcPr><cellDel/></tcPr>")
+    box = f"<p><r><rPr><vanish/></rPr><txbxContent><p>{run('ẩn')}</p></txbxContent></r></p>"
+    assert values(word(box + table(cell("1") + gone + cell("a")))) == [("1", "a")]
 
 
 def test_content_controls_are_read_but_not_their_prompts() -> None:
