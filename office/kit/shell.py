@@ -12,6 +12,7 @@ from hub.auth import accounts
 from hub.catalogue import text
 from hub.meeting.base import HALL
 from hub.meeting.kinds import Stage
+from hub.meeting.people import Role
 from hub.web.manual import INDEX
 from hub.web.rendering import named
 from office.kit.navigation import AreaLink, is_outside, lesser_pages, navigation
@@ -56,6 +57,11 @@ def shell_of(ask: Ask) -> Shell:
 
 
 def _position(ask: Ask) -> str:
+    meeting = ask.site.at_hand()
+    person = meeting.people.get(ask.session.person)
+    # The council's leaders hold no post as such, only lesser ones such as in their delegation.
+    if person and person.title and meeting.roles_of(person.id) & {Role.PRESIDING, Role.PRESIDIUM}:
+        return person.title
     if posts := ask.here.posts():
         return f"{posts[0].title}, {posts[0].unit_name}"
     return ", ".join(named(ask.here.language, "role", role) for role in sorted(ask.here.roles))

@@ -76,6 +76,11 @@ async def test_a_vote_in_three_clicks(demo, browser):
     for screen in (tablet, desk, display):
         await screen.locator(".vd, .w-said").get_by_text("THÔNG QUA").first.wait_for()
 
+    await button(page, "English").click()
+    await button(page, "Vote again").wait_for()
+    for screen in (tablet, desk, display):
+        await screen.locator("html[lang=en] :is(.vd, .w-said)").first.wait_for()
+
 
 @pytest.mark.slow
 async def test_each_task_card_leads_to_a_task_that_can_be_finished(demo, browser):
@@ -188,11 +193,21 @@ def test_today_the_menu_and_the_list_count_the_same_petitions(demo, client):
     form = form_of(client.get(demo.address))
     today = client.post("/demo/roles/clerk", data=form, follow_redirects=True).text
     assert "In thẻ đăng nhập" not in today
+    shares = re.findall(r"<small>(\d+) trong (\d+) việc", today)
+    assert {int(total) for _, total in shares} == {sum(int(count) for count, _ in shares)}
     listed = client.get("/office/petitions?state.0=answered").text
     answered = set(re.findall(r">(KN-\d+)", listed))
     assert answered - {"KN-0019"} == {"KN-0013", "KN-0014", "KN-0015"}  # a card answers that one
     assert f"Đánh giá {len(answered)} trả lời" in today
     assert client.get("/office/counts").json()["/office/petitions/evaluation"] == len(answered)
+
+
+@pytest.mark.slow
+def test_the_office_gives_the_chair_his_title(demo, client):
+    client.post("/demo/roles/chair", data=form_of(client.get(demo.address)))
+    page = client.get("/office").text
+    assert "Chủ tịch HĐND tỉnh, Chủ tọa kỳ họp" in page
+    assert "Tổ trưởng, " not in page
 
 
 @pytest.mark.slow
