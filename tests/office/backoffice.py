@@ -18,7 +18,7 @@ from office.kit.rights.actors import posts_of
 from office.kit.rights.tables import post, unit
 from office.pages import office_routes, upload_paths
 from tests.hub.auth.hall import CLERK, THE_HUB
-from tests.hub.web.guests import House
+from tests.hub.web.guests import House, log_server_error
 from tests.office.secretariat import Visitor
 
 
@@ -32,6 +32,7 @@ class BackOffice(House):
         )
         routes = [*doors_routes(), *office_routes()]
         self.app = Starlette(routes=routes, middleware=protection(self.site, upload_paths()))
+        self.app.add_exception_handler(500, log_server_error)
         self.app.state.site = self.site
 
     def guest(self) -> Visitor:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 import re
 import socket
 from functools import cache
@@ -99,6 +100,7 @@ class House(Hall):
         self.app = Starlette(
             routes=[*_rooms(), *doors_routes(), *ACCOUNTS, STYLES],
             middleware=protection(site),
+            exception_handlers={500: log_server_error},
         )
         self.app.state.site = site
         return self
@@ -196,6 +198,12 @@ def every_path() -> list[str]:
 
 def with_x(path: str) -> str:
     return re.sub(r"\{[^}]+\}", "x", path)
+
+
+def log_server_error(request: Request, error: Exception) -> Response:
+    """Uvicorn logs only after the response is sent, when the test may have failed already."""
+    logging.getLogger(__name__).error("%s %s", request.method, request.url.path, exc_info=error)
+    return PlainTextResponse(f"Internal Server Error: {error!r}", 500)
 
 
 @cache

@@ -149,6 +149,13 @@ def test_what_is_not_in_the_table_does_not_exist(house: House) -> None:
         assert guest.browser.get(path).status_code == 404, path
 
 
+def test_the_test_server_logs_a_traceback_before_it_answers_500(house: House, caplog) -> None:
+    house.app.router.routes.insert(0, Route("/sign-in", lambda _: 1 / 0))
+    assert house.guest().open("/sign-in").status_code == 500
+    assert "GET /sign-in\nTraceback" in caplog.text
+    assert "ZeroDivisionError" in caplog.text
+
+
 def test_every_page_of_the_doors_is_in_the_table() -> None:
     missing = [route.path for route in ROUTES if route.path not in PAGES]
     assert missing == []
