@@ -82,7 +82,8 @@ def _verify(connection: Connection) -> Verified:
     if connection.dialect.name == "sqlite":
         check_file(connection, "office")
     names = set(declared().tables) if done == set(known()) else there & set(declared().tables)
-    tables = [reflect(connection, name) for name in sorted(names)]
+    unused = _unused(connection, names & there) if changed_rows.name in there else set()
+    tables = [reflect(connection, name) for name in sorted(names - unused)]
     struck = _struck(connection) if strikes.name in names else {}
     digests = tuple(_chain(connection, struck))
     for table in tables:
@@ -91,6 +92,17 @@ def _verify(connection: Connection) -> Verified:
     sizes = dict.fromkeys(needed, 0) | file_sizes(connection)
     attached = _names(connection) if attachments.name in names else {}
     return Verified(digests, sizes, needed, attached, tuple(sorted(struck)))
+
+
+def _unused(connection: Connection, names: set[str]) -> set[str]:
+    """Return the tables with no row and no logged change, which are not worth reflecting."""
+    logged = set(connection.scalars(select(changed_rows.c.table_name).distinct()))
+    quote = connection.dialect.identifier_preparer.quote
+    return {
+        name
+        for name in names - logged
+        if not connection.exec_driver_sql(f"SELECT 1 FROM {quote(name)} LIMIT 1").first()
+    }
 
 
 def _struck(connection: Connection) -> dict[int, str]:
