@@ -53,8 +53,13 @@ AXE = next(
     for folder in (ROOT, *ROOT.parents)
     if (path := folder / "node_modules/axe-core/axe.min.js").exists()
 )
-# Everything axe looks at, and of it only what is wrong: telling all the rest takes as long again.
-_RUN = "async () => (await axe.run(document, {resultTypes: ['violations']})).violations"
+# Axe is spared what nobody reads: passes, selectors, and rules whose findings would be dropped.
+_RUN = """async (onlyGrave) => {
+  const lesser = axe._audit.rules.filter(({impact}) => ['minor', 'moderate'].includes(impact));
+  const rules = Object.fromEntries(onlyGrave ? lesser.map(({id}) => [id, {enabled: false}]) : []);
+  const options = {resultTypes: ['violations'], selectors: false, rules};
+  return (await axe.run(document, options)).violations;
+}"""
 _THERE = "() => window.axe !== undefined"
 _GRAVE = ("serious", "critical")
 
@@ -94,7 +99,7 @@ async def grave(page: Page) -> list[str]:
     """Return what axe calls serious or critical, each with the places it found."""
     if not await page.evaluate(_THERE):
         await page.evaluate(AXE.read_text(encoding="utf-8"))
-    return [_told(problem) for problem in _grave_of(await page.evaluate(_RUN))]
+    return [_told(problem) for problem in _grave_of(await page.evaluate(_RUN, True))]
 
 
 async def faults_on(page: Page) -> list[str]:
@@ -108,7 +113,7 @@ def faults(page: SyncPage, *, only_grave: bool = False) -> list[str]:
     """Return everything axe finds, or what it calls serious or critical, with the places."""
     if not page.evaluate(_THERE):
         page.evaluate(AXE.read_text(encoding="utf-8"))
-    found = page.evaluate(_RUN)
+    found = page.evaluate(_RUN, only_grave)
     return [_told(problem) for problem in (_grave_of(found) if only_grave else found)]
 
 

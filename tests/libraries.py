@@ -1,4 +1,4 @@
-"""Libraries run at half their speed when traced. These parts never call the product back."""
+"""Libraries run at half their speed when traced. These parts call none of the product's rules."""
 
 from __future__ import annotations
 
@@ -7,9 +7,11 @@ from _pytest.assertion import rewrite
 from fontTools.subset import Subsetter
 from fontTools.ttLib import TTFont
 from fpdf.fonts import TTFFont
-from httpx import HTTPTransport
+from httpx import Client
+from openpyxl import Workbook
+from openpyxl.reader.excel import ExcelReader
 from psycopg import Cursor
-from sqlalchemy import Inspector
+from sqlalchemy import Connection, Inspector
 
 from tests.tracing import untraced
 
@@ -19,7 +21,12 @@ SELF_CONTAINED = (
     (Subsetter, "subset"),
     (TTFont, "save"),
     (Inspector, "_get_reflection_info"),
-    (HTTPTransport, "handle_request"),
+    (Connection, "execute"),
+    (Connection, "scalar"),
+    (Client, "send"),
+    (Client, "build_request"),
+    (Workbook, "save"),
+    (ExcelReader, "read"),
     (Cursor, "execute"),  # but for a notice, which the product only heeds at COMMIT
 )
 

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
     from pathlib import Path
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover]
 
 WELCOME = b'"parts":{'
 GOING = b"\x03\xe9"  # 1001, as a browser says whose page is left

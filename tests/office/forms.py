@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from html.parser import HTMLParser
 
+from tests.tracing import untraced
+
 Fields = dict[str, str | list[str]]
 
 
@@ -57,6 +59,6 @@ class _Filled(HTMLParser):
 def filled(page: str, action: str) -> Fields:
     """Return what a browser would send of the form with this action."""
     parser = _Filled(action)
-    parser.feed(page)
+    untraced(parser.feed)(page)
     assert "token" in parser.found, f"no form {action} on the page"
     return parser.found

@@ -65,6 +65,7 @@ def serving(data: Path, port: int) -> tuple[str | Path, ...]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("cut", [False, True])
+@pytest.mark.no_cover
 def test_no_hub_starts_on_it_and_the_cure_works(folder: Path, stick: Path, cut: bool) -> None:
     done(asked("backup", "--data", folder, stick))
     overwrite(folder, TIDIED)

@@ -58,16 +58,8 @@ def test_one_line_tells_a_script_every_way_in_and_each_is_open(tmp_path: Path) -
         # The worker may have started by now: it makes the demonstration's documents.
         [simulation] = [one for one in commands if b"--watched" not in one]
         assert b"hub.demo.simulation" in simulation
-        assert served.stop()[0] == 0
-        assert gone(children)
-
-
-def test_a_killed_demonstration_leaves_no_simulation_behind(tmp_path: Path) -> None:
-    with running(*demo(tmp_path / "data", "--json")) as served:
-        served.told()
-        simulation = children_of(served.process.pid)
         served.process.kill()
-        assert gone(simulation)
+        assert gone(children), "a killed demonstration leaves no simulation behind"
 
 
 @pytest.mark.long
@@ -97,7 +89,10 @@ def test_people_are_told_with_links_and_pictures_of_them(tmp_path: Path) -> None
         said = "".join(lines)
         assert said.count("/in/") == len(ROLES) + 1
         assert "█" in said
+        children = children_of(served.process.pid)
+        assert children
         assert served.stop() == (0, "")
+        assert gone(children)
 
 
 def test_it_prints_one_address_that_only_this_machine_reaches(tmp_path: Path) -> None:

@@ -65,6 +65,7 @@ def test_a_disk_that_takes_no_more_is_named_and_no_clip_is_given_up_for_it(
     assert whole.stdout.splitlines()[-1] == "B1: 5 parts cut, 0 could not be used."
 
 
+@pytest.mark.no_cover
 def test_a_second_one_at_the_same_sitting_is_sent_away(hub: Hub, recording: Recording) -> None:
     with Desk(recording.folder).locked():
         busy = make(hub)

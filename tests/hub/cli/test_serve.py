@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 from tests.hub.cli.running import running, status_of
-from tests.hub.cli.typed import ENVIRONMENT, stopped, typed
+from tests.hub.cli.typed import ENVIRONMENT, stopped
 from tests.hub.forked import run_command
 from tests.hub.served import free_port
 
@@ -74,7 +74,7 @@ def test_settings_that_cannot_be_used_are_named(tmp_path: Path, written: str, sa
 def test_a_broken_record_is_not_served(folder: Path) -> None:
     with closing(sqlite3.connect(folder / "live.sqlite3")) as connection, connection:
         connection.execute("UPDATE event SET at = at + 1 WHERE number = 40")
-    said = stopped(typed(*serve(folder)))
+    said = stopped(run_command(*serve(folder), **ENVIRONMENT))
     assert said == "The record of session 1 is wrong from event 40 on; it is not served.\n"
 
 
@@ -82,7 +82,8 @@ def test_one_folder_has_one_serving_process(tmp_path: Path) -> None:
     data = tmp_path / "data"
     with running(*serve(data)) as served:
         served.line()
-        assert "Another process serves the folder" in stopped(typed(*serve(data)))
+        second = run_command(*serve(data), **ENVIRONMENT)
+        assert "Another process serves the folder" in stopped(second)
         assert served.process.poll() is None
         served.process.kill()
         served.process.wait()
@@ -95,5 +96,5 @@ def test_a_port_that_is_taken_is_said(tmp_path: Path) -> None:
     with running(*arguments) as served:
         served.line()
         other = ["serve", "--data", str(tmp_path / "two"), *arguments[3:]]
-        answer = typed(*other)
+        answer = run_command(*other, **ENVIRONMENT)
         assert "the address is taken" in stopped(answer)

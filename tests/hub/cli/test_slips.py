@@ -44,11 +44,17 @@ def sentence(answer: subprocess.CompletedProcess[str]) -> str:
 
 
 def serve(data: Path, *more: str, **environment: str) -> str:
+    """Return what a hub says that does not begin."""
+    words = ("serve", "--data", data, "--host", "127.0.0.1", "--port", free_port(), *more)
+    return sentence(run_command(*words, **ENVIRONMENT | environment))
+
+
+def serve_unprivileged(data: Path, *more: str) -> str:
     """Return what a hub says that does not begin, started by somebody without special rights."""
     address = ("--host", "127.0.0.1", "--port", str(free_port()))
     answer = subprocess.run(
         (*MORTAL, *command("serve", "--data", data, *address, *more)),
-        env=os.environ | ENVIRONMENT | environment,
+        env=os.environ | ENVIRONMENT,
         capture_output=True,
         text=True,
         check=False,
@@ -103,7 +109,7 @@ SLIPS: dict[str, tuple[Callable[[Path], object], str]] = {
 def test_a_folder_that_cannot_be_served_says_why(data: Path, slip: str) -> None:
     spoil, said = SLIPS[slip]
     spoil(data)
-    assert said in serve(data)
+    assert said in (serve_unprivileged if "chmod" in said else serve)(data)
 
 
 @pytest.mark.slow
@@ -111,7 +117,7 @@ def test_a_folder_that_cannot_be_served_says_why(data: Path, slip: str) -> None:
 @pytest.mark.parametrize("place", [".", "live.sqlite3", "keys"])
 def test_what_belongs_to_somebody_else_is_named_with_its_owner(data: Path, place: str) -> None:
     os.chown(data / place, NOBODY, NOBODY)
-    said = serve(data)
+    said = serve_unprivileged(data)
     assert f"{data / place} belongs to nobody" in said
     assert f"chown -R root {data}" in said
 
@@ -122,7 +128,7 @@ def test_a_file_is_no_folder_and_a_closed_one_takes_none(tmp_path: Path) -> None
     for data in (tmp_path / "file", tmp_path / "file" / "data"):
         assert "a file stands where a folder has to be" in serve(data)
     (tmp_path / "closed").mkdir(mode=0o500)
-    assert "has no right to it" in serve(tmp_path / "closed" / "data")
+    assert "has no right to it" in serve_unprivileged(tmp_path / "closed" / "data")
 
 
 @pytest.mark.slow
@@ -132,7 +138,7 @@ def test_an_address_that_cannot_be_listened_on_is_named_with_the_cure(data: Path
         taken.listen()
         port = str(taken.getsockname()[1])
         assert f"another program uses port {port}" in serve(data, "--port", port)
-    assert "may not use ports below" in serve(data, "--port", "1")
+    assert "may not use ports below" in serve_unprivileged(data, "--port", "1")
 
 
 @pytest.mark.slow

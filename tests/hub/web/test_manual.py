@@ -15,6 +15,7 @@ OURS = re.compile(r'(?:href|src)="(/(?:help|static/manual)[^"#]*)')
 
 
 @pytest.mark.slow
+@pytest.mark.no_cover
 def test_every_page_and_picture_is_reached_from_the_contents(house: House) -> None:
     browser = house.guest().browser
     for language in LANGUAGES:

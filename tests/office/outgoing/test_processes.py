@@ -69,6 +69,7 @@ def go_on(process) -> None:
     process.stdin.write("\n")
 
 
+@pytest.mark.no_cover
 def test_two_offices_at_once_leave_no_gap_and_no_double(tmp_path, office_db, office_url):
     with on(office_db) as c:
         papers = [submitted(c, str(it)) for it in range(2 * EACH)]
