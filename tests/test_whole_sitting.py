@@ -24,6 +24,7 @@ from tests.chair_console.page import TAKEN, settled
 from tests.delegate_ui.conftest import Hall, Tablet
 from tests.delegate_ui.sitting import CHAIR, DELEGATES, SITTING, council
 from tests.delegate_ui.wire import Wire
+from tests.hub.forked import ForkedHub
 from tests.hub.served import a_hub
 from tests.pace import PATIENCE_MS
 
@@ -41,12 +42,13 @@ PRESENT = len(AT_TABLETS) + len(ON_SOCKETS)
 DESK, WALL = (1366, 768), (1920, 1080)
 CHOICES = ("for",) * 8 + ("against",) * 2 + ("abstain",) * 2
 
-pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(240)]
+# Alone: its pages cost CPU for as long as they are open, and other tests would prolong that.
+pytestmark = [pytest.mark.slow, pytest.mark.alone, pytest.mark.no_cover, pytest.mark.timeout(240)]
 
 
 def short_session() -> Plan:
     """Return the council's session with three items: an opening, a discussion and a vote."""
-    made = council(demonstration=False, first_speech=120, vote_duration=50)
+    made = council(demonstration=False, first_speech=120, vote_duration=600)
     title = made.items[45].title
     discussion = ItemKind.PLENARY_DISCUSSION
     items = (
@@ -59,7 +61,7 @@ def short_session() -> Plan:
 
 @pytest_asyncio.fixture(loop_scope="session")
 async def hall(tmp_path: Path, browser: Browser, bundled: None) -> AsyncIterator[Hall]:
-    with a_hub(tmp_path, NGHITRUONG_LANGUAGE="vi") as hub:
+    with a_hub(tmp_path, ForkedHub, NGHITRUONG_LANGUAGE="vi") as hub:
         async with AsyncExitStack() as closing:
             made = Hall(hub, browser, closing)
             made.wire = await closing.enter_async_context(Wire(hub.port))
@@ -110,7 +112,8 @@ class Desk:
 
 async def pages(hall: Hall) -> tuple[Desk, list[Page], list[Tablet]]:
     """Open a desk, twelve tablets and two displays."""
-    tablets = [await hall.tablet(person) for person in AT_TABLETS]
+    # Fifteen open pages keep a core busy even when idle, so the tablets never take turns.
+    tablets = await asyncio.gather(*(hall.tablet(person) for person in AT_TABLETS))
     walls = [await opened(hall, f"W{n}", Door.WALL, WALL, "/display") for n in (1, 2)]
     desk = await opened(hall, CHAIR, Door.DESK, DESK, "/desk")
     return Desk(desk, walls, tablets[0]), walls, tablets
@@ -120,7 +123,7 @@ async def opened(hall: Hall, who: str, door: Door, size: tuple[int, int], path: 
     """Open a page for somebody who has come through this door."""
     context = await hall.context(who, size, door=door, device=f"{who}-{door}")
     page = await context.new_page()
-    page.set_default_timeout(2 * PATIENCE_MS)  # it waits for a vote's clock too
+    page.set_default_timeout(2 * PATIENCE_MS)  # it shares the machine with fourteen others
     page.on("pageerror", lambda error: hall.complaints.append(str(error)))
     await page.goto(f"{hall.wire.url}{path}")
     return page
@@ -147,8 +150,7 @@ async def arrive(
     desk: Desk, walls: list[Page], tablets: list[Tablet], others: list[SocketScreen]
 ) -> None:
     """Let everybody check in, and the chair open the sitting and its first item."""
-    for tablet in tablets:
-        await tablet.due("Điểm danh có mặt")
+    await asyncio.gather(*(tablet.due("Điểm danh có mặt") for tablet in tablets))
     await asyncio.gather(*(screen.ask(CheckIn(sitting=SITTING)) for screen in others))
     await desk.page.get_by_text(f"{PRESENT}/85").first.wait_for()
     await desk.picture("checked-in")
@@ -176,7 +178,7 @@ async def discuss(desk: Desk, walls: list[Page], tablets: list[Tablet]) -> None:
 async def vote(
     desk: Desk, walls: list[Page], tablets: list[Tablet], others: list[SocketScreen]
 ) -> None:
-    """Take a named vote: twelve by finger, the others by socket; the clock closes it."""
+    """Take a named vote: twelve by finger, the others by socket."""
     await desk.press("Mục tiếp theo")
     await desk.press("Biểu quyết toàn văn dự thảo")
     asked = desk.page.locator("dialog[open]")
@@ -184,12 +186,13 @@ async def vote(
     if await asked.count():
         await asked.locator("button").last.click()
     await desk.press("Mở biểu quyết")
-    for tablet, choice in zip(tablets, CHOICES, strict=True):
-        await tablet.choice(choice).click()
-        await tablet.mine("Đã ghi nhận lúc")
+    choices = zip(tablets, CHOICES, strict=True)
+    await asyncio.gather(*(tablet.choice(choice).click() for tablet, choice in choices))
+    await asyncio.gather(*(tablet.mine("Đã ghi nhận lúc") for tablet in tablets))
     await asyncio.gather(*(cast(screen) for screen in others))
     await desk.page.get_by_text(f"{PRESENT}/{PRESENT}").first.wait_for()
     await desk.picture("all-pressed")
+    await desk.press("Đóng biểu quyết")
     await desk.press("Công bố kết quả")
     await all_see(walls, "THÔNG QUA")
     await all_see(walls, f"cần 43/85, có {8 + len(ON_SOCKETS)}")

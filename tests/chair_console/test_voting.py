@@ -106,6 +106,15 @@ async def take(chamber: Chamber, page: Page, vote: str) -> None:
 
 
 @pytest.mark.slow
+async def test_the_clock_closes_a_vote_and_the_chair_declares_it(chamber: Chamber) -> None:
+    await chamber.open(present(*PRESENT), OPENED, BEGUN, prepared(seconds=5))
+    page = await chamber.desk()
+    await press_gold(page, "Mở biểu quyết")
+    await press_gold(page, "Công bố kết quả")
+    await page.locator(".stage").get_by_text("cần 43/85, có 0", exact=True).wait_for()
+
+
+@pytest.mark.slow
 async def test_below_the_quorum_a_vote_stays_locked_and_says_what_is_missing(
     chamber: Chamber,
 ) -> None:

@@ -44,7 +44,8 @@ LONGEST = 1800  # seconds
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(LONGEST)]
 
 CHAIR, SPEAKER, SPEAKERS_NUMBER, SPEAKERS_NAME = "HG001", "HG067", "67", "Hồ Văn Nhấp"
-OTHERS = sorted({f"HG{number:03d}" for number in range(1, 86)} - {SPEAKER})
+# A small council: test_whole_sitting.py has the 85, and this runs once for each Python.
+OTHERS = [f"HG{number:03d}" for number in range(1, 9)]
 BEHIND = 200 * 86_400
 HALL = ZoneInfo("Asia/Ho_Chi_Minh")
 A_SPEECH = 12_000  # bytes of Opus: some seconds
@@ -72,12 +73,14 @@ async def test_the_main_acts(installed: Path, tmp_path: Path) -> None:
 
 
 def prepare(machine: Machine) -> None:
-    """Bring in the demonstration's 85 delegates for a discussion and a vote."""
+    """Bring in nine of the demonstration's delegates for a discussion and a vote."""
     project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
     assert machine.typed("--version").split()[:2] == ["nghitruong", project["version"]]
     file, day = json.loads((ROOT / "hub/demo/council.json").read_bytes()), day_ahead(0)
-    file["session"] |= {"start": day, "end": day}
+    file["session"] |= {"start": day, "end": day, "delegates_total": 9}
+    del file["discussion_groups"]
     file["sittings"] = [file["sittings"][0] | {"date": day}]
+    file["delegates"] = [one for one in file["delegates"] if one["id"] in (*OTHERS, SPEAKER)]
     file["people"] = [one for one in file["people"] if one["role"] == "clerk"]
     file["agenda"] = [
         {"order": 1, "sitting": "B1", "kind": "plenary_discussion", "title": "Thảo luận chung"},
@@ -88,7 +91,7 @@ def prepare(machine: Machine) -> None:
 
 
 async def sit(machine: Machine, devices: Devices, office: Page, desk: Page) -> None:
-    """Hold the sitting with one delegate in a browser, from afar, and 84 on sockets."""
+    """Hold the sitting with one delegate in a browser, from afar, and eight on sockets."""
     pin = await printed_pin(office)
     others = await programs(office, OTHERS, machine.authority)
     wall = await devices.wall(office)
@@ -100,7 +103,7 @@ async def sit(machine: Machine, devices: Devices, office: Page, desk: Page) -> N
             await closing.enter_async_context(screen)
             await screen.ask(CheckIn(sitting="B1"))
         await tablet.due("Điểm danh có mặt")
-        await desk.get_by_text("85/85").first.wait_for()
+        await desk.get_by_text("9/9").first.wait_for()
         await hold_gold(desk, "Khai mạc phiên họp")
         await speak(machine, desk, wall, tablet)
         await vote(desk, wall, tablet, others)
@@ -171,7 +174,7 @@ async def vote(desk: Page, wall: Page, tablet: Tablet, others: list[SocketScreen
         await cast(screen)
     await press_gold(desk, "Đóng biểu quyết")
     await press_gold(desk, "Công bố kết quả")
-    await wall.get_by_text("cần 43/85, có 84").first.wait_for()
+    await wall.get_by_text("cần 5/9, có 8").first.wait_for()
 
 
 async def print_roll(office: Page) -> None:
@@ -204,7 +207,7 @@ def prove(machine: Machine) -> None:
     [speech], [held] = record["speeches"], record["votes"]
     assert speech["person"] == SPEAKER
     assert 1000 < speech["spoken_ms"] < LONGEST * 1000
-    assert (held["tally"]["in_favour"], held["tally"]["against"]) == (84, 1)
+    assert (held["tally"]["in_favour"], held["tally"]["against"]) == (8, 1)
     assert held["result"]["passed"]
     assert_of_this_hour(datetime.fromisoformat(held["declared_at"]))
 
