@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from msgspec.structs import replace
 
 from hub.auth import accounts, devices
@@ -56,7 +55,6 @@ def test_the_chair_is_told_the_way_and_the_last_line_follows(office: Secretariat
     assert "on machine" not in technician.open(ONE).text
 
 
-@pytest.mark.slow
 def test_at_a_desk_a_pin_gives_each_their_place_and_no_more(office: Secretariat) -> None:
     office.opens(None, (CLERK, AddRoom(id="to1", name="Tổ 1", kind="group", presiding="A4")))
     machine = a_desk(office)

@@ -2,8 +2,6 @@
 
 from datetime import date
 
-import pytest
-
 from hub.clock import hall_time, machine_time
 from office.deadlines.counting import Deadlines
 from office.deadlines.room import compare
@@ -52,7 +50,6 @@ def test_the_calendar_shows_swapped_days_and_takes_a_councils_own(backoffice):
     assert (room.extra, room.worked) == ("2026-09-03", "2026-08-22")
 
 
-@pytest.mark.slow
 def test_a_session_says_how_it_differs_and_takes_the_calendars_days(office: Secretariat) -> None:
     clerk, settings = office.opens().visitor("C1"), "/office/sessions/1/settings"
     today = hall_time(machine_time()).date()

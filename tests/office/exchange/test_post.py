@@ -201,7 +201,6 @@ def test_one_press_reaches_a_group_and_statuses_run_only_forward(both):
     assert fill(us.clerk, "/office/organs/new", name="Sở", code="H1..2").status_code == 400
 
 
-@pytest.mark.slow
 @on_sqlite
 def test_what_is_erased_annulled_or_about_a_citizens_letter_does_not_leave(both):
     us, them = both

@@ -72,7 +72,6 @@ def test_a_clock_that_has_leapt_registers_nothing(backoffice):
     assert backoffice.rows(incoming, "id") == [(1,)]
 
 
-@pytest.mark.slow
 def test_the_chair_assigns_a_paper_and_its_assignee_reads_only_that(backoffice):
     (member,), clerk = backoffice.committee(SON), backoffice.clerk
     chair = backoffice.signed_in(HA, Door.DESK)

@@ -151,7 +151,6 @@ def follow_the_conclusion(shop: Workshop) -> None:
     assert "Đang soạn" in said(clerk, ONE)
 
 
-@pytest.mark.slow
 def test_mistakes_are_named_and_undone_and_others_only_read(shop):
     house, clerk = shop.house, shop.house.clerk
     assert "chưa có cuộc giám sát nào" in said(clerk, PATH)

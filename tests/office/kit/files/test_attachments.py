@@ -90,7 +90,6 @@ def test_what_cannot_be_taken_is_refused_with_its_reason(backoffice, clerk):
     assert "hết chỗ" in announce(clerk, 3).text
 
 
-@pytest.mark.slow
 def test_files_uploads_and_jobs_of_others_do_not_exist(backoffice, clerk):
     (member,) = backoffice.committee(SON)
     add_guest(member)

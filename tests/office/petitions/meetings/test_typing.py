@@ -65,7 +65,6 @@ def test_a_twin_is_named_and_merged_only_when_the_typist_says_so(backoffice, cle
     assert backoffice.rows(petitions, "commune") == [(2,), (1,), (1,), (2,)]
 
 
-@pytest.mark.slow
 @on_sqlite
 def test_a_meeting_is_typed_without_scripts_and_becomes_minutes(backoffice, clerk):
     plan(clerk, voters="64", delegates="Lý Thành Đôn")

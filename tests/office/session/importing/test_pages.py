@@ -145,7 +145,6 @@ def test_plan_of_a_session_that_has_begun_is_not_replaced(office: Secretariat) -
     assert len(office.meeting().agenda) == 4
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("roles", [["administrator"], ["technician"]])
 def test_only_an_administrator_brings_in_more_rights(office: Secretariat, roles: list[str]) -> None:
     office.opens()

@@ -108,7 +108,6 @@ def test_once_open_a_reason_is_needed_and_what_binds_is_the_chairs(office: Secre
     assert not office.meeting().settings.quorum_needed
 
 
-@pytest.mark.slow
 def test_a_rule_of_the_councils_own_is_added_and_dropped(office: Secretariat) -> None:
     clerk = office.opens().visitor("C1")
     clerk.open(PAGE)

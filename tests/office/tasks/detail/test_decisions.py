@@ -141,7 +141,6 @@ def test_a_task_is_corrected_handed_over_ended_and_opened_again(shop):
         assert shop.read(task, "status") == ("partly_done",)
 
 
-@pytest.mark.slow
 def test_only_whoever_gave_a_task_decides_and_only_about_its_own_reports(shop):
     clerk, task, other = shop.house.clerk, shop.give(days=-3), shop.give()
     clerk.open(ONE)

@@ -95,7 +95,6 @@ def then_it_is_issued_and_annulled(shop, task, clerk, official):
     assert official.open(sent).status_code != 200
 
 
-@pytest.mark.slow
 def test_a_paper_is_withdrawn_and_papers_from_elsewhere_climb_to_the_council(shop):
     task, clerk = late(shop), shop.house.clerk
     with shop.change() as c:

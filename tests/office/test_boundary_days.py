@@ -1,0 +1,171 @@
+"""Each comparison with a deadline, on the day before it, on the day itself and on the day after."""
+
+from datetime import date, datetime, time, timedelta
+
+import pytest
+from sqlalchemy import create_engine, select
+
+from office.centre.figures import classes_of
+from office.centre.rules import Work
+from office.centre.steps import step_of
+from office.centre.works import shape_of
+from office.deadlines.reminding import step_due
+from office.feedback import records as feedback
+from office.feedback.screening.conditions import marks
+from office.incoming.forms import Arrival
+from office.kit.database.migrate import declared
+from office.kit.forms.fields import DateField, Invalid
+from office.kit.forms.form import Form
+from office.kit.notices.rules import mail_time
+from office.kit.rights.actors import post_in_force
+from office.letters.listing import flagged
+from office.letters.rules import proposed
+from office.members.rules import reminder_due
+from office.petitions import links as petitions
+from office.petitions.evaluation.forms import Verdict
+from office.petitions.evaluation.pile import reasons
+from office.petitions.meetings import rules as meetings
+from office.petitions.meetings.forms import CounterForm
+from office.record.life import rules as life
+from office.supervision.visits import rules as visits
+from office.tasks import links as tasks
+from office.tasks.detail.forms import RedatingForm
+from office.tasks.detail.rules import may_redate
+from office.tasks.giving.forms import InstructionForm
+from office.tasks.kpi.pages import EntryForm
+from office.tasks.kpi.rules import in_time
+from office.tasks.rules import Status
+from office.tasks.views.listing import has_status
+
+DUE, DAY = date(2027, 3, 10), timedelta(days=1)
+DAYS = [DUE - DAY, DUE, DUE + DAY]
+BEFORE, UNTIL, FROM, AFTER = DAYS[:1], DAYS[:2], DAYS[1:], DAYS[2:]
+THAT_DAY = object()  # in a row: the day that is being tried
+
+OPEN_TASK = {"status": "not_done", "due": DUE, "first_due": DUE, "given_on": DUE - 2 * DAY}
+EXTENDED_TASK = OPEN_TASK | {"due": DUE + 9 * DAY}
+DONE_TASK = EXTENDED_TASK | {"status": "done", "done_on": THAT_DAY}
+SENT = {"state": "sent", "source": "meeting", "due": DUE}
+RETURNED = SENT | {"state": "returned", "due": DUE - 9 * DAY, "due_again": DUE}
+ANSWERED = SENT | {"state": "answered", "answered_on": THAT_DAY}
+PROMISED = SENT | {"state": "evaluated", "result": "planned", "result_due": DUE}
+CASE = {"state": "handling", "first_due": DUE}
+PUBLISHED = CASE | {"state": "answered", "verdict": "", "published_on": DUE - 7 * DAY}
+
+
+def figure(name):
+    return lambda day: classes_of(shape_of(Work.TASKS, day), day)[name]
+
+
+def next_step(work, name):
+    return lambda day: step_of(work, day) == name
+
+
+def noon(day):
+    return datetime.combine(day, time(12))
+
+
+QUERIES = {
+    "task overdue": (OPEN_TASK, lambda day: has_status(Status.OVERDUE, day), AFTER),
+    "task not yet overdue": (OPEN_TASK, lambda day: has_status(Status.NOT_DONE, day), UNTIL),
+    "task done in time": (DONE_TASK, lambda day: tasks.timeliness(day)["yes"], UNTIL),
+    "task done late": (DONE_TASK, lambda day: tasks.timeliness(day)["no"], AFTER),
+    "extended task late": (EXTENDED_TASK, lambda day: tasks.timeliness(day)["no"], AFTER),
+    "petition overdue": (SENT, lambda day: petitions.timeliness(day)["overdue"], AFTER),
+    "returned overdue": (RETURNED, lambda day: petitions.timeliness(day)["overdue"], AFTER),
+    "answered in time": (ANSWERED, lambda day: petitions.timeliness(day)["yes"], UNTIL),
+    "answered late": (ANSWERED, lambda day: petitions.timeliness(day)["no"], AFTER),
+    "promise to check": (PROMISED, lambda day: reasons(day)["come"], FROM),
+    "letter late": ({"due": DUE}, lambda day: flagged("late", day), AFTER),
+    "case overdue": (CASE, feedback.overdue, AFTER),
+    "case awaits verdict": (PUBLISHED, lambda day: marks(day)["waiting"], UNTIL),
+    "centre: overdue": (EXTENDED_TASK, figure("overdue"), AFTER),
+    "centre: on time": (DONE_TASK, figure("on_time"), UNTIL),
+    "centre: late": (DONE_TASK, figure("late"), AFTER),
+    "centre: remind": (OPEN_TASK, next_step(Work.TASKS, "remind"), AFTER),
+    "centre: escalate": (
+        OPEN_TASK | {"first_due": DUE - 30 * DAY},
+        next_step(Work.TASKS, "escalate"),
+        AFTER,
+    ),
+    "centre: urgent": (
+        CASE | {"state": "received"},
+        next_step(Work.FEEDBACK, "route_urgent"),
+        FROM,
+    ),
+    "post begins": ({"first_day": DUE}, post_in_force, FROM),
+    "post ends": ({"last_day": DUE}, post_in_force, UNTIL),
+}
+RULES = {
+    "letter urged": (
+        lambda day: proposed({"state": "monitoring", "due": DUE}, day) == "urge",
+        AFTER,
+    ),
+    "mailed at once": (lambda day: mail_time(noon(day), DUE) == noon(day), FROM),
+    "task redated": (lambda day: may_redate(OPEN_TASK, day, asked=False), UNTIL),
+    "score: in time": (lambda day: in_time(DUE, day, day) == (1, 1), UNTIL),
+    "score: missed": (lambda day: in_time(DUE, None, day) == (0, 1), AFTER),
+    "body reminded": (lambda day: step_due([0], DUE, DUE - 9 * DAY, day) == 0, FROM),
+    "member reminded": (lambda day: reminder_due(DUE, [0], DUE - DAY, noon(day)), [DUE]),
+    "meeting untyped": (lambda day: meetings.look_of("planned", DUE, day) == "untyped", AFTER),
+    "visit today": (lambda day: visits.look_of("open", DUE, day, awaited=False) == "today", [DUE]),
+    "visit ahead": (lambda day: visits.hold_of(0, DUE, DUE, day, finished=True) == "ready", BEFORE),
+    "resolution in force": (lambda day: life.reached({life.Stage.IN_FORCE: DUE}, day), FROM),
+}
+
+
+@pytest.fixture(scope="module")
+def connection():
+    """The office's tables without constraints, so that a row needs only the columns compared."""
+    engine = create_engine("sqlite://", enable_from_linting=False)
+    with engine.connect() as connection:
+        for table in declared().tables.values():
+            columns = ", ".join(f'"{column.name}"' for column in table.c)
+            connection.exec_driver_sql(f'CREATE TABLE "{table.name}" ({columns})')
+        connection.commit()
+        yield connection
+    engine.dispose()
+
+
+@pytest.mark.parametrize(("row", "condition", "expected"), QUERIES.values(), ids=list(QUERIES))
+def test_days_on_which_a_query_finds_a_row(connection, row, condition, expected):
+    def is_found(day):
+        query = select(condition(day))
+        values = {name: day if value is THAT_DAY else value for name, value in row.items()}
+        connection.rollback()
+        for table in query.get_final_froms():
+            connection.execute(table.insert().values(id=1, **values))
+        return connection.execute(query).scalar_one()
+
+    assert list(filter(is_found, DAYS)) == expected
+
+
+@pytest.mark.parametrize(("holds", "expected"), RULES.values(), ids=list(RULES))
+def test_days_on_which_a_rule_holds(holds, expected):
+    assert list(filter(holds, DAYS)) == expected
+
+
+class DayForm(Form):
+    today = DUE
+    day = DateField("today.today")
+
+
+@pytest.mark.parametrize(
+    ("validate", "accepted"),
+    [
+        (RedatingForm.validate_due, FROM),
+        (Verdict.validate_result_due, AFTER),
+        (InstructionForm.validate_day, UNTIL),
+        (CounterForm.validate_day, UNTIL),
+        (EntryForm.validate_day, UNTIL),
+        (Arrival.validate_arrived, UNTIL),
+    ],
+)
+def test_days_around_today_that_a_form_accepts(validate, accepted):
+    for day in DAYS:
+        form = DayForm("vi", stored={"day": day})
+        if day in accepted:
+            validate(form, form.day)
+        else:
+            with pytest.raises(Invalid):
+                validate(form, form.day)
