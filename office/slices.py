@@ -25,6 +25,7 @@ SLICES = (
     "office.documents.notes",
     "office.documents.offline",
     "office.documents.pipeline",
+    "office.documents.redaction",
     "office.documents.fulltext",
     "office.documents.compare",
     "office.registers",

@@ -1,4 +1,4 @@
-// Bundles the three screens, the public page and the verifier, with their letters, into <screen>/static/bundle; the office gets the letters alone.
+// Bundles the three screens, the public page and the verifier, with their letters, into <screen>/static/bundle; the office gets the letters and its TypeScript.
 import { createHash } from "node:crypto";
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -110,12 +110,12 @@ function digest(screens: Screen[]): string {
   return hash.digest("hex").slice(0, 16);
 }
 
-/** For the office's pages the letters as a style. */
+/** For the office's pages the letters as a style, and the scripts that are written in TypeScript. */
 async function letters(folder: string): Promise<Metafile> {
   rmSync(folder, { recursive: true, force: true });
   const { metafile } = await build({
     absWorkingDir: ROOT,
-    entryPoints: { letters: "hub/client/office-fonts.css" },
+    entryPoints: { letters: "hub/client/office-fonts.css", redaction: "hub/client/office/redaction.ts" },
     outdir: folder,
     assetNames: "[name]-[hash]",
     bundle: true,

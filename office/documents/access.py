@@ -84,7 +84,7 @@ def once_issued(reader: Reader, or_if: ColumnElement[bool]) -> ColumnElement[boo
 def shelved(condition: ColumnElement[bool]) -> Select[Any]:
     """Return the versions that meet a condition, with the facts of document and rendition."""
     facts = documents.c["session", "item", "kind", "day", "title", "body", "to_all", "offline"]
-    made = renditions.c["name", "source", "pdf", "pages", "outline"]
+    made = renditions.c["name", "source", "pdf", "pages", "outline", "remarks"]
     named = documents.c.number.label("document_number"), renditions.c.state.label("rendition_state")
     return select(versions, *facts, *made, *named, FIRST_ISSUED).select_from(SHELF).where(condition)
 

@@ -1,5 +1,6 @@
 """What a rendition holds. Places on a page are counted in 1/4096 of its width and height."""
 
+from enum import StrEnum, auto
 from typing import NamedTuple
 
 from msgspec import Struct
@@ -15,6 +16,41 @@ class Word(NamedTuple):
     y: int
     width: int
     height: int
+
+
+class Area(NamedTuple):
+    """A rectangle on a page, from its top left corner."""
+
+    x: int
+    y: int
+    width: int
+    height: int
+
+    def touches(self, word: Word) -> bool:
+        """Only a word's middle counts: its box reaches into the lines above and below."""
+        top, bottom = word.y + word.height / 3, word.y + word.height * 3 / 4
+        across = self.x < word.x + word.width and word.x < self.x + self.width
+        return across and self.y < bottom and top < self.y + self.height
+
+
+class Hidden(StrEnum):
+    """The kinds of content that a file holds and its pages do not show."""
+
+    TEXT = auto()
+    CHANGES = auto()
+    COMMENTS = auto()
+    ATTACHMENTS = auto()
+    REVISIONS = auto()
+    AUTHOR = auto()
+
+
+class Findings(Struct, frozen=True):
+    """What the structure of a PDF tells, with numbers of pages."""
+
+    kinds: list[Hidden]
+    signed: bool
+    hiding: list[int]  # a field or a layer
+    with_fields: list[int]
 
 
 class Heading(Struct, frozen=True):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import groupby
 from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select
@@ -36,6 +37,12 @@ def tile_grids(connection: Connection, rendition: int) -> dict[int, dict[str, in
     sizes = select(tiles.c.page, func.max(tiles.c.x), func.max(tiles.c.y))
     own = connection.execute(sizes.where(tiles.c.rendition == rendition).group_by(tiles.c.page))
     return {page: {"columns": columns, "rows": rows} for page, columns, rows in own}
+
+
+def tile_rows(connection: Connection, rendition: int, page: int) -> list[list[str]]:
+    own = select(tiles).filter_by(rendition=rendition, page=page).order_by(tiles.c.y, tiles.c.x)
+    rows = groupby(connection.execute(own), lambda tile: tile.y)
+    return [[tile.picture for tile in row] for _, row in rows]
 
 
 def tile_digests(connection: Connection, rendition: int, page: int) -> dict[str, str]:

@@ -3,6 +3,7 @@
 from office.kit.roles import RECORDING
 from office.kit.slice import SESSION, Area, Entry, Page, Slice
 from office.publishing import announcing, pages, secrecy
+from office.publishing.sessions import outdated_files
 from office.publishing.sessions import pages as session
 from office.publishing.sessions.annulling import WATCH
 from office.publishing.sessions.demo import PUBLISH, publish_demo_session
@@ -19,10 +20,12 @@ SLICE = Slice(
         Page(f"{pages.ONE}/withdraw", RECORDING, post=pages.withdraw),
         Page(OF_SESSION, RECORDING, get=session.choose, post=session.prepare, fields=TICKS),
         Page(f"{OF_SESSION}/preview", RECORDING, get=session.preview, post=session.publish),
+        Page(outdated_files.PATH, RECORDING, get=outdated_files.page),
     ],
     entries=[
         Entry(Area.PORTAL, "publishing.title", pages.PATH),
         Entry(Area.PORTAL, "publishing.session", OF_SESSION),
+        Entry(Area.PORTAL, "redaction.list", outdated_files.PATH),
     ],
     jobs=[PREPARE, PUBLISH, WATCH],
     today=lambda ask: [*today(ask), *announcing.today(ask)],

@@ -37,6 +37,7 @@ SESSION_PAGES = {
 }
 OFFICE_PAGES = {
     "/office/sessions/1/documents": "Về chủ trương đầu tư dự án Đường ven biển",
+    "/office/publishing/documents": "tài liệu cũ chờ kiểm tra",
     "/office/petitions": "KN-0033 · Đề nghị công khai danh sách hộ",
     "/office/tasks": "NV-0001 · Bố trí bác sĩ làm việc thường xuyên",
     "/office/feedback": "Tất cả 439",

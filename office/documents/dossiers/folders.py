@@ -79,7 +79,7 @@ def versions_where(connection: Connection, condition: ColumnElement[bool]) -> li
     """Return versions as `shelved` does, with their remarks and without their long outlines."""
     found = shelved(condition).order_by(versions.c.document, versions.c.number)
     kept = (column for column in found.selected_columns if column is not renditions.c.outline)
-    return list(connection.execute(found.with_only_columns(*kept, renditions.c.remarks, RETURNED)))
+    return list(connection.execute(found.with_only_columns(*kept, RETURNED)))
 
 
 def standings_where(

@@ -15,6 +15,7 @@ from office.documents.dossiers.tables import returns
 from office.documents.filing import address, move
 from office.documents.page_tiles import delete_tiles
 from office.documents.pipeline.erasing import discard
+from office.documents.redaction.tables import public_copies
 from office.documents.rules import State
 from office.documents.tables import documents, pages, renditions, versions
 from office.kit.acts import act_once
@@ -127,7 +128,9 @@ def _empty_rendition(connection: Connection, row: Version) -> list[str]:
     connection.execute(renditions.update().filter_by(id=row.rendition).values(empty))
     pictures = (digest for page in gone for digest in (page.picture, page.thumbnail))
     tiles = delete_tiles(connection, row.rendition)
-    return sorted(filter(None, {row.source, row.pdf, *pictures, *tiles}))
+    own_copy = public_copies.delete().filter_by(rendition=row.rendition)
+    copies = connection.scalar(own_copy.returning(public_copies.c.made)) or ()
+    return sorted(filter(None, {*copies, row.source, row.pdf, *pictures, *tiles}))
 
 
 RETURN = Question("return", (State.SUBMITTED, State.APPROVED), _return)

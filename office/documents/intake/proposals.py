@@ -26,7 +26,8 @@ if TYPE_CHECKING:
     from office.documents.intake.pile import Arrival
     from office.kit.changes import Change
 
-HARMLESS = ("pipeline.scan", "pipeline.unlocked")  # remarks that need nobody's look
+# Remarks that need nobody's look at intake.
+HARMLESS = ("pipeline.scan", "pipeline.unlocked", "redaction.signed_author")
 UNCHECKED = ("pipeline.unread", "pipeline.blurred")  # a secrecy stamp may have been missed
 # Doubts that only a person can settle.
 FOR_PEOPLE = ("intake.doubt_stamp", "intake.doubt_paper")

@@ -31,6 +31,7 @@ from office.documents.intake.proposals import (
 )
 from office.documents.intake.sorting import keep_sorting
 from office.documents.intake.tables import Stage, arrivals
+from office.documents.redaction.remarks import hidden_content
 from office.documents.rules import State
 from office.documents.tables import versions
 from office.kit.changes import change
@@ -168,6 +169,7 @@ def _filed(file: Arrival, version: Arrival, number: int | None, language: str) -
         text(language, f"documents.state_{version.state}"),
         text(language, "intake.shell_copy") if file.stage == Stage.COPY else "",
         text(language, "intake.shell_check", doubt=doubt) if file.why else "",
+        *(text(language, one.key, **one.values) for one in hidden_content(version.remarks)),
     ]
     facts = {"document": version.document, "item": version.item, "title": version.title}
     outcome = "issued" if version.state == State.ISSUED else Stage.FILED

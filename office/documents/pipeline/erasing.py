@@ -18,6 +18,7 @@ from office.documents.notes.tables import notes
 from office.documents.page_tiles import delete_tiles
 from office.documents.pipeline.tables import erasures, unfinished
 from office.documents.pipeline.traces import forget_name, overwrite_deleted
+from office.documents.redaction.tables import public_copies
 from office.documents.tables import pages, renditions, versions
 from office.kit.changes import Change, change
 from office.kit.files.content import key_of
@@ -84,7 +85,8 @@ def discard(office: Engine, settings: Settings, digests: Collection[str]) -> Non
 
 def _whole_files(connection: Connection, row: Row[Any]) -> set[str]:
     converted = connection.scalar(select(unfinished.c.pdf).filter_by(rendition=row.id))
-    return {digest for digest in (row.source, row.pdf, converted) if digest}
+    copies = connection.scalar(select(public_copies.c.made).filter_by(rendition=row.id)) or ()
+    return {digest for digest in (row.source, row.pdf, converted, *copies) if digest}
 
 
 def _erase_rows(c: Change, row: Row[Any], page: int | None) -> set[str]:
@@ -97,6 +99,7 @@ def _erase_rows(c: Change, row: Row[Any], page: int | None) -> set[str]:
     c.connection.execute(notes.delete().where(notes.c.version.in_(showing)))  # they quote it
     work = unfinished.delete().filter_by(rendition=row.id).returning(unfinished.c.job)
     c.connection.execute(jobs.delete().filter_by(id=c.connection.scalar(work)))
+    c.connection.execute(public_copies.delete().filter_by(rendition=row.id))
     forget_name(c.connection, row.name, row.source)
     why = Remark("pipeline.secret", {"page": page}) if page else Remark("pipeline.erased")
     empty: dict[str, object] = {"name": "", "source": None, "pdf": None, "pages": 0, "outline": []}

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from contextlib import contextmanager, suppress
+from contextlib import AbstractContextManager, contextmanager, suppress
 from io import BytesIO
 from itertools import chain
-from tempfile import TemporaryFile
 from time import monotonic
 from typing import IO, TYPE_CHECKING, Any
 
@@ -16,17 +15,13 @@ from hub.auth.keys import load_key
 from hub.meeting.base import Refused
 from office.documents.content import Remark
 from office.documents.page_tiles import replace_tiles
-from office.documents.pipeline import parts, results, viruses
-from office.documents.pipeline.children import child_with
+from office.documents.pipeline import cleaning, parts, results, viruses, workspace
 from office.documents.pipeline.converting import Bench, convert
 from office.documents.pipeline.erasing import discard, erase
 from office.documents.pipeline.starting import fail, reopen
 from office.documents.pipeline.tables import unfinished
 from office.documents.rendering.messages import Made, Survey
 from office.documents.tables import pages, renditions
-from office.kit.files.content import key_of, save_file
-from office.kit.files.store import open_store, require_room, store_errors
-from office.kit.files.tables import files
 from office.kit.jobs import Retry
 from office.kit.jobs.kinds import Interrupted
 from office.kit.jobs.queue import give_way
@@ -62,19 +57,12 @@ def make(job: Job) -> None:
         _refuse(job, work, refusal)
 
 
-@contextmanager
-def _bench(job: Job) -> Iterator[Bench]:
+def _bench(job: Job) -> AbstractContextManager[Bench]:
     def still_wanted() -> None:
         with write(job.office) as connection:
             job.require_lease(connection)
 
-    scratch = job.settings.data_dir  # /tmp may be memory
-    with (
-        TemporaryFile(buffering=0, dir=scratch) as source,
-        TemporaryFile(buffering=0, dir=scratch) as made,
-        child_with(source, made) as child,
-    ):
-        yield Bench(source, made, child, still_wanted)
+    return workspace.open_bench(job.settings, still_wanted)
 
 
 def _refuse(job: Job, work: Row[Any], refusal: Refused) -> None:
@@ -112,9 +100,18 @@ class Making:
             self._publish(number, page, with_ocr)
             if number < survey.pages and monotonic() - began > TURN_SECONDS:
                 give_way(job, job_kinds())
-        with self._keeping() as connection:
-            results.finish(connection, self._id, survey.bookmarks)
-        return None
+        return self._finish(survey)
+
+    def _finish(self, survey: Survey) -> None:
+        job = self._job
+        with job.office.connect() as connection:
+            hiding = connection.scalar(select(unfinished.c.hiding).filter_by(rendition=self._id))
+        has_copy, told = cleaning.clean(job, self._bench.child, self._id, hiding or ())
+        cleaned = [self._save(self._bench.made)] if has_copy else []
+        bookmarks = [] if hiding else survey.bookmarks  # one may repeat a hidden heading
+        with self._keeping(*cleaned) as connection:
+            earlier = results.finish(connection, self._id, bookmarks, told, *cleaned)
+        discard(job.office, job.settings, earlier)
 
     def _open_again(self) -> Survey:
         self._fetch(self._work.pdf)
@@ -160,19 +157,10 @@ class Making:
                 )
 
     def _fetch(self, digest: str) -> str:
-        """Copy a kept file to the bench and return its type."""
-        settings = self._job.settings
-        with self._job.office.connect() as connection:
-            file = connection.execute(select(files).filter_by(digest=digest)).one()
-        require_room(settings, settings.data_dir, file.size)
-        with store_errors(), open(self._bench.source.fileno(), "wb", closefd=False) as copy:
-            copy.writelines(open_store(settings).read(key_of(digest)))
-        return str(file.type)
+        return workspace.fetch(self._job.office, self._job.settings, self._bench, digest)
 
     def _save(self, content: IO[bytes]) -> str:
-        settings = self._job.settings
-        require_room(settings, settings.data_dir, content.seek(0, 2))
-        return save_file(self._job.office, settings, content, self._job.now)
+        return workspace.store(self._job.office, self._job.settings, content, self._job.now)
 
     @contextmanager
     def _keeping(self, *saved: str) -> Iterator[Connection]:

@@ -11,6 +11,7 @@ from sqlalchemy import func, select
 from office.documents.content import Remark, Word
 from office.documents.pipeline.contents import contents_of
 from office.documents.pipeline.tables import unfinished
+from office.documents.redaction.remarks import found_by_audit
 from office.documents.tables import pages, renditions
 from office.kit.search.index import index
 
@@ -50,10 +51,11 @@ def add_page(
     earlier = connection.execute(select(*pages.c["picture", "thumbnail"]).filter_by(**key)).first()
     written = pages.update().filter_by(**key) if earlier else pages.insert().values(key)
     index(connection, pages, connection.scalar(written.values(row).returning(pages.c.id)))
-    if page.blurred:
-        known = connection.scalar(select(unfinished.c.blurred).filter_by(rendition=rendition))
-        own = unfinished.update().filter_by(rendition=rendition)
-        connection.execute(own.values(blurred=[*(known or ()), number]))
+    for column, applies in (("blurred", page.blurred), ("hiding", page.hides_content)):
+        if applies:
+            known = connection.scalar(select(unfinished.c[column]).filter_by(rendition=rendition))
+            own = unfinished.update().filter_by(rendition=rendition)
+            connection.execute(own.values({column: [*(known or ()), number]}))
     return [*(earlier or ())]
 
 
@@ -66,18 +68,31 @@ def _text_of(words: list[Word]) -> str:
     return text
 
 
-def finish(connection: Connection, rendition: int, bookmarks: list[Heading]) -> None:
-    """Hand out the PDF, now that all its pages have been looked at."""
+def finish(
+    connection: Connection,
+    rendition: int,
+    bookmarks: list[Heading],
+    told: list[Remark],
+    cleaned: str = "",
+) -> list[str]:
+    """Hand out the PDF, now that all its pages have been looked at; return those it replaces."""
+    before = connection.execute(
+        select(*renditions.c["pdf", "remarks"]).filter_by(id=rendition)
+    ).one()
     work = connection.execute(select(unfinished).filter_by(rendition=rendition)).one()
     scans = select(func.count(), func.count(pages.c.text)).where(pages.c.scanned)
     scanned, read = connection.execute(scans.where(pages.c.rendition == rendition)).one()
-    remarks = [*work.remarks, *_on_scans(read, scanned - read, work.blurred)]
+    remarks = [*work.remarks, *told, *_on_scans(read, scanned - read, work.blurred)]
+    remarks += found_by_audit(
+        before.remarks
+    )  # reading the scans leaves the other pages as they are
     # A single bookmark is a title, not a table of contents.
     outline = bookmarks if len(bookmarks) > 1 else contents_of(_paragraphs(connection, rendition))
-    ready = {"state": "ready", "pdf": work.pdf, "outline": outline, "remarks": remarks}
+    ready = {"state": "ready", "pdf": cleaned or work.pdf, "outline": outline, "remarks": remarks}
     connection.execute(renditions.update().filter_by(id=rendition).values(to_builtins(ready)))
     if scanned == read:  # else it is needed when OCR has been installed
         connection.execute(unfinished.delete().filter_by(rendition=rendition))
+    return [pdf for pdf in (work.pdf, before.pdf) if pdf and cleaned]
 
 
 def _on_scans(read: int, unread: int, blurred: list[int]) -> Iterator[Remark]:

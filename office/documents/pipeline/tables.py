@@ -16,6 +16,7 @@ unfinished = Table(
     Column("pdf", ForeignKey(files.c.digest), index=True),
     Column("remarks", JSON, nullable=False, default=[]),  # on the conversion
     Column("blurred", JSON, nullable=False, default=[]),  # numbers of pages
+    Column("hiding", JSON),  # pages with hidden content
 )
 
 # Logged, so the change says who and when.

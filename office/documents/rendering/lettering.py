@@ -90,7 +90,9 @@ def _slant(ink: Image.Image) -> int:
     def sharpness(degrees: int) -> int:
         level = ink.rotate(degrees, expand=True)
         rows = level.resize((1, level.height), Image.Resampling.BOX).tobytes()
-        return sum((one - other) ** 2 for one, other in pairwise((0, *rows, 0))) * level.width**2
+        return int(
+            sum((one - other) ** 2 for one, other in pairwise((0, *rows, 0))) * level.width**2
+        )
 
     steepest = min(21, 60 * ink.height // ink.width) // 3 * 3
     return max(sorted(range(-steepest, steepest + 1, 3), key=abs), key=sharpness)

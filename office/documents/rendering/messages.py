@@ -32,6 +32,7 @@ class Made(Struct, frozen=True, kw_only=True):
     paragraphs: list[list[Word]] = []
     scanned: bool = False
     blurred: bool = False
+    hides_content: bool = False
 
 
 class Answer(Struct, frozen=True):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ctypes
 import math
 from contextlib import contextmanager
 from functools import cached_property
@@ -33,8 +34,11 @@ class PageObjects:
         self.image_share = 0.0  # of the page's area
         self.has_outlines = False  # of what may be letters
         self._area = math.prod(page.get_size())
+        is_active = ctypes.c_int()
         for one in page.get_objects(max_depth=DEPTH):
-            self._add(one)
+            raw.FPDFPageObj_GetIsActive(one, is_active)
+            if is_active.value:  # hidden text is switched off
+                self._add(one)
 
     def _add(self, one: pdfium.PdfObject) -> None:
         if one.type == raw.FPDF_PAGEOBJ_TEXT:

@@ -27,10 +27,16 @@ OCR_SIDES = (2339, 3508)  # A4's long side at 200 and 300 dpi
 A4_INCHES = 11.69
 
 
-def made_of(page: pdfium.PdfPage, sample: list[Passage], with_ocr: bool, fields: list[Box]) -> Made:
-    """Look at a page and return it, or only that it is stamped."""
+def made_of(
+    page: pdfium.PdfPage,
+    sample: list[Passage],
+    with_ocr: bool,
+    fields: list[Box],
+    hidden: frozenset[int] = frozenset(),
+) -> Made:
+    """Look at a page and return it without its `hidden` letters, or only that it is stamped."""
     size = page.get_size()
-    lines = typed = in_unicode(lines_on(page), sample)
+    lines = typed = in_unicode(lines_on(page, hidden), sample)
     if has_stamp(typed):
         return Made(stamped=True)
     objects, old_fonts = PageObjects(page), hide_old_fonts(page)

@@ -8,6 +8,7 @@ from itertools import islice
 from typing import IO, TYPE_CHECKING
 
 import pypdfium2 as pdfium
+from msgspec.structs import replace
 from pypdfium2 import raw
 
 from hub.meeting.base import Refused
@@ -15,11 +16,15 @@ from office.documents.content import GRID, Heading
 from office.documents.rendering.annotations import flatten
 from office.documents.rendering.messages import Made, Survey
 from office.documents.rendering.page import made_of
-from office.documents.rendering.text_layer import lines_on, passage_of
+from office.documents.rendering.stamps import has_stamp
+from office.documents.rendering.text_layer import in_unicode, lines_on, passage_of
+from office.documents.rendering.visibility import Visibility, annotation_areas, draw_bar
 from office.kit.old_fonts import Passage, Run, to_unicode
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
+
+    from office.documents.rendering.layout import Box
 
 MOST_PAGES = 3000
 MOST_BOOKMARKS = 1000
@@ -49,14 +54,20 @@ def open_pdf(file: IO[bytes], password: str = "") -> pdfium.PdfDocument:
         raise Refused("pipeline.wrong_password" if password else "pipeline.password") from failure
 
 
-def open_page(document: pdfium.PdfDocument, index: int) -> pdfium.PdfPage:
-    """Load a page with its annotations and form values as ordinary text and ink.
+def _load_page(
+    document: pdfium.PdfDocument, number: int
+) -> tuple[pdfium.PdfPage, list[Box], Visibility]:
+    """Load a page with its annotations as text and ink, and return its fields' areas too.
 
-    This changes the document in memory: open each page once, and do not save the document.
+    This changes the document in memory: load each page once, and do not save the document.
     """
-    page = document[index]
-    flatten(page, index)
-    return page
+    page, is_signed = document[number - 1], raw.FPDF_GetSignatureCount(document) > 0
+    stamps = [*annotation_areas(page, raw.FPDF_ANNOT_WIDGET)] if is_signed else []
+    marked = [*annotation_areas(page, raw.FPDF_ANNOT_REDACT)]  # but never applied by the author
+    fields = flatten(page, number - 1)
+    for rect in marked:
+        draw_bar(page, rect)
+    return page, fields, Visibility(page, stamps)
 
 
 class Pdf:
@@ -79,9 +90,25 @@ class Pdf:
     def page(self, number: int, with_ocr: bool) -> Made:
         # Opened anew, for pdfium keeps every scan that it has read until the file is closed.
         with open_pdf(self._file) as document:
-            page = document[number - 1]
-            fields = flatten(page, number - 1)
-            return made_of(page, self._sample, with_ocr, fields)
+            page, fields, visibility = _load_page(document, number)
+            if not visibility.hides_content():
+                return made_of(page, self._sample, with_ocr, fields)
+            if has_stamp(in_unicode(lines_on(page), self._sample)):  # covering it changes nothing
+                return Made(stamped=True)
+            made = made_of(page, self._sample, with_ocr, fields, visibility.drop_hidden_text())
+            return replace(made, hides_content=True)
+
+    def hides_content(self, number: int) -> bool:
+        with open_pdf(self._file) as document:
+            return _load_page(document, number)[2].hides_content()
+
+    def has_recognised_text(self, number: int) -> bool:
+        with open_pdf(self._file) as document:
+            return bool(Visibility(document[number - 1]).recognised_text())
+
+    def long_side(self, number: int) -> float:
+        with open_pdf(self._file) as document:
+            return float(max(document.get_page_size(number - 1)))
 
     def _bookmarks(self, document: pdfium.PdfDocument) -> list[Heading]:
         marks = [mark for mark in islice(document.get_toc(4), MOST_BOOKMARKS) if mark.get_dest()]

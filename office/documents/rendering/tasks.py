@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-from typing import IO, TYPE_CHECKING
+import shutil
+from typing import IO, TYPE_CHECKING, Any
 
+from office.documents.content import Area, Findings, Word
 from office.documents.rendering import packages, photos
 from office.documents.rendering.pdf import Pdf, unlock
 
 if TYPE_CHECKING:
+    from office.documents.rendering.cleaning.pdf import Cleaner
     from office.documents.rendering.messages import Made, Survey
 
 
@@ -15,12 +18,14 @@ class Tasks:
     """`source` is a copy of the file as it came, `made` the PDF that is made of it."""
 
     _pdf: Pdf
+    _is_source: bool
+    _cleaner: Cleaner
 
     def __init__(self, source: IO[bytes], made: IO[bytes]) -> None:
         self._source, self._made = source, made
 
-    def prepare(self, type: str) -> bool:
-        """Refuse a source that LibreOffice must not get; say whether it has a password."""
+    def prepare(self, type: str) -> packages.Prepared:
+        """Refuse a source that LibreOffice must not get, and remove its hidden content."""
         return packages.prepare(self._source, type)
 
     def unlock(self, password: str) -> bool:
@@ -37,11 +42,44 @@ class Tasks:
         retype(self._made, _emptied(self._source))
 
     def open(self, is_source: bool) -> Survey:
+        self._is_source = is_source
         self._pdf = Pdf(self._source if is_source else self._made)
         return self._pdf.survey(every_page=not is_source)
 
     def page(self, number: int, with_ocr: bool) -> Made:
         return self._pdf.page(number, with_ocr)
+
+    def hides_content(self, number: int) -> bool:
+        return self._pdf.hides_content(number)
+
+    def strip(self) -> Findings:
+        """Begin a cleaned copy of the open PDF, which becomes the source."""
+        from office.documents.rendering.cleaning.pdf import Cleaner
+
+        if not self._is_source:
+            self._made.seek(0)
+            with open(_emptied(self._source).fileno(), "wb", closefd=False) as copy:
+                shutil.copyfileobj(self._made, copy)
+        self._pdf, self._cleaner = Pdf(self._source), Cleaner(self._source)
+        return self._cleaner.strip()
+
+    def replace_page(
+        self, number: int, tiles: list[list[bytes]], words: list[Any], bars: list[Any]
+    ) -> None:
+        from office.documents.rendering.picture_pages import picture_page
+
+        if bars and self._pdf.has_recognised_text(number):
+            words = []  # they may stand beside the print that a bar covers
+        placed, areas = [Word(*word) for word in words], [Area(*bar) for bar in bars]
+        self._cleaner.replace_page(
+            number, picture_page(tiles, placed, self._pdf.long_side(number), areas)
+        )
+
+    def save(self, marked: bool) -> bool:
+        """Make the cleaned copy; False if it lacks nothing of the source."""
+        if marked:
+            self._cleaner.mark_as_copy()
+        return self._cleaner.save(_emptied(self._made))
 
 
 def _emptied(file: IO[bytes]) -> IO[bytes]:

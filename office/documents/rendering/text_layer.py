@@ -29,11 +29,13 @@ _DASH_FOR_U = re.compile(
 _BULLETS = re.compile("^[\uf000-\uf0ff]$")  # of Symbol and Wingdings
 
 
-def lines_on(page: pdfium.PdfPage) -> list[Line]:
+def lines_on(page: pdfium.PdfPage, hidden: frozenset[int] = frozenset()) -> list[Line]:
     """Return the lines of a page as they are typed, in points."""
     text = page.get_textpage()
     width, height = page.get_size()
-    words = (word for word in _words(text.raw, _upright(page)) if word.right > 0 < word.bottom)
+    words = (
+        word for word in _words(text.raw, _upright(page), hidden) if word.right > 0 < word.bottom
+    )
     return lines_of(word for word in words if word.left < width and word.top < height)
 
 
@@ -71,9 +73,9 @@ def _upright(page: pdfium.PdfPage) -> pdfium.PdfMatrix:
     }[page.get_rotation()]
 
 
-def _words(text: object, upright: pdfium.PdfMatrix) -> Iterator[Box]:
+def _words(text: object, upright: pdfium.PdfMatrix, hidden: frozenset[int]) -> Iterator[Box]:
     letters: list[Box] = []
-    for letter, gap in _letters(text, upright):
+    for letter, gap in _letters(text, upright, hidden):
         if letters and _distance(letters[-1], letter) / (letter.height or 1) > gap:
             yield joined(letters, "")
             letters = []
@@ -82,13 +84,19 @@ def _words(text: object, upright: pdfium.PdfMatrix) -> Iterator[Box]:
         yield joined(letters, "")
 
 
-def _letters(text: object, upright: pdfium.PdfMatrix) -> Iterator[tuple[Box, float]]:
+def _letters(
+    text: object, upright: pdfium.PdfMatrix, hidden: frozenset[int]
+) -> Iterator[tuple[Box, float]]:
     """Yield each letter, and the gap before it that would begin a word."""
     box, font, gap = raw.FS_RECTF(), "", TYPED_SPACE
     for index in range(min(raw.FPDFText_CountChars(text), MOST_LETTERS)):
         code = raw.FPDFText_GetUnicode(text, index)
         letter = _HYPHEN.get(code) or chr(code if code < 0x110000 else 0)
-        if letter.isspace() or not raw.FPDFText_GetLooseCharBox(text, index, box):
+        if (
+            index in hidden
+            or letter.isspace()
+            or not raw.FPDFText_GetLooseCharBox(text, index, box)
+        ):
             is_guessed = letter == " " and raw.FPDFText_IsGenerated(text, index)
             gap = min(gap, GUESSED_SPACE if is_guessed else TYPED_SPACE)
             continue

@@ -101,5 +101,9 @@ def _row(ask: Ask, offered: Offered, attached: Row[Any]) -> dict[str, object]:
     if not title:
         raise Refused("outcomes.title_needed", name=attached.name)
     kept, site = offered.chosen.get(attached.id), ask.site
-    file = kept.file if kept else public_copy(site.office, site.doors.settings, attached, ask.now)
+    file = (
+        kept.file
+        if kept
+        else public_copy(site.office, site.doors.settings, attached, ask.now, ask.here.language)
+    )
     return {"attachment": attached.id, "title": title, "file": file}

@@ -9,6 +9,8 @@ from typing import TYPE_CHECKING, Any
 from msgspec import Struct
 from sqlalchemy import Text, cast, select
 
+from hub.catalogue import text
+from hub.meeting.base import Refused
 from office.documents.pipeline.traces import NO_NAME
 from office.feedback.photos.cleaning import cleaned
 from office.kit.files.content import read_kept, save_file
@@ -61,11 +63,24 @@ def proofs_of(
     return found
 
 
-def public_copy(office: Engine, settings: Settings, attached: Row[Any], now: int) -> str:
-    """A photo loses what its camera has noted. A PDF stays as it is, with its signatures."""
-    if attached.type not in PICTURES:
-        return str(attached.file)
-    return save_file(office, settings, BytesIO(cleaned(read_kept(settings, attached.file))), now)
+def public_copy(
+    office: Engine, settings: Settings, attached: Row[Any], now: int, language: str
+) -> str:
+    """A photo loses what its camera has noted. A PDF with hidden content is refused."""
+    from office.documents.redaction.inspection import cleaned_attachment  # rarely needed
+
+    if attached.type in PICTURES:
+        return save_file(
+            office, settings, BytesIO(cleaned(read_kept(settings, attached.file))), now
+        )
+    try:
+        file, problems = cleaned_attachment(office, settings, attached.file, now)
+        if not problems:
+            return file
+        why = " ".join(text(language, one.key, **one.values) for one in problems)
+    except Refused as refusal:
+        why = text(language, refusal.reason, **refusal.values)
+    raise Refused("redaction.attachment_refused", name=attached.name, why=why)
 
 
 def lapsed(connection: Connection) -> list[int]:

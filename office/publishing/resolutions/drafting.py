@@ -9,6 +9,8 @@ from msgspec import convert
 from msgspec.structs import replace
 from sqlalchemy import select
 
+from office.documents.redaction.tables import PUBLIC_FILE
+from office.documents.tables import renditions
 from office.ledger.articles import OPEN
 from office.ledger.work import work_for
 from office.official.document import Official
@@ -75,9 +77,17 @@ class Register:
             relations=tuple(self._relations(one)),
         )
         if row := self._rows.get(one.key):
-            paper = {"pdf": row.pdf or "", "scanned": row.by_hand}
+            paper = {"pdf": self._public_pdf(row.pdf), "scanned": row.by_hand}
             return replace(found, session=row.session, item=row.item, **paper)
         return found
+
+    def _public_pdf(self, signed: str | None) -> str:
+        """A resolution is also filed as a document, where it is cleaned and can be blacked out."""
+        if not signed:
+            return ""
+        filed = select(PUBLIC_FILE).select_from(renditions).filter_by(source=signed, state="ready")
+        found = self._connection.execute(filed.order_by(renditions.c.id.desc())).first()
+        return (found[0] or "") if found else signed
 
     def draft(self, key: str) -> Resolution:
         given = worded(self._connection, self.work(key))

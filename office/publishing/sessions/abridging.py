@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 if TYPE_CHECKING:
-    from collections.abc import Collection
+    from collections.abc import Collection, Iterator
 
-    from office.publishing.sessions.shapes import Question, Session, Sitting, Speech, Vote
+    from office.publishing.sessions.shapes import Document, Question, Session, Sitting, Speech, Vote
 
 
 def without_votes(it: Session, gone: Collection[str]) -> Session:
@@ -33,13 +33,23 @@ def within(newest: Session, it: Session) -> Session:
         minutes=it.minutes if newest.minutes else None,
         sittings=tuple(_closed(one) if one.id in closed else one for one in it.sittings),
         agenda=tuple(one for one in it.agenda if one.id in newest.item_by_id),
-        documents=tuple(one for one in it.documents if one.id in newest.document_ids),
+        documents=tuple(_documents(it, newest)),
         speeches=tuple(_speech(one, said[one.id]) for one in it.speeches if one.id in said),
         votes=tuple(_vote(one, newest.vote_by_id[one.id]) for one in it.votes),
         topics=tuple(one for one in it.topics if one.id in topics),
         questions=tuple(_question(one, said) for one in it.questions if one.id in questions),
         promises=tuple(one for one in it.promises if one.id in promises),
     )
+
+
+def _documents(it: Session, newest: Session) -> Iterator[Document]:
+    """A passage that is blacked out later must not stay readable in an earlier version."""
+    current = {one.id: one for one in newest.documents}
+    for one in it.documents:
+        if now := current.get(one.id):
+            yield replace(one, file=now.file, size=now.size)
+        elif one.id in newest.document_ids:
+            yield one
 
 
 def _closed(it: Sitting) -> Sitting:

@@ -5,9 +5,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, convert, to_builtins
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from office.documents.access import Reader, in_the_open, shelved
+from office.documents.redaction.copies import bars_of, copy_of
+from office.documents.redaction.remarks import hidden_content, still_hides
+from office.documents.redaction.tables import PUBLIC_FILE, public_copies
 from office.documents.rules import State
 from office.documents.tables import documents, renditions, versions
 from office.kit.files.tables import files
@@ -45,15 +48,21 @@ def on_offer(connection: Connection, session: int) -> list[Row[Any]]:
     """Return the newest issued version of each document that all delegates were given."""
     issued = (documents.c.session == session) & (versions.c.state == State.ISSUED)
     open_to_all = documents.c.to_all & in_the_open(Reader(person="", roles=frozenset()))
-    wanted = shelved(issued & open_to_all).join(files, files.c.digest == renditions.c.pdf)
+    wanted = shelved(issued & open_to_all).add_columns(PUBLIC_FILE.label("file"))
+    wanted = wanted.join(files, files.c.digest == func.coalesce(PUBLIC_FILE, renditions.c.pdf))
     wanted = wanted.add_columns(files.c.size).order_by(documents.c.id, versions.c.number)
     return list({row.document: row for row in connection.execute(wanted)}.values())
 
 
 def predecessors(connection: Connection, paper: Row[Any]) -> list[Row[Any]]:
-    """Return the earlier versions of a document that are published and not withdrawn."""
+    """Return the earlier versions of a document that are published and may stay so."""
+    if bars_of(copy_of(connection, paper.rendition)) or hidden_content(paper.remarks):
+        return []  # they may show what is blacked out in this one
     own = named(SESSIONS, str(paper.session)) & (editions.c.state == Edition.PUBLISHED)
     public = renditions.c.pdf.in_(select(edition_files.c.file).join(editions).where(own))
     earlier = (versions.c.document == paper.document) & (versions.c.number < paper.number)
-    wanted = shelved(earlier & public & (versions.c.state == State.ISSUED))
-    return list(connection.execute(wanted.order_by(versions.c.number)))
+    # One with a public copy goes: an earlier edition may hold it without its bars.
+    uncopied = renditions.c.id.not_in(select(public_copies.c.rendition))
+    wanted = shelved(earlier & public & uncopied & (versions.c.state == State.ISSUED))
+    wanted = wanted.order_by(versions.c.number)
+    return [row for row in connection.execute(wanted) if not still_hides(row.remarks)]

@@ -10,7 +10,11 @@ from msgspec.structs import replace
 
 from db.engine import write
 from hub.clock import hall_time
+from hub.meeting.base import Refused
 from office.convening.records import issue_of
+from office.documents.redaction.audit import audit
+from office.documents.redaction.copies import make_copy
+from office.documents.redaction.remarks import still_hides
 from office.kit.derived_columns import text_key
 from office.kit.files.content import save_file
 from office.kit.jobs import Job, JobKind, Outcome, Retry
@@ -58,9 +62,8 @@ def draft_of(job: Job, account: Account, choice: Choice) -> Draft:
     told = Telling(account, names=choice.names).session()
     days = sorted(filter(None, (told.starts, *(one.starts for one in told.sittings))))
     day = date.fromisoformat(days[0][:10]) if days else hall_time(job.now).date()
+    papers = _public_papers(job, told, choice)
     with job.office.connect() as connection:
-        chosen = (one for one in on_offer(connection, told.id) if one.id in choice.documents)
-        papers = [one for one in chosen if not one.item or one.item in told.item_by_id]
         earlier = [predecessors(connection, one) for one in papers]
         told = replace(
             told,
@@ -75,13 +78,33 @@ def draft_of(job: Job, account: Account, choice: Choice) -> Draft:
     return _draft(told, day, papers, [one.pdf for some in earlier for one in some])
 
 
+def _public_papers(job: Job, told: Session, choice: Choice) -> list[Row[Any]]:
+    """Return the chosen documents, once each is checked and has its public copy."""
+
+    def chosen() -> list[Row[Any]]:
+        with job.office.connect() as connection:
+            ticked = [one for one in on_offer(connection, told.id) if one.id in choice.documents]
+        return [one for one in ticked if not one.item or one.item in told.item_by_id]
+
+    for one in chosen():
+        audit(job, one.rendition)
+        make_copy(job, one.rendition)
+    papers = chosen()
+    for one in papers:
+        if still_hides(one.remarks):
+            raise Refused("redaction.hides", title=one.title)
+        if not one.file:
+            raise Retry("redaction.changed_meanwhile")
+    return papers
+
+
 def _draft(told: Session, day: date, papers: list[Row[Any]], replaced: list[str]) -> Draft:
     clips = (one.clip for one in told.speeches if one.clip)
     return Draft(
         title=told.name, day=day, content=told,
         items=[(told.id, one.id) for one in told.agenda],
         renditions=[one.rendition for one in papers],
-        files=[*(one.pdf for one in papers), *replaced, *clips],
+        files=[*(one.file for one in papers), *replaced, *clips],
     )  # fmt: skip
 
 
@@ -105,7 +128,7 @@ def _minutes(connection: Connection, account: Account, told: Session) -> Minutes
 def _document(it: Row[Any], earlier: list[Row[Any]]) -> Document:
     return Document(
         session=it.session, id=it.id, item=it.item, kind=it.kind, number=it.document_number,
-        day=it.day, title=it.title, body=it.body, pages=it.pages, size=it.size, file=it.pdf,
+        day=it.day, title=it.title, body=it.body, pages=it.pages, size=it.size, file=it.file,
         replaces=tuple(one.id for one in earlier),
     )  # fmt: skip
 

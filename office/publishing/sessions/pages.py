@@ -13,6 +13,7 @@ from hub.catalogue import text
 from hub.meeting.base import Refused
 from hub.meeting.kinds import ItemStage
 from office.convening.records import agenda_of
+from office.documents.redaction.remarks import still_hides
 from office.kit.changes import change
 from office.kit.jobs import enqueue
 from office.kit.jobs.tables import ACTIVE, jobs
@@ -23,6 +24,7 @@ from office.publishing import editions
 from office.publishing.kinds import Kind, Offer
 from office.publishing.pages import about, hour_of
 from office.publishing.sessions.choosing import Choice, choice_of, on_offer
+from office.publishing.sessions.file_notes import file_notes
 from office.publishing.sessions.making import PREPARE, page_of
 from office.publishing.sessions.public import SESSIONS, Session, session
 from office.publishing.sessions.taking_off import going_along, release_session
@@ -106,10 +108,11 @@ def _as_seen(connection: Connection, ask: Ask, found: Held) -> tuple[Row[Any], S
     if not heads or heads[0].digest != ask.form.get("seen"):
         raise Refused("publishing.preview_gone")
     it = editions.opened(connection, heads, Session)[0].content
-    offered = {one.id for one in on_offer(connection, found.number)}
+    papers = on_offer(connection, found.number)
+    offered = {one.id: one.file for one in papers if not still_hides(one.remarks)}
     closed = {one.item for one in _lines(connection, found) if one.secret}
     outdated = [
-        *(one.title for one in it.documents if one.id not in offered),
+        *(one.title for one in it.documents if offered.get(one.id) != one.file),
         *(one.title for one in it.votes if found.meeting.votes[one.id].annulled_at),
         *(one.title for one in it.agenda if one.id in closed),
     ]
@@ -161,6 +164,7 @@ def _values(connection: Connection, ask: Ask, found: Held) -> dict[str, Any]:
     annulled = [found.meeting.votes[id].title for id in public.annulled] if public else []
     offer = _offer(found.number, found.meeting.session.name, is_behind=bool(annulled))
     own = {"held": found, "choice": choice_of(connection, found.number), "annulled": annulled}
+    own["notes"] = file_notes(connection, on_offer(connection, found.number))
     return own | about(connection, ask, KIND, offer)
 
 

@@ -8,10 +8,13 @@ from sqlalchemy import Text, cast, func, select
 
 from hub.catalogue import text
 from office.documents.access import SHELF
+from office.documents.redaction.tables import public_copies
 from office.documents.rules import State as Version
 from office.documents.tables import documents, renditions, versions
+from office.kit.roles import RECORDING
 from office.kit.today import Todo
 from office.publishing.editions import State
+from office.publishing.sessions import outdated_files
 from office.publishing.sessions.making import page_of
 from office.publishing.sessions.public import SESSIONS, annulled_in, session
 from office.publishing.tables import edition_files, editions
@@ -31,7 +34,11 @@ _ERASED = _OWN.group_by(editions.c.key).having(
 _NEWEST = select(func.max(editions.c.id)).filter_by(kind=SESSIONS, state=State.PUBLISHED)
 _TAKEN_BACK = (
     _OWN.join(edition_files)
-    .join(SHELF, renditions.c.pdf == edition_files.c.file)
+    .outerjoin(public_copies, public_copies.c.file == edition_files.c.file)
+    .join(
+        SHELF,
+        (renditions.c.pdf == edition_files.c.file) | (renditions.c.id == public_copies.c.rendition),
+    )
     .where(editions.c.id.in_(_NEWEST.group_by(editions.c.key).correlate(None)))
     .where(cast(documents.c.session, Text) == editions.c.key)
     .group_by(editions.c.key, edition_files.c.file)
@@ -54,3 +61,5 @@ def today(ask: Ask) -> Iterator[Todo]:
     for why, key in found:
         title, act = (text(ask.here.language, it) for it in (why, "publishing.session"))
         yield Todo(title=title, path=page_of(key), act=act)
+    if ask.here.may(RECORDING):
+        yield from outdated_files.today(ask)

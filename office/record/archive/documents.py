@@ -8,6 +8,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from office.documents.access import Reader, in_the_open, shelved
+from office.documents.redaction.remarks import hidden_content
 from office.documents.rules import State
 from office.documents.tables import documents, pages, versions
 from office.record.account import Part
@@ -36,6 +37,8 @@ def add_document(making: Making, version: Row[Any]) -> None:
     ends = {version.source: slug(version.name.rpartition(".")[2]), version.pdf: "pdf"}
     if version.pdf and len(set(ends.values())) < len(ends):  # a PDF made anew for the tablets
         ends[version.source] = "original.pdf"
+    if making.account.part is not Part.WHOLE and hidden_content(version.remarks):
+        ends = {version.pdf: "pdf"}
     path = f"{Group.DOCUMENTS}/{stem}"
     holding = Holding(
         group=Group.DOCUMENTS,

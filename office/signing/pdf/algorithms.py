@@ -36,7 +36,7 @@ class CertificatePolicy(DisallowWeakAlgorithmsPolicy):
     """
 
     def __init__(self, anchors: Iterable[x509.Certificate]) -> None:
-        super().__init__()
+        super().__init__()  # type: ignore[no-untyped-call]
         self._rootless = {it.public_key.sha256 for it in anchors if not it.self_issued}
         self._with_sha1 = DisallowWeakAlgorithmsPolicy(self.weak_hash_algos - {"sha1"})
 

@@ -18,6 +18,7 @@ from office.centre.rules import Work
 from office.publishing.sessions.public import delegate_key
 from office.publishing.tables import editions
 from portal.application import pages
+from tests.office.documents.redaction.files import everything_in
 from tests.office.publishing.council import Council
 from tests.pace import PATIENCE
 
@@ -104,11 +105,20 @@ def links_in(address: str, content: bytes) -> Iterator[str]:
             yield f"{link.path}?{link.query}".rstrip("?")
 
 
+def _unpacked(content: bytes) -> bytes:
+    """Open a real PDF; most documents of these tests only begin like one."""
+    return (
+        everything_in(content) if content.startswith(b"%PDF") and b"%%EOF" in content else content
+    )
+
+
 def answer_to(citizen: httpx.Client, path: str) -> tuple[int, bytes]:
     answer = citizen.get(path)
-    content = DRAWN.sub(b"", answer.content)
+    content = DRAWN.sub(b"", _unpacked(answer.content))
     if content.startswith(b"PK"):
         with ZipFile(io.BytesIO(content)) as packed:
-            content = b"\n".join(name.encode() + packed.read(name) for name in packed.namelist())
+            content = b"\n".join(
+                name.encode() + _unpacked(packed.read(name)) for name in packed.namelist()
+            )
     named = (answer.headers.get(it, "") for it in ("content-disposition", "location"))
     return answer.status_code, " ".join(named).encode() + b"\n" + content

@@ -21,6 +21,8 @@ from portal.application import pages
 from tests.days import day_ahead
 from tests.migrated import lay_out
 from tests.office.documents.papers import Papers, papers_in
+from tests.office.documents.redaction.files import hiding_everywhere
+from tests.office.documents.redaction.importing import issue_file
 from tests.office.publishing.council import Council, portal_on, soon
 from tests.office.publishing.crawling import answer_to, crawl, first_event, guesses, routes_of
 from tests.office.publishing.marked import spoil_the_rest
@@ -97,6 +99,7 @@ def publish_everything(council: Council) -> list[str]:
     issue_all(council.office.hub.data)
     give_tasks(council.papers, "Lắp ống")
     amend_and_prove(council.papers)
+    issue_file(council.papers, hiding_everywhere())
     publish_session(council)
     for kind in kinds().keys() - {"sessions"}:
         council.publishes_all(kind)
@@ -116,6 +119,7 @@ def test_every_route_sends_what_is_marked_public_and_nothing_else(council) -> No
     assert_nothing_planted(sent)
     answered = routes_of(path for path, (status, _) in sent.items() if status == 200)
     assert {it.path for it in pages()} - answered == NOT_CRAWLED.keys()
+    assert any(b"Bao cao Ket luan" in content for _, content in sent.values())  # the cleaned PDF
     assert "Chờ xử lý".encode() in sent[f"/look-up?code={codes[0]}"][1]
     spoil_the_rest(papers.office)
     with portal_on(*asked) as citizen:

@@ -18,6 +18,7 @@ from hub.web.download import safe_name
 from office.documents.access import KEEPERS, Reader, findable
 from office.documents.dossiers.bundle.keeping import FOLDER
 from office.documents.dossiers.folders import Version, papers_where
+from office.documents.redaction.remarks import hidden_content
 from office.documents.rules import Kind, State
 from office.documents.tables import documents, renditions, versions
 from office.kit.files.sniffing import name_for
@@ -96,7 +97,9 @@ def _members(connection: Connection, order: Order, row: Version) -> Iterator[Mem
     place, kind = list(Kind).index(row.kind) + 1, text(order.language, f"documents.kind_{row.kind}")
     named = row.title if row.title.lower().startswith(kind.lower()) else f"{kind} - {row.title}"
     stem = f"{folder}/{place:02}-{row.document:05} {_cut(named, TITLE_LETTERS)}"
-    for file in connection.execute(select(files).where(files.c.digest.in_((row.pdf, row.source)))):
+    # The ZIP is handed on, so an original with hidden content stays in the office.
+    digests = [row.pdf] if hidden_content(row.remarks) else [row.pdf, row.source]
+    for file in connection.execute(select(files).where(files.c.digest.in_(digests))):
         suffix = PurePath(name_for(row.name, file.type)).suffix.lower()
         if file.digest != row.pdf and suffix == ".pdf":
             suffix = f" ({text(order.language, 'dossiers.original')}){suffix}"

@@ -33,6 +33,10 @@ def typeset(sample: Sample, opening: date, now: int) -> bytes:
     _title(paper, sample)
     for is_table, lines in groupby(sample.text.splitlines(), lambda line: line.startswith("|")):
         (_table if is_table else _paragraphs)(paper, list(lines))
+    if sample.covered:
+        _paragraphs(paper, [sample.covered])
+        with paper.local_context(fill_color=0):
+            paper.rect(LEFT, paper.get_y() - LINE - 2, WIDTH, LINE + 1, style="F")
     if sample.kind is not Kind.ANNEX:
         _signature(paper, sample)
     if sample.map_title:

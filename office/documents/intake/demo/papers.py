@@ -27,6 +27,7 @@ class Sample(msgspec.Struct, frozen=True, kw_only=True):
     issued: bool = True
     opened: int = 0
     waits: bool = False
+    covered: str = ""  # a last line, under a black bar
     map_title: str = ""  # of a parcel map on its last page
 
     def day(self, opening: date) -> date | None:

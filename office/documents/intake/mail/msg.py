@@ -47,7 +47,7 @@ def read_msg(content: IO[bytes], size: int) -> list[Attachment]:
         return [_attachment(message, folder) for folder in files]
 
 
-def _attachment(message: OleFileIO, folder: str) -> Attachment:
+def _attachment(message: OleFileIO[str], folder: str) -> Attachment:
     name = next(filter(None, (_text(message, folder, tag) for tag in _NAMES)), "")
     if not message.exists(f"{folder}/{_DATA}"):  # a link, or an OLE object
         return Attachment(name, Refused("intake.wrapped_mail"))
@@ -59,12 +59,12 @@ def _attachment(message: OleFileIO, folder: str) -> Attachment:
     return Attachment(name, _stream(message, f"{folder}/{_DATA}"), inline, media_type)
 
 
-def _text(message: OleFileIO, folder: str, tag: str) -> str:
+def _text(message: OleFileIO[str], folder: str, tag: str) -> str:
     wide, narrow = (_stream(message, f"{folder}/__substg1.0_{tag}{it}") for it in ("001F", "001E"))
     return wide.decode("utf-16-le", "replace").rstrip("\0") or decoded_name(narrow.rstrip(b"\0"))
 
 
-def _stream(message: OleFileIO, path: str) -> bytes:
+def _stream(message: OleFileIO[str], path: str) -> bytes:
     if not message.exists(path):
         return b""
     content: bytes = message.openstream(path).read()

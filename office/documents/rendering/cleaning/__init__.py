@@ -1,1 +1,1 @@
-"""Edits a copy of an office file where LibreOffice would lose what was saved or show too much."""
+"""Removes hidden content: from an office file before LibreOffice gets it, and from a PDF."""

@@ -63,7 +63,9 @@ def on_tablet(visitor: Visitor) -> list[int]:
 def work_off(papers: Papers, kind: JobKind, settings: Settings | None = None) -> None:
     """Run the jobs of a kind here, or wait for the hub's own worker if that was quicker."""
     worker = Worker(papers.office, settings or papers.settings, [kind])
-    active = select(jobs.c.id).filter_by(kind=kind.name).where(jobs.c.state.in_(ACTIVE))
+    active = (
+        select(jobs.c.id).filter_by(kind=kind.name, periodic=None).where(jobs.c.state.in_(ACTIVE))
+    )
 
     def is_done() -> bool:
         worker.run_due()

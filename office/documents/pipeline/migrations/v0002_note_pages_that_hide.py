@@ -1,0 +1,8 @@
+"""Note the pages with hidden content until their PDF is cleaned."""
+
+import sqlalchemy as sa
+from alembic import op
+
+
+def upgrade() -> None:
+    op.add_column("rendition_work", sa.Column("hiding", sa.JSON(), nullable=True))

@@ -1,0 +1,50 @@
+"""Gives a stored file to a child process, and stores what the child makes of it."""
+
+from __future__ import annotations
+
+from contextlib import contextmanager
+from tempfile import TemporaryFile
+from typing import IO, TYPE_CHECKING
+
+from sqlalchemy import select
+
+from office.documents.pipeline.children import child_with
+from office.documents.pipeline.converting import Bench
+from office.kit.files.content import key_of, save_file
+from office.kit.files.store import open_store, require_room, store_errors
+from office.kit.files.tables import files
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator
+
+    from sqlalchemy import Engine
+
+    from hub.settings import Settings
+
+
+@contextmanager
+def open_bench(
+    settings: Settings, still_wanted: Callable[[], None] = lambda: None
+) -> Iterator[Bench]:
+    scratch = settings.data_dir  # /tmp may be memory
+    with (
+        TemporaryFile(buffering=0, dir=scratch) as source,
+        TemporaryFile(buffering=0, dir=scratch) as made,
+        child_with(source, made) as child,
+    ):
+        yield Bench(source, made, child, still_wanted)
+
+
+def fetch(office: Engine, settings: Settings, bench: Bench, digest: str) -> str:
+    """Copy a stored file to a new bench and return its type."""
+    with office.connect() as connection:
+        file = connection.execute(select(files).filter_by(digest=digest)).one()
+    require_room(settings, settings.data_dir, file.size)
+    with store_errors(), open(bench.source.fileno(), "wb", closefd=False) as copy:
+        copy.writelines(open_store(settings).read(key_of(digest)))
+    return str(file.type)
+
+
+def store(office: Engine, settings: Settings, content: IO[bytes], now: int) -> str:
+    require_room(settings, settings.data_dir, content.seek(0, 2))
+    return save_file(office, settings, content, now)

@@ -1,0 +1,52 @@
+"""The black bars of a public copy, and where a phrase stands on a page."""
+
+from collections.abc import Iterator, Sequence
+from itertools import groupby
+from typing import NamedTuple
+
+from hub.meeting.base import Refused
+from office.documents.content import GRID, Area, Word
+from office.kit.tables.words import plain
+
+MOST_BARS = 2000
+LONGEST_PHRASE = 200
+PADDING = 6  # on the grid: accents and italics reach beyond a word's box
+
+
+class Bar(NamedTuple):
+    page: int
+    area: Area
+
+
+def parse_area(*percentages: str) -> Area:
+    """Read left, top, width and height in per cent of the page."""
+    try:
+        numbers = (float(typed.replace(",", ".").strip(" %")) for typed in percentages)
+        x, y, width, height = (round(number * GRID / 100) for number in numbers)
+    except (ValueError, OverflowError):
+        raise Refused("redaction.bad_area") from None
+    if not (0 <= x < GRID and 0 <= y < GRID and width > 0 and height > 0):
+        raise Refused("redaction.bad_area")
+    return Area(x, y, min(width, GRID - x), min(height, GRID - y))
+
+
+def find_phrase(phrase: str, words: Sequence[Word]) -> Iterator[Area]:
+    """Yield an area for each line of each match. Case, accents, spaces and dots do not count."""
+    sought = plain(phrase[:LONGEST_PHRASE]).replace(" ", "")
+    pieces = [(piece, at) for at, word in enumerate(words) for piece in plain(word.text).split()]
+    for start, (_, first) in enumerate(pieces):
+        read = ""
+        for piece, last in pieces[start : start + len(sought)]:
+            read += piece
+            if read == sought:
+                lines = groupby(words[first : last + 1], lambda word: word.y)
+                yield from (_around(list(line)) for _, line in lines)
+            if not sought.startswith(read):
+                break
+
+
+def _around(words: list[Word]) -> Area:
+    x, y = max(min(word.x for word in words) - PADDING, 0), max(words[0].y - PADDING, 0)
+    right = max(word.x + word.width for word in words) + PADDING
+    bottom = max(word.y + word.height for word in words) + PADDING
+    return Area(x, y, right - x, bottom - y)

@@ -1,0 +1,84 @@
+"""Stores what a clerk has decided for the public copy, and makes that copy."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from typing import TYPE_CHECKING, Any
+
+from msgspec import convert
+from sqlalchemy import select
+
+from db.engine import write
+from hub.meeting.base import Refused
+from office.documents.content import Area, Findings
+from office.documents.pipeline.erasing import discard
+from office.documents.redaction.bars import MOST_BARS, Bar
+from office.documents.redaction.tables import public_copies
+from office.documents.tables import renditions
+from office.kit.jobs import Job, JobKind, Retry
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from sqlalchemy import Connection, Row
+
+
+def copy_of(connection: Connection, rendition: int) -> Row[Any] | None:
+    return connection.execute(select(public_copies).filter_by(rendition=rendition)).first()
+
+
+def bars_of(copy: Row[Any] | None) -> list[Bar]:
+    return convert(copy.bars, list[Bar]) if copy else []
+
+
+def set_copy(connection: Connection, rendition: int, **values: object) -> None:
+    updated = public_copies.update().filter_by(rendition=rendition).values(values)
+    if not connection.execute(updated).rowcount:
+        connection.execute(public_copies.insert().values(rendition=rendition, **values))
+
+
+def set_bars(connection: Connection, rendition: int, bars: Iterable[Bar]) -> None:
+    distinct = sorted(set(bars), key=lambda bar: (bar.page, bar.area.y, bar.area))
+    if len(distinct) > MOST_BARS:
+        raise Refused("redaction.too_many", limit=MOST_BARS)
+    set_copy(connection, rendition, bars=distinct, file=None)
+
+
+def make_copy(job: Job, rendition: int) -> None:
+    """Make the public copy, if one is wanted and there is none."""
+    with job.office.connect() as connection:
+        wanted = copy_of(connection, rendition)
+        pdf = connection.scalar(select(renditions.c.pdf).filter_by(id=rendition))
+    if not (wanted and pdf) or wanted.file:
+        return
+    file = _black_out(job, rendition, pdf, bars_of(wanted))
+    with write(job.office) as connection:
+        current = copy_of(connection, rendition)
+        if current == wanted:
+            set_copy(connection, rendition, file=file, made=sorted({*wanted.made, file}))
+    discard(job.office, job.settings, [*wanted.made, file])  # whichever nothing refers to
+    if current and current != wanted and not current.file:
+        raise Retry("redaction.changed_meanwhile")
+
+
+def _black_out(job: Job, rendition: int, pdf: str, bars: list[Bar]) -> str:
+    from office.documents.pipeline import cleaning, workspace  # a hub need not load them
+
+    areas: dict[int, list[Area]] = defaultdict(list)
+    for bar in bars:
+        areas[bar.page].append(bar.area)
+    with workspace.open_bench(job.settings) as bench:
+        workspace.fetch(job.office, job.settings, bench, pdf)
+        bench.child.ask(object, "open", True)
+        found = bench.child.ask(Findings, "strip")
+        if is_marked := bool(bars) or found.signed:
+            replaced = {number: areas[number] for number in (*areas, *found.with_fields)}
+            cleaning.replace_pages(job, bench.child, rendition, replaced)
+        if not bench.child.ask(bool, "save", is_marked):
+            return pdf
+        return workspace.store(job.office, job.settings, bench.made, job.now)
+
+
+MAKE_COPY = JobKind(
+    "redaction.making", lambda job: make_copy(job, job.args["rendition"]), quiet=True
+)

@@ -1,0 +1,82 @@
+"""Looks for hidden content in a stored file, without making pages of it."""
+
+from __future__ import annotations
+
+from time import monotonic
+from typing import TYPE_CHECKING
+
+from hub.meeting.base import Refused
+from office.documents.content import Findings, Hidden, Remark
+from office.documents.pipeline import workspace
+from office.documents.pipeline.converting import OFFICE, Bench, convert
+from office.documents.redaction import remarks
+from office.documents.rendering.messages import Survey
+from office.kit.jobs import Retry
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from sqlalchemy import Engine
+
+    from hub.settings import Settings
+    from office.kit.jobs import Job
+
+ATTACHMENT_SECONDS = 45  # a clerk waits for the page
+
+
+def inspect_rendition(job: Job, source: str, pdf: str) -> tuple[list[Remark], bool]:
+    """Return the remarks on a rendition's PDF, and whether it is unsigned and names its author."""
+    try:
+        with workspace.open_bench(job.settings) as bench:
+            workspace.fetch(job.office, job.settings, bench, pdf)
+            found, told = _inspect(bench, job.progress)
+    except Retry:
+        raise
+    except Refused:
+        return [remarks.UNCHECKED], False
+    has_author = Hidden.AUTHOR in found.kinds
+    told += [remarks.SIGNED_AUTHOR] * (has_author and found.signed)
+    told += _tracked_changes(job, source) if source != pdf else []
+    return told, has_author and not found.signed
+
+
+def cleaned_attachment(
+    office: Engine, settings: Settings, file: str, now: int
+) -> tuple[str, list[Remark]]:
+    """Return a PDF without its properties unless it is signed, and what else it hides."""
+    deadline = monotonic() + ATTACHMENT_SECONDS
+
+    def check_time(_done: int, _total: int) -> None:
+        if monotonic() > deadline:
+            raise Refused("pipeline.too_slow", limit=ATTACHMENT_SECONDS)
+
+    with workspace.open_bench(settings) as bench:
+        workspace.fetch(office, settings, bench, file)
+        found, told = _inspect(bench, check_time)
+        if told or found.signed or not bench.child.ask(bool, "save", False):
+            return file, told
+        return workspace.store(office, settings, bench.made, now), []
+
+
+def _inspect(bench: Bench, progress: Callable[[int, int], None]) -> tuple[Findings, list[Remark]]:
+    count, hiding = bench.child.ask(Survey, "open", True).pages, set()
+    for number in range(1, count + 1):
+        progress(number - 1, count)
+        if bench.child.ask(bool, "hides_content", number):
+            hiding.add(number)
+    found = bench.child.ask(Findings, "strip")
+    return found, remarks.describe("found", found.kinds, {*hiding, *found.hiding})
+
+
+def _tracked_changes(job: Job, source: str) -> list[Remark]:
+    """Deleted text was printed struck through, so only the original tells that it was deleted."""
+    try:
+        with workspace.open_bench(job.settings) as bench:
+            type = workspace.fetch(job.office, job.settings, bench, source)
+            told = convert(bench, type, "").remarks if type in OFFICE else []
+    except Retry:
+        raise
+    except Refused:
+        return [remarks.UNCHECKED]
+    has_changes = any(one.key == "pipeline.removed_changes" for one in told)
+    return remarks.describe("found", [Hidden.CHANGES] * has_changes, ())

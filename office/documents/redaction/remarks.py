@@ -1,0 +1,49 @@
+"""The remarks that tell a clerk of hidden content."""
+
+import re
+from collections.abc import Collection, Iterable, Mapping
+from typing import Any, Literal
+
+from msgspec import convert
+
+from office.documents.content import Hidden, Remark
+
+SIGNED_COPY = Remark("redaction.signed_copy")
+SIGNED_AUTHOR = Remark("redaction.signed_author")
+UNCHECKED = Remark("redaction.unchecked")
+NAMED_PAGES = 10
+_HIDDEN = r"(pipeline|redaction)\.(removed_|found_|signed_copy)"
+
+Stored = Iterable[Mapping[str, Any]]
+
+
+def describe(
+    verb: Literal["removed", "found"], kinds: Iterable[Hidden], pages: Collection[int]
+) -> list[Remark]:
+    """Nearly every file names an author, so that is removed without a remark."""
+    named = ", ".join(map(str, sorted(pages)[:NAMED_PAGES])) + "…" * (len(pages) > NAMED_PAGES)
+    on_pages = [Remark(f"redaction.{verb}_text", {"pages": named})] if pages else []
+    return on_pages + [Remark(f"redaction.{verb}_{it}") for it in kinds if it is not Hidden.AUTHOR]
+
+
+def hidden_content(remarks: Stored) -> list[Remark]:
+    """Return those of a rendition's remarks that say what its original hides."""
+    return _matching(remarks, _HIDDEN)
+
+
+def warnings(remarks: Stored) -> list[Remark]:
+    """Return what a clerk should know before publishing a rendition."""
+    return _matching(remarks, rf"redaction\.|{_HIDDEN}")
+
+
+def found_by_audit(remarks: Stored) -> list[Remark]:
+    return _matching(remarks, r"redaction\.found_")
+
+
+def still_hides(remarks: Stored) -> bool:
+    """Say whether a rendition was made before files were cleaned, and needed it."""
+    return bool(found_by_audit(remarks))
+
+
+def _matching(remarks: Stored, pattern: str) -> list[Remark]:
+    return [convert(one, Remark) for one in remarks if re.match(pattern, one["key"])]

@@ -1,0 +1,33 @@
+"""Not logged, like all content of documents, so that a state secret can be deleted."""
+
+from sqlalchemy import JSON, Boolean, Column, ForeignKey, Table, case, select
+
+from db.tables import office
+from office.documents.tables import renditions
+from office.kit.files.tables import files
+
+# What the public gets in place of a rendition's PDF.
+public_copies = Table(
+    "rendition_public_copy",
+    office,
+    Column("rendition", ForeignKey(renditions.c.id), primary_key=True, autoincrement=False),
+    Column("file", ForeignKey(files.c.digest), index=True),  # NULL until it is made
+    Column("bars", JSON, nullable=False, default=[]),  # of `Bar`
+    Column("made", JSON, nullable=False, default=[]),  # every copy so far, for erasing
+)
+
+# Renditions from before files were cleaned. A row goes if nothing is hidden in the file.
+audits = Table(
+    "rendition_audit",
+    office,
+    Column("rendition", ForeignKey(renditions.c.id), primary_key=True, autoincrement=False),
+    Column("checked", Boolean, nullable=False),
+)
+
+_COPY = (
+    select(public_copies.c.file)
+    .where(public_copies.c.rendition == renditions.c.id)
+    .correlate(renditions)
+)
+# NULL while a copy is still to be made: the PDF must not stand in for it.
+PUBLIC_FILE = case((_COPY.exists(), _COPY.scalar_subquery()), else_=renditions.c.pdf)

@@ -1,0 +1,227 @@
+"""Writes a copy of a PDF without what its pages do not show."""
+
+from __future__ import annotations
+
+import mmap
+import re
+from contextlib import closing
+from io import BytesIO
+from typing import IO, TYPE_CHECKING, Any, BinaryIO, cast
+
+import pikepdf
+import pypdfium2 as pdfium
+from pikepdf import Dictionary, Name, Stream, sanitize
+
+from office.documents.content import Findings, Hidden
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+_COMMENTS = ("/Text", "/Caret", "/Sound")
+_SHOW_THEIR_CONTENTS = ("/FreeText", "/Link", "/Widget", "/Popup", "/FileAttachment")
+_NOT_SHOWN = 2 | 32  # an annotation's flags Hidden and NoView
+_HARMLESS_PROPERTIES = ("/Producer", "/CreationDate", "/ModDate", "/Trapped")
+_PRIVATE_KEYS = ("/Metadata", "/PieceInfo", "/Thumb", "/Alternates", "/OPI", "/XFA")
+_PAGE_KEYS = ("/Contents", "/Resources", "/MediaBox")
+_XMP_AUTHOR = re.compile(rb"<dc:creator[^>]*>(\s*<rdf:\w+[^>]*>)*\s*[^<\s]|pdf:Author")
+OWN_CREATOR = "Nghị Trường"  # the author of our own papers is the council
+
+
+class Cleaner:
+    """Call `strip`, replace the pages that hide something, then `save`."""
+
+    def __init__(self, file: IO[bytes]) -> None:
+        self._file, self._pdf = file, _open(file)
+        self._streams = _count_streams(self._pdf)
+        self._sources: list[pikepdf.Pdf] = []  # what is copied from them is read on saving
+        self._kinds: set[Hidden] = set()
+        self._is_changed = "/Prev" in self._pdf.trailer
+
+    def strip(self) -> Findings:
+        pdf, pages = self._pdf, dict(enumerate(self._pdf.pages, 1))
+        objects = [one for one in pdf.objects if isinstance(one, Dictionary | Stream)]
+        values = (one.get("/V") for one in objects)
+        signed = any(isinstance(one, Dictionary) and "/ByteRange" in one for one in values)
+        if pdf.attachments or any("/EF" in one for one in objects):
+            self._kinds.add(Hidden.ATTACHMENTS)
+        if self._is_changed and _has_replaced_text(self._file):
+            self._kinds.add(Hidden.REVISIONS)
+        layers = _layers_switched_off(pdf)
+        hiding = [n for n, page in pages.items() if _hides_field_or_layer(page.obj, layers)]
+        with_fields = [
+            n for n, page in pages.items() if any(map(_is_field, _annotations(page.obj)))
+        ]
+        self._strip_properties(objects)
+        for page in pdf.pages:
+            self._strip_comments(page.obj)
+        sanitize.remove_attachments(pdf)
+        sanitize.remove_collection(pdf)
+        sanitize.remove_javascript(pdf)
+        sanitize.remove_multimedia(pdf)
+        self._empty_deleted_pages(objects)
+        return Findings(sorted(self._kinds), signed, hiding, with_fields)
+
+    def replace_page(self, number: int, content: bytes) -> None:
+        """Put a one-page PDF in a page's place. The caller replaces all pages with fields too."""
+        pdf = self._pdf
+        pdf.pages.append(self._first_page(content))
+        page, new = pdf.pages[number - 1].obj, pdf.pages[-1].obj
+        for key in set(page.keys()) - {"/Type", "/Parent"}:
+            del page[key]
+        for key in _PAGE_KEYS:
+            page[key] = new[key]
+        del pdf.pages[-1]
+        self._keep_only_pages()
+
+    def mark_as_copy(self) -> None:
+        from office.documents.rendering.picture_pages import MARK_HEIGHT, copy_mark
+
+        self._keep_only_pages()
+        mark = self._pdf.copy_foreign(self._first_page(copy_mark()).as_form_xobject())
+        for page in self._pdf.pages:
+            box = pikepdf.Rectangle(page.cropbox)
+            top_edge = {
+                90: (box.llx, box.lly, box.llx + MARK_HEIGHT, box.ury),
+                180: (box.llx, box.lly, box.urx, box.lly + MARK_HEIGHT),
+                270: (box.urx - MARK_HEIGHT, box.lly, box.urx, box.ury),
+            }.get(int(page.obj.get("/Rotate", 0)) % 360)
+            upright = box.llx, box.ury - MARK_HEIGHT, box.urx, box.ury
+            page.add_overlay(mark, pikepdf.Rectangle(*top_edge or upright))
+
+    def save(self, target: IO[bytes]) -> bool:
+        """Write the copy, and say whether it lacks anything that the original has."""
+        self._pdf.remove_unreferenced_resources()  # pages often share one list of all pictures
+        with open(target.fileno(), "wb", closefd=False) as buffered:
+            self._pdf.save(buffered, deterministic_id=True, fix_metadata_version=False)
+        if self._is_changed or self._kinds:
+            return True
+        with _open(target) as copy:
+            return _count_streams(copy) != self._streams
+
+    def _first_page(self, content: bytes) -> pikepdf.Page:
+        self._sources.append(pikepdf.open(BytesIO(content)))
+        return self._sources[-1].pages[0]
+
+    def _keep_only_pages(self) -> None:
+        """Bookmarks, tags, names and form values may repeat the text of a replaced page."""
+        root, self._is_changed = self._pdf.Root, True
+        self._remove(root, *set(root.keys()) - {"/Type", "/Pages", "/Lang", "/OCProperties"})
+
+    def _strip_properties(self, objects: list[Any]) -> None:
+        info, xmp = self._pdf.docinfo, self._pdf.Root.get("/Metadata")
+        if str(info.get("/Creator", "")) == OWN_CREATOR:
+            return
+        in_xmp = isinstance(xmp, Stream) and _XMP_AUTHOR.search(xmp.read_bytes())
+        if str(info.get("/Author", "")).strip() or in_xmp:
+            self._kinds.add(Hidden.AUTHOR)
+        self._remove(info, *set(info.keys()).difference(_HARMLESS_PROPERTIES))
+        for one in (*objects, self._pdf.Root.get("/AcroForm", Dictionary())):
+            self._remove(one, *_PRIVATE_KEYS)
+
+    def _strip_comments(self, page: Any) -> None:
+        """Keep what is drawn on the page, without the note and the name behind it."""
+        annotations, kept = _annotations(page), []
+        for one in annotations:
+            kind = str(one.get("/Subtype"))
+            is_unseen = int(one.get("/F", 0)) & _NOT_SHOWN and kind not in ("/Widget", "/Popup")
+            has_note = kind not in _SHOW_THEIR_CONTENTS and str(one.get("/Contents", "")).strip()
+            if kind == "/FileAttachment":
+                self._kinds.add(Hidden.ATTACHMENTS)
+            elif kind in _COMMENTS or is_unseen or has_note:
+                self._kinds.add(Hidden.COMMENTS)
+            if is_unseen or kind in (*_COMMENTS, "/Popup", "/FileAttachment"):
+                self._remove(one, *one.keys())  # tags and replies may still refer to it
+                continue
+            if kind not in ("/Widget", "/Link"):
+                self._remove(one, "/T", "/Subj", "/Popup", "/IRT", "/RC")
+            if has_note:
+                self._remove(one, "/Contents")
+            kept.append(one)
+        if len(kept) < len(annotations):
+            page.Annots = pikepdf.Array(kept)
+
+    def _empty_deleted_pages(self, objects: list[Any]) -> None:
+        """A bookmark or a link keeps a deleted page in the file."""
+        shown = {page.obj.objgen for page in self._pdf.pages}
+        for one in objects:
+            if one.get("/Type") == Name.Page and one.objgen not in shown:
+                self._remove(one, "/Contents", "/Resources", "/Annots")
+
+    def _remove(self, dictionary: Any, *keys: str) -> None:
+        for key in keys:
+            if key in dictionary:
+                del dictionary[key]
+                self._is_changed = True
+
+
+def _open(file: IO[bytes]) -> pikepdf.Pdf:
+    try:
+        return pikepdf.open(cast("BinaryIO", file), access_mode=pikepdf.AccessMode.mmap)
+    except pikepdf.PdfError:  # pdfium, which has drawn the pages, forgives more
+        with pdfium.PdfDocument(file) as document:
+            document.save(repaired := BytesIO())
+        return pikepdf.open(repaired)
+
+
+def _count_streams(pdf: pikepdf.Pdf) -> int:
+    streams = (one for one in pdf.objects if isinstance(one, Stream))
+    return sum(one.get("/Type") not in (Name.ObjStm, Name.XRef) for one in streams)
+
+
+def _annotations(page: Any) -> list[Any]:
+    listed = page.get("/Annots")
+    if not isinstance(listed, pikepdf.Array):
+        return []
+    return [one for one in listed.as_list() if isinstance(one, Dictionary)]
+
+
+def _is_field(annotation: Any) -> bool:
+    return bool(annotation.get("/Subtype") == Name.Widget)
+
+
+def _layers_switched_off(pdf: Any) -> set[tuple[int, int]]:
+    return {
+        one.objgen for one in pdf.Root.get("/OCProperties", {}).get("/D", {}).get("/OFF", ()) if one
+    }
+
+
+def _hides_field_or_layer(page: Any, layers: set[tuple[int, int]]) -> bool:
+    for field in filter(_is_field, _annotations(page)):
+        value = field.get("/V", field.get("/Parent", {}).get("/V"))
+        if (
+            int(field.get("/F", 0)) & _NOT_SHOWN
+            and isinstance(value, pikepdf.String)
+            and str(value)
+        ):
+            return True
+    if not layers:
+        return False
+    resources = page.get("/Resources", {})
+    used = [one for _, one in resources.get("/Properties", {}).items()]
+    used += [one.get("/OC") for _, one in resources.get("/XObject", {}).items()]
+    return any(isinstance(one, Dictionary) and one.objgen in layers for one in used)
+
+
+def _has_replaced_text(file: IO[bytes]) -> bool:
+    """Editors append their changes, so the first state of the file is still at its beginning."""
+    with mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as content:
+        end = content.find(b"%%EOF")
+        if b"/Linearized" in content[:1024]:  # its first page has an end mark of its own
+            end = content.find(b"%%EOF", end + 1)
+        if end < 0 or content.find(b"%%EOF", end + 1) < 0:
+            return False
+        first = content[: end + 5]
+    try:
+        earlier, now = set(_words(first)), set(_words(file))
+    except pdfium.PdfiumError:
+        return False
+    # A number stamped into a blank may join the word beside it.
+    joined = " ".join(now - earlier)
+    return any(word not in joined for word in earlier - now)
+
+
+def _words(file: IO[bytes] | bytes) -> Iterator[str]:
+    with pdfium.PdfDocument(file) as document:
+        for number in range(len(document)):
+            with closing(document[number]) as page:
+                yield from re.findall(r"\w+", page.get_textpage().get_text_range())

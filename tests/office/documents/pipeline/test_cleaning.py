@@ -1,0 +1,47 @@
+"""Readers get a PDF without hidden content, and the clerk is told. The original stays."""
+
+import pytest
+
+from tests.office.documents.pipeline.mill import said
+from tests.office.documents.redaction.files import (
+    BOX,
+    SCAN,
+    SECRET,
+    build,
+    everything_in,
+    hiding_everywhere,
+    images_in,
+    lightest_in_area,
+    line,
+    picture_of,
+    text_of,
+)
+
+pytestmark = pytest.mark.no_cover
+
+
+def test_nothing_hidden_is_in_the_text_or_the_pdf(mill):
+    made = mill.made(original := hiding_everywhere())
+    assert said(made) == [f"redaction.removed_{it}" for it in ("text", "attachments", "comments")]
+    assert made.remarks[0]["values"] == {"pages": "1, 2"}
+    assert SECRET not in mill.text(made.id)
+    assert SECRET.encode() not in everything_in(mill.file(made.pdf))
+    assert text_of(mill.file(made.pdf)) == "Bao cao Bao cao Ket luan Bao cao"
+    assert mill.file(made.source) == original
+
+
+@pytest.mark.slow
+def test_the_pixels_under_a_bar_are_gone_though_another_page_lists_the_scan(mill):
+    original = build(f"{SCAN} {BOX} f", "", scan=picture_of(build(line())))
+    assert [lightest_in_area(one) for one in images_in(original)] == [255]
+    [image] = images_in(mill.file(mill.made(original).pdf))
+    assert lightest_in_area(image) < 16
+
+
+@pytest.mark.slow
+def test_a_cleaned_map_stays_sharp(mill):
+    def enlarge(pdf):
+        pdf.pages[0].MediaBox = [0, 0, 1684, 1191]
+
+    [image] = images_in(mill.file(mill.made(build(line(before="1 g"), edit=enlarge)).pdf))
+    assert image.width > 4000

@@ -1,0 +1,162 @@
+"""What a citizen gets of a document that is blacked out, signed, or from an earlier release."""
+
+from io import BytesIO
+
+import docx
+import pytest
+from docx.oxml import OxmlElement
+
+from db.engine import write
+from office.documents.filing import issue
+from office.documents.pipeline import erase
+from office.documents.pipeline.starting import RENDER
+from office.documents.redaction.audit import AUDIT
+from office.documents.redaction.copies import MAKE_COPY
+from office.documents.redaction.pages import path_of
+from office.documents.redaction.tables import audits, public_copies
+from office.kit.files.content import key_of, read_kept
+from office.kit.files.store import open_store
+from office.kit.jobs import enqueue
+from office.publishing.sessions.making import PREPARE
+from office.publishing.sessions.outdated_files import PATH as LIST
+from tests.machine import require
+from tests.office.documents.dossiers.sittings import work_off
+from tests.office.documents.pipeline.mill import Mill
+from tests.office.documents.redaction.files import (
+    BOX,
+    SECRET,
+    all_of,
+    build,
+    everything_in,
+    images_in,
+    lightest_in_area,
+    line,
+    set_author,
+    sign,
+    text_of,
+)
+from tests.office.documents.redaction.importing import issue_file, issue_uncleaned, rendition_of
+from tests.office.publishing.council import PAGE, PREVIEW
+
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover]
+
+
+@pytest.fixture(autouse=True)
+def in_vietnamese(council):
+    council.clerk.browser.cookies["nt-language"] = "vi"
+
+
+def publish(council, *versions):
+    seen = council.previews(document=[str(one) for one in versions])
+    assert council.publishes(seen).status_code == 303
+
+
+def public_pdf(council, version, query=""):
+    answer = council.reads(f"/sessions/1/documents/{version}{query}")
+    assert answer.status_code == 200
+    return answer.content
+
+
+def decide(council, version, **fields):
+    council.clerk.open(path_of(version))
+    return council.clerk.fill_in(f"{path_of(version)}?page=1", **fields)
+
+
+def test_a_passage_blacked_out_after_publishing_leaves_every_version(council):
+    papers, clerk = council.papers, council.clerk
+    version = issue_file(papers, build(line(f"{SECRET} con lai"), line(), line("Ket luan")))
+    publish(council, version)
+    stale = council.previews(document=str(version), names=None)
+    assert "Không thấy cụm từ" in decide(council, version, act="phrase", phrase="Lan").text
+    assert decide(council, version, act="phrase", phrase=SECRET.upper()).status_code == 303
+    assert council.publishes(stale).status_code == 400
+    assert "vẫn là tệp cũ" in clerk.open(LIST).text
+
+    publish(council, version)
+    copy = public_pdf(council, version)
+    assert SECRET.encode() not in everything_in(copy)
+    assert [lightest_in_area(one) < 16 for one in images_in(copy)] == [True, True]
+    assert [text_of(copy).count(it) for it in ("BẢN SAO", "con lai", "Ket luan")] == [3, 1, 1]
+    assert public_pdf(council, version, "?version=1") == copy
+    assert "Không có tài liệu nào" in clerk.open(LIST).text
+    rendition = rendition_of(papers, version)
+    assert SECRET in text_of(read_kept(papers.settings, rendition.pdf))  # for the delegates
+
+    [row] = Mill(papers.office, papers.settings).rows(public_copies)
+    erase(papers.office, papers.settings, rendition.id)
+    assert not (open_store(papers.settings).root / key_of(row.file)).exists()
+
+
+def test_a_signed_file_goes_out_as_a_marked_copy_or_by_choice_as_it_is(council):
+    hiding, named = build(f"{line()} {BOX} f", edit=sign), build("", edit=all_of(sign, set_author))
+    first, second = (issue_file(council.papers, one) for one in (hiding, named))
+    page = council.clerk.open(PAGE).text
+    assert "làm hỏng chữ ký số" in page
+    assert "kể cả tên tác giả" in page
+    publish(council, first, second)
+    copies = [public_pdf(council, first)]
+    assert public_pdf(council, second) == named
+
+    decide(council, first, act="original")
+    decide(council, second, act="make")
+    work_off(council.papers, MAKE_COPY)
+    assert "Ai cũng lấy ra được" in council.clerk.open(PAGE).text
+    publish(council, first, second)
+    assert public_pdf(council, first) == hiding
+    for copy in (*copies, public_pdf(council, second)):
+        assert "BẢN SAO" in text_of(copy)
+        assert SECRET.encode() not in everything_in(copy)
+        assert b"ByteRange" not in everything_in(copy)
+
+
+def with_tracked_deletion():
+    document = docx.Document()
+    deletion, run, text = map(OxmlElement, ("w:del", "w:r", "w:delText"))
+    deletion.set(docx.oxml.ns.qn("w:author"), "A")
+    text.text = "80"
+    run.append(text)
+    deletion.append(run)
+    document.add_paragraph("50")._p.insert(0, deletion)
+    document.save(content := BytesIO())
+    return content.getvalue()
+
+
+def test_published_documents_are_checked_after_the_upgrade(council):
+    require("bubblewrap", "libreoffice")
+    papers, clerk = council.papers, council.clerk
+    old = [
+        issue_uncleaned(papers, build(f"{line()} {BOX} f"), "Có vạch đen"),
+        issue_uncleaned(papers, build(line("8050")), "Có sửa đổi", with_tracked_deletion()),
+        issue_uncleaned(papers, build("", edit=set_author), "Có tác giả"),
+        issue_uncleaned(papers, build(""), "Bình thường"),
+    ]
+    publish(council, *old)
+    before = [rendition_of(papers, one) for one in old]
+    with write(papers.office) as connection:
+        connection.execute(
+            audits.insert(), [{"rendition": it.id, "checked": False} for it in before]
+        )
+        enqueue(connection, AUDIT)
+    work_off(papers, AUDIT)
+    listed = clerk.open(LIST).text
+    for words in ("Có vạch đen", "Trang 1 có chữ", "Có sửa đổi", "Track Changes", "Có tác giả"):
+        assert words in listed
+    assert "Bình thường" not in listed
+    assert "3 tài liệu còn nội dung ẩn" in clerk.open("/office").text
+    after = [rendition_of(papers, one) for one in old]
+    assert [(it.source, it.pdf) for it in after] == [(it.source, it.pdf) for it in before]
+
+    clerk.open(PAGE)
+    clerk.fill_in(PAGE, document=str(old[0]))
+    work_off(papers, PREPARE)
+    assert "“Có vạch đen” còn nội dung ẩn" in clerk.open(PREVIEW).text
+
+    clerk.open(path_of(old[0]))
+    clerk.fill_in(f"{path_of(old[0])}/again")
+    work_off(papers, RENDER)
+    with papers.change() as c:
+        issue(c, cleaned := old[-1] + 1)
+    publish(council, cleaned, old[2])
+    assert council.reads(f"/sessions/1/documents/{old[0]}?version=1").status_code == 404
+    for version in (cleaned, old[2]):
+        assert SECRET.encode() not in everything_in(public_pdf(council, version))
