@@ -2,6 +2,7 @@
 
 import io
 
+import pytest
 from lxml import html
 from PIL import ExifTags, Image
 
@@ -13,12 +14,18 @@ from office.petitions.tables import answers
 from office.publishing import editions
 from office.publishing.outcomes.tables import proofs
 from office.tasks.tables import reports
-from tests.office.kit.files.sending import PDF
+from tests.office.documents.redaction.files import build, hiding_everywhere
 from tests.office.petitions.likeness.said import raised
 from tests.portal.outcomes import give, publish, read, sweep
 from tests.portal.resolutions.test_resolutions import KEY, PAGE, issue
 
 FORM = f"/office/publishing/editions/resolutions/{KEY}/evidence"
+PDF = build("")
+
+
+@pytest.fixture(autouse=True)
+def real_pdf(monkeypatch):
+    monkeypatch.setattr("tests.office.tasks.workshop.PDF", PDF)
 
 
 def photo() -> bytes:
@@ -102,3 +109,13 @@ def test_the_file_of_an_answer_is_public_only_by_a_tick(public, street):
     publish(public, "petitions", "KN-0001")
     assert all("Công văn 12" in read(guest, f"/petitions/KN-0001{it}") for it in ("", "/thread"))
     assert guest.browser.get(f"/evidence/{file}").content == PDF
+
+
+@pytest.mark.slow
+def test_a_pdf_with_hidden_content_is_refused_with_the_cause(public, street, monkeypatch):
+    monkeypatch.setattr("tests.office.tasks.workshop.PDF", hiding_everywhere())
+    issue(street, "a", "Về đê điều")
+    clerk = street.house.clerk
+    clerk.browser.cookies["nt-language"] = "vi"
+    assert choose(clerk, reported(public, street)["bien-ban.pdf"][0]) == 400
+    assert "Trang 1, 2 có chữ hoặc hình bị che" in clerk.refusal()

@@ -147,3 +147,13 @@ def test_the_page_hands_out_only_a_zip_that_is_up_to_date(
     papers.withdraw(gone)
     clerk.follow(clerk.browser.get(link))
     assert "Make the ZIP" in clerk.page
+
+
+def test_an_original_with_hidden_content_stays_out(shelf):
+    came_as(shelf, shelf.add(PAGE), "du thao.rtf", b"{\\rtf1 du thao}")
+    assert any(name.endswith(".rtf") for name in packed(shelf).namelist())
+    with write(shelf.office) as connection:
+        connection.execute(
+            renditions.update().values(remarks=[{"key": "pipeline.removed_changes"}])
+        )
+    assert sorted(Path(name).suffix for name in packed(shelf).namelist()) == [".pdf", ".xlsx"]

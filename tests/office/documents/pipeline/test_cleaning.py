@@ -45,3 +45,17 @@ def test_a_cleaned_map_stays_sharp(mill):
 
     [image] = images_in(mill.file(mill.made(build(line(before="1 g"), edit=enlarge)).pdf))
     assert image.width > 4000
+
+
+@pytest.mark.slow
+def test_a_replaced_page_is_not_turned_again_by_the_page_tree(mill):
+    def inherit(pdf):
+        pdf.Root.Pages.Rotate, pdf.Root.Pages.Resources = 90, pdf.pages[0].Resources
+        del pdf.pages[0].Resources
+
+    original = build(f"{SCAN} {BOX} f", scan=picture_of(build(line())), edit=inherit)
+    made = mill.made(original)
+    [page], cleaned = mill.pages(made.id), mill.file(made.pdf)
+    shown = picture_of(cleaned)
+    assert shown.width / shown.height == pytest.approx(page.width / page.height, abs=0.01)
+    assert [one.size for one in images_in(cleaned)] == [(page.width, page.height)]
