@@ -16,7 +16,9 @@ _GENDER_MIDDLES = ("thị", "thi", "văn", "van")
 
 def name_spans(clause: Clause) -> Iterator[tuple[int, int]]:
     for at in range(len(clause.words)):
-        if length := max(_full_name(clause, at), _name_after_title(clause, at)):
+        if length := max(
+            find(clause, at) for find in (_full_name, _name_after_title, _highland_name)
+        ):
             yield clause.span(at, length)
 
 
@@ -31,6 +33,15 @@ def _full_name(clause: Clause, at: int) -> int:
     if (capitals := _capitals(clause, at)) > 1:
         return capitals if _is_capitalised_name(clause, at, capitals) else 0
     return _name_length(clause, at) if _is_lowercase_name(clause, at) else 0
+
+
+def _highland_name(clause: Clause, at: int) -> int:
+    """`Y Blơm Niê` and `H'Hen Niê` begin with a mark of gender, and not with the family."""
+    word, capitals = clause.word(at), _capitals(clause, at)
+    if _follows_place(clause, at) or clause.word(at + 1) in ("Tế", "Te", "Dược", "Khoa", "Học"):
+        return 0
+    is_marked = (word in ("Y", "H") and capitals > 2) or word[:2] in ("H'", "H’")
+    return capitals if is_marked and capitals > 1 else 0
 
 
 def _is_rare_family(clause: Clause, at: int) -> bool:

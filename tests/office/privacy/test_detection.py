@@ -31,6 +31,7 @@ Xe <number:37A-123.45>, thẻ <number:GD4401234567890>, <number:sinh ngày 3/4/2
 """
 AS_TYPED = """
 Bà <name:H'Hen Niê> và ông <name:Y Blốk Êban> ở buôn Đôn
+<name:Y Blơm Niê> <health:nằm liệt>, nhờ <name:H'Hen Niê> gọi Trạm Y Tế Xã
 Anh <name:Tèo>, Mr. <name:Smith> và em <name:Khoa> nói với <name:Lê Hoa>
 Gặp <name:Ninh Thị Vui> <address:tại 12> Hùng Vương
 Đề nghị giúp nha ba <name:tran thi lan>
