@@ -51,6 +51,7 @@ class Findings(Struct, frozen=True):
     signed: bool
     hiding: list[int]  # a field or a layer
     with_fields: list[int]
+    undrawn: list[int]  # values that other readers would draw without their Vietnamese letters
 
 
 class Heading(Struct, frozen=True):

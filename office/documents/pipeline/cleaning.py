@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 
 def clean(
-    job: Job, child: Child, rendition: int, hiding: Collection[int]
+    job: Job, child: Child, rendition: int, hiding: Collection[int], trimming: Collection[int]
 ) -> tuple[bool, list[Remark]]:
     """Return whether the child has made a copy to hand out, and what the clerk is told."""
     found = child.ask(Findings, "strip")
@@ -28,8 +28,9 @@ def clean(
     told = remarks.describe("removed", found.kinds, hiding)
     if found.signed and not told:  # the signature is worth more than the author's name
         return False, [remarks.SIGNED_AUTHOR] * (Hidden.AUTHOR in found.kinds)
-    if hiding or found.signed:
-        replace_pages(job, child, rendition, dict.fromkeys([*hiding, *found.with_fields], ()))
+    replaced = {*hiding, *trimming, *found.undrawn}
+    if replaced or found.signed:
+        replace_pages(job, child, rendition, dict.fromkeys([*replaced, *found.with_fields], ()))
     return child.ask(bool, "save", found.signed), told + [remarks.SIGNED_COPY] * found.signed
 
 

@@ -105,8 +105,11 @@ class Making:
     def _finish(self, survey: Survey) -> None:
         job = self._job
         with job.office.connect() as connection:
-            hiding = connection.scalar(select(unfinished.c.hiding).filter_by(rendition=self._id))
-        has_copy, told = cleaning.clean(job, self._bench.child, self._id, hiding or ())
+            own = select(*unfinished.c["hiding", "trimming"]).filter_by(rendition=self._id)
+            hiding, trimming = connection.execute(own).first() or ((), ())  # it may be erased
+        has_copy, told = cleaning.clean(
+            job, self._bench.child, self._id, hiding or (), trimming or ()
+        )
         cleaned = [self._save(self._bench.made)] if has_copy else []
         bookmarks = [] if hiding else survey.bookmarks  # one may repeat a hidden heading
         with self._keeping(*cleaned) as connection:

@@ -51,7 +51,8 @@ def add_page(
     earlier = connection.execute(select(*pages.c["picture", "thumbnail"]).filter_by(**key)).first()
     written = pages.update().filter_by(**key) if earlier else pages.insert().values(key)
     index(connection, pages, connection.scalar(written.values(row).returning(pages.c.id)))
-    for column, applies in (("blurred", page.blurred), ("hiding", page.hides_content)):
+    marks = {"blurred": page.blurred, "hiding": page.hides_content, "trimming": page.trims_content}
+    for column, applies in marks.items():
         if applies:
             known = connection.scalar(select(unfinished.c[column]).filter_by(rendition=rendition))
             own = unfinished.update().filter_by(rendition=rendition)

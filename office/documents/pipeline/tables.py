@@ -17,6 +17,7 @@ unfinished = Table(
     Column("remarks", JSON, nullable=False, default=[]),  # on the conversion
     Column("blurred", JSON, nullable=False, default=[]),  # numbers of pages
     Column("hiding", JSON),  # pages with hidden content
+    Column("trimming", JSON),  # pages whose layout cuts something off
 )
 
 # Logged, so the change says who and when.

@@ -23,6 +23,7 @@ if TYPE_CHECKING:
 MOST_ANNOTATIONS = 5000  # of one page
 MOST_OPTIONS = 5000
 _UNSEEN = raw.FPDF_ANNOT_FLAG_HIDDEN | raw.FPDF_ANNOT_FLAG_NOVIEW
+_ICONS = (raw.FPDF_ANNOT_TEXT, raw.FPDF_ANNOT_FILEATTACHMENT)  # of what cleaning removes
 _MARKS = {raw.FPDF_FORMFIELD_CHECKBOX: "☐☒", raw.FPDF_FORMFIELD_RADIOBUTTON: "○◉"}
 _CHOICES = (raw.FPDF_FORMFIELD_COMBOBOX, raw.FPDF_FORMFIELD_LISTBOX)
 
@@ -69,7 +70,8 @@ def _shown(page: pdfium.PdfPage, stack: ExitStack) -> list[Any]:
     for index in range(min(raw.FPDFPage_GetAnnotCount(page), MOST_ANNOTATIONS)):
         annotation = raw.FPDFPage_GetAnnot(page, index)
         stack.callback(raw.FPDFPage_CloseAnnot, annotation)
-        if raw.FPDFAnnot_GetFlags(annotation) & _UNSEEN:  # flattening ignores NoView
+        is_icon = raw.FPDFAnnot_GetSubtype(annotation) in _ICONS
+        if is_icon or raw.FPDFAnnot_GetFlags(annotation) & _UNSEEN:  # flattening ignores NoView
             raw.FPDFAnnot_SetFlags(annotation, raw.FPDF_ANNOT_FLAG_HIDDEN)
         elif annotation and raw.FPDFAnnot_GetSubtype(annotation) != raw.FPDF_ANNOT_LINK:
             shown.append(annotation)

@@ -33,6 +33,7 @@ class Made(Struct, frozen=True, kw_only=True):
     scanned: bool = False
     blurred: bool = False
     hides_content: bool = False
+    trims_content: bool = False
 
 
 class Answer(Struct, frozen=True):

@@ -14,11 +14,12 @@ from pypdfium2 import raw
 from hub.meeting.base import Refused
 from office.documents.content import GRID, Heading
 from office.documents.rendering.annotations import flatten
+from office.documents.rendering.geometry import annotation_areas, draw_bar
 from office.documents.rendering.messages import Made, Survey
 from office.documents.rendering.page import made_of
 from office.documents.rendering.stamps import has_stamp
 from office.documents.rendering.text_layer import in_unicode, lines_on, passage_of
-from office.documents.rendering.visibility import Visibility, annotation_areas, draw_bar
+from office.documents.rendering.visibility import Visibility
 from office.kit.old_fonts import Passage, Run, to_unicode
 
 if TYPE_CHECKING:
@@ -91,12 +92,13 @@ class Pdf:
         # Opened anew, for pdfium keeps every scan that it has read until the file is closed.
         with open_pdf(self._file) as document:
             page, fields, visibility = _load_page(document, number)
-            if not visibility.hides_content():
+            hides = visibility.hides_content()
+            if not (hides or visibility.trims_content()):
                 return made_of(page, self._sample, with_ocr, fields)
             if has_stamp(in_unicode(lines_on(page), self._sample)):  # covering it changes nothing
                 return Made(stamped=True)
             made = made_of(page, self._sample, with_ocr, fields, visibility.drop_hidden_text())
-            return replace(made, hides_content=True)
+            return replace(made, hides_content=hides, trims_content=not hides)
 
     def hides_content(self, number: int) -> bool:
         with open_pdf(self._file) as document:

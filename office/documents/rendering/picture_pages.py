@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
 MARK = "BẢN SAO đã lược bỏ một số thông tin, không có chữ ký số · Redacted COPY, not signed"
-MARK_HEIGHT = 26  # points
+MARK_HEIGHT = 14  # points
 MARGIN = 2  # pixels: compression leaves a halo around print
 
 
@@ -51,7 +51,7 @@ def copy_mark() -> bytes:
     """Return the line that heads each page of a copy, as a PDF."""
     pdf = _blank(420, MARK_HEIGHT)
     pdf.set_text_color(170, 0, 0)
-    pdf.text((pdf.w - pdf.get_string_width(MARK)) / 2, MARK_HEIGHT - 6, MARK)
+    pdf.text((pdf.w - pdf.get_string_width(MARK)) / 2, MARK_HEIGHT - 3, MARK)
     return bytes(pdf.output())
 
 

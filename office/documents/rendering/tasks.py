@@ -68,11 +68,12 @@ class Tasks:
     ) -> None:
         from office.documents.rendering.picture_pages import picture_page
 
-        if bars and self._pdf.has_recognised_text(number):
+        is_exact = self._cleaner.has_exact_text(number) or not self._pdf.has_recognised_text(number)
+        if bars and not is_exact:
             words = []  # they may stand beside the print that a bar covers
         placed, areas = [Word(*word) for word in words], [Area(*bar) for bar in bars]
         self._cleaner.replace_page(
-            number, picture_page(tiles, placed, self._pdf.long_side(number), areas)
+            number, picture_page(tiles, placed, self._pdf.long_side(number), areas), is_exact
         )
 
     def save(self, marked: bool) -> bool:

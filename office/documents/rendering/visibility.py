@@ -18,12 +18,20 @@ import pypdfium2 as pdfium
 from PIL import Image, ImageChops, ImageFilter, ImageStat
 from pypdfium2 import raw
 
+from office.documents.rendering.geometry import (
+    Rect,
+    area_of,
+    clipped_bounds,
+    intersection,
+    is_unpainted,
+    overflows,
+    parts_of,
+    share_within,
+)
 from office.documents.rendering.text_layer import MOST_LETTERS, _upright
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
-
-Rect = tuple[float, float, float, float]  # left, bottom, right, top, as in the file
 
 SCALE, LONGEST_SIDE = 1.25, 3000  # pixels for a point, and of a whole page
 FAINT = 12  # of 255: a smaller difference in shade can't be read
@@ -32,14 +40,8 @@ SMALLEST_LETTER = 1.5  # points
 RULE = 2.5  # points: a thinner line covers no letter
 MOST_LAYERS = 4
 CELL = 40  # points: only objects that share a square of this size are compared
+SQUARE = 8  # pixels: wider than a stroke of a seal or a signature
 LEAST_COVERED = 60  # pixels of outline, about two letters
-
-
-class Part(NamedTuple):
-    """An object of the page, with its bounds through the forms that hold it."""
-
-    object: pdfium.PdfObject
-    rect: Rect
 
 
 class Letter(NamedTuple):
@@ -59,24 +61,39 @@ class Visibility:
         self._page, self._stamps, self._bounds = page, stamps, page.get_bbox()
         self._scale = min(SCALE, LONGEST_SIDE / max(page.get_size()))
         self._matrix = _upright(page).scale(self._scale, self._scale).get()
-        self._parts = list(_parts(page))
+        self._parts = list(parts_of(page))
         self._texts = self._of_type(raw.FPDF_PAGEOBJ_TEXT)
         self._images = self._of_type(raw.FPDF_PAGEOBJ_IMAGE)
         self._renderings: dict[tuple[int, ...], Image.Image] = {}
 
     def hides_content(self) -> bool:
-        letters = [one.text for one in self._hidden if _is_significant(one.text)]
+        """Say whether the page hides something that the clerk should be told of."""
+        hidden = (one for one in self._hidden if not overflows(self._parts[one.part]))
+        letters = [one.text for one in hidden if _is_significant(one.text)]
         is_text = len(letters) > 1 or "".join(letters).isdigit()
         return is_text or self._crops_image() or self._covers_image()
+
+    def trims_content(self) -> bool:
+        """Say whether layout cuts something off, as a narrow cell or a cropped picture does."""
+        images = [self._parts[n] for n in self._images if not self._in_stamp(self._parts[n].rect)]
+        cropped = (
+            share_within(one.rect, intersection(clipped_bounds(one), self._bounds)) < 0.95
+            for one in images
+            if _is_thick(one.rect)
+        )
+        overflowing = (
+            one.text.isalnum() and overflows(self._parts[one.part]) for one in self._hidden
+        )
+        return any(cropped) or any(overflowing) or bool(self._shades_on_images)
 
     def recognised_text(self) -> set[int]:
         """Return the parts that a copier's OCR wrote: invisible text, or text under the scan.
 
         It may stand a whole line away from the print, so no bar can be trusted to cover it.
         """
-        scans = (n for n in self._images if _share(self._bounds, self._parts[n].rect) > 0.5)
+        scans = (n for n in self._images if share_within(self._bounds, self._parts[n].rect) > 0.5)
         last_scan = max(scans, default=-1)
-        return {n for n in self._texts if n < last_scan or _is_clear(self._parts[n].object)}
+        return {n for n in self._texts if n < last_scan or is_unpainted(self._parts[n].object)}
 
     def drop_hidden_text(self) -> frozenset[int]:
         """Switch wholly hidden objects off; return the numbers of the hidden letters that remain.
@@ -170,7 +187,7 @@ class Visibility:
         placed: dict[tuple[int, int], list[tuple[Rect, int]]] = defaultdict(list)
         for number in texts:
             rect = self._parts[number].rect
-            cells = [placed[cell] for cell in _cells(_overlap(rect, self._bounds))]
+            cells = [placed[cell] for cell in _cells(intersection(rect, self._bounds))]
             near = {other for cell in cells for other in cell[-50:]}
             taken = {layer for other, layer in near if _lie_on_each_other(rect, other)}
             layer = min(set(range(MOST_LAYERS)) - taken, default=MOST_LAYERS - 1)
@@ -180,37 +197,52 @@ class Visibility:
         return list(layers.values())
 
     def _crops_image(self) -> bool:
-        is_cropped = _share(self._page.get_mediabox(), self._bounds) < 0.9
+        is_cropped = share_within(self._page.get_mediabox(), self._bounds) < 0.9
         least = 0.9 if is_cropped else 0.001
         rects = (self._parts[number].rect for number in self._images)
-        return any(_share(rect, self._bounds) < least for rect in rects if _is_thick(rect))
+        return any(share_within(rect, self._bounds) < least for rect in rects if _is_thick(rect))
 
-    def _covers_image(self) -> bool:
-        """Say whether scanned print lies under a plain shape, or anything under a black one."""
-        large = sorted(self._images, key=lambda n: -_area(self._parts[n].rect))[:50]
-        covers = [
+    @cached_property
+    def _covers(self) -> list[int]:
+        """The shapes and pictures that are drawn over a picture."""
+        large = sorted(self._images, key=lambda n: -area_of(self._parts[n].rect))[:50]
+        return [
             number
             for number, (object, rect) in enumerate(self._parts)
             if object.type != raw.FPDF_PAGEOBJ_TEXT
-            and any(n < number and _is_thick(_overlap(rect, self._parts[n].rect)) for n in large)
+            and any(
+                n < number and _is_thick(intersection(rect, self._parts[n].rect)) for n in large
+            )
             and not self._in_stamp(rect)
         ]
-        if not covers:
-            return False
+
+    @cached_property
+    def _shades_on_images(self) -> list[int]:
+        """The shade of each small square that the covers change as a whole."""
+        if not self._covers:
+            return []
+        shown, beneath = self._without(self._texts), self._without([*self._texts, *self._covers])
+        changed = _at_least(ImageChops.difference(shown, beneath), FAINT).reduce(SQUARE)
+        squares = zip(shown.reduce(SQUARE).tobytes(), changed.tobytes(), strict=True)
+        return [shade for shade, share in squares if share == 255]
+
+    def _covers_image(self) -> bool:
+        """Say whether scanned print lies under a plain shape, or a picture under a black one."""
+        covers = self._covers
+        has_shape = not set(covers).issubset(self._images)
+        if has_shape and self._shades_on_images.count(0) > 3:
+            return True
         # A scan may itself lie on a picture, so large pictures stay for one of the two looks.
-        small = [n for n in covers if _share(self._bounds, self._parts[n].rect) < 0.5]
+        small = [n for n in covers if share_within(self._bounds, self._parts[n].rect) < 0.5]
         return any(map(self._uncovers_print, {tuple(covers), tuple(small)} - {()}))
 
     def _uncovers_print(self, covers: Sequence[int]) -> bool:
         shown, beneath = self._without(self._texts), self._without([*self._texts, *covers])
-        near_outlines = (
-            _outlines(shown, FAINT).filter(ImageFilter.BoxBlur(1)).point([0] + [255] * 255)
-        )
+        near_outlines = _at_least(_outlines(shown, FAINT).filter(ImageFilter.BoxBlur(1)), 1)
         lost = ImageChops.subtract(_outlines(beneath, 128), near_outlines)
-        on_paper = sum(beneath.crop(lost.getbbox()).histogram()[190:])
-        is_print = on_paper > _area(lost.getbbox() or (0, 0, 0, 0)) / 2
-        shades = shown.histogram(lost)
-        return sum(shades if is_print else shades[:NOISE]) >= LEAST_COVERED
+        shades = beneath.crop(lost.getbbox()).histogram()
+        is_print = sum(shades[170:]) > sum(shades) / 2 and any(shades[:120])
+        return is_print and lost.histogram()[255] >= LEAST_COVERED
 
     def _without(self, parts: Iterable[int]) -> Image.Image:
         """Return the page in grey, with some of its parts left out."""
@@ -229,7 +261,7 @@ class Visibility:
         return [number for number, part in enumerate(self._parts) if part.object.type == type]
 
     def _in_stamp(self, rect: Rect) -> bool:
-        return any(_share(rect, stamp) > 0.3 for stamp in self._stamps)
+        return any(share_within(rect, stamp) > 0.3 for stamp in self._stamps)
 
     def _in_pixels(self, rect: Rect) -> tuple[int, int, int, int]:
         a, b, c, d, e, f = self._matrix
@@ -241,43 +273,6 @@ class Visibility:
         if y > y_end:
             y, y_end = y_end, y
         return int(x), int(y), int(x_end) + 1, int(y_end) + 1
-
-
-def annotation_areas(page: pdfium.PdfPage, subtype: int) -> Iterator[Rect]:
-    for number in range(raw.FPDFPage_GetAnnotCount(page)):
-        annotation, rect = raw.FPDFPage_GetAnnot(page, number), raw.FS_RECTF()
-        is_wanted = raw.FPDFAnnot_GetSubtype(annotation) == subtype
-        raw.FPDFAnnot_GetRect(annotation, rect)
-        raw.FPDFPage_CloseAnnot(annotation)
-        if is_wanted:
-            yield pdfium.PdfMatrix().on_rect(rect.left, rect.bottom, rect.right, rect.top)
-
-
-def draw_bar(page: pdfium.PdfPage, rect: Rect) -> None:
-    left, bottom, right, top = rect
-    bar = raw.FPDFPageObj_CreateNewRect(left, bottom, right - left, top - bottom)
-    raw.FPDFPageObj_SetFillColor(bar, 0, 0, 0, 255)
-    raw.FPDFPath_SetDrawMode(bar, raw.FPDF_FILLMODE_WINDING, False)
-    raw.FPDFPage_InsertObject(page, bar)
-
-
-def _parts(page: pdfium.PdfPage) -> Iterator[Part]:
-    for object in page.get_objects(max_depth=40):
-        if object.type == raw.FPDF_PAGEOBJ_FORM:
-            continue
-        rect, form = object.get_bounds(), object.container
-        while form is not None:
-            rect, form = form.get_matrix().on_rect(*rect), form.container
-        yield Part(object, rect)
-
-
-def _is_clear(text: pdfium.PdfObject) -> bool:
-    mode = raw.FPDFTextObj_GetTextRenderMode(text.raw)
-    if mode in (raw.FPDF_TEXTRENDERMODE_INVISIBLE, raw.FPDF_TEXTRENDERMODE_CLIP):
-        return True
-    colour, alpha = ctypes.c_uint(), ctypes.c_uint(255)
-    raw.FPDFPageObj_GetFillColor(text.raw, colour, colour, colour, alpha)
-    return mode == raw.FPDF_TEXTRENDERMODE_FILL and not alpha.value
 
 
 def _is_significant(letter: str) -> bool:
@@ -294,7 +289,11 @@ def _has_ink(pixels: bytes, size: tuple[int, int], area: tuple[int, int, int, in
 
 
 def _outlines(grey: Image.Image, least: int) -> Image.Image:
-    return grey.filter(ImageFilter.FIND_EDGES).point([0] * least + [255] * (256 - least))
+    return _at_least(grey.filter(ImageFilter.FIND_EDGES), least)
+
+
+def _at_least(grey: Image.Image, least: int) -> Image.Image:
+    return grey.point([0] * least + [255] * (256 - least))
 
 
 def _cells(rect: Rect) -> list[tuple[int, int]]:
@@ -305,20 +304,7 @@ def _cells(rect: Rect) -> list[tuple[int, int]]:
 def _lie_on_each_other(one: Rect, other: Rect) -> bool:
     if one[3] < other[1] or other[3] < one[1] or one[2] < other[0] or other[2] < one[0]:
         return False
-    return _area(_overlap(one, other)) > 0.4 * min(_area(one), _area(other))
-
-
-def _overlap(one: Rect, other: Rect) -> Rect:
-    left, bottom = max(one[0], other[0]), max(one[1], other[1])
-    return left, bottom, min(one[2], other[2]), min(one[3], other[3])
-
-
-def _area(rect: Rect) -> float:
-    return max(rect[2] - rect[0], 0) * max(rect[3] - rect[1], 0)
-
-
-def _share(rect: Rect, within: Rect) -> float:
-    return _area(_overlap(rect, within)) / (_area(rect) or 1)
+    return area_of(intersection(one, other)) > 0.4 * min(area_of(one), area_of(other))
 
 
 def _is_thick(rect: Rect) -> bool:

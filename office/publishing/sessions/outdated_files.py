@@ -21,7 +21,7 @@ from office.publishing.sessions.public import sessions
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import Connection, Row, Select
+    from sqlalchemy import Connection, Row
     from starlette.responses import Response
 
     from hub.web.asking import Ask
@@ -42,8 +42,8 @@ def affected(connection: Connection, ask: Ask) -> list[Affected]:
     wanted = shelved(findable(reader_of(ask)) & (_HIDES | _HAS_COPY))
     light = (column for column in wanted.selected_columns if column.name != "outline")
     wanted = wanted.with_only_columns(*light, PUBLIC_FILE.label("file"), _HIDES.label("hides"))
-    ordered: Select[Any] = wanted.order_by(documents.c.session.desc(), versions.c.id)
-    rows = connection.execute(ordered).all()
+    ordered = wanted.order_by(documents.c.session.desc(), versions.c.id)
+    rows: list[Any] = list(connection.execute(ordered))
     if not rows:
         return []
     public = sessions(connection, ask.now)

@@ -64,7 +64,8 @@ def decide(council, version, **fields):
 
 def test_a_passage_blacked_out_after_publishing_leaves_every_version(council):
     papers, clerk = council.papers, council.clerk
-    version = issue_file(papers, build(line(f"{SECRET} con lai"), line(), line("Ket luan")))
+    cleaned_on_upload = line(f"{SECRET} con lai") + line("white", "1 g", y=300)
+    version = issue_file(papers, build(cleaned_on_upload, line(), line("Ket luan")))
     publish(council, version)
     stale = council.previews(document=str(version), names=None)
     assert "Không thấy cụm từ" in decide(council, version, act="phrase", phrase="Lan").text

@@ -6,3 +6,4 @@ from alembic import op
 
 def upgrade() -> None:
     op.add_column("rendition_work", sa.Column("hiding", sa.JSON(), nullable=True))
+    op.add_column("rendition_work", sa.Column("trimming", sa.JSON(), nullable=True))

@@ -23,6 +23,7 @@ _NOT_SHOWN = 2 | 32  # an annotation's flags Hidden and NoView
 _HARMLESS_PROPERTIES = ("/Producer", "/CreationDate", "/ModDate", "/Trapped")
 _PRIVATE_KEYS = ("/Metadata", "/PieceInfo", "/Thumb", "/Alternates", "/OPI", "/XFA")
 _PAGE_KEYS = ("/Contents", "/Resources", "/MediaBox")
+_EXACT_TEXT = "/XXExactText"  # marks a replaced page whose invisible words lie on their print
 _XMP_AUTHOR = re.compile(rb"<dc:creator[^>]*>(\s*<rdf:\w+[^>]*>)*\s*[^<\s]|pdf:Author")
 OWN_CREATOR = "Nghị Trường"  # the author of our own papers is the council
 
@@ -51,6 +52,8 @@ class Cleaner:
         with_fields = [
             n for n, page in pages.items() if any(map(_is_field, _annotations(page.obj)))
         ]
+        redrawn = bool(pdf.Root.get("/AcroForm", Dictionary()).get("/NeedAppearances"))
+        undrawn = [n for n in with_fields if _has_undrawn_value(pages[n].obj, redrawn)]
         self._strip_properties(objects)
         for page in pdf.pages:
             self._strip_comments(page.obj)
@@ -59,9 +62,12 @@ class Cleaner:
         sanitize.remove_javascript(pdf)
         sanitize.remove_multimedia(pdf)
         self._empty_deleted_pages(objects)
-        return Findings(sorted(self._kinds), signed, hiding, with_fields)
+        return Findings(sorted(self._kinds), signed, hiding, with_fields, undrawn)
 
-    def replace_page(self, number: int, content: bytes) -> None:
+    def has_exact_text(self, number: int) -> bool:
+        return _EXACT_TEXT in self._pdf.pages[number - 1].obj
+
+    def replace_page(self, number: int, content: bytes, exact_text: bool) -> None:
         """Put a one-page PDF in a page's place. The caller replaces all pages with fields too."""
         pdf = self._pdf
         pdf.pages.append(self._first_page(content))
@@ -70,6 +76,8 @@ class Cleaner:
             del page[key]
         for key in _PAGE_KEYS:
             page[key] = new[key]
+        if exact_text:
+            page[_EXACT_TEXT] = True
         del pdf.pages[-1]
         self._keep_only_pages()
 
@@ -179,6 +187,16 @@ def _is_field(annotation: Any) -> bool:
     return bool(annotation.get("/Subtype") == Name.Widget)
 
 
+def _typed_value(field: Any) -> str:
+    value = field.get("/V", field.get("/Parent", {}).get("/V"))
+    return str(value) if isinstance(value, pikepdf.String) else ""
+
+
+def _has_undrawn_value(page: Any, redrawn: bool) -> bool:
+    fields = (one for one in _annotations(page) if redrawn or "/AP" not in one)
+    return not all(_typed_value(one).isascii() for one in fields if _is_field(one))
+
+
 def _layers_switched_off(pdf: Any) -> set[tuple[int, int]]:
     return {
         one.objgen for one in pdf.Root.get("/OCProperties", {}).get("/D", {}).get("/OFF", ()) if one
@@ -186,14 +204,9 @@ def _layers_switched_off(pdf: Any) -> set[tuple[int, int]]:
 
 
 def _hides_field_or_layer(page: Any, layers: set[tuple[int, int]]) -> bool:
-    for field in filter(_is_field, _annotations(page)):
-        value = field.get("/V", field.get("/Parent", {}).get("/V"))
-        if (
-            int(field.get("/F", 0)) & _NOT_SHOWN
-            and isinstance(value, pikepdf.String)
-            and str(value)
-        ):
-            return True
+    fields = filter(_is_field, _annotations(page))
+    if any(int(one.get("/F", 0)) & _NOT_SHOWN and _typed_value(one) for one in fields):
+        return True
     if not layers:
         return False
     resources = page.get("/Resources", {})

@@ -1,12 +1,14 @@
 """Readers get a PDF without hidden content, and the clerk is told. The original stays."""
 
 import pytest
+from pikepdf import Name
 
 from tests.office.documents.pipeline.mill import said
 from tests.office.documents.redaction.files import (
     BOX,
     SCAN,
     SECRET,
+    annotate,
     build,
     everything_in,
     hiding_everywhere,
@@ -59,3 +61,20 @@ def test_a_replaced_page_is_not_turned_again_by_the_page_tree(mill):
     shown = picture_of(cleaned)
     assert shown.width / shown.height == pytest.approx(page.width / page.height, abs=0.01)
     assert [one.size for one in images_in(cleaned)] == [(page.width, page.height)]
+
+
+@pytest.mark.slow
+def test_what_layout_cuts_off_is_removed_without_an_alarm(mill):
+    cropped, narrow_cell = f"q 0 700 595 142 re W n {SCAN} Q", "65 595 30 20 re W n"
+    pages = cropped, line(f"Xa      {SECRET}", narrow_cell)
+    made = mill.made(build(*pages, scan=picture_of(build(f"{BOX} f"))))
+    assert [one for one in said(made) if "redaction" in one] == []
+    assert [lightest_in_area(one) > 240 for one in images_in(mill.file(made.pdf))] == [True, True]
+    assert SECRET.encode() not in everything_in(mill.file(made.pdf))
+
+
+@pytest.mark.slow
+def test_a_value_without_an_appearance_is_drawn_into_the_pdf(mill):
+    field = annotate("Widget", FT=Name.Tx, T="name", V="Nguyễn Thị Hường")
+    made = mill.made(build("", edit=field))
+    assert (said(made), text_of(mill.file(made.pdf))) == ([], "Bao cao Nguyễn Thị Hường")

@@ -136,6 +136,13 @@ def test_a_scan_hides_only_what_is_covered_or_erased(printed, content, expected)
     assert hides(build(content, scan=picture_of(build(printed)))) is expected
 
 
+def test_a_black_box_on_a_photo_is_told_and_a_caption_box_is_not():
+    photo = picture_of(build("0.5 g 0 0 595 842 re f"))
+    assert hides(build(f"{SCAN} {BOX} f", scan=photo))
+    page = Pdf(BytesIO(build(f"{SCAN} 1 g {BOX} f 0 g", scan=photo))).page(1, with_ocr=False)
+    assert (page.hides_content, page.trims_content) == (False, True)
+
+
 def test_a_cropped_scan_hides_the_rest():
     crop = set_page(CropBox=[0, 700, 595, 842])
     assert hides(build(SCAN, scan=picture_of(build(line())), edit=crop))
