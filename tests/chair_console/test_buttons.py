@@ -89,6 +89,8 @@ async def use_side_panels(desk, chamber):
     await desk.press("Cho Trương Kim Ngọc Yến mở micro", ".side")
     await desk.press("Ngắt micro của Trương Kim Ngọc Yến", ".side")
     await desk.page.get_by_label("Ngắt micro của Trương Kim Ngọc Yến").wait_for(state="detached")
+    await desk.press("Có mặt", ".top")
+    await desk.page.locator(".side h2", has_text="Điểm danh").wait_for()
     await desk.press("Thông báo", ".top")
     await desk.page.locator(".side").get_by_role("textbox").fill("Mời họp tổ.")
     await desk.press("Gửi", ".side")
@@ -97,6 +99,9 @@ async def use_side_panels(desk, chamber):
 
 
 async def change_scene_and_agenda(desk):
+    await desk.press("Đổi cảnh")
+    await desk.press("Hủy", "dialog[open]")
+    await desk.page.locator("dialog[open]").wait_for(state="detached")
     await desk.press("Đổi cảnh")
     await desk.page.locator("dialog[open]").get_by_role("radio", name="Thông báo").check()
     await desk.confirm("Đưa lên màn hình")

@@ -8,6 +8,7 @@ from hub.meeting.speaking.microphones import SetMicrophoneMode
 from hub.meeting.speaking.registration import OpenDebate
 from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, present
 from tests.delegate_ui.sitting import SON
+from tests.delegate_ui.test_elections import HEAD, chosen, closed_list, naming, opened, to_list
 
 pytestmark = pytest.mark.timeout(60)
 
@@ -43,3 +44,19 @@ async def test_each_main_button_reaches_the_hub(hall):
     await tablet.page.locator("#reason").fill("Họp ở Quốc hội")
     await tablet.key("Về sớm").click()
     await tablet.says("Đã về sớm lúc")
+
+
+async def test_a_delegate_is_nominated_and_the_vote_on_the_list_is_looked_up(hall):
+    election = await opened(hall)
+    tablet = await hall.tablet()
+    await to_list(tablet)
+    await naming(tablet, HEAD)
+    await chosen(tablet)
+    await tablet.due("Xem lại")
+    await tablet.due("Xác nhận đề cử")
+    await tablet.page.get_by_text("Đại biểu Nguyễn Minh Kim Hà đề cử").wait_for()
+
+    await closed_list(hall, election)
+    await tablet.other("Kết quả các lần biểu quyết")
+    await tablet.page.locator(".past li button").click()
+    await tablet.page.locator(".view .counts", has_text="Tán thành 82").wait_for()

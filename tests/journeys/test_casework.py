@@ -106,6 +106,9 @@ async def test_feedback_a_report_is_routed_and_answered_with_a_photo(backoffice,
     await user.open(street.official(), f"/office/cases/{case}")
     await user.sees("Ổ gà trước trạm y tế")
     photo = picture("road", mended=True).getvalue()
+    await user.upload("Chụp hoặc chọn ảnh", "nham.jpg", photo, "image/jpeg")
+    await user.press("Gỡ")
+    assert await user.page.locator("[data-chosen] li").count() == 0
     await user.upload("Chụp hoặc chọn ảnh", "sau.jpg", photo, "image/jpeg")
     await user.sees("Gỡ")
     await user.fill("Đã làm gì", "Đã vá mặt đường.")

@@ -7,6 +7,7 @@ from office.feedback.rules import Mark
 from office.feedback.tables import cases, photos
 from office.ledger.following import follow
 from office.ledger.tables import promises
+from portal.broadcast.shelf import Listing, Shelf
 from tests.office.feedback.street import SCHOOL
 from tests.office.ledger import hall
 from tests.office.maps.province import archive, upload
@@ -128,3 +129,16 @@ async def test_the_live_page_follows_the_sitting_and_catches_up_after_a_pause(
     chamber.declare("Học phí")
     await user.press("Về trực tiếp")
     await user.sees("Học phí", "Cần 43/85, có 61.")
+
+
+async def test_the_broadcast_player_is_started_and_stopped(public, tmp_path, user):
+    public.rebuilt(broadcast_at=str(tmp_path))
+    shelf = Shelf(tmp_path / "broadcast")
+    with shelf.locked():
+        shelf.show(Listing(12, 1.92, "abc"))
+    await user.open(public.guest(), "/live?mode=audio")
+    shelf.remove()  # off air, the player keeps asking, and no lease can run out meanwhile
+    await user.press("Nghe trực tiếp")
+    await user.sees("Lúc này không truyền tiếng và hình", within="#player")
+    await user.page.get_by_role("button", name="Dừng", exact=True).click()
+    assert await user.page.locator("#player button:visible").inner_text() == "Nghe trực tiếp"

@@ -14,6 +14,7 @@ from hub.meeting.questioning.question_report import report
 from hub.meeting.questioning.questions import AskInWriting
 from hub.meeting.questioning.written_answers import DeferAnswer
 from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.speaking.floor import GiveFloor
 from hub.record.chronicle import Chronicle
 from hub.record.export import export
 from hub.record.proof import Proven, prove
@@ -115,6 +116,16 @@ def test_the_public_learns_what_was_heard_and_no_words_of_forms() -> None:
 def test_the_public_learns_nothing_of_what_was_asked_in_private() -> None:
     made = told(held(private=True), public=True)
     assert (made.questions, made.promises) == ((), ())
+
+
+def test_a_question_is_private_if_the_doors_close_while_it_is_asked() -> None:
+    sitting = Written(questioning_plan())
+    questioning("A5", sitting=sitting)
+    sitting.given((CHAIR, GiveFloor(request=question(sitting, "A5").request))).after(5)
+    assert len(told(sitting, public=True).questions) == 1
+    sitting.given((CHAIR, DecidePrivacy(sitting="B1", closed=True, reason="Bí mật")))
+    ends(sitting.after(5))
+    assert told(sitting, public=True).questions == ()
 
 
 def test_the_whole_sessions_export_has_it_too() -> None:

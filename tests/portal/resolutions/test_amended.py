@@ -90,6 +90,15 @@ def test_an_amendment_that_is_forgotten_as_a_secret_takes_its_words_along(public
     assert house.rows(editions, "content") == [("",)]
 
 
+def test_an_entered_text_is_corrected_and_removed(street):
+    clerk = street.house.clerk
+    with street.change() as c:
+        c.insert(entered, title="Mức chi", notation="07/2025/NQ-HĐND", day=DAY)
+    for text in (TEXT, TEXT.replace("5", "8"), ""):
+        assert enter(clerk, OTHER, text) == 303
+        assert found(clerk, f"{FORM}/{OTHER}", "string(//textarea)").strip() == text
+
+
 def test_the_english_title_is_for_english_readers(public, street):
     guest, clerk = public.guest(), street.house.clerk
     issue(street, "a", "Về đê điều")

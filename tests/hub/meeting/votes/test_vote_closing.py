@@ -38,6 +38,12 @@ class TestExtending:
         voting = Voting().here(PRESENT_80).opened(seconds=30).after(30)
         voting.refused(CHAIR, ExtendVote(vote=voting.vote_id, seconds=20), "vote_time_up")
 
+    @pytest.mark.parametrize("seconds", [1, 600])
+    def test_the_shortest_and_longest_extension_are_allowed(self, seconds: int) -> None:
+        voting = Voting().here(PRESENT_80).opened()
+        voting.when(CHAIR, ExtendVote(vote=voting.vote_id, seconds=seconds))
+        voting.then(VoteExtended(vote=voting.vote_id, seconds=seconds))
+
     @pytest.mark.parametrize("seconds", [0, -5, 601])
     def test_only_a_sensible_time(self, seconds: int) -> None:
         voting = Voting().here(PRESENT_80).opened()

@@ -6,6 +6,7 @@ import pytest
 from PIL import ExifTags, Image
 
 from hub.meeting.base import Refused
+from office.feedback import records, routing
 from office.feedback.photos.cleaning import as_it_is, cleaned
 from office.feedback.photos.covering import PAINT, boxes_in
 from office.feedback.photos.keeping import keep
@@ -80,3 +81,14 @@ def test_the_lead_gets_a_photo_only_once_it_is_covered_and_passed(street):
     clerk.fill_in(PAGE, act="hold")
     assert lead.open(PHOTO).status_code == 400
     assert [(len(boxes), it) for boxes, it in house.rows(photos, "boxes", "covered")] == [(2, None)]
+
+
+def test_a_department_gets_no_photo_of_another_departments_case(street):
+    case, clerk = street.reported(photos=(street.photo(),)), street.house.clerk
+    with street.change() as c:
+        records.amend(c, case, title="Ổ gà")
+        routing.route(c, case, street.roads)
+    clerk.open(PAGE)
+    clerk.fill_in(PAGE, act="pass", boxes="[]")
+    assert clerk.open(f"{PHOTO}?public=1").status_code == 200
+    assert street.official().open(PHOTO).status_code == 400

@@ -156,6 +156,12 @@ def then_tasks_are_given(shop, clerk, life):
     assert "31/2025" not in clerk.page
 
 
+def test_a_recorded_resolution_expires_on_the_day_after_its_last(shop):
+    clerk = shop.house.clerk
+    clerk.open(recorded(shop, expires=date(2025, 9, 30)))
+    assert "01/10/2025 Hết hiệu lực" in clerk.text()
+
+
 def test_the_demonstration_has_resolutions_in_several_states(shop):
     add_demo_lives(shop.house.site)
     assert [state(shop, f"n{it}", shop.today) for it in (1, 2, 3)] == [

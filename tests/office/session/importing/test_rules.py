@@ -114,6 +114,11 @@ def test_a_written_session_has_a_morning_and_an_afternoon_each_day() -> None:
     assert made.people == ()
 
 
+@pytest.mark.parametrize(("ends", "days"), [("2026-12-30", 1), ("2027-01-29", 31)])
+def test_a_written_session_lasts_from_one_day_to_a_month(ends: str, days: int) -> None:
+    assert len(written_plan(FORM | {"ends": ends}, None, "vi").sittings) == 2 * days
+
+
 def test_a_written_session_takes_the_people_of_an_earlier_one() -> None:
     gone = replace(people()[84], mandate=False)  # A85, on whose behalf B1 came
     first = replace(people()[0], mandate=False, roles=())
