@@ -15,7 +15,9 @@ from tests.hub.cli.running import gone, is_running
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, plan
 from tests.hub.served import a_hub, free_port
+from tests.office.documents.papers import papers_in
 from tests.pace import PATIENCE
+from tests.portal.live.conftest import publish
 from tests.servers import children, wait_until
 
 pytestmark = [pytest.mark.usefixtures("bundled"), pytest.mark.timeout(120)]
@@ -45,6 +47,12 @@ def is_free(port: int) -> bool:
         return probe.connect_ex(("127.0.0.1", port)) != 0
 
 
+def prepare_announced_sitting(hub):
+    hub.prepare(None, (CHAIR, OpenSitting(sitting=plan().sittings[0].id)))
+    with papers_in(hub.data) as papers, papers.change() as c:
+        publish(c, 0, ())
+
+
 def served(tmp_path: Path, port: int, how: str = "serve", **more: str):
     chosen = {"NGHITRUONG_PORTAL": how, "NGHITRUONG_PORTAL_PORT": str(port)}
     return a_hub(tmp_path / "data", ForkedHub, **chosen, **more)
@@ -54,7 +62,7 @@ def served(tmp_path: Path, port: int, how: str = "serve", **more: str):
 def test_a_hub_starts_it_again_and_takes_it_along(tmp_path):
     port = free_port()
     with served(tmp_path, port, NGHITRUONG_TLS="true", **LONG_ALONE) as hub:
-        hub.prepare(None, (CHAIR, OpenSitting(sitting=plan().sittings[0].id)))
+        prepare_announced_sitting(hub)
         hub.start()
         wait_until(lambda: "Sitting now" in first_page(port, hub), PATIENCE)
         [first] = portals_of(hub)
@@ -72,7 +80,7 @@ def test_a_hub_starts_it_again_and_takes_it_along(tmp_path):
 def test_it_outlives_a_killed_hub_until_the_next_one_or_its_time_is_over(tmp_path):
     port = free_port()
     with served(tmp_path, port, **LONG_ALONE) as hub:
-        hub.prepare(None, (CHAIR, OpenSitting(sitting=plan().sittings[0].id)))
+        prepare_announced_sitting(hub)
         first = portal_of(hub.start())
         wait_until((hub.data / portal_note.NAME).exists, PATIENCE)
         portal_lease.dismiss(hub.data)  # as a second demonstration on the folder would
@@ -113,7 +121,7 @@ def test_apart_it_hears_the_hub(tmp_path, request, way):
         more = {"DATABASE_URL": request.getfixturevalue("postgres").new_database(f"portal_{port}")}
         more["REDIS_URL"] = request.getfixturevalue("redis").address
     with served(tmp_path, port, "apart", **more) as hub:
-        hub.prepare(None, (CHAIR, OpenSitting(sitting=plan().sittings[0].id)))
+        prepare_announced_sitting(hub)
         hub.start()
         assert is_free(port)
         asked = ["portal", "--data", str(hub.data), "--host", "127.0.0.1"]
