@@ -1,11 +1,13 @@
 """What a rendition holds. Places on a page are counted in 1/4096 of its width and height."""
 
+from collections.abc import Collection
 from enum import StrEnum, auto
 from typing import NamedTuple
 
 from msgspec import Struct
 
 GRID = 4096
+NAMED_PAGES = 10
 
 
 class Word(NamedTuple):
@@ -68,3 +70,8 @@ class Remark(Struct, frozen=True):
 
     key: str
     values: dict[str, str | int] = {}
+
+
+def page_list(numbers: Collection[int]) -> str:
+    """Return the first few page numbers, for a remark."""
+    return ", ".join(map(str, sorted(numbers)[:NAMED_PAGES])) + "…" * (len(numbers) > NAMED_PAGES)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from msgspec import to_builtins
 from sqlalchemy import func, select
 
-from office.documents.content import Remark, Word
+from office.documents.content import Remark, Word, page_list
 from office.documents.pipeline.contents import contents_of
 from office.documents.pipeline.tables import unfinished
 from office.documents.redaction.remarks import found_by_audit
@@ -22,8 +22,6 @@ if TYPE_CHECKING:
 
     from office.documents.content import Heading
     from office.documents.rendering.messages import Made
-
-NAMED_PAGES = 10
 
 
 def note_pdf(
@@ -100,8 +98,7 @@ def _on_scans(read: int, unread: int, blurred: list[int]) -> Iterator[Remark]:
     if unread:
         yield Remark("pipeline.unread", {"count": unread})
     if blurred:
-        named = ", ".join(map(str, blurred[:NAMED_PAGES])) + "…" * (len(blurred) > NAMED_PAGES)
-        yield Remark("pipeline.blurred", {"count": len(blurred), "pages": named})
+        yield Remark("pipeline.blurred", {"count": len(blurred), "pages": page_list(blurred)})
     if read:
         yield Remark("pipeline.scan", {"count": read})
 

@@ -6,12 +6,11 @@ from typing import Any, Literal
 
 from msgspec import convert
 
-from office.documents.content import Hidden, Remark
+from office.documents.content import Hidden, Remark, page_list
 
 SIGNED_COPY = Remark("redaction.signed_copy")
 SIGNED_AUTHOR = Remark("redaction.signed_author")
 UNCHECKED = Remark("redaction.unchecked")
-NAMED_PAGES = 10
 _HIDDEN = r"(pipeline|redaction)\.(removed_|found_|signed_copy)"
 
 Stored = Iterable[Mapping[str, Any]]
@@ -21,8 +20,7 @@ def describe(
     verb: Literal["removed", "found"], kinds: Iterable[Hidden], pages: Collection[int]
 ) -> list[Remark]:
     """Nearly every file names an author, so that is removed without a remark."""
-    named = ", ".join(map(str, sorted(pages)[:NAMED_PAGES])) + "…" * (len(pages) > NAMED_PAGES)
-    on_pages = [Remark(f"redaction.{verb}_text", {"pages": named})] if pages else []
+    on_pages = [Remark(f"redaction.{verb}_text", {"pages": page_list(pages)})] if pages else []
     return on_pages + [Remark(f"redaction.{verb}_{it}") for it in kinds if it is not Hidden.AUTHOR]
 
 
