@@ -12,8 +12,8 @@ def test_suggestions_reach_the_target_and_beat_the_baseline(council):
     sets = call_with_profile(PROFILES[council], measure_council, council, *labelled_halves(council))
     for name, questions in sets.items():
         for question, figures in questions.items():
-            if (name, question) == ("commune", "lead_body"):  # a known miss, at 2 of 3
-                assert figures["suggested"] - figures["right"] <= 1
+            if (council, question) == ("commune", "lead_body"):  # waits for the competence
+                assert figures["suggested"] == 0
             else:
                 assert figures["precision"] >= TARGET, (name, question)
         for figures in (questions["competence"], questions["lead_body_given_competence"]):

@@ -97,7 +97,9 @@ class Guesser:
             ),
             *(match for match in matches.fields if match.meaning == field),
         ]
-        body = leads[level].evidence.value if level in leads and self.replay.both.trusted else ""
+        # For a commune, the two together missed 85% on the held-out cases.
+        together = self.replay.both.trusted and own_level() != Level.COMMUNE
+        body = leads[level].evidence.value if level in leads and together else ""
         helping = dict.fromkeys(match.meaning for match in others if body and match.meaning != body)
         return Guess(
             level=level,

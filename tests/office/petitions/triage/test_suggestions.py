@@ -141,7 +141,9 @@ def test_suggestions_follow_renamed_merged_and_dissolved_units(tx):
 def test_a_commune_suggests_its_own_divisions(tx):
     def at_commune(text):
         profile = Profile(level=CouncilLevel.COMMUNE, name="Hội đồng nhân dân xã Tân Phú")
-        return call_with_profile(profile, suggested, tx, text)
+        guess = call_with_profile(profile, lambda: Guesser(tx.connection).guess(text, PLACE))
+        assert guess.body == ""  # until the clerk confirms the competence
+        return guess.level, guess.bodies.get(guess.level, "")
 
     assert at_commune("Đề nghị xã vá ổ gà.") == ("commune", "UBND xã Tân Phú")
     add_unit(tx, "department", "Phòng Kinh tế")
