@@ -6,8 +6,8 @@ import logging
 from collections import Counter
 from typing import TYPE_CHECKING, Any
 
-import h11
-from uvicorn.protocols.http.h11_impl import H11Protocol
+import httptools
+from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
 if TYPE_CHECKING:
     import asyncio
@@ -21,7 +21,8 @@ TOO_MANY = "too_many"
 HEAD_SECONDS = 10.0
 BODY_SECONDS = 60.0  # an import comes over a slow network
 MAX_PER_ADDRESS = 256
-TIMEOUTS: dict[object, float] = {h11.IDLE: HEAD_SECONDS, h11.SEND_BODY: BODY_SECONDS}
+MAX_HEAD_BYTES = 64 * 1024
+MAX_PIPELINED = 32
 
 
 class ConnectionLimiter:
@@ -36,7 +37,7 @@ class ConnectionLimiter:
         refused: Counter[str] | None = None,
         body_seconds: float = 0,
     ) -> None:
-        self.timeouts = TIMEOUTS | {h11.SEND_BODY: body_seconds} if body_seconds else TIMEOUTS
+        self.body_seconds = body_seconds or BODY_SECONDS
         self._limit = most
         self._refused: Counter[str] = Counter() if refused is None else refused
         self._by_address: Counter[str] = Counter()
@@ -66,22 +67,26 @@ class ConnectionLimiter:
             del self._by_address[address]
 
 
-class LimitedHTTPProtocol(H11Protocol):
-    """An HTTP connection with timeouts for a request's head and body."""
+class LimitedHTTPProtocol(HttpToolsProtocol):
+    """An HTTP connection with limits of size and time, which the parser does not have.
+
+    An error raised in a callback of the parser is answered with status 400.
+    """
 
     def __init__(self, limiter: ConnectionLimiter, *args: Any) -> None:
         super().__init__(*args)
         self._limiter = limiter
         self._address: str | None = None
-        self._timed_part: object = None  # which part of a request
         self._timer: asyncio.TimerHandle | None = None
+        self._in_body = False
+        self._unparsed_bytes = 0  # of a head or trailer that has not ended
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         """Count the connection, and wait for its first request."""
         super().connection_made(transport)
         self._address = self.client[0] if self.client else ""
         if self._limiter.register(self._address):
-            self._set_timeout(h11.IDLE)
+            self._start_timer()
         else:
             transport.abort()
 
@@ -90,27 +95,89 @@ class LimitedHTTPProtocol(H11Protocol):
         super().connection_lost(exc)
 
     def data_received(self, data: bytes) -> None:
-        """Update the timeout. None applies once the request is complete."""
-        super().data_received(data)
-        if self._address is not None and not self.transport.is_closing():
-            self._set_timeout(self.conn.their_state)
+        """Apply the limits. No timeout runs while a complete request is being answered."""
+        self._unparsed_bytes += len(data)
+        self._unset_keepalive_if_required()
+        self._parse(data)
+        if self._address is None or self.transport.is_closing():
+            return
+        if self._unparsed_bytes > MAX_HEAD_BYTES:
+            self.send_400_response("The request's headers are too large.")
+        elif self._in_body or getattr(self.cycle, "response_complete", True):
+            self._start_timer()
 
-    def handle_websocket_upgrade(self, event: h11.Request) -> None:
+    def _parse(self, data: bytes) -> None:
+        while data:
+            try:
+                self.parser.feed_data(data)
+            except httptools.HttpParserError:
+                self.send_400_response("Invalid HTTP request received.")
+            except httptools.HttpParserUpgrade as upgrade:
+                if self._declines_upgrade():
+                    data = self._head_without_upgrade() + data[upgrade.args[0] :]
+                    self.parser = httptools.HttpRequestParser(self)
+                    continue
+                self.handle_websocket_upgrade()
+            return
+
+    def _declines_upgrade(self) -> bool:
+        """Java's client offers HTTP/2 with each request. The parser would drop the body then."""
+        return self.parser.should_upgrade() and not self._should_upgrade()
+
+    def _head_without_upgrade(self) -> bytes:
+        version = self.parser.get_http_version().encode()
+        start = b"%s %s HTTP/%s" % (self.parser.get_method(), self.url, version)
+        headers = (b": ".join(header) for header in self.headers if header[0] != b"upgrade")
+        return b"\r\n".join((start, *headers, b"", b""))
+
+    def on_header(self, name: bytes, value: bytes) -> None:
+        if not self._in_body:  # a trailer must not pass for a header
+            super().on_header(name, value.rstrip(b" \t"))
+
+    def on_headers_complete(self) -> None:
+        hosts = sum(name == b"host" for name, _ in self.headers)
+        if hosts > 1 or (not hosts and self.parser.get_http_version() == "1.1"):
+            raise ValueError("a request needs exactly one Host")
+        if len(self.pipeline) >= MAX_PIPELINED:
+            raise ValueError("too many unanswered requests")
+        if self._declines_upgrade():
+            if b"upgrade" not in dict(self.headers):
+                raise ValueError("CONNECT is for proxies")
+            return
+        self._stop_timer()
+        self._in_body = True
+        self._unparsed_bytes = 0
+        super().on_headers_complete()
+
+    def on_body(self, body: bytes) -> None:
+        self._unparsed_bytes = 0
+        super().on_body(body)
+
+    def on_message_complete(self) -> None:
+        if self._declines_upgrade():
+            return
+        self._stop_timer()
+        self._in_body = False
+        self._unparsed_bytes = 0
+        super().on_message_complete()
+
+    def handle_websocket_upgrade(self) -> None:
         """Stop counting the connection: live sockets have their own limits."""
         self._unregister()
-        super().handle_websocket_upgrade(event)
+        super().handle_websocket_upgrade()
 
-    def _set_timeout(self, part: object) -> None:
-        if part is self._timed_part:
-            return
-        self._timed_part = part
+    def _start_timer(self) -> None:
+        if self._timer is None:
+            seconds = self._limiter.body_seconds if self._in_body else HEAD_SECONDS
+            self._timer = self.loop.call_later(seconds, self.transport.abort)
+
+    def _stop_timer(self) -> None:
         if self._timer is not None:
             self._timer.cancel()
-        seconds = self._limiter.timeouts.get(part)
-        self._timer = self.loop.call_later(seconds, self.transport.abort) if seconds else None
+            self._timer = None
 
     def _unregister(self) -> None:
-        self._set_timeout(None)
+        self._stop_timer()
         if self._address is not None:
             self._limiter.unregister(self._address)
             self._address = None
