@@ -20,6 +20,7 @@ if TYPE_CHECKING:
 
 GENESIS = bytes(32)
 SALT_BYTES = 16
+_SALTS_AT_ONCE = 32
 _FETCH_SIZE = 500
 COPY_THRESHOLD = 10  # up to this many rows, INSERT is faster than COPY
 # The events that session outlines are built from (`db/summaries.py`). They have a partial index, so
@@ -121,6 +122,7 @@ class Chain:
     def __init__(self, head: Head) -> None:
         self.head = self._start = head
         self.rows: list[Row] = []
+        self._random = b""
 
     def truncate(self, length: int) -> None:
         """Discard the unwritten rows after the first `length`."""
@@ -130,7 +132,9 @@ class Chain:
 
     def add(self, entry: Entry) -> Head:
         """Append a row with a new salt and its digest, and return the new head."""
-        salt = secrets.token_bytes(SALT_BYTES)
+        # Each call to the system gives up the interpreter lock, so take many salts at once.
+        random = self._random or secrets.token_bytes(SALT_BYTES * _SALTS_AT_ONCE)
+        salt, self._random = random[:SALT_BYTES], random[SALT_BYTES:]
         digest = digest_of(self.head.digest, entry, salt)
         self.rows.append(Row(*entry, salt, digest))
         self.head = Head(entry.number, digest)

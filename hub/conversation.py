@@ -178,6 +178,8 @@ class Conversation:
 
     def _dispatch(self, frame: FromScreen, now: int) -> None:
         match frame:
+            case wire.Ask():
+                self._submit(frame, now)
             case wire.Ping(sent):
                 self._mark_alive()
                 self.send(wire.Pong(sent=sent, now=now))
@@ -185,8 +187,6 @@ class Conversation:
                 self._store_signal(frame, now)
             case wire.Refresh():
                 self._refresh(now)
-            case wire.Ask():
-                self._submit(frame, now)
             case Follow() | Point():
                 self.following(self, frame)
             case _ if self.media is not None:
@@ -210,11 +210,10 @@ class Conversation:
             )
 
     def _send_outcome(self, frame: wire.Ask, outcome: Outcome, submitted_at: int) -> None:
-        match outcome:
-            case Receipt(number, at):
-                self.send(wire.Recorded(id=frame.id, number=number, at=at))
-            case UserError():
-                self._send_refusal(frame.id, outcome)
+        if isinstance(outcome, Receipt):
+            self.send(wire.Recorded(id=frame.id, number=outcome.number, at=outcome.at))
+        else:
+            self._send_refusal(frame.id, outcome)
         if log.isEnabledFor(logging.DEBUG):  # omit the actor: it would reveal who has voted
             seconds = (self._clock.now() - submitted_at) / SECOND
             name = type(frame.command).__name__

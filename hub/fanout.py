@@ -181,9 +181,7 @@ class Fanout:
             if not screen.live:
                 screen.missed = True
             elif frame := self._own_patch(screen):
-                screen.connection.pipe.write(
-                    frame
-                )  # the loop coalesces this with the group's frames
+                screen.connection.pipe.write(frame)
 
     def _group_of(self, screen: Screen) -> ScreenGroup:
         return self._get_or_create_group(screen.viewer, screen.room)

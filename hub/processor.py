@@ -151,8 +151,9 @@ class MeetingProcessor:
 
     def _has_queued_proof(self, new: PendingCommand) -> bool:
         """Allow each actor one queued proof, so that nobody fills the queue with costly work."""
-        commands = (queued.command for queued in self._queue if queued.actor == new.actor)
-        return new.command.proof_size() > 0 and any(other.proof_size() for other in commands)
+        return new.command.proof_size() > 0 and any(
+            queued.command.proof_size() for queued in self._queue if queued.actor == new.actor
+        )
 
     def put(self, pending: PendingCommand) -> None:
         """Queue a command without any checks."""

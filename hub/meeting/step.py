@@ -34,6 +34,8 @@ def check_permission(meeting: Meeting, context: CommandContext, command: Command
     roles = roles_in_force(meeting, context, command.room)
     if not command.allowed & roles:
         raise UserError("not_allowed")
+    if not sits_in_private(meeting):
+        return
     remote = context.actor in meeting.people and is_remote(meeting, context.actor)
     if hidden_from(meeting, roles, remote=remote):
         raise UserError("sitting_closed_to_you")
@@ -47,7 +49,8 @@ def roles_in_force(meeting: Meeting, context: CommandContext, room: str) -> froz
 def apply_event(meeting: Meeting, event: Event, stamp: Stamp) -> Meeting:
     """Return the meeting after one event, numbered and dated."""
     after = replace(event.apply(meeting, stamp), number=stamp.number, at=stamp.at)
-    after = with_lasting_presentations(after)
+    if after.presentations:
+        after = with_lasting_presentations(after)
     return with_privacy(meeting, event, with_step_back(meeting, event, stamp, after))
 
 
@@ -56,6 +59,8 @@ def decide(meeting: Meeting, context: CommandContext, command: Command) -> tuple
     check_permission(meeting, context, command)
     at = max(meeting.at, context.now)  # an event's time never runs backwards
     events = command.decide(meeting, context)
+    if all(event.paced for event in events):
+        return at, events  # these come in bursts, and change nobody's presence
     events = events + _releases(meeting, events, at, context.actor)
     return at, events + _halts(meeting, events, at, context.actor)
 
@@ -67,7 +72,7 @@ def _releases(meeting: Meeting, events: list[Event], at: int, actor: str) -> lis
     of order, which returns the floor to the interrupted speaker.
     """
     private = sits_in_private(meeting) or any(isinstance(event, PrivacyDecided) for event in events)
-    if not private or all(event.paced for event in events):
+    if not private:
         return []
     ends = released_by_doors(_simulate(meeting, events, at, actor), at)
     return ends + _releases(meeting, events + ends, at, actor) if ends else []
@@ -76,10 +81,9 @@ def _releases(meeting: Meeting, events: list[Event], at: int, actor: str) -> lis
 def _halts(meeting: Meeting, events: list[Event], at: int, actor: str) -> list[Event]:
     """Return events that halt the votes which lose their quorum through `events`.
 
-    Halts are separate events, so older journals keep their meaning. Paced events come in bursts and
-    change nobody's presence, so they skip the check.
+    Halts are separate events, so older journals keep their meaning.
     """
-    if all(event.paced for event in events) or not being_taken(meeting, at):
+    if not being_taken(meeting, at):
         return []
     return halts(meeting, _simulate(meeting, events, at, actor))
 

@@ -30,7 +30,7 @@ class Rule(Struct, frozen=True, kw_only=True):
     effective_from: str = ""
 
 
-class Press(Struct, frozen=True, kw_only=True):
+class Press(Struct, frozen=True, gc=False):
     """A delegate's counted choice in a named vote; `number` is its event's number."""
 
     choice: Choice

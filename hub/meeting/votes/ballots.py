@@ -69,8 +69,9 @@ class CastBallot(Command, frozen=True):
         if is_settled(vote):
             raise UserError("vote_too_late")
         recorded = vote.ballots.get(context.actor)
-        number, choice = (recorded.number, recorded.choice.value) if recorded else (0, "")
+        number = recorded.number if recorded else 0
         if self.replaces != number:
+            choice = recorded.choice.value if recorded else ""
             raise UserError("ballot_out_of_date", number=number, choice=choice)
         return [BallotCast(vote=self.vote, person=context.actor, choice=self.choice)]
 
