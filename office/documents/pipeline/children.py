@@ -42,6 +42,10 @@ class DocumentParser:
     def __init__(self, child: processes.Child) -> None:
         self._child = child
 
+    def kill(self) -> None:
+        """End the process, and with it a task that another thread waits for."""
+        self._child.kill()
+
     def ask(self, result: type[Result], task: str, *args: object) -> Result:
         """Return what a task returns, or raise why the file can't be read."""
         with job_time_limit(self._child, SECONDS):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from contextlib import AbstractContextManager, contextmanager, suppress
+from contextlib import AbstractContextManager, closing, contextmanager, suppress
 from io import BytesIO
 from itertools import chain
 from time import monotonic
@@ -18,6 +18,7 @@ from office.documents.page_tiles import replace_tiles
 from office.documents.pipeline import parts, results, sanitizer, viruses, workspace
 from office.documents.pipeline.converter import Bench, convert
 from office.documents.pipeline.erasure import discard, erase
+from office.documents.pipeline.parallel import render_pages
 from office.documents.pipeline.queue import fail, reopen
 from office.documents.pipeline.tables import unfinished
 from office.documents.rendering.messages import RenderedPage, Survey
@@ -82,6 +83,7 @@ class Making:
     def __init__(self, job: Job, work: Row[Any], bench: Bench) -> None:
         self._job, self._work, self._bench = job, work, bench
         self._id: int = work.rendition
+        self._is_source = True  # which of the two files is the PDF
 
     def run(self) -> None:
         job, with_ocr = self._job, not parts.lacking(parts.OCR)
@@ -91,15 +93,19 @@ class Making:
             done = set(
                 connection.scalars(query.where(pages.c.text.is_not(None)) if with_ocr else query)
             )
+        numbers = sorted(set(range(1, survey.pages + 1)) - done)
+        job.progress(len(done), survey.pages)
         began = monotonic()
-        for number in sorted(set(range(1, survey.pages + 1)) - done):
-            job.progress(number - 1, survey.pages)
-            page = self._bench.child.ask(RenderedPage, "page", number, with_ocr)
-            if page.stamped:
-                return self._erase(number)
-            self._publish(number, page, with_ocr)
-            if number < survey.pages and monotonic() - began > TURN_SECONDS:
-                give_way(job, job_kinds())
+        with closing(render_pages(self._bench, self._is_source, numbers, with_ocr)) as rendered:
+            for number, page in zip(numbers, rendered, strict=True):
+                if page.stamped:
+                    rendered.close()
+                    return self._erase(number)
+                self._publish(number, page, with_ocr)
+                if number < survey.pages:
+                    job.progress(number, survey.pages)
+                    if monotonic() - began > TURN_SECONDS:
+                        give_way(job, job_kinds())
         return self._finish(survey)
 
     def _finish(self, survey: Survey) -> None:
@@ -124,6 +130,7 @@ class Making:
         type = self._fetch(self._work.source)
         scanned = viruses.check(self._job.settings, self._bench.source)
         is_source, survey, remarks = convert(self._bench, type, self._password())
+        self._is_source = is_source
         result = [] if is_source else [self._save(self._bench.made)]
         with self._keeping(*result) as connection:
             pdf = result[0] if result else self._work.source

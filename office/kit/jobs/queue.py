@@ -141,7 +141,10 @@ def cancel(connection: Connection, kind: JobKind, job: JobRow) -> None:
 def give_way(job: Job, kinds: Iterable[str]) -> None:
     """Requeue a running job behind any due jobs of these kinds."""
     with job.office.connect() as connection:
-        others_due = is_due(connection, kinds, queue_time(connection))
+        now = queue_time(connection)
+        # Some periodic job is nearly always just due, and a free thread takes it in a moment.
+        waits = jobs.c.periodic.is_(None) | (jobs.c.due_at <= now - 2 * SECOND)
+        others_due = connection.scalar(_next_due(kinds, now).where(waits)) is not None
     if others_due:
         run_again(job, 0)
 

@@ -118,6 +118,22 @@ def test_the_clerk_is_told_which_sheets_of_a_scan_are_blurred(mill: Mill):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("kind", ["PDF", "TIFF"])
+def test_sheets_that_are_read_side_by_side_keep_their_order(mill: Mill, monkeypatch, kind):
+    monkeypatch.setattr("os.sched_getaffinity", lambda _: {0, 1})
+    first, *others = (scan([f"Báo cáo của năm {year}"]) for year in (2024, 2025, 2026))
+    made = mill.made(saved(first, kind, save_all=True, append_images=others))
+    assert [page.text[-4:] for page in mill.pages(made.id)] == ["2024", "2025", "2026"]
+
+
+@pytest.mark.slow
+def test_a_stamp_ends_the_reading_of_the_sheets_beside_it(mill: Mill, monkeypatch):
+    monkeypatch.setattr("os.sched_getaffinity", lambda _: {0, 1})
+    made = mill.made(pdf_of(scan(), stamped(scan(), "MẬT"), *[scan()] * 5))
+    assert (made.state, mill.pages(made.id)) == ("erased", [])
+
+
+@pytest.mark.slow
 def test_a_long_file_lets_others_go_first(mill: Mill, monkeypatch):
     monkeypatch.setattr(pipeline_jobs, "TURN_SECONDS", 0)
     long, short = mill.start(pdf_of("1", "2", "3")), mill.start(pdf_of("một"))

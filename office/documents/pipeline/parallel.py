@@ -1,0 +1,72 @@
+"""Renders the pages of a scan in several child processes, and gives them back in order."""
+
+from __future__ import annotations
+
+import os
+from collections import deque
+from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import ExitStack
+from queue import SimpleQueue
+from typing import TYPE_CHECKING
+
+from office.documents.pipeline.children import SECONDS, DocumentParser, start_parser
+from office.documents.rendering.messages import RenderedPage, Survey
+
+if TYPE_CHECKING:
+    from collections.abc import Generator, Iterator, Sequence
+
+    from office.documents.pipeline.converter import Bench
+
+MAX_PROCESSES = 4  # each needs up to 300 MB with its tesseract
+MIN_PAGES = 2  # left after the first scanned one; fewer do not repay the start of a process
+
+
+def render_pages(
+    bench: Bench, is_source: bool, numbers: Sequence[int], with_ocr: bool
+) -> Generator[RenderedPage, None, None]:
+    """Yield pages of the open PDF. Closing the generator ends the work on later ones."""
+    processes = min(len(os.sched_getaffinity(0)), MAX_PROCESSES)
+    for index, number in enumerate(numbers):
+        page = bench.child.ask(RenderedPage, "page", number, with_ocr)
+        yield page
+        rest = numbers[index + 1 :]
+        if page.scanned and with_ocr and processes > 1 and len(rest) >= MIN_PAGES:
+            pdf = bench.source if is_source else bench.made
+            yield from _in_parallel(pdf.fileno(), rest, min(processes, len(rest)))
+            return
+
+
+def _in_parallel(pdf: int, numbers: Sequence[int], processes: int) -> Iterator[RenderedPage]:
+    idle = SimpleQueue[DocumentParser]()
+    opened = set[DocumentParser]()
+
+    def render(number: int) -> RenderedPage:
+        parser = idle.get(timeout=SECONDS)
+        try:
+            if parser not in opened:
+                parser.ask(Survey, "open", True)
+                opened.add(parser)
+            return parser.ask(RenderedPage, "page", number, True)
+        finally:
+            idle.put(parser)
+
+    with ExitStack() as stack:
+        parsers = []
+        for _ in range(processes):
+            # Opened anew, because duplicated descriptors share their position in the file.
+            file = stack.enter_context(open(f"/proc/self/fd/{pdf}", "rb", 0))
+            parsers.append(stack.enter_context(start_parser(file, file)))
+            idle.put(parsers[-1])
+        threads = stack.enter_context(ThreadPoolExecutor(processes, "page"))
+        pending = deque[Future[RenderedPage]]()
+        try:
+            for number in numbers:
+                pending.append(threads.submit(render, number))
+                if len(pending) >= 2 * processes:
+                    yield pending.popleft().result()
+            while pending:
+                yield pending.popleft().result()
+        finally:
+            threads.shutdown(wait=False, cancel_futures=True)
+            for parser in parsers:
+                parser.kill()
