@@ -1,0 +1,23 @@
+"""A screen's script is compressed for the browsers that accept it."""
+
+import pytest
+from starlette.testclient import TestClient
+
+from hub.web.bundle import CACHE_FOREVER, BundleFiles
+
+SCRIPT = "console.log('Tán thành');" * 100
+
+
+@pytest.mark.parametrize(
+    ("accepted", "encoding"),
+    [("gzip, br", "gzip"), ("gzip;q=0.5", "gzip"), ("gzip;q=0", None), ("identity", None)],
+)
+def test_a_script_is_the_same_in_either_encoding(tmp_path, accepted, encoding):
+    (tmp_path / "main.js").write_text(SCRIPT, "utf-8")
+    client = TestClient(BundleFiles(directory=tmp_path), headers={"accept-encoding": accepted})
+    response = client.get("/main.js")
+    assert (response.text, response.headers.get("content-encoding")) == (SCRIPT, encoding)
+    assert response.headers["cache-control"] == CACHE_FOREVER
+    assert response.headers["vary"] == "Accept-Encoding"
+    again = client.get("/main.js", headers={"if-none-match": response.headers["etag"]})
+    assert again.status_code == 304
