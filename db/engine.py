@@ -180,4 +180,8 @@ def _decode_leniently(content: bytes) -> str:
 
 
 def _begin(connection: Connection) -> None:
-    connection.exec_driver_sql(connection.get_execution_options().get("begin", "BEGIN"))
+    statement = connection.get_execution_options().get("begin", "BEGIN")
+    if statement == "BEGIN":  # it touches no file and cannot fail, and a page needs ten of them
+        connection.connection.execute(statement)
+    else:
+        connection.exec_driver_sql(statement)

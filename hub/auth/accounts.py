@@ -17,6 +17,8 @@ from hub.auth.totp import Enrolment
 from hub.meeting.base import UserError
 from hub.meeting.people import Role
 
+_BY_PERSON = select(account).where(account.c.person == bindparam("person"))
+_NAMES = select(account.c.person, account.c.name).order_by(account.c.login)
 _STANDING = select(account.c.person, account.c.standing).where(
     account.c.person.in_(bindparam("people", expanding=True)), ~account.c.closed
 )
@@ -85,7 +87,8 @@ def list_accounts(auth: AuthService) -> list[Account]:
 
 def names(auth: AuthService) -> dict[str, str]:
     """Return the display names by person id."""
-    return {holder.person: holder.name for holder in list_accounts(auth)}
+    with auth.engine.connect() as connection:
+        return dict(connection.execute(_NAMES).all())
 
 
 def find(auth: AuthService, person: str) -> Account:
@@ -199,8 +202,7 @@ def save_preferences(
 
 def get_row(connection: Connection, person: str) -> RowMapping:
     """Return an account's row, including its credentials. For use within this package."""
-    query = select(account).where(account.c.person == person)
-    row = connection.execute(query).mappings().one_or_none()
+    row = connection.execute(_BY_PERSON, {"person": person}).mappings().one_or_none()
     if row is None:
         raise UserError("doors.nobody")
     return row

@@ -95,7 +95,8 @@ def _catalogue(language: str, level: str) -> Mapping[str, str]:
 
 def text(language: str, key: str, **values: object) -> str:
     """Return a filled text. An unknown key or a missing value raises `KeyError`."""
-    return fill(catalogue(language)[key], values)
+    pattern = catalogue(language)[key]
+    return fill(pattern, values) if "{" in pattern else pattern
 
 
 def fill(pattern: str, values: Mapping[str, object]) -> str:

@@ -6,10 +6,6 @@ import csv
 import io
 from typing import TYPE_CHECKING
 
-from openpyxl import Workbook
-from openpyxl.styles import Alignment, Font
-from openpyxl.utils import get_column_letter
-
 from hub.catalogue import text
 from hub.meeting.sitting.namesakes import told_apart
 
@@ -102,6 +98,10 @@ def _plain(cell: str) -> str:
 
 def as_workbook(tables: dict[str, Rows], language: str) -> bytes:
     """Return one sheet for each table."""
+    # It takes 20 MB, and the portal needs this module only for CSV.
+    from openpyxl import Workbook
+    from openpyxl.utils import get_column_letter
+
     book = Workbook(write_only=False)
     for index, (name, rows) in enumerate(tables.items()):
         sheet = book.create_sheet(text(language, f"cli.questions_{name}"), index)
@@ -117,6 +117,8 @@ def as_workbook(tables: dict[str, Rows], language: str) -> bytes:
 
 
 def _fill(sheet: Worksheet, rows: Rows) -> None:
+    from openpyxl.styles import Alignment, Font
+
     for number, row in enumerate(rows, 1):
         for place, content in enumerate(row, 1):
             cell = sheet.cell(number, place, content)

@@ -144,7 +144,7 @@ def session_number(text: str) -> int:
 
 def is_allowed(roles: frozenset[Role | PostRole], allowed: Allowed) -> bool:
     """Return whether any of `roles` is allowed."""
-    return isinstance(allowed, Everyone) or bool(roles & allowed)
+    return isinstance(allowed, Everyone) or not roles.isdisjoint(allowed)
 
 
 def precedence(path: str) -> tuple[bool, ...]:
@@ -174,4 +174,6 @@ class AccessTable:
 
     def rule_for(self, path: str) -> AccessRule | None:
         """Return the rule that matches a path, if any."""
+        if "{" not in path and path in self.rules:
+            return self.rules[path]
         return next((rule for rule in self.rules.values() if rule.pattern.match(path)), None)

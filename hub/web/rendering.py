@@ -1,5 +1,6 @@
 """Render templates in the user's language, and attach pending cookies to responses."""
 
+import sys
 from functools import cache, partial
 from hashlib import sha256
 from pathlib import Path
@@ -88,6 +89,8 @@ def may_see(site: Site, user: User, path: str) -> bool:
     rule = site.pages.rules.get(path) or site.pages.rule_for(urlsplit(path).path)
     if rule is None or rule.path in site.pages.routes_off():
         return False
+    if "{session" not in rule.path:
+        return user.may(rule.allowed)
     session = rule.session_in(urlsplit(path).path)
     if "{session}" in path and (current_rule := site.pages.rule_for(user.path)):
         # Fill the pattern with the current page's session.
@@ -157,5 +160,6 @@ def create_environment(loader: BaseLoader) -> Environment:
         trim_blocks=True,
         lstrip_blocks=True,
         extensions=[ExplicitWhitespace],
+        auto_reload=sys.flags.dev_mode,  # it looks at twenty files for one page
         cache_size=-1,  # the office has nearly as many templates as Jinja would keep
     )

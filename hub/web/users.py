@@ -25,6 +25,7 @@ from hub.meeting.state.meeting import Meeting
 from hub.web.access import AccessRule, AccessTable, Allowed, Everyone, InAnySession, is_allowed
 from hub.web.sessions import NoSessions, Sessions
 
+_ALL_ROLES = frozenset(Role)
 THEMES = ("light", "dark")
 DEVICE_DAYS = 400  # the longest a browser keeps a cookie
 # Paths to return to after sign-in: the delegates' own pages, which e-mails link to, a display's
@@ -147,7 +148,7 @@ class User(Struct, kw_only=True):
             session and is_allowed(self.roles_in(session), allowed)
         ):
             return True
-        if isinstance(allowed, InAnySession) and self.first_session(frozenset(Role) & allowed):
+        if isinstance(allowed, InAnySession) and self.first_session(_ALL_ROLES & allowed):
             return True
         return is_allowed(POST_HOLDERS, allowed) and is_allowed(
             frozenset(post.role for post in self.posts()), allowed

@@ -10,8 +10,6 @@ import unicodedata
 from functools import cache
 from pathlib import Path
 
-from fontTools.ttLib import TTFont  # type: ignore[import-untyped]
-
 BUNDLE = Path(__file__).parents[1] / "static/bundle"
 SYMBOL_FONT = "signs"
 _BREAKS = re.compile("\r\n|[\r\v\f\x85\u2028\u2029]")
@@ -28,6 +26,8 @@ def font_path(family: str, weight: int) -> Path:
 @cache
 def supported_characters(family: str) -> frozenset[str]:
     """Return every character that a font family covers."""
+    from fontTools.ttLib import TTFont  # type: ignore[import-untyped]
+
     with TTFont(font_path(family, 400), lazy=True) as font:
         return frozenset(map(chr, font.getBestCmap())) | {"\n"}
 

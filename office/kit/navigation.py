@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 import re
 from contextlib import suppress
+from functools import cache
 from typing import TYPE_CHECKING
 
 from msgspec import Struct, structs
@@ -27,6 +28,7 @@ from office.kit.workspaces import (
 )
 
 if TYPE_CHECKING:
+    from hub.meeting.sitting.schedule import Schedule
     from hub.web.requests import PageRequest
 
 GROUPS = {
@@ -142,7 +144,8 @@ def entry_counts(request: PageRequest) -> dict[str, int]:
 def allowed_entries(request: PageRequest) -> dict[str, Entry]:
     """Return the entries that the user may open, by path."""
     shown_session = session_number(request.path.get("session", ""))
-    meeting = shown_session if shown_session in request.site.sessions.schedule().private else 0
+    schedule = request.site.sessions.schedule()
+    meeting = shown_session if shown_session in schedule.private else 0
     if meeting:
         shown_session = 0
     default = shown_session or next_session(request)
@@ -153,7 +156,7 @@ def allowed_entries(request: PageRequest) -> dict[str, Entry]:
         if meeting and _belongs_to_meeting(request, entry, meeting):
             session = meeting
         elif entry.after_opening:
-            session = _opened_session(request, entry, shown_session) or default
+            session = _opened_session(request, schedule, entry, shown_session) or default
         if _may_open(request, entry, session) and (not entry.shown or entry.shown(request)):
             allowed[entry.path.format(session=session)] = entry
     return allowed
@@ -168,9 +171,10 @@ def _belongs_to_meeting(request: PageRequest, entry: Entry, meeting: int) -> boo
     return nearby and may_see(request.site, request.user, path)
 
 
-def _opened_session(request: PageRequest, entry: Entry, shown_session: int) -> int | None:
+def _opened_session(
+    request: PageRequest, schedule: Schedule, entry: Entry, shown_session: int
+) -> int | None:
     """Return the session shown if it has opened, else the last where the user has this entry."""
-    schedule = request.site.sessions.schedule()
     allowed = request.site.pages.rules[entry.path].allowed
     if schedule.last_opened([shown_session]) or _is_under(
         request, entry.path.format(session=shown_session)
@@ -198,7 +202,12 @@ def _is_under(request: PageRequest, path: str) -> bool:
 
 
 def _matches_route(request: PageRequest, route: str) -> bool:
-    return bool(re.fullmatch(re.sub(r"\{\w+\}", "[^/]+", route), request.user.path))
+    return bool(_route_pattern(route).fullmatch(request.user.path))
+
+
+@cache
+def _route_pattern(route: str) -> re.Pattern[str]:
+    return re.compile(re.sub(r"\{\w+\}", "[^/]+", route))
 
 
 def _count(request: PageRequest, entry: Entry) -> int:

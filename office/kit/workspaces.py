@@ -12,11 +12,17 @@ from office.kit.council.workspace import (
 from office.kit.rights.groups import DELEGATION_STAFF
 from office.kit.rights.tables import unit
 
+_DELEGATION = (
+    select(unit.c.id)
+    .filter_by(kind="delegation")
+    .order_by(unit.c.last_day.desc().nulls_first())
+    .limit(1)
+)
+
 
 def delegation_unit(connection: Connection) -> int | None:
     """Return the National Assembly delegation's unit; of several terms, the latest."""
-    query = select(unit.c.id).filter_by(kind="delegation")
-    return connection.scalar(query.order_by(unit.c.last_day.desc().nulls_first()).limit(1))
+    return connection.scalar(_DELEGATION)
 
 
 def serves_delegation(request: PageRequest) -> bool:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
+from office.kit.council.cached_sql import cached_sql
 from office.petitions.store import PATH, overdue
 from office.petitions.tables import petitions
 
@@ -39,6 +40,7 @@ def whole_link(**filters: str | Sequence[str]) -> str:
     return f"{PATH}?{urlencode(pairs)}"
 
 
+@cached_sql
 def timeliness(today: date) -> dict[str, ColumnElement[bool]]:
     """An answer is judged by the first deadline. Without both days it is neither yes nor no."""
     answered, due = petitions.c.answered_on, petitions.c.due

@@ -7,11 +7,11 @@ from datetime import date
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlencode
 
-from sqlalchemy import false, or_, select
+from sqlalchemy import select
 
 from office.kit.formats import parse_id
 from office.kit.lists import Exporter, ListColumn, Listing
-from office.kit.lists.listing import TitledColumn
+from office.kit.lists.listing import TitledColumn, any_of
 from office.petitions.columns import COLUMNS, RESULTS, SHAPES, STATES
 from office.petitions.links import NONE, PARTS, timeliness
 from office.petitions.permissions import READ
@@ -28,6 +28,7 @@ if TYPE_CHECKING:
 LATE = "late"
 _TIMELY = {value: f"petitions.timely_{value}" for value in timeliness(date.min)}
 _COUNTED = {value: f"petitions.counted_{value}" for value in ("yes", "no")}
+_IS_COUNTED: dict[str, ColumnElement[bool]] = {"yes": COUNTED, "no": ~COUNTED}
 _FILTERED = ("place", "field", "received", "round", "state", "result", "level", "body", "committee")
 _STANDING = STATES | RESULTS | {LATE: "petitions.timely_overdue"}
 
@@ -46,13 +47,12 @@ class PetitionListing(Listing):
         return name in self.table.c and super().is_dated(name)
 
     def condition(self, name: str, values: tuple[str, ...]) -> ColumnElement[bool]:
-        counted: dict[str, ColumnElement[bool]] = {"yes": COUNTED, "no": ~COUNTED}
-        result = {"timely": timeliness(self.today), "counted": counted, "part": PARTS}
+        result = {"timely": timeliness(self.today), "counted": _IS_COUNTED, "part": PARTS}
         if name == "commune":
             condition = petitions.c.commune.in_([parse_id(value) for value in values])
             return condition | petitions.c.commune.is_(None) if NONE in values else condition
         if name in result:
-            return or_(false(), *(result[name][value] for value in values if value in result[name]))
+            return any_of(*(result[name][value] for value in values if value in result[name]))
         return super().condition(name, tuple("" if value == NONE else value for value in values))
 
     def options(self, connection: Connection, name: str, visible: ColumnElement[bool]) -> list[str]:

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select
 
+from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.derived_columns import derived_values, empty_text_values
 from office.kit.rights import permitted
@@ -75,5 +76,6 @@ def sent_to(actor: Actor) -> ColumnElement[bool]:
     return permitted(actor, ANSWER, petitions) & petitions.c.state.in_((*WITH_BODY, *HAS_ANSWER))
 
 
+@cached_sql
 def overdue(today: date) -> ColumnElement[bool]:
     return petitions.c.state.in_(WITH_BODY) & (today > OWED_BY) & LIVE

@@ -8,6 +8,7 @@ from urllib.parse import urlencode
 
 from sqlalchemy import func
 
+from office.kit.council.cached_sql import cached_sql
 from office.kit.tables.cells import format_value
 from office.petitions.links import NONE
 from office.tasks.store import ON_TIME, PATH
@@ -41,6 +42,7 @@ def body_link(body: str) -> str:
     return f"{PATH}/bodies/record?{urlencode({'body': body})}"
 
 
+@cached_sql
 def timeliness(today: date) -> dict[str, ColumnElement[bool]]:
     """A task that is not done is neither yes nor no until its first deadline has passed."""
     return {"yes": ON_TIME, "no": func.coalesce(tasks.c.done_on, today) > tasks.c.first_due}

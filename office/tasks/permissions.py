@@ -8,6 +8,7 @@ from sqlalchemy import select
 
 from hub.auth.posts import DELEGATION_POSTS
 from hub.meeting.base import UserError
+from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.rights import INSIDE, POST_HOLDERS, Policy, PostRole, may, permitted
 from office.kit.rights.groups import COMMITTEES, DELEGATION_STAFF, LEADERS, OFFICE
@@ -37,6 +38,7 @@ LEAD = Policy(unit=POST_HOLDERS, mine=READ.all | POST_HOLDERS, owner_column="per
 _HELP = Policy(unit=POST_HOLDERS)
 
 
+@cached_sql
 def assigned_to(actor: Actor) -> ColumnElement[bool]:
     """What somebody works on, as lead or in co-operation. A body outside sees nothing else."""
     helping = select(helpers.c.task).where(permitted(actor, _HELP, helpers))
@@ -44,6 +46,7 @@ def assigned_to(actor: Actor) -> ColumnElement[bool]:
     return own & (tasks.c.status != Status.WITHDRAWN)
 
 
+@cached_sql
 def readable(actor: Actor) -> ColumnElement[bool]:
     """A task from a body's meeting is also read by those who owe it or must decide on it."""
     known = permitted(actor, READ, tasks)

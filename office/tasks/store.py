@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import case, select
 
+from office.kit.council.cached_sql import cached_sql
 from office.kit.derived_columns import derived_values
 from office.kit.shortcuts import get_row_or_404
 from office.tasks.rules import OPEN, SUSPENDING, UNDECIDED, ReportState, Status
@@ -30,10 +31,12 @@ TO_EXTEND = tasks.c.id.in_(select(extensions.c.task).where(extensions.c.state.in
 ON_TIME = (tasks.c.status == Status.DONE) & (tasks.c.done_on <= tasks.c.first_due)
 
 
+@cached_sql
 def overdue(today: date) -> ColumnElement[bool]:
     return IS_OPEN & (tasks.c.due < today)
 
 
+@cached_sql
 def status_on(today: date) -> ColumnElement[str]:
     return case((overdue(today), Status.OVERDUE.value), else_=tasks.c.status)
 

@@ -4,11 +4,18 @@ from functools import partial
 
 from portal.kit.page import Page
 from portal.opendata.cache import download
-from portal.opendata.catalogue import catalogue
 from portal.opendata.datasets import WRITERS, everything
+from portal.opendata.published import PublicData
 from portal.opendata.responses import FRESH, data_page
 from portal.opendata.single import SINGLES
 from portal.opendata.views import page
+
+
+def catalogue(syntax: str, public: PublicData) -> bytes:
+    from portal.opendata.catalogue import catalogue as write  # rdflib is large and seldom needed
+
+    return write(syntax, public)
+
 
 _WHOLE = WRITERS | {
     "/data/all.zip": everything,

@@ -2,6 +2,7 @@
 
 from sqlalchemy import Boolean, Column, ColumnElement, FromClause, Text, bindparam, select
 
+from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import (
     COUNCIL_WORK,
     DELEGATION_WORK,
@@ -22,6 +23,7 @@ def workspace_column() -> Column[str]:
     )
 
 
+@cached_sql
 def in_workspace(table: FromClause) -> ColumnElement[bool]:
     """Match the workspace that is current when the query runs, so the result may be cached.
 

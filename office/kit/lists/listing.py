@@ -4,14 +4,16 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
 from datetime import date
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 from urllib.parse import parse_qsl, urlencode
 
-from sqlalchemy import Date, Integer, and_, func, select, true
+from sqlalchemy import Date, Integer, and_, false, func, or_, select, true
 from sqlalchemy.ext.compiler import compiles
 from sqlalchemy.sql.functions import FunctionElement
 
 from hub.catalogue import text
+from office.kit.council.cached_sql import cached_sql
 from office.kit.formats import format_number
 from office.kit.tables.cells import as_date, format_value, tidy
 from office.kit.tables.words import normalize_text
@@ -97,7 +99,7 @@ class Selection:
             pairs["page"] = str(new.page)
         if new.size != _DEFAULT.size:
             pairs["size"] = str(new.size)
-        return urlencode({name: value for name, value in pairs.items() if value})
+        return "&".join(_encode_pair(name, value) for name, value in pairs.items() if value)
 
     def without(self, name: str) -> str:
         return self.query(
@@ -106,6 +108,11 @@ class Selection:
 
 
 _DEFAULT = Selection()
+
+
+@lru_cache(maxsize=256)  # a page has dozens of links with the same filters
+def _encode_pair(name: str, value: str) -> str:
+    return urlencode({name: value})
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -157,7 +164,7 @@ class Listing:
         return f"{text(language, column.label)}: {summary}"
 
     def where(self, selection: Selection) -> ColumnElement[bool]:
-        return and_(true(), *self._conditions(selection))
+        return all_of(*self._conditions(selection))
 
     def rows(self, selection: Selection) -> Select[Any]:
         """Select the rows of all pages, in order; empty cells come last either way."""
@@ -171,19 +178,16 @@ class Listing:
         self, connection: Connection, selections: list[Selection], visible: ColumnElement[bool]
     ) -> list[int]:
         """Count all selections in one pass. Override this where indexes are faster."""
-        counts = select(*(func.count().filter(self.where(selection)) for selection in selections))
-        return list(connection.execute(counts.select_from(self.table).where(visible)).one())
+        query = _counts(self.table, visible, *map(self.where, selections))
+        return list(connection.execute(query).one())
 
     def options(self, connection: Connection, name: str, visible: ColumnElement[bool]) -> list[str]:
         """Return a column's most common values in alphabetical order."""
-        column = self.table.c[name]
-        texts = select(func.min(self._key(name)), column).where(visible, column != "")
-        commonest = texts.group_by(column).order_by(func.count().desc(), column)
-        return [value for _, value in sorted(connection.execute(commonest.limit(MAX_OPTIONS)))]
+        query = _commonest(self.table.c[name], self._key(name), visible)
+        return [value for _, value in sorted(connection.execute(query))]
 
     def _key(self, name: str) -> ColumnElement[Any]:
-        column = self.table.c.get(f"{name}_order", self.table.c[name])
-        return func.nullif(column, "") if column.type.python_type is str else column
+        return _sort_key(self.table, name)
 
     def _filter_values(self, name: str, params: Mapping[str, str]) -> tuple[str, ...]:
         if self.is_dated(name):
@@ -203,7 +207,44 @@ class Listing:
         if self.is_dated(name):
             first, last = map(parse_filter_date, values)
             return self.table.c[name].between(first or date.min, last or date.max)
-        return self.table.c[name].in_(values)
+        return _is_among(self.table, name, values)
+
+
+@cached_sql
+def all_of(*conditions: ColumnElement[bool]) -> ColumnElement[bool]:
+    """The same conditions give the same object, so that what is built on it is cached too."""
+    return and_(true(), *conditions)
+
+
+@cached_sql
+def any_of(*conditions: ColumnElement[bool]) -> ColumnElement[bool]:
+    return or_(false(), *conditions)
+
+
+@cached_sql
+def _is_among(table: Table, name: str, values: tuple[str, ...]) -> ColumnElement[bool]:
+    return table.c[name].in_(values)
+
+
+@cached_sql
+def _sort_key(table: Table, name: str) -> ColumnElement[Any]:
+    column = table.c.get(f"{name}_order", table.c[name])
+    return func.nullif(column, "") if column.type.python_type is str else column
+
+
+@cached_sql
+def _counts(
+    table: Table, visible: ColumnElement[bool], *each: ColumnElement[bool]
+) -> Select[*tuple[Any, ...]]:
+    return select(*(func.count().filter(one) for one in each)).select_from(table).where(visible)
+
+
+@cached_sql
+def _commonest(
+    column: ColumnElement[Any], key: ColumnElement[Any], visible: ColumnElement[bool]
+) -> Select[Any, Any]:
+    texts = select(func.min(key), column).where(visible, column != "")
+    return texts.group_by(column).order_by(func.count().desc(), column).limit(MAX_OPTIONS)
 
 
 def parse_filter_date(raw_value: str) -> date | None:

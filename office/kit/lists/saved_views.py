@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import select
+from sqlalchemy import Select, select
 
 from hub.meeting.base import UserError
 from office.kit.changes import change
+from office.kit.council.cached_sql import cached_sql
 from office.kit.lists.tables import saved_views
 from office.kit.roles import ORGANIZERS_AND_CHAIR
 from office.kit.tables.cells import tidy
@@ -33,10 +34,15 @@ def may_share_views(request: PageRequest) -> bool:
 def get_saved_views(
     connection: Connection, request: PageRequest, listing: Listing
 ) -> Sequence[RowMapping]:
-    is_owner = saved_views.c.owner == request.session.person
-    visible = is_owner | saved_views.c.shared if may_share_views(request) else is_owner
-    query = select(saved_views).where(saved_views.c.path == listing.path, visible)
-    return connection.execute(query.order_by(saved_views.c.id)).mappings().all()
+    query = _views_of(request.session.person, listing.path, may_share_views(request))
+    return connection.execute(query).mappings().all()
+
+
+@cached_sql
+def _views_of(person: str, path: str, with_shared: bool) -> Select[Any]:
+    is_owner = saved_views.c.owner == person
+    visible = is_owner | saved_views.c.shared if with_shared else is_owner
+    return select(saved_views).where(saved_views.c.path == path, visible).order_by(saved_views.c.id)
 
 
 def update_saved_views(request: PageRequest, listing: Listing) -> Response:

@@ -4,8 +4,9 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from sqlalchemy import Connection, Row, delete, insert, select, update
+from sqlalchemy import Connection, Row, Select, delete, insert, select, update
 
+from office.kit.council.cached_sql import cached_sql
 from office.kit.council.modules import topics_off
 from office.kit.notices.mail import schedule_mail, sending_time
 from office.kit.notices.tables import notice
@@ -44,9 +45,13 @@ def notify(
 
 def unread(connection: Connection, person: str) -> int:
     """Return how many notices a person has not read."""
-    query = select(notice.c.key).where(notice.c.person == person, notice.c.read_at.is_(None))
     hidden = topics_off()
-    return sum(not key.startswith(hidden) for key in connection.scalars(query))
+    return sum(not key.startswith(hidden) for key in connection.scalars(_unread_keys(person)))
+
+
+@cached_sql
+def _unread_keys(person: str) -> Select[str]:
+    return select(notice.c.key).where(notice.c.person == person, notice.c.read_at.is_(None))
 
 
 def list_notices(connection: Connection, person: str) -> Sequence[Row[Any]]:

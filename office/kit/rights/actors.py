@@ -2,14 +2,27 @@
 
 import logging
 from datetime import date
+from typing import Any
 
-from sqlalchemy import ColumnElement, Connection, Engine, FromClause, and_, exists, or_, select
+from sqlalchemy import (
+    ColumnElement,
+    Connection,
+    Engine,
+    FromClause,
+    Select,
+    and_,
+    bindparam,
+    exists,
+    or_,
+    select,
+)
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.auth.posts import Post, PostRole
 from hub.clock import localtime
 from hub.meeting.people import Role
 from hub.web.requests import PageRequest
+from office.kit.council.cached_sql import cached_sql
 from office.kit.rights.closed_accounts import account_is_open
 from office.kit.rights.rules import Actor
 from office.kit.rights.tables import RIGHTS_OF, deputy, post, unit
@@ -27,22 +40,27 @@ def actor(
     connection: Connection, person: str, now: int, roles: frozenset[Role] = frozenset()
 ) -> Actor:
     """Return a person with the posts in force at `now`: their own first, then those as a deputy."""
-    day = localtime(now).date()
+    rows = connection.execute(_posts_on(localtime(now).date()), {"person": person})
+    posts = (
+        Post(post_role(row.kind, row.rank), row.unit, row.person, row.title, row.name)
+        for row in rows
+    )
+    return Actor(person, roles, tuple(posts))
+
+
+@cached_sql
+def _posts_on(day: date) -> Select[Any]:
+    person = bindparam("person", type_=post.c.person.type)
     deputised = exists().where(
         deputy.c.post == post.c.id, deputy.c.person == person, deputy_in_force(day)
     )
-    rows = connection.execute(
+    return (
         select(post, unit.c.kind, unit.c.name)
         .join(unit)
         .where(post_in_force(day))
         .where(or_(post.c.person == person, deputised))
         .order_by(post.c.person != person, post.c.id)
     )
-    posts = (
-        Post(post_role(row.kind, row.rank), row.unit, row.person, row.title, row.name)
-        for row in rows
-    )
-    return Actor(person, roles, tuple(posts))
 
 
 def post_role(kind: str, rank: str) -> PostRole:
@@ -85,16 +103,19 @@ def titles_of(office: Engine, person: str, now: int) -> list[tuple[str, int, str
         return []
 
 
+@cached_sql
 def post_in_force(day: date) -> ColumnElement[bool]:
     """Return the condition, on `post` joined with `unit`, that both are in force on a day."""
     return covers(post, day) & covers(unit, day)
 
 
+@cached_sql
 def post_is_staffed(day: date) -> ColumnElement[bool]:
     """Return `post_in_force` for the posts whose holder's account is open."""
     return post_in_force(day) & account_is_open(post.c.person)
 
 
+@cached_sql
 def deputy_in_force(day: date) -> ColumnElement[bool]:
     """Return the condition, on `deputy` joined with `post`, that a deputy acts on a day.
 

@@ -3,6 +3,7 @@
 from msgspec.structs import replace
 from sqlalchemy import ColumnElement, FromClause, and_, false, func, or_, true
 
+from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.rights.rules import Actor, Policy, grants
 
@@ -17,10 +18,17 @@ def permitted(actor: Actor, policy: Policy, table: FromClause) -> ColumnElement[
 
 
 def _granted(actor: Actor, policy: Policy, table: FromClause) -> ColumnElement[bool]:
+    granted = tuple(tuple(grant.items()) for grant in grants(actor, policy))
+    return _matching(table, granted, bool(policy.delegation))
+
+
+@cached_sql
+def _matching(
+    table: FromClause, granted: tuple[tuple[tuple[str, object], ...], ...], by_workspace: bool
+) -> ColumnElement[bool]:
     conditions = (
-        and_(true(), *(table.c[column] == value for column, value in grant.items()))
-        for grant in grants(actor, policy)
+        and_(true(), *(table.c[column] == value for column, value in grant)) for grant in granted
     )
-    if policy.delegation and "workspace" in table.c:
+    if by_workspace and "workspace" in table.c:
         return or_(false(), *conditions) & in_workspace(table)
     return or_(false(), *conditions)

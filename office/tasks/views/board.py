@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
-from sqlalchemy import func, or_, select
+from sqlalchemy import Select, func, or_, select
 
 from hub.web.rendering import may_see
+from office.kit.council.cached_sql import cached_sql
 from office.kit.formats import format_weekday
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may, permitted
@@ -82,15 +83,20 @@ def _column(
     link = scope.link(status=(status,)) if total else ""
     if status in ENDING or not total:
         return Column(status, total, (), link)
+    cards = _cards(scope.where, status, today)
+    return Column(status, total, connection.execute(cards).mappings().all(), link)
+
+
+@cached_sql
+def _cards(where: ColumnElement[bool], status: Status, today: date) -> Select[Any]:
     order = tasks.c.due, tasks.c.id
-    first = select(tasks.c.id).where(scope.where, has_status(status, today)).order_by(*order)
+    first = select(tasks.c.id).where(where, has_status(status, today)).order_by(*order)
     marks: dict[str, ColumnElement[bool]] = {"to_judge": TO_JUDGE, "to_extend": TO_EXTEND}
     marks |= {"unexplained": _OWED.exists(), "nudged": lately_nudged(today)}
     cards = select(tasks, *(condition.label(name) for name, condition in marks.items())).order_by(
         *order
     )
-    cards = cards.where(tasks.c.id.in_(first.limit(CARDS).correlate(None)))
-    return Column(status, total, connection.execute(cards).mappings().all(), link)
+    return cards.where(tasks.c.id.in_(first.limit(CARDS).correlate(None)))
 
 
 def _urging(

@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections import defaultdict
 from datetime import date, timedelta
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Select, func, select
 
 from office.deadlines.calculator import Deadlines
+from office.kit.council.cached_sql import cached_sql
 from office.kit.formats import format_weekday
 from office.kit.lists.listing import parse_filter_date
 from office.kit.rendering import render
@@ -66,18 +67,24 @@ def _day(scope: Scope, day: date, rows: list[RowMapping], *, works: bool) -> Day
 def _by_day(
     connection: Connection, scope: Scope, first: date, last: date, today: date
 ) -> dict[date, list[RowMapping]]:
+    result = defaultdict(list)
+    for row in connection.execute(_first_of_each_day(scope.where, first, last, today)).mappings():
+        result[row["day"]].append(row)
+    return result
+
+
+@cached_sql
+def _first_of_each_day(
+    where: ColumnElement[bool], first: date, last: date, today: date
+) -> Select[Any]:
     """Open tasks come first, and today's own before those that are overdue."""
     due = tasks.c.due.between(first, last)
     within = due | overdue(today) if first <= today <= last else due & ~overdue(today)
     facts = tasks.c.id, tasks.c.due, IS_OPEN.label("open"), calendar_day(today).label("day")
-    shown = select(*facts).where(scope.where, within).subquery()
+    shown = select(*facts).where(where, within).subquery()
     order = shown.c.open.desc(), shown.c.due.desc(), shown.c.id
     place = func.row_number().over(partition_by=shown.c.day, order_by=order).label("place")
     total = func.count().over(partition_by=shown.c.day).label("total")
     ranked = select(shown.c.id, shown.c.day, place, total).subquery()
     rows = select(tasks, ranked.c.day, ranked.c.total).join(ranked, ranked.c.id == tasks.c.id)
-    rows = rows.where(ranked.c.place <= IN_A_DAY).order_by(ranked.c.place)
-    result = defaultdict(list)
-    for row in connection.execute(rows).mappings():
-        result[row["day"]].append(row)
-    return result
+    return rows.where(ranked.c.place <= IN_A_DAY).order_by(ranked.c.place)

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import case, select
 
+from office.kit.council.cached_sql import cached_sql
 from office.kit.rights import Policy, actor_of, permitted
 from office.tasks.permissions import READ, assigned_to, readable
 from office.tasks.rules import ExtensionState
@@ -39,6 +40,7 @@ def visible(request: PageRequest) -> ColumnElement[bool]:
     return readable(actor_of(request))
 
 
+@cached_sql
 def followed_by(actor: Actor) -> ColumnElement[bool]:
     """What somebody has assigned, or the person for whom they stand in.
 
@@ -51,6 +53,7 @@ def whose(actor: Actor) -> dict[str, ColumnElement[bool]]:
     return {"mine": assigned_to(actor), "followed": followed_by(actor)}
 
 
+@cached_sql
 def calendar_day(today: date) -> ColumnElement[date]:
     """Overdue tasks stand on today."""
     return case((overdue(today), today), else_=tasks.c.due)

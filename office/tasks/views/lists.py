@@ -6,11 +6,19 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import case, false, func, or_, select
+from sqlalchemy import case, func, or_, select
 
 from hub.auth import accounts
+from office.kit.council.cached_sql import cached_sql
 from office.kit.lists import Exporter, ListColumn, Listing
-from office.kit.lists.listing import MAX_OPTIONS, Selection, TitledColumn, parse_filter_date
+from office.kit.lists.listing import (
+    MAX_OPTIONS,
+    Selection,
+    TitledColumn,
+    all_of,
+    any_of,
+    parse_filter_date,
+)
 from office.kit.rights import Actor, actor_of
 from office.petitions.links import NONE
 from office.tasks import rules
@@ -61,7 +69,7 @@ class TaskListing(Listing):
 
     def where(self, selection: Selection) -> ColumnElement[bool]:
         asked = Status.WITHDRAWN in selection.filters.get("status", ())
-        return super().where(selection) if asked else super().where(selection) & COUNTED
+        return super().where(selection) if asked else all_of(super().where(selection), COUNTED)
 
     def is_dated(self, name: str) -> bool:
         return name == "day" or (name in tasks.c and super().is_dated(name))
@@ -75,7 +83,7 @@ class TaskListing(Listing):
         if name == "helping":
             return tasks.c.id.in_(select(helpers.c.task).where(helpers.c.body.in_(values)))
         if result := self._made(name):
-            return or_(false(), *(result[value] for value in values if value in result))
+            return any_of(*(result[value] for value in values if value in result))
         return super().condition(name, tuple("" if value == NONE else value for value in values))
 
     def _made(self, name: str) -> Mapping[str, ColumnElement[bool]]:
@@ -105,18 +113,22 @@ class TaskListing(Listing):
 
     def _key(self, name: str) -> ColumnElement[Any]:
         if name == "status":
-            return case(
-                {status.value: at for at, status in enumerate(Status)}, value=status_on(self.today)
-            )
+            return _status_order(self.today)
         return tasks.c.number if name == "code" else super()._key(name)
 
 
+@cached_sql
 def has_status(status: Status, today: date) -> ColumnElement[bool]:
     """Say what `status_on` says, in a way that the index of status and deadline serves."""
     if status is Status.OVERDUE:
         return overdue(today)
     stored = tasks.c.status == status
     return stored & (tasks.c.due >= today) if status in rules.OPEN else stored
+
+
+@cached_sql
+def _status_order(today: date) -> ColumnElement[int]:
+    return case({status.value: at for at, status in enumerate(Status)}, value=status_on(today))
 
 
 def on_day(row: Mapping[Any, Any], today: date) -> dict[str, Any]:

@@ -5,10 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from sqlalchemy import func, select
-
+from office.kit.lists.listing import all_of
 from office.tasks.store import PATH
-from office.tasks.tables import tasks
 from office.tasks.views.conditions import visible
 from office.tasks.views.lists import listing_for
 
@@ -33,15 +31,12 @@ class Scope:
         self.selection = listing.selection(query)
         self.tabs = {value: self._narrowed(whose=(value,)) for value in ("mine", "followed")}
         self.tabs[EVERYBODY] = self._narrowed(whose=())
-        counts = select(
-            *(func.count().filter(listing.where(selection)) for selection in self.tabs.values())
-        )
-        row = connection.execute(counts.select_from(tasks).where(visible(request))).one()
+        row = listing.counts(connection, list(self.tabs.values()), visible(request))
         self.counts = dict(zip(self.tabs, row, strict=True))
         if not query:
             own = (value for value in ("followed", "mine") if self.counts[value])
             self.selection = self.tabs[next(own, EVERYBODY)]
-        self.where = visible(request) & listing.where(self.selection)
+        self.where = all_of(visible(request), listing.where(self.selection))
         self.said = self._said(request.user.language)
 
     def link(self, **filters: tuple[str, ...]) -> str:

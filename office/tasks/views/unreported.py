@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING, NamedTuple
 from sqlalchemy import func, select
 
 from office.assignments.tables import contacts
-from office.kit.rights import actor_of, permitted
+from office.kit.council.cached_sql import cached_sql
+from office.kit.rights import Actor, actor_of, permitted
 from office.kit.rights.actors import post_is_staffed
 from office.kit.rights.closed_accounts import account_is_open
 from office.kit.rights.tables import post, unit
@@ -39,29 +40,29 @@ class Silent(NamedTuple):
     ids: list[int]
 
 
+@cached_sql
 def lately_nudged(today: date) -> ColumnElement[bool]:
     own = reminded.c.task == tasks.c.id, reminded.c.body == tasks.c.body, reminded.c.step.is_(None)
     return select(reminded.c.id).where(*own, reminded.c.day > today - REST).exists()
 
 
-def _to_nudge(request: PageRequest) -> ColumnElement[bool]:
+@cached_sql
+def _to_nudge(actor: Actor, today: date) -> ColumnElement[bool]:
     """Overdue tasks are urged by letter, and not every body has an account or an address."""
-    silent = tasks.c.reported_on.is_(None) & (tasks.c.due >= request.today)
-    staffed = select(post.c.unit).join(unit).where(post_is_staffed(request.today))
+    silent = tasks.c.reported_on.is_(None) & (tasks.c.due >= today)
+    staffed = select(post.c.unit).join(unit).where(post_is_staffed(today))
     theirs = links.c.task == tasks.c.id, links.c.body == tasks.c.body
     mailed = select(links.c.id).where(*theirs, links.c.address != "", links.c.revoked_at.is_(None))
     named = (tasks.c.person != "") & account_is_open(tasks.c.person)
     has_address = tasks.c.body.in_(select(contacts.c.name).where(contacts.c.address != ""))
     known = named | has_address | tasks.c.unit.in_(staffed) | mailed.exists()
-    return (
-        silent & known & permitted(actor_of(request), DECIDE, tasks) & ~lately_nudged(request.today)
-    )
+    return silent & known & permitted(actor, DECIDE, tasks) & ~lately_nudged(today)
 
 
 def first_silent(
     connection: Connection, request: PageRequest, scope: Scope, first: date, last: date
 ) -> Silent | None:
-    fit, shown = _to_nudge(request), (scope.where, IS_OPEN)
+    fit, shown = _to_nudge(actor_of(request), request.today), (scope.where, IS_OPEN)
     days = select(func.min(tasks.c.due)).where(*shown, fit, tasks.c.due.between(first, last))
     if (day := connection.scalar(days)) is None:
         return None

@@ -1,0 +1,30 @@
+"""Building an SQL expression often takes longer than running it, so common ones are built once."""
+
+from collections.abc import Callable
+from functools import lru_cache, wraps
+from typing import Any, ParamSpec, TypeVar
+
+from office.kit.council.workspace import current_workspace
+
+Arguments = ParamSpec("Arguments")
+Expression = TypeVar("Expression")
+
+MAX_CACHED = 128  # for each function
+
+
+def cached_sql(build: Callable[Arguments, Expression]) -> Callable[Arguments, Expression]:
+    """Cache a function that reads nothing but its arguments and the current workspace.
+
+    Only the expression is kept, never its rows. Callers must not change what they get.
+    An expression among the arguments counts by its identity.
+    """
+
+    @lru_cache(MAX_CACHED)
+    def in_workspace(_workspace: str, *args: Any, **kwargs: Any) -> Expression:
+        return build(*args, **kwargs)
+
+    @wraps(build)
+    def wrapper(*args: Any, **kwargs: Any) -> Expression:
+        return in_workspace(current_workspace(), *args, **kwargs)
+
+    return wrapper

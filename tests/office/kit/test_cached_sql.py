@@ -1,0 +1,19 @@
+"""A cached condition is never handed to another person or workspace."""
+
+from hub.auth.posts import Post, PostRole
+from office.kit.council.workspace import DELEGATION_WORK, call_in_workspace
+from office.kit.rights import Actor
+from office.tasks.permissions import assigned_to, readable
+
+
+def test_a_condition_follows_the_workspace():
+    head = Actor("H", posts=(Post(PostRole.DELEGATION_HEAD, 7, "H"),))
+    assert readable(head) is readable(head)
+    assert str(readable(head)).startswith("false")
+    assert "false" not in str(call_in_workspace(DELEGATION_WORK, readable, head))
+
+
+def test_a_condition_follows_the_posts():
+    for unit in (7, 8):
+        holder = Actor("H", posts=(Post(PostRole.OFFICE_HEAD, unit, "H"),))
+        assert {7, 8} & set(assigned_to(holder).compile().params.values()) == {unit}
