@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import os
 import sys
 from argparse import Action, ArgumentParser
@@ -22,7 +23,7 @@ if TYPE_CHECKING:
 
 COMMANDS = {  # and the module of each
     "demo": "demo",
-    "serve": "serve",
+    "serve": "serve_command",
     "work": "work",
     "portal": "portal",
     "import": "import_session",
@@ -64,6 +65,10 @@ LONG_COMMANDS = (
 )
 RECORD_COMMANDS = ("verify", "export", "copy", "backup", "restore", "recordings", "questions")
 
+# Imported objects stay, and most of a request's are freed without the collector. With Python's
+# default, it would run hundreds of times during a start and several times during one vote.
+GC_THRESHOLD = 20_000
+
 # Exit statuses that shells use for SIGINT and SIGPIPE.
 INTERRUPTED = 128 + 2
 CLOSED_PIPE = 128 + 13
@@ -95,6 +100,8 @@ def main(argv: Sequence[str] | None = None) -> int:
     """Run one command and return its exit status. Errors go to stderr as one sentence."""
     args = sys.argv[1:] if argv is None else argv
     parsed: list[Namespace] = []
+    if argv is None:
+        gc.set_threshold(GC_THRESHOLD)
     # As under systemd: databases, settings and exports hold secrets and personal data.
     umask = os.umask(0o077)
     try:

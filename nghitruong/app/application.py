@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import gc
 import logging
 from contextlib import suppress
 from functools import partial
@@ -20,6 +21,7 @@ from hub.app.pointer_relay import decode_pointer_message
 from hub.app.presence import decode_presence
 from hub.app.recordings import RecordingCutter
 from hub.app.session_index import SessionIndex
+from hub.app.snapshots import SnapshotStore
 from hub.app.socket_users import SocketUsers
 from hub.auth.cleanup import delete_expired
 from hub.auth.keys import load_key
@@ -28,6 +30,8 @@ from hub.batch import EMPTY_CHECKPOINT
 from hub.bus import Topic, decode_rows
 from hub.meeting.base import UserError
 from hub.meeting.conditions import has_begun
+from hub.meeting.sitting.clock_checks import sits
+from hub.memory import release_free_memory
 from hub.metrics import HubMetrics
 from hub.processor import MeetingProcessor
 from hub.storage_monitor import StorageMonitor
@@ -48,6 +52,7 @@ from nghitruong.app.session_bridge import SessionBridge
 from nghitruong.app.session_cache import SessionCache
 from nghitruong.app.session_switcher import SessionSwitcher
 from nghitruong.app.signed_results import refuse_signed
+from nghitruong.app.snapshot_saver import SnapshotSaver
 from nghitruong.app.storage import open_storage
 from nghitruong.app.store_health import StoreHealth
 from nghitruong.app.vote_texts import VoteTextMonitor
@@ -108,6 +113,13 @@ class Application:
         self.texts = VoteTextMonitor(self.record.office, self.meetings)
         self.file_store = StoreHealth(settings)
         self.portal_blocked = asyncio.Event()
+        # Clear until a server has imported the office: two threads that import can deadlock.
+        self.office_importable = asyncio.Event()
+        self.office_importable.set()
+        self.snapshots: SnapshotSaver | None = None
+        if not self.record.shared:
+            store = SnapshotStore(settings.data_dir, self.engine, self.doors.key)
+            self.snapshots = SnapshotSaver(store, self.meetings)
         self._subscribe()
 
     def _subscribe(self) -> None:
@@ -198,14 +210,28 @@ class Application:
             self.clocks.run,
             self.texts.run,
             self.file_store.run,
-            partial(monitor_health, self.site),
-            partial(update_agendas, self.site),
-            partial(refresh_members, self.site),
+            partial(self._with_office, partial(monitor_health, self.site)),
+            partial(self._with_office, partial(update_agendas, self.site)),
+            partial(self._with_office, partial(refresh_members, self.site)),
             partial(monitor_presentations, self.record.office, self.meetings),
-            WorkerProcess(self.settings).run,
+            partial(self._with_office, WorkerProcess(self.settings, self._shrink).run),
             partial(self.storage_monitor.run, self._send_heartbeats),
             *self._media_tasks(),
+            *([self.snapshots.run] if self.snapshots else []),
         )
+
+    async def _with_office(self, work: Callable[[], Awaitable[None]]) -> None:
+        await self.office_importable.wait()
+        await work()
+
+    def _shrink(self) -> None:
+        """Give back what the office has cached, unless a sitting would notice the pause."""
+        watched = [live for live in list(self.meetings.values()) if len(live.fanout)]
+        if not any(sits(live.processor.meeting) for live in watched):
+            self.record.office.dispose()  # each connection has a cache of up to 24 MB
+            self.record.office.clear_compiled_cache()
+            gc.collect()
+            release_free_memory()
 
     def _media_tasks(self) -> tuple[Callable[[], Awaitable[None]], ...]:
         if self.media is None:
@@ -310,7 +336,10 @@ class Application:
             storage=self.storage_monitor,
             check=partial(refuse_signed, self.record.office, number),
         )
-        processor.load(opening.run(self.engine) if opening else EMPTY_CHECKPOINT)
+        if opening:
+            processor.load(opening.run(self.engine))
+        else:
+            processor.load(self.snapshots.load(number) if self.snapshots else EMPTY_CHECKPOINT)
         processor.on_commit(partial(self._on_events, number))
         live = LiveMeeting(processor, self.bus, self.box)
         processor.on_unblock(partial(self.copies.unblock, live.copying))

@@ -5,23 +5,17 @@ from __future__ import annotations
 import asyncio
 import logging
 from contextlib import asynccontextmanager
+from time import monotonic
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 from starlette.applications import Starlette
 from starlette.responses import JSONResponse, Response
-from starlette.routing import Mount, Route, WebSocketRoute
+from starlette.routing import Route, WebSocketRoute
 
-import chair_console.pages
-import delegate_ui.pages
-import office.routes
-import room_display.pages
-from hub.web.bundle import BundleFiles, bundle_dir, load_bundle
+from hub.web.bundle import load_bundle
 from hub.web.guard import build_middleware
-from hub.web.routes import base_routes
 from nghitruong.app.endpoint import LiveEndpoint
-from nghitruong.app.metrics import MetricsEndpoint
-from nghitruong.app.monitor_views import monitor_routes
 from office.kit.registry import import_slices
 
 if TYPE_CHECKING:
@@ -35,8 +29,10 @@ if TYPE_CHECKING:
 
 log = logging.getLogger(__name__)
 
-SCREENS = ("chair_console", "delegate_ui", "room_display")
 BETWEEN_SLICES = 0.001  # seconds, in which the screens are served
+# With fewer requests of screens in this time, the hall is taken to be back.
+QUIET_REQUESTS, QUIET_SECONDS = 8, 0.05
+SCREENS_FIRST_SECONDS = 3.0  # the longest that the office waits for it
 
 
 class ASGIApplication:
@@ -49,16 +45,19 @@ class ASGIApplication:
     def __init__(self, app: Application, stop: Callable[[], None]) -> None:
         self._app = app
         self._stop = stop
-        live = LiveEndpoint(app, load_bundle(SCREENS[0]).build)
+        live = LiveEndpoint(app, load_bundle("chair_console").build)
         self._core_routes = (Route("/healthz", healthz), WebSocketRoute("/live", live.serve))
         self._starlette = self._build([], ())
         self._loading: asyncio.Task[None] | None = None
+        self._screen_requests = 0
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "lifespan" and all(
             scope["path"] != route.path for route in self._core_routes
         ):
             await self.pages_loaded()
+        else:
+            self._screen_requests += 1
         await self._starlette(scope, receive, send)
 
     async def pages_loaded(self) -> None:
@@ -67,13 +66,26 @@ class ASGIApplication:
         await asyncio.shield(self._loading)
 
     async def _load(self) -> None:
+        await asyncio.sleep(QUIET_SECONDS)  # screens may be queued at the port
+        deadline = monotonic() + SCREENS_FIRST_SECONDS
+        await self._let_screens_in(deadline)
         # On the loop and not in a thread: two threads that import can deadlock.
         with self._app.watch.suppress_lag_warnings():
             for _ in import_slices():
-                await asyncio.sleep(BETWEEN_SLICES)
+                await self._let_screens_in(deadline)
+            import office.routes
+            from nghitruong.app.routes import page_routes
+
             table = office.routes.page_table(*{route.path for route in self._app.demo_routes})
             self._app.site = replace(self._app.site, pages=table)
-            self._starlette = self._build(_routes(self._app), office.routes.upload_paths())
+            self._starlette = self._build(page_routes(self._app), office.routes.upload_paths())
+        self._app.office_importable.set()
+
+    async def _let_screens_in(self, deadline: float) -> None:
+        await asyncio.sleep(BETWEEN_SLICES)
+        while self._screen_requests >= QUIET_REQUESTS and monotonic() < deadline:
+            self._screen_requests = 0
+            await asyncio.sleep(QUIET_SECONDS)
 
     def _build(self, routes: list[BaseRoute], uploads: tuple[str, ...]) -> Starlette:
         app = self._app
@@ -106,39 +118,9 @@ def _on_done(done: asyncio.Task[None], stop: Callable[[], None]) -> None:
         stop()
 
 
-def _routes(app: Application) -> list[BaseRoute]:
-    bundles = [
-        Mount(f"/static/{name}", BundleFiles(directory=bundle_dir(name))) for name in SCREENS
-    ]
-    return [
-        Route("/readyz", readyz),
-        *bundles,
-        *chair_console.pages.ROUTES,
-        *delegate_ui.pages.ROUTES,
-        *room_display.pages.ROUTES,
-        *office.routes.office_routes(),
-        *MetricsEndpoint(app).routes(),
-        *monitor_routes(app),
-        *base_routes(),
-        *app.demo_routes,
-    ]
-
-
 async def healthz(request: Request) -> Response:
     """Report liveness, with the numbers of sessions, loaded sessions and screens."""
     app: Application = request.app.state.application
     screens = sum(len(meeting.fanout) for meeting in app.meetings.values())
     sessions = {"sessions": len(app.listing.glances), "open": len(app.meetings)}
     return JSONResponse(sessions | {"screens": screens})
-
-
-async def readyz(request: Request) -> Response:
-    """Report to a load balancer whether this hub can record commands.
-
-    All hubs share the file store and a vote needs none, so its failure is a 503 only on request.
-    """
-    app: Application = request.app.state.application
-    ready = app.is_ready()
-    files = app.file_store.available
-    passes = ready and (files or "files" not in request.query_params)
-    return JSONResponse({"ready": ready, "files": files}, status_code=200 if passes else 503)

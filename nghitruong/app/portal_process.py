@@ -7,13 +7,13 @@ import logging
 import pickle
 import socket
 import subprocess
-from contextlib import ExitStack, suppress
+from contextlib import suppress
 from time import monotonic
 from typing import TYPE_CHECKING
 
 from hub.app.media_process import STOP_SECONDS
 from nghitruong.app import portal_lease
-from nghitruong.app.server import BACKLOG, bind_sockets
+from nghitruong.app.sockets import try_listening
 from nghitruong.app.worker_process import LONGEST_PAUSE_SECONDS, watched_command
 from office.kit.stored_settings.store import snapshot
 
@@ -30,15 +30,7 @@ POLL_SECONDS = 0.25
 
 def reserve_port(settings: Settings, port: int) -> list[socket.socket]:
     """Listen without accepting. Return no sockets if the port is taken or is the hub's own."""
-    if port == settings.port:
-        return []
-    with suppress(OSError), ExitStack() as opened:
-        sockets = [opened.enter_context(sock) for sock in bind_sockets(settings.host, port)]
-        for sock in sockets:
-            sock.listen(BACKLOG)
-        opened.pop_all()
-        return sockets
-    return []
+    return [] if port == settings.port else try_listening(settings.host, port)
 
 
 def reserve_any_port(settings: Settings) -> list[socket.socket]:

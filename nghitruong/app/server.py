@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-import errno
 import logging
 import os
-import socket
 import sys
 import threading
 from typing import TYPE_CHECKING, Any
@@ -14,14 +12,14 @@ from typing import TYPE_CHECKING, Any
 import uvicorn
 from uvicorn.config import STARTUP_FAILURE
 
-from hub.addresses import LISTENS_TO_IPV6
 from hub.app.address_monitor import AddressMonitor
 from hub.app.connection_limits import MAX_PER_ADDRESS, ConnectionLimiter
 from hub.settings import raise_descriptor_limit
 from hub.socket import MAX_FRAME_BYTES, LiveProtocol
-from nghitruong.app.asgi import ASGIApplication
+from nghitruong.app.sockets import BACKLOG, bind_sockets
 
 if TYPE_CHECKING:
+    import socket
     from collections import Counter
     from collections.abc import Callable, Coroutine, Sequence
 
@@ -32,8 +30,6 @@ if TYPE_CHECKING:
 PING_SECONDS = 20.0
 GRACE_SECONDS = 3
 END_SECONDS = 10.0  # shorter than the service manager's stop timeout
-BACKLOG = 4096  # a hall of tablets comes back at once
-IP_FREEBIND = 15  # ip(7); Python has no name for it
 log = logging.getLogger(__name__)
 
 
@@ -60,6 +56,7 @@ class Server(uvicorn.Server):
     """
 
     failed = False
+    load_pages: Callable[[], Coroutine[None, None, None]] | None = None  # an edge has no office
     background_tasks: Sequence[Callable[[], Coroutine[None, None, None]]] = ()
 
     def __init__(
@@ -84,8 +81,8 @@ class Server(uvicorn.Server):
             log.error("nobody can be served there: %s", error.strerror)
             sys.exit(STARTUP_FAILURE)
         if self.started:
-            if isinstance(self.config.app, ASGIApplication):  # an edge has no office
-                await self.config.app.pages_loaded()
+            if self.load_pages:
+                await self.load_pages()
             monitor = self._reachable.run(self.config.ssl, self._moved)
             self._tasks = [asyncio.create_task(monitor, name="reachable")]
             self._tasks += [asyncio.create_task(work()) for work in self.background_tasks]
@@ -109,34 +106,6 @@ def do_nothing() -> None:
     """The default callback for a changed origin."""
 
 
-def bind_sockets(host: str, port: int) -> list[socket.socket]:
-    """Bind a socket for each address of a host. `::` means all IPv4 and IPv6 addresses."""
-    name = None if host in LISTENS_TO_IPV6 else host
-    addresses = socket.getaddrinfo(name, port, type=socket.SOCK_STREAM, flags=socket.AI_PASSIVE)
-    sockets = list[socket.socket]()
-    for family, *_, address in addresses:
-        try:
-            sockets.append(_bind(family, address))
-        except OSError as error:
-            if error.errno != errno.EAFNOSUPPORT or len(addresses) == 1:  # IPv6 may be off
-                raise
-    return sockets
-
-
-def _bind(family: int, address: tuple[Any, ...]) -> socket.socket:
-    sock = socket.socket(family, socket.SOCK_STREAM)
-    sock.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-    sock.setsockopt(socket.IPPROTO_IP, IP_FREEBIND, 1)  # the address may not be up yet
-    if family == socket.AF_INET6:
-        sock.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 1)  # IPv4 has a socket of its own
-    try:
-        sock.bind(address)
-    except OSError:
-        sock.close()
-        raise
-    return sock
-
-
 def create_server(
     application: Application,
     ready: Callable[[], None],
@@ -144,6 +113,8 @@ def create_server(
     authority: CertificateFiles | None = None,
 ) -> Server:
     """Create the hub's server. `authority` issues its certificate, and defaults to its own."""
+    from nghitruong.app.asgi import ASGIApplication  # the portal's process needs none of it
+
     raise_descriptor_limit()
     instance: Server | None = None
     app = ASGIApplication(application, lambda: instance.fail() if instance else None)
@@ -153,6 +124,8 @@ def create_server(
     files = tls_options(reachable)
     options = listen_options(application.settings, application.figures.refused)
     instance = Server(uvicorn.Config(app, **options, **OPTIONS, **files), reachable, ready, moved)
+    instance.load_pages = app.pages_loaded
+    application.office_importable.clear()
     return instance
 
 

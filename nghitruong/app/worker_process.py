@@ -1,4 +1,4 @@
-"""Start the office's worker when a job is due, and restart it if it exits."""
+"""Start the office's worker when a job is due, restart it if it exits, and stop it when idle."""
 
 from __future__ import annotations
 
@@ -6,20 +6,19 @@ import asyncio
 import logging
 import pickle
 import sys
+from contextlib import suppress
 from time import monotonic
 from typing import TYPE_CHECKING
 
-from sqlalchemy import inspect
+from sqlalchemy.exc import SQLAlchemyError
 
-from db.engine import OFFICE_FILE, office_engine
+from db.engine import office_engine
 from hub.app.media_process import stop_process
-from office.kit.jobs import queue
-from office.kit.jobs.tables import jobs
-from office.kit.registry import job_kinds
+from nghitruong.app.worker_demand import WorkerDemand
 from office.kit.stored_settings.store import snapshot
 
 if TYPE_CHECKING:
-    from sqlalchemy import Engine
+    from collections.abc import Callable
 
     from hub.settings import Settings
 
@@ -32,47 +31,49 @@ LONGEST_PAUSE_SECONDS = 60.0
 class WorkerProcess:
     """Keeps `nghitruong work` running for a hub; nothing that goes wrong here ends the hub."""
 
-    def __init__(self, settings: Settings) -> None:
+    def __init__(self, settings: Settings, on_idle: Callable[[], None] = lambda: None) -> None:
         self._settings = settings
-        self._scheduled = False
+        self._on_idle = on_idle
 
     async def run(self) -> None:
+        # Not the pages' engine: a hub whose office nobody opens need not make its tables.
+        settings = self._settings
+        office = await asyncio.to_thread(office_engine, settings.data_dir, settings.database_url)
+        try:
+            await self._supervise(WorkerDemand(office, settings))
+        finally:
+            office.dispose()
+
+    async def _supervise(self, demand: WorkerDemand) -> None:
         pause = POLL_SECONDS
         while True:
             await asyncio.sleep(pause)
             began = monotonic()
             try:
-                await self._wait_for_a_job()
-                status = await run_watched("work", self._settings)
-                log.warning("the worker has ended with status %d", status)
+                needed = await asyncio.to_thread(demand.should_start)
+                failed = needed and not await self._work_until_idle(demand)
             except Exception as error:
                 log.warning("no worker for now: %s", type(error).__name__)
-            steady = monotonic() - began > LONGEST_PAUSE_SECONDS
+                failed = True
+            steady = not failed or monotonic() - began > LONGEST_PAUSE_SECONDS
             pause = POLL_SECONDS if steady else min(2 * pause, LONGEST_PAUSE_SECONDS)
 
-    async def _wait_for_a_job(self) -> None:
-        # Not the pages' engine: a hub whose office nobody opens need not make its tables.
-        settings = self._settings
-        office = await asyncio.to_thread(office_engine, settings.data_dir, settings.database_url)
+    async def _work_until_idle(self, demand: WorkerDemand) -> bool:
+        """Return False if the worker ended by itself."""
+        worker = asyncio.create_task(run_watched("work", self._settings))
         try:
-            while True:
-                if await asyncio.to_thread(self._is_due, office):
-                    return
-                await asyncio.sleep(POLL_SECONDS)
-        finally:
-            office.dispose()
-
-    def _is_due(self, office: Engine) -> bool:
-        if not (self._settings.database_url or (self._settings.data_dir / OFFICE_FILE).exists()):
-            return False
-        if not self._scheduled:
-            if not inspect(office).has_table(jobs.name):
+            while not (await asyncio.wait([worker], timeout=POLL_SECONDS))[0]:
+                with suppress(SQLAlchemyError, OSError):  # a busy database must not end a job
+                    if await asyncio.to_thread(demand.may_stop):
+                        break
+            else:
+                log.warning("the worker has ended with status %d", worker.result())
                 return False
-            with office.begin() as connection:
-                queue.schedule(connection, job_kinds().values(), queue.queue_time(connection))
-            self._scheduled = True
-        with office.connect() as connection:
-            return queue.is_due(connection, job_kinds(), queue.queue_time(connection))
+        finally:
+            worker.cancel()
+            await asyncio.wait([worker])
+        await asyncio.to_thread(self._on_idle)
+        return True
 
 
 def watched_command(command: str, settings: Settings, *more: str) -> list[str]:

@@ -21,7 +21,8 @@ from nghitruong.app.application import Application
 from nghitruong.app.portal_process import reserve_any_port
 from nghitruong.cli import CommandError, command_parser, terminal_language
 from nghitruong.cli.clock import print_clock_problem
-from nghitruong.cli.serve import add_address, check_data_folder, serve, settings_of
+from nghitruong.cli.serve import check_data_folder, serve
+from nghitruong.cli.serve_command import add_address, settings_of
 from nghitruong.demo.axis import FOLDER as AXIS
 from nghitruong.demo.axis import with_axis
 from nghitruong.demo.links import current_links, issue_links, simulation_orders

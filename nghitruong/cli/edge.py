@@ -9,7 +9,7 @@ from hub import logs
 from hub.auth.keys import VARIABLE
 from nghitruong.cli import CommandError
 from nghitruong.cli.address_check import check_address
-from nghitruong.cli.serve import run_server
+from nghitruong.cli.run_server import run_server
 from nghitruong.edge.application import EdgeApplication
 from nghitruong.edge.server import edge_server
 

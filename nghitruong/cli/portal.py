@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 
 from hub import logs
 from hub.catalogue import text
+from hub.memory import share_one_heap
 from nghitruong.app import portal_lease
 from nghitruong.cli import (
     CommandError,
@@ -44,6 +45,7 @@ def add_parser(subparsers: Subparsers) -> None:
 
 def run(arguments: Namespace) -> int:
     """Serve until told to stop."""
+    share_one_heap()
     lower_priority()
     use_batch_scheduling()
     settings = pickle.load(sys.stdin.buffer) if arguments.watched else _settings(arguments)
@@ -79,14 +81,13 @@ def _portal(settings: Settings) -> Portal:
 
 def _serve(settings: Settings, held: list[socket.socket], watch: HubWatcher | None) -> int:
     from nghitruong.app.saved_bulletin import portal_saves_bulletin, save_bulletins
-    from nghitruong.cli.serve import run_server
+    from nghitruong.cli.run_server import run_server
     from nghitruong.edge.portal import portal_server
     from office.kit.stored_settings.store import follow_stored, refresh
     from portal.application import application
 
     def ready() -> None:
         gc.freeze()
-        gc.set_threshold(20_000)  # what a request makes is mostly gone by itself before then
         print(text(terminal_language(), "cli.serving", url=settings.portal_url), flush=True)
 
     portal = _portal(settings)

@@ -27,7 +27,7 @@ from nghitruong.cli import (
     terminal_language,
 )
 from nghitruong.cli.address_check import check_address
-from nghitruong.cli.serve import add_address, settings_of
+from nghitruong.cli.serve_command import add_address, settings_of
 from nghitruong.rehearsal import folder, notes
 from nghitruong.rehearsal.figures import Verdict, figures
 from nghitruong.rehearsal.prepare import prepare

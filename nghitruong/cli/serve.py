@@ -6,7 +6,6 @@ import asyncio
 import gc
 import logging
 import os
-import signal
 import sys
 from collections.abc import Callable, Coroutine
 from contextlib import suppress
@@ -32,43 +31,29 @@ from nghitruong.app.portal_feed import send_bulletins
 from nghitruong.app.portal_process import supervise_portal
 from nghitruong.app.saved_bulletin import portal_saves_bulletin, save_bulletins
 from nghitruong.app.server import create_server, do_nothing
-from nghitruong.cli import CommandError, command_parser, load_settings, non_empty, terminal_language
+from nghitruong.cli import CommandError, terminal_language
 from nghitruong.cli.address_check import check_address
 from nghitruong.cli.clock import print_clock_problem
 from nghitruong.cli.folder_check import folder_problem
+from nghitruong.cli.run_server import run_server
+from nghitruong.cli.serve_command import settings_of
 from nghitruong.demo.office import install_demo_hooks
 
 if TYPE_CHECKING:
-    from argparse import ArgumentParser, Namespace
+    from argparse import Namespace
     from collections.abc import Iterator, Sequence
     from socket import socket
 
     from hub.settings import Settings
     from nghitruong.app.server import Server
-    from nghitruong.cli import Subparsers
 
 Callback = Callable[[], None]
 Work = Callable[[], Coroutine[None, None, None]]
 log = logging.getLogger(__name__)
 
 
-def add_parser(subparsers: Subparsers) -> None:
-    parser = command_parser(subparsers, "serve", run)
-    add_address(parser)
-    about = text(terminal_language(), "cli.read_only")
-    parser.add_argument("--read-only", action="store_true", help=about)
-
-
-def add_address(parser: ArgumentParser) -> None:
-    """Add the options that say where to listen."""
-    language = terminal_language()
-    parser.add_argument("--host", type=non_empty, help=text(language, "cli.host"))
-    parser.add_argument("--port", type=int, help=text(language, "cli.port"))
-
-
-def run(arguments: Namespace) -> int:
+def run(arguments: Namespace, settings: Settings, sockets: list[socket]) -> int:
     """Serve until told to stop; 1 when the record failed while serving."""
-    settings = settings_of(arguments)
     if arguments.read_only:
         from nghitruong.cli.edge import serve_edge  # only an edge must load Redis at its start
 
@@ -77,6 +62,8 @@ def run(arguments: Namespace) -> int:
     if os.access(confirmed, os.F_OK):
         from nghitruong.cli.recovery import install_confirmed  # slow to load
 
+        while sockets:  # the restored settings may name another address
+            sockets.pop().close()
         install_confirmed(settings)
         settings = settings_of(arguments)
     app = open_application(settings)
@@ -85,7 +72,7 @@ def run(arguments: Namespace) -> int:
     tell = partial(print_addresses, app, first)
     folder = runtime_directory()
     tasks = [partial(publish_address, app, folder, first)] if folder else []
-    status = serve(app, tell, tell, tasks=tasks)
+    status = serve(app, tell, tell, tasks=tasks, sockets=sockets)
     if confirmed.exists():
         start_again(arguments)
     return status
@@ -96,13 +83,6 @@ def start_again(arguments: Namespace) -> None:
     given = {"data": arguments.data, "host": arguments.host, "port": arguments.port}
     options = [f"--{name}={value}" for name, value in given.items() if value is not None]
     os.execv(sys.executable, [sys.executable, "-m", "nghitruong", "serve", *options])
-
-
-def settings_of(arguments: Namespace, **fixed: object) -> Settings:
-    """Return the folder's settings, with what was typed and what a command fixes."""
-    typed = {"host": arguments.host, "port": arguments.port}
-    given = {name: value for name, value in typed.items() if value is not None} | fixed
-    return load_settings(arguments.data, **given)
 
 
 def open_application(settings: Settings) -> Application:
@@ -155,24 +135,31 @@ def serve(
     moved: Callback = do_nothing,
     portal: Sequence[socket] = (),
     tasks: Sequence[Work] = (),
+    sockets: Sequence[socket] = (),
 ) -> int:
     """Serve an open application until told to stop.
 
-    `ready` is called once it answers, `moved` when links lead elsewhere from now on. `portal`
-    are the portal's sockets, if they are held already. `tasks` run while it serves.
+    `ready` is called once it answers, `moved` when links lead elsewhere from now on. `sockets`
+    and `portal` are its own and the portal's, if held already. `tasks` run while it serves.
     """
     try:
-        check_address(app.settings.host, app.settings.port, may_come=True)
+        if not sockets:
+            check_address(app.settings.host, app.settings.port, may_come=True)
     except CommandError:
         app.close()
         raise
     install_demo_hooks()
     with logs.configure_logging(app.settings.logs, app.settings.log_level):
-        return _serve(app, ready, moved, list(portal), tasks)
+        return _serve(app, ready, moved, list(portal), tasks, list(sockets))
 
 
 def _serve(
-    app: Application, ready: Callback, moved: Callback, portal: list[socket], tasks: Sequence[Work]
+    app: Application,
+    ready: Callback,
+    moved: Callback,
+    portal: list[socket],
+    tasks: Sequence[Work],
+    sockets: list[socket],
 ) -> int:
     def answers() -> None:
         log.info("the hub is open", extra=about)
@@ -182,7 +169,7 @@ def _serve(
     try:
         result = create_server(app, answers, moved)
         result.background_tasks = [*tasks, *_for_portal(app, result, portal)]
-        return run_server(result)
+        return run_server(result, sockets)
     finally:
         app.close()
         log.info("the hub is closed", extra=about)
@@ -208,19 +195,6 @@ def _for_portal(app: Application, result: Server, held: list[socket]) -> Iterato
             settings.data_dir,
             lambda: build_bulletin(app) if app.is_ready() else None,
         )
-
-
-def run_server(result: Server, sockets: list[socket] | None = None) -> int:
-    """Run a server until it is told to stop; 1 when what it serves has failed."""
-    for stop in (signal.SIGTERM, signal.SIGINT):
-        # The server stops on these, then raises them again; by then everything is in order.
-        signal.signal(stop, lambda *_: None)
-    try:
-        result.run(sockets or None)
-    except SystemExit as taken:  # that is how the server says that it can't listen there
-        address = f"{result.config.host}:{result.config.port}"
-        raise CommandError("cli.not_listening", address=address) from taken
-    return 1 if result.failed else 0
 
 
 def print_addresses(app: Application, first: Callable[[], str | None]) -> None:

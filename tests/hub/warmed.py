@@ -13,6 +13,8 @@ import uvicorn.lifespan.on
 import uvicorn.loops.uvloop  # noqa: F401
 
 import nghitruong.__main__
+import nghitruong.app.asgi
+import nghitruong.app.routes
 import nghitruong.cli.demo
 import nghitruong.cli.serve
 import office.kit.jobs.worker

@@ -11,7 +11,7 @@ import pytest
 pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[2]
-LOADED = "import sys; from nghitruong.__main__ import parser; parser('serve'); print(*sys.modules)"
+LOADED = "import sys, nghitruong.cli.serve, nghitruong.app.routes; print(*sys.modules)"
 SLOW = {"alembic", "openpyxl", "fpdf", "fontTools", "PIL", "aiortc", "psycopg"}
 
 
@@ -22,3 +22,18 @@ def test_a_start_does_not_load_what_only_some_pages_need() -> None:
     )
     assert "hub.processor" in loaded.stdout.split()
     assert SLOW.intersection(loaded.stdout.split()) == set()
+
+
+@pytest.mark.no_cover
+@pytest.mark.parametrize(
+    ("modules", "unwanted"),
+    [
+        ("nghitruong.cli.serve_command, nghitruong.cli.ownership", "sqlalchemy"),
+        ("nghitruong.cli.serve, nghitruong.app.asgi", "office.routes"),
+        ("nghitruong.cli.run_server, nghitruong.edge.portal", "nghitruong.app.application"),
+    ],
+)
+def test_each_step_of_a_start_loads_only_its_own_part(modules, unwanted):
+    script = f"import sys, {modules}; print(*sys.modules)"
+    loaded = subprocess.check_output((sys.executable, "-c", script), cwd=ROOT, text=True)
+    assert unwanted not in loaded.split()

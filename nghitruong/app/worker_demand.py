@@ -1,0 +1,99 @@
+"""Decide when the office's worker is needed. It takes a third of an idle installation's memory.
+
+Jobs that repeat within minutes look for changes. While nothing changes, they can wait.
+"""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import TYPE_CHECKING
+
+from sqlalchemy import func, inspect, select
+
+from db.engine import LIVE_FILE, OFFICE_FILE
+from hub.meeting.base import SECOND
+from office.kit.database.tables import changes
+from office.kit.jobs import queue
+from office.kit.jobs.tables import State, jobs
+from office.kit.registry import job_kinds
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection, Engine
+
+    from hub.settings import Settings
+
+IDLE_AFTER = 60 * SECOND
+LONGEST_DELAY = timedelta(minutes=5)
+_NEWEST = select(*(select(func.max(table.c.id)).scalar_subquery() for table in (changes, jobs)))
+_UNFINISHED = select(*jobs.c["kind", "periodic", "due_at", "updated_at"]).where(jobs.c.due_at >= 0)
+_RUNNING = select(jobs.c.lease).where(jobs.c.due_at >= 0, jobs.c.state == State.RUNNING)
+
+
+class WorkerDemand:
+    """Asked once a second: `should_start` while there is no worker, else `may_stop`."""
+
+    def __init__(self, office: Engine, settings: Settings) -> None:
+        self._office = office
+        self._settings = settings
+        self._scheduled = False
+        self._last_state: object = None
+        self._used_at = 0
+        self._leases: set[str] = set()
+
+    def should_start(self) -> bool:
+        if not (self._scheduled or self._schedule()):
+            return False
+        with self._office.connect() as connection:
+            now = queue.queue_time(connection)
+            in_use = self._is_in_use(connection, now)
+            return queue.is_due(connection, job_kinds(), now) and (
+                in_use or not _all_can_wait(connection, now)
+            )
+
+    def may_stop(self) -> bool:
+        if self._never_idle():
+            return False
+        with self._office.connect() as connection:
+            now = queue.queue_time(connection)
+            earlier, self._leases = self._leases, set(connection.scalars(_RUNNING))
+            if earlier & self._leases:  # a job has found real work, and may find more next time
+                self._used_at = now
+            # Looking ahead keeps the stop from interrupting a job that is about to begin.
+            due = queue.is_due(connection, job_kinds(), now + SECOND)
+            return not (self._is_in_use(connection, now) or self._leases or due)
+
+    def _never_idle(self) -> bool:
+        """Other hubs' work and incoming documents can't be seen from here."""
+        return bool(self._settings.database_url) or self._settings.exchanges
+
+    def _is_in_use(self, connection: Connection, now: int) -> bool:
+        if self._never_idle():
+            return True
+        # Every event is written there, and so is each minute in which somebody opens a page.
+        log = self._settings.data_dir / f"{LIVE_FILE}-wal"
+        state = (log.exists() and log.stat().st_mtime_ns, *connection.execute(_NEWEST).one())
+        if state != self._last_state:
+            self._last_state, self._used_at = state, now
+        return abs(now - self._used_at) < IDLE_AFTER
+
+    def _schedule(self) -> bool:
+        exists = self._settings.database_url or (self._settings.data_dir / OFFICE_FILE).exists()
+        if exists and inspect(self._office).has_table(jobs.name):
+            with self._office.begin() as connection:
+                queue.schedule(connection, job_kinds().values(), queue.queue_time(connection))
+            self._scheduled = True
+        return self._scheduled
+
+
+def _all_can_wait(connection: Connection, now: int) -> bool:
+    """Only the regular turn of a frequent job can: not a retry, nor a run that was asked for."""
+    kinds = job_kinds()
+    due = (jobs.c.due_at <= now) | (jobs.c.updated_at > now + queue.LEASE)  # the clock went back
+    for job in connection.execute(_UNFINISHED.where(due, jobs.c.kind.in_(list(kinds)))).all():
+        every = kinds[job.kind].every
+        if not (job.periodic and every and every < LONGEST_DELAY):
+            return False
+        regular = job.due_at == job.updated_at + queue.microseconds(every)
+        if not regular or not 0 <= now - job.due_at < queue.microseconds(LONGEST_DELAY):
+            return False
+    return True
