@@ -13,6 +13,7 @@ import tempfile
 from importlib import import_module
 from pathlib import Path
 
+from bench.baseline import EXTERNAL, repeat
 from bench.machine import machine
 from bench.peers.known import PEERS
 from bench.rounds import Invalid, Unable
@@ -32,6 +33,10 @@ BENCHES = {
         "verifiable",
         "speech",
         "suggestions",
+        "memory",
+        "tablet",
+        "ocr",
+        "search_pg",
     )
 } | {"peers": "bench.peers.measuring"}
 INVALID, UNABLE = 3, 2
@@ -39,22 +44,34 @@ INVALID, UNABLE = 3, 2
 
 def main(arguments: list[str]) -> int:
     """Measure, say how it went while it goes, and print the figures."""
-    parser = argparse.ArgumentParser(prog="python -m bench", description=__doc__)
+    series = argparse.ArgumentParser(prog="python -m bench", add_help=False)
+    series.add_argument("--runs", type=int, default=1, help="report the medians of so many runs")
+    series.add_argument("--baseline", metavar="COMMIT", help="also run this commit, in turn")
+    parser = argparse.ArgumentParser(prog=series.prog, description=__doc__, parents=[series])
     parser.add_argument("name", choices=BENCHES)
     parser.add_argument("peers", nargs="*", metavar="PEER", help=" ".join(PEERS))
     parser.add_argument("--quick", action="store_true", help="fewer rounds, coarser figures")
+    parser.add_argument("--python", help="for memory: the interpreter of another installation")
     speech = parser.add_argument_group("speech FOLDER", argument_default=argparse.SUPPRESS)
     speech.add_argument("--model", type=Path, help="a data folder with a model, or a model's own")
     speech.add_argument("--half", choices=("held-out", "tuning", "both"), help="default: held-out")
     speech.add_argument("--minutes", type=float, help="of each half; default: all, or 1 if quick")
     args = parser.parse_intermixed_args(arguments)
+    if args.runs < 1:
+        parser.error("--runs must be at least 1")
+    chosen = _chosen(args, parser)
     raise_descriptor_limit()
     payload: dict[str, object] = {"bench": args.name, "quick": args.quick}
     status = 0
     with tempfile.TemporaryDirectory(prefix="bench-") as folder:
         try:
-            measure = import_module(BENCHES[args.name]).measure
-            payload |= measure(Path(folder), quick=args.quick, **_chosen(args, parser))
+            if args.runs > 1 or args.baseline:
+                _, options = series.parse_known_args(arguments)
+                options.remove(args.name)
+                payload |= repeat(args.name, options, args.runs, args.baseline)
+            else:
+                measure = import_module(BENCHES[args.name]).measure
+                payload |= measure(Path(folder), quick=args.quick, **chosen)
         except Invalid as disturbed:
             payload |= disturbed.figures | {"invalid": str(disturbed)}
             status = INVALID
@@ -68,6 +85,8 @@ def main(arguments: list[str]) -> int:
 
 def _chosen(args: argparse.Namespace, parser: argparse.ArgumentParser) -> dict[str, object]:
     options = {name: getattr(args, name) for name in ("model", "half", "minutes") if name in args}
+    if args.python and args.name not in EXTERNAL:
+        parser.error(f"{args.name} does not take --python")
     if args.name == "speech":
         if len(args.peers) > 1:
             parser.error("speech takes one folder")
@@ -77,6 +96,8 @@ def _chosen(args: argparse.Namespace, parser: argparse.ArgumentParser) -> dict[s
     unknown = set(args.peers) - set(PEERS)
     if unknown or (args.peers and args.name != "peers"):
         parser.error(f"no such peer: {' '.join(unknown or args.peers)}")
+    if args.python:
+        return {"python": args.python}
     return {"only": args.peers} if args.peers else {}
 
 

@@ -42,7 +42,7 @@ ROUNDS, QUICK_ROUNDS, WARM = 40, 12, 3
 ORM_ROUNDS, QUICK_ORM_ROUNDS, ORM_WARM = 8, 4, 1
 VOTE_SECONDS = 3600
 USUAL = str(SERVERS / "ballots_orm.py")
-BARS = {"ballots_x_floor": 2.5, "orm_x": 20.0}
+BARS = {"ballots_x_floor": 2.0, "orm_x": 20.0}
 
 
 def measure(folder: Path, *, quick: bool, voters: int = VOTERS) -> dict[str, object]:

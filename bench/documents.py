@@ -53,7 +53,7 @@ def measure(folder: Path, *, quick: bool) -> dict[str, object]:
         hub.prepare(council(VOTERS), *opening(VOTERS))
         process, office = started(hub), open_office(hub.data)
         stack.callback(office.dispose)
-        typed, _ = _handed_in(hub, office, text_pdf(PAGES // share), process)
+        typed, _ = hand_in(hub, office, text_pdf(PAGES // share), process)
         readers = Readers(hub, list(islice(cycle(delegates(VOTERS)), READERS // share)), typed)
         alone, loaded = _beside_a_vote(hub, folder, readers, READERS // share)
         figures = fanout_figures(alone, loaded) | times_of("first_page", readers.first_page_ms)
@@ -81,13 +81,13 @@ def _scanning(
     hub: Hub, office: Engine, readers: Readers, process: int, count: int
 ) -> dict[str, object]:
     scan, before = scan_pdf(count), _megabytes(process, "VmRSS")
-    version, watched = _handed_in(hub, office, scan, process)
+    version, watched = hand_in(hub, office, scan, process)
     readers.read_through(version, count)
     memory = {"hub_mb_before_scan": before, "hub_mb_after_scan": _megabytes(process, "VmRSS")}
     return {"scan_mb": round(len(scan) / 1e6, 1), **watched, **memory}
 
 
-def _handed_in(hub: Hub, office: Engine, pdf: bytes, process: int) -> tuple[int, dict[str, float]]:
+def hand_in(hub: Hub, office: Engine, pdf: bytes, process: int) -> tuple[int, dict[str, float]]:
     """Have the hub's worker make pages of a file that has arrived; issue it, return its version."""
     digest = save_file(office, hub.doors.settings, io.BytesIO(pdf), machine_time())
     with write(office) as connection:

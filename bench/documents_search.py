@@ -33,7 +33,7 @@ def searching(hub: Hub, office: Engine, count: int) -> dict[str, object]:
     pace = round(count * PAGES / (time.monotonic() - began))
     chance, took = Random(3), defaultdict[str, list[float]](list)
     with httpx.Client(base_url=hub.url, cookies=hub.cookies("A5"), timeout=60) as tablet:
-        for kind, asked in (search for _ in range(ROUNDS) for search in _searches(chance, count)):
+        for kind, asked in (search for _ in range(ROUNDS) for search in searches(chance, count)):
             answer = tablet.get("/shelf/search", params={"scope": "archive"} | asked)
             if not answer.raise_for_status().json()["hits"] and kind in ("phrase", "number"):
                 raise Unable(f"nothing was found for {asked}")
@@ -43,7 +43,7 @@ def searching(hub: Hub, office: Engine, count: int) -> dict[str, object]:
     return times_of("search", [ms for times in took.values() for ms in times]) | sizes
 
 
-def _searches(chance: Random, count: int) -> Iterator[tuple[str, dict[str, str]]]:
+def searches(chance: Random, count: int) -> Iterator[tuple[str, dict[str, str]]]:
     def stretch(length: int) -> str:
         words = chance.choice(sentences()).split()
         first = chance.randrange(max(1, len(words) - length))

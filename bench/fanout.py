@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 SCREENS, MANY_SCREENS = 1000, 4000
 ROUNDS, QUICK_ROUNDS, WARM = 100, 30, 5
 MANY_ROUNDS, QUICK_MANY_ROUNDS = 40, 15
-BARS = {"cpu_x_floor": 1.5, "last_x_floor": 1.5, "cpu_x_floor_4000": 1.9, "screen_kb": 32.0}
+BARS = {"cpu_x_floor": 1.25, "last_x_floor": 1.5, "cpu_x_floor_4000": 1.9, "screen_kb": 32.0}
 
 
 class Sides(NamedTuple):

@@ -31,12 +31,18 @@ def compared(hub: Hub, rounds: int, bars: dict[str, float]) -> dict[str, object]
     """Return the figures of so many starts; the one that has a bar is that of the seconds."""
     cookies = hub.cookies("W1", DOORS["hall"])
     product, bare = in_turn(rounds, 1, starting(hub, cookies), bare_start)
+    seconds = dict.fromkeys(bars, round(middle(product).last / 1e3, 3))
+    return start_figures(product, bare, {**seconds, "bars": bars})
+
+
+def start_figures(
+    product: list[Round], bare: list[Round], first: dict[str, object]
+) -> dict[str, object]:
     ours, least = middle(product), middle(bare)
     figures: dict[str, object] = {
-        **dict.fromkeys(bars, round(ours.last / 1e3, 3)),
-        "bars": bars,
+        **first,
         "x_bare_python": round(ours.last / least.last, 1),
-        "rounds": rounds,
+        "rounds": len(product),
         "product": as_figures(ours),
         "bare": as_figures(least),
         "floor_x_usual": round(steadiness(bare), 3),

@@ -39,7 +39,7 @@ if TYPE_CHECKING:
     from tests.media.through_hub import Hall, HybridScreen
 
 MINUTES = float(os.environ.get("SOAK_MINUTES", "180"))
-SPEECH_SECONDS = min(20, MINUTES / 3)
+SPEECH_SECONDS = float(os.environ.get("SOAK_SPEECH_SECONDS", min(20, MINUTES / 3)))
 RETURNING = 3  # in each round
 
 

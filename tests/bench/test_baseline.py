@@ -1,0 +1,26 @@
+"""Several runs of a benchmark, beside those of an earlier commit."""
+
+from bench import baseline
+from bench.__main__ import UNABLE, main
+
+
+def test_a_ratio_is_taken_within_each_run():
+    ours = [{"ms": ms, "lost": 0, "new": 1, "quick": True} for ms in (10, 30, 80)]
+    earlier = [{"ms": ms, "lost": 0} for ms in (40, 30, 160)]
+    figures = baseline.summarize(ours, earlier)
+    assert (figures["ms"], figures["baseline"]["ms"], figures["range"]["ms"]) == (30, 40, [10, 80])
+    assert figures["x_baseline"] == {"ms": 0.5}
+
+
+def test_each_side_runs_in_its_own_tree_and_goes_first_in_turn(tmp_path, monkeypatch):
+    calls = []
+    monkeypatch.setattr(baseline, "check_out", lambda _: tmp_path)
+    monkeypatch.setattr(baseline, "_measure", lambda *call: calls.append(call) or {"ms": 1})
+    assert main(["--runs", "2", "cold", "--baseline=80af6fd7", "--quick"]) == 0
+    assert [tree for _, tree in calls] == [baseline.ROOT, tmp_path, tmp_path, baseline.ROOT]
+    assert calls[1][0] == [f"{tmp_path}/.venv/bin/python", "-m", "bench", "cold", "--quick"]
+
+
+def test_an_unknown_commit_is_named(capsys):
+    assert main(["cold", "--baseline", "no-such-commit"]) == UNABLE
+    assert "no-such-commit" in capsys.readouterr().err
