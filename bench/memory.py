@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 WAIT_SECONDS = 180
 OFFICE_PAGES, PORTAL_PAGES = 150, 10
-NEW_SECONDS, REST_SECONDS = 5, 70
+NEW_SECONDS, REST_SECONDS = 5, 90
 SAMPLES, QUICK_SAMPLES = 900, 20  # one a second
 OFFICE = re.compile(r"/office")
 PORTAL = re.compile(r"/(?!/|static)")

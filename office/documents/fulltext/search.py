@@ -132,6 +132,8 @@ def _by_facts(connection: Connection, query: Query, current: ColumnElement[bool]
     for wanted in query.tiers():
         more = filter_by_terms(connection, rows.where(current), query, wanted, ROW_INDEX)
         _add(connection, result, more, versions.c.id, MOST_TITLES)
+        if len(result) == MOST_TITLES:
+            break
     closest = sorted(result.values(), key=lambda row: query.rank(row.terms), reverse=True)
     return [_place(row, 1, _facts_text(row)) for row in closest]
 
@@ -145,6 +147,8 @@ def _by_text(
     for wanted in page_tiers(query):
         more = filter_by_terms(connection, rows, query, wanted, among)
         _add(connection, result, more, page_terms.c.id, MOST_PAGES)
+        if len(result) == MOST_PAGES:
+            break
     texts = select(*pages.c["id", "number", "text"]).where(pages.c.id.in_(list(result)))
     read = {page.id: page for page in connection.execute(texts)}
     places = [
@@ -163,9 +167,8 @@ def _add(
     most: int,
 ) -> None:
     """Add rows that are not there yet, by their first column, until there are `most`."""
-    if len(result) < most:
-        more = rows.where(key.not_in(list(result))).limit(most - len(result))
-        result |= {row[0]: row for row in connection.execute(more)}
+    more = rows.where(key.not_in(list(result))).limit(most - len(result))
+    result |= {row[0]: row for row in connection.execute(more)}
 
 
 def _in_reading_order(places: list[Place]) -> list[Place]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cache
 from typing import TYPE_CHECKING, Any
 
 import sqlalchemy as sa
@@ -128,7 +129,7 @@ def filter_by_terms(
     else:
         # The planner underestimates the cost of splitting a page's terms, and would scan every row.
         connection.exec_driver_sql("SET LOCAL enable_seqscan = off")
-        matches, id, condition = _match_postgres(terms, table.alias())
+        matches, id, condition = _match_postgres(terms, _alias(table), term_index.ids)
     rows = rows.join_from(table, matches, id == table.c.id).where(condition)
     return (rows.where(id.between(*term_index.ids)) if term_index.ids else rows).order_by(id.desc())
 
@@ -138,10 +139,17 @@ def _match_sqlite(terms: list[str], name: str) -> _Matches:
     return fts, fts.c.rowid, fts.c[name].match(" ".join(f'"{term}"' for term in terms))
 
 
-def _match_postgres(terms: list[str], table: FromClause) -> _Matches:
+@cache
+def _alias(table: Table) -> FromClause:
+    return table.alias()
+
+
+def _match_postgres(terms: list[str], table: FromClause, ids: tuple[int, int] | None) -> _Matches:
     """`+ 0` and `OFFSET 0` keep the planner from walking the primary key instead of the index."""
     id = (table.c.id + sa.literal_column("0")).label("id")
     row_terms = sa.func.string_to_array(table.c.terms, sa.literal_column("' '"))
     query = sa.select(id).where(row_terms.bool_op("@>")(sa.cast(terms, sa.ARRAY(sa.Text))))
+    if ids:  # before the matches are sorted
+        query = query.where(id.between(*ids))
     matches = query.order_by(id.desc()).offset(sa.literal_column("0")).subquery()
     return matches, matches.c.id, sa.true()
