@@ -106,7 +106,8 @@ def test_jobs_have_the_profile_and_rest_with_their_module(backoffice):
     def run(job):
         with job.office.connect() as connection:
             guess = Guesser(connection).guess("Đề nghị xã sửa mặt đường", {})
-        seen.append((place_of(NAME), place_of("HĐND xã Ưu Lộc"), guess.level, guess.body))
+        body = guess.bodies[guess.level]
+        seen.append((place_of(NAME), place_of("HĐND xã Ưu Lộc"), guess.level, body))
 
     kinds = [JobKind(module, run, module=module) for module in ("petitions", "exchange")]
     with backoffice.office.begin() as connection:
