@@ -31,7 +31,8 @@ if TYPE_CHECKING:
 
 log = logging.getLogger(__name__)
 
-REDIS_ERRORS = (RedisError, OSError, TimeoutError)
+# uvloop raises RuntimeError for a write to a connection that Redis has just closed.
+REDIS_ERRORS = (RedisError, OSError, TimeoutError, RuntimeError)
 PUBLISH_SECONDS = 0.15  # the longest a commit waits when Redis has just failed
 SOCKET_SECONDS = 1.0
 BEAT_SECONDS = 0.5

@@ -15,12 +15,12 @@ from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from redis import asyncio as redis_asyncio
-from redis.exceptions import RedisError
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.auth import sessions
 from hub.feed import BEAT_SECONDS, FeedBeat, FeedKeys, FeedMessage, encode, feed_streams
 from hub.meeting.views import as_json
+from hub.redis_bus import REDIS_ERRORS
 from nghitruong.app.bulletins import build_bulletin
 
 if TYPE_CHECKING:
@@ -36,7 +36,6 @@ if TYPE_CHECKING:
 
 log = logging.getLogger(__name__)
 
-REDIS_ERRORS = (RedisError, OSError, TimeoutError)
 LEASE_SECONDS = 1.5
 SOCKET_SECONDS = 1.0
 STORED_SECONDS = 20.0
