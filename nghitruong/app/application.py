@@ -72,6 +72,7 @@ if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
     from hub.settings import Settings
 
+START_SECONDS = 3.0
 RETRY_SECONDS = 0.5
 POLL_SECONDS = 1.0
 POLL_WITHOUT_BUS_SECONDS = 0.1
@@ -184,10 +185,18 @@ class Application:
                     tasks.create_task(run_with_restart(work))
                 for live in self.meetings.values():
                     self.serve(live, alone=alone)
+                await self._wait_for_sessions()
                 ready.set()
         finally:
             self.pages.closed()
             self._tasks = None
+
+    async def _wait_for_sessions(self) -> None:
+        """Screens are queued at the port, and must not see an interrupted vote as still open."""
+        with suppress(TimeoutError):
+            async with asyncio.timeout(START_SECONDS):
+                for live in list(self.meetings.values()):
+                    await live.started.wait()
 
     def _background_tasks(self) -> tuple[Callable[[], Awaitable[None]], ...]:
         return (

@@ -51,6 +51,7 @@ class LiveMeeting:
         self.hybrid: HybridMeeting | None = None
         self.task: asyncio.Task[None] | None = None
         self.used = time.monotonic()  # last access
+        self.started = asyncio.Event()  # votes that were left open are marked as interrupted
         self._changed = asyncio.Event()
         self._counting = BoxCounter(processor, box, self._submit)
         self.copying = ReplicationRecorder(processor, self._submit, self.send_heartbeat)
@@ -86,6 +87,7 @@ class LiveMeeting:
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(self.processor.run(), name="processor")
             await self._interrupt_votes(alone=alone)
+            self.started.set()
             tasks.create_task(self._run_timers(), name="timers")
             tasks.create_task(self._counting.run(), name="counting")
             tasks.create_task(self.copying.run(), name="copies")
