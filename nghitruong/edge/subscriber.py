@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING, Any
 
 import msgspec
 from redis import asyncio as redis_asyncio
+from redis.exceptions import RedisError
 
 from hub.feed import BEAT_SECONDS, FeedKeys, decode_beat, decode_message, parse_stream
-from hub.redis_bus import REDIS_ERRORS
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
@@ -22,6 +22,8 @@ if TYPE_CHECKING:
 
 log = logging.getLogger(__name__)
 
+# uvloop raises RuntimeError for a write to a connection that Redis has just closed.
+AWAY = (RedisError, OSError, TimeoutError, RuntimeError)
 SOCKET_SECONDS = 1.0
 SILENT_SECONDS = 3.0  # after so long without a word it is tried from the beginning
 RETRY_SECONDS = 0.5
@@ -58,7 +60,7 @@ class FeedSubscriber:
         while True:
             try:
                 await work()
-            except REDIS_ERRORS as away:
+            except AWAY as away:
                 log.warning("the feed does not come: %s", type(away).__name__)
                 await asyncio.sleep(RETRY_SECONDS)
 
