@@ -63,9 +63,8 @@ class WorkerProcess:
         worker = asyncio.create_task(run_watched("work", self._settings))
         try:
             while not (await asyncio.wait([worker], timeout=POLL_SECONDS))[0]:
-                with suppress(SQLAlchemyError, OSError):  # a busy database must not end a job
-                    if await asyncio.to_thread(demand.may_stop):
-                        break
+                if await _may_stop(demand):
+                    break
             else:
                 log.warning("the worker has ended with status %d", worker.result())
                 return False
@@ -74,6 +73,12 @@ class WorkerProcess:
             await asyncio.wait([worker])
         await asyncio.to_thread(self._on_idle)
         return True
+
+
+async def _may_stop(demand: WorkerDemand) -> bool:
+    with suppress(SQLAlchemyError, OSError):  # a busy database must not end a job
+        return await asyncio.to_thread(demand.may_stop)
+    return False
 
 
 def watched_command(command: str, settings: Settings, *more: str) -> list[str]:

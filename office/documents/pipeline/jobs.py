@@ -104,8 +104,8 @@ class Making:
                 self._publish(number, page, with_ocr)
                 if number < survey.pages:
                     job.progress(number, survey.pages)
-                    if monotonic() - began > TURN_SECONDS:
-                        give_way(job, job_kinds())
+                if number < survey.pages and monotonic() - began > TURN_SECONDS:
+                    give_way(job, job_kinds())
         return self._finish(survey)
 
     def _finish(self, survey: Survey) -> None:

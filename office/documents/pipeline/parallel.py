@@ -58,15 +58,14 @@ def _in_parallel(pdf: int, numbers: Sequence[int], processes: int) -> Iterator[R
             parsers.append(stack.enter_context(start_parser(file, file)))
             idle.put(parsers[-1])
         threads = stack.enter_context(ThreadPoolExecutor(processes, "page"))
+        # On leaving, in reverse order: drop the waiting pages, end the running ones, then join.
+        for parser in parsers:
+            stack.callback(parser.kill)
+        stack.callback(threads.shutdown, wait=False, cancel_futures=True)
         pending = deque[Future[RenderedPage]]()
-        try:
-            for number in numbers:
-                pending.append(threads.submit(render, number))
-                if len(pending) >= 2 * processes:
-                    yield pending.popleft().result()
-            while pending:
+        for number in numbers:
+            pending.append(threads.submit(render, number))
+            if len(pending) >= 2 * processes:
                 yield pending.popleft().result()
-        finally:
-            threads.shutdown(wait=False, cancel_futures=True)
-            for parser in parsers:
-                parser.kill()
+        while pending:
+            yield pending.popleft().result()
