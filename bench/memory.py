@@ -32,8 +32,8 @@ if TYPE_CHECKING:
 
 WAIT_SECONDS = 180
 OFFICE_PAGES, PORTAL_PAGES = 150, 10
-NEW_SECONDS, REST_SECONDS = 5, 90
-SAMPLES, QUICK_SAMPLES = 900, 20  # one a second
+NEW_SECONDS, REST_SECONDS = 5, 320  # the portal unloads after 300
+SAMPLES, QUICK_SAMPLES = 330, 20  # one a second; the worker wakes once in a full run
 OFFICE = re.compile(r"/office")
 PORTAL = re.compile(r"/(?!/|static)")
 

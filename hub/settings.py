@@ -86,6 +86,7 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     portal_port: Port = 8300
     portal_origin: Annotated[str, Meta(pattern=r"(?i)^$|^https?://[^/\s]+/?$")] = ""
     portal_alone_seconds: Annotated[int, Meta(ge=0, le=604_800)] = 43_200  # after its hub crashed
+    portal_idle_seconds: Annotated[int, Meta(ge=0, le=604_800)] = 300  # 0: it always stays loaded
     portal_live_pages: PositiveInt = 12_000  # the most that are updated at once; further ones poll
     portal_work_bits: Annotated[int, Meta(ge=4, le=24)] = 16
     portal_reports_hour: PositiveInt = (

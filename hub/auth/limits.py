@@ -42,6 +42,11 @@ class RateLimit:
         with self._lock:
             self._free_at.pop(key, None)
 
+    def is_clear(self, now: int) -> bool:
+        """Return whether every key has all its attempts again."""
+        with self._lock:
+            return all(free_at <= now for free_at in reversed(self._free_at.values()))
+
     def __len__(self) -> int:
         return len(self._free_at)
 

@@ -21,6 +21,7 @@ HUB = 0
 PORTAL = 1
 POLL_SECONDS = 0.05
 LEAVE_SECONDS = 15.0
+IDLE_STATUS = 3  # of a portal that nobody visits; its successor waits with nothing loaded
 
 
 def grant(folder: Path) -> BinaryIO:

@@ -61,6 +61,8 @@ async def supervise_portal(
             began = monotonic()
             try:
                 status = await _run(settings, [sock.fileno() for sock in sockets], should_stop)
+                if status == portal_lease.IDLE_STATUS:
+                    continue
                 log.warning("the portal has ended with status %d", status)
             except OSError as error:
                 log.warning("no portal for now: %s", type(error).__name__)

@@ -7,6 +7,7 @@ import logging
 import os
 import sys
 import threading
+from time import monotonic
 from typing import TYPE_CHECKING, Any
 
 import uvicorn
@@ -29,6 +30,7 @@ if TYPE_CHECKING:
 
 PING_SECONDS = 20.0
 GRACE_SECONDS = 3
+IDLE_POLL_SECONDS = 0.5
 END_SECONDS = 10.0  # shorter than the service manager's stop timeout
 log = logging.getLogger(__name__)
 
@@ -56,6 +58,7 @@ class Server(uvicorn.Server):
     """
 
     failed = False
+    idle = False  # it stopped because nobody used it
     load_pages: Callable[[], Coroutine[None, None, None]] | None = None  # an edge has no office
     background_tasks: Sequence[Callable[[], Coroutine[None, None, None]]] = ()
 
@@ -95,6 +98,20 @@ class Server(uvicorn.Server):
             task.cancel()
         await super().shutdown(sockets)
         await asyncio.gather(*self._tasks, return_exceptions=True)
+
+    async def stop_when_idle(self, seconds: float, is_needed: Callable[[], bool]) -> None:
+        """Stop after so long without a connection. Whoever holds the sockets queues the next."""
+        state = self.server_state
+        requests, since = state.total_requests, monotonic()
+        while True:
+            await asyncio.sleep(IDLE_POLL_SECONDS)
+            if state.connections or state.total_requests != requests or is_needed():
+                requests, since = state.total_requests, monotonic()
+            elif monotonic() - since >= seconds:
+                break
+        for listener in self.servers:  # at once, or a connection might be accepted and dropped
+            listener.close()
+        self.idle = self.should_exit = True
 
     def fail(self) -> None:
         """Stop serving: a hub that cannot write its journal must not look alive."""

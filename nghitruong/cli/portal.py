@@ -105,8 +105,17 @@ def _serve(settings: Settings, held: list[socket.socket], watch: HubWatcher | No
         )
     if watch:
         watch.at_the_end(lambda: setattr(server, "should_exit", True))
+        if seconds := settings.portal_idle_seconds:
+            needed = partial(_is_needed, portal, watch)
+            server.background_tasks.append(partial(server.stop_when_idle, seconds, needed))
     try:
-        return run_server(server, held)
+        status = run_server(server, held)
+        return portal_lease.IDLE_STATUS if server.idle else status
     finally:
         app.close()
         portal.office.dispose()
+
+
+def _is_needed(portal: Portal, watch: HubWatcher) -> bool:
+    """Nobody would restart a portal without its hub, and a restart would reset the rate limits."""
+    return watch.alone or not portal.limits.are_clear(portal.now())

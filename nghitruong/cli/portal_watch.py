@@ -27,6 +27,7 @@ class HubWatcher:
 
     def __init__(self, settings: Settings, lease: int) -> None:
         self._settings, self._lease = settings, lease
+        self.alone = False
         self._over = Event()
         self._stop: Callable[[], None] = lambda: None
         portal_lease.take(lease, portal_lease.PORTAL)
@@ -45,6 +46,7 @@ class HubWatcher:
             stop()
 
     def _go_on_alone(self) -> None:
+        self.alone = True
         deadline = time.monotonic() + self._settings.portal_alone_seconds
         tempfile.tempdir = str(self._settings.data_dir)  # systemd has removed the hub's /tmp
         try:

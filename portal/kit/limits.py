@@ -22,3 +22,7 @@ class RateLimits:
     def give_back(self, name: str, per_hour: int, client: str) -> None:
         """Take back one counted request."""
         self._limits[name, per_hour].refund(client)
+
+    def are_clear(self, now: int) -> bool:
+        """Return whether a restart would give nobody a further request."""
+        return all(limit.is_clear(now) for limit in list(self._limits.values()))

@@ -11,6 +11,7 @@ import pytest
 from hub.meeting.sitting.session import OpenSitting
 from nghitruong.app import portal_lease, saved_bulletin
 from nghitruong.cli.restore import lock_folder
+from portal.kit.limits import HOUR, RateLimits
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, plan
 from tests.hub.served import a_hub, free_port
@@ -74,6 +75,25 @@ def test_a_hub_starts_it_again_and_takes_it_along(tmp_path):
         assert hub.stop() == 0
         assert not is_running(second)
         assert is_free(port)
+
+
+@pytest.mark.slow
+def test_without_visitors_it_unloads_and_the_next_visitor_is_served(tmp_path):
+    port = free_port()
+    with served(tmp_path, port, NGHITRUONG_PORTAL_IDLE_SECONDS="1") as hub:
+        prepare_announced_sitting(hub)
+        first = portal_of(hub.start())
+        assert "not taken online" in first_page(port, hub)
+        assert gone({first})
+        assert "not taken online" in first_page(port, hub)
+
+
+def test_a_counted_request_keeps_it_loaded_until_the_limit_is_whole_again():
+    limits = RateLimits()
+    assert limits.are_clear(0)
+    limits.take("report", 4, "192.0.2.1", 0)
+    assert not limits.are_clear(HOUR // 4 - 1)
+    assert limits.are_clear(HOUR // 4)
 
 
 @pytest.mark.slow
