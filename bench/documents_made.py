@@ -4,8 +4,12 @@ from __future__ import annotations
 
 import io
 import sys
+from collections import defaultdict
+from concurrent.futures import ThreadPoolExecutor
 from datetime import date, timedelta
 from functools import cache
+from itertools import chain, pairwise
+from operator import itemgetter
 from random import Random
 from typing import TYPE_CHECKING
 
@@ -13,17 +17,28 @@ from fpdf import FPDF
 from PIL import Image
 
 from db.engine import write
+from db.postgres import copy_in
 from hub.catalogue import catalogue
+from office.documents.fulltext.rules import JOINT
+from office.documents.fulltext.tables import PAGES_FULL_TEXT, page_terms
 from office.documents.rules import Kind, State
 from office.documents.tables import documents, pages, renditions, versions
 from office.kit.pdf import Paper
 from office.kit.search.index import index
+from office.kit.search.rules import GAP, terms_of
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Engine
+    from collections.abc import Sequence
+
+    from sqlalchemy import Connection, Engine, Table
+
+    _Rows = dict[Table, list[dict[str, object]]]
 
 SENTENCES_A_PAGE, PAGES, DOCUMENTS_A_SESSION = 30, 20, 100
 BODIES = ("UBND tỉnh", "Sở Tài chính", "Ban Pháp chế", "Sở Y tế", "Thường trực HĐND")
+_RENDITION = {"name": "bao-cao.pdf", "state": "ready", "pages": PAGES}
+_PAGE = {"width": 1, "height": 1, "scanned": False, "paragraphs": []}
+_VERSION = {"number": 1, "state": State.ISSUED, "author": "", "added_at": 0, "reason": ""}
 
 
 @cache
@@ -74,17 +89,16 @@ def fill_archive(office: Engine, count: int, picture: str) -> None:
 
 
 def _store(connection: Connection, chance: Random, number: int, picture: str) -> None:
-    new = renditions.insert().values(name="bao-cao.pdf", state="ready", pages=PAGES)
+    new = renditions.insert().values(_RENDITION)
     rendition = connection.scalar(new.returning(renditions.c.id))
-    same = {"width": 1, "height": 1, "scanned": False, "paragraphs": [], "rendition": rendition}
+    same = {"rendition": rendition, **_PAGE}
     result = pages.insert().values(picture=picture, thumbnail=picture, **same).returning(pages.c.id)
     own = [{"number": page + 1, "text": page_text(chance)} for page in range(PAGES)]
     for id in connection.scalars(result, own).all():
         index(connection, pages, id)
     filed = documents.insert().values(_facts(chance, number)).returning(documents.c.id)
     index(connection, documents, document := connection.scalar(filed))
-    issued = {"number": 1, "state": State.ISSUED, "author": "", "added_at": 0, "reason": ""}
-    connection.execute(versions.insert().values(document=document, rendition=rendition, **issued))
+    connection.execute(versions.insert().values(document=document, rendition=rendition, **_VERSION))
 
 
 def _facts(chance: Random, number: int) -> dict[str, object]:
@@ -98,3 +112,75 @@ def _facts(chance: Random, number: int) -> dict[str, object]:
         "title": chance.choice(sentences()),
         "body": chance.choice(BODIES),
     }
+
+
+def load_archive(offices: Sequence[Engine], count: int, picture: str) -> None:
+    """Put the same rows as `fill_archive` into empty archives, and index the pages at the end."""
+    chance, rebuilds = Random(2), [_drop_page_index(office) for office in offices]
+    for first in range(0, count, DOCUMENTS_A_SESSION):
+        rows = _rows(chance, range(first, min(count, first + DOCUMENTS_A_SESSION)), picture)
+        for office in offices:
+            _insert(office, rows)
+        print(f"stored {first} of {count} documents", end="\r", file=sys.stderr)
+    with ThreadPoolExecutor() as pool:
+        list(pool.map(_run, offices, rebuilds))
+
+
+def _drop_page_index(office: Engine) -> list[str]:
+    """Stop indexing pages, and return the statements that make up for it."""
+    name = PAGES_FULL_TEXT
+    with write(office) as connection:
+        run = connection.exec_driver_sql
+        if connection.dialect.name == "sqlite":
+            trigger = run(f"SELECT sql FROM sqlite_master WHERE name = '{name}_insert'").one()
+            run(f"DROP TRIGGER {name}_insert")
+            return [f"INSERT INTO {name}({name}) VALUES ('rebuild')", *trigger]
+        definition = run(f"SELECT pg_get_indexdef('{name}'::regclass)").one()
+        run(f"DROP INDEX {name}")
+        return ["SET LOCAL statement_timeout = 0", *definition]
+
+
+def _run(office: Engine, statements: list[str]) -> None:
+    with write(office) as connection:
+        for statement in statements:
+            connection.exec_driver_sql(statement)
+
+
+def _rows(chance: Random, numbers: range, picture: str) -> _Rows:
+    rows: _Rows = defaultdict(list)
+    for number in numbers:
+        id = number + 1
+        rows[renditions].append({"id": id, **_RENDITION})
+        for page in range(1, PAGES + 1):
+            key, text = {"id": number * PAGES + page, "rendition": id}, page_text(chance)
+            shown = {"number": page, "text": text, "picture": picture, "thumbnail": picture}
+            rows[pages].append(key | shown | _PAGE)
+            rows[page_terms].append(key | {"terms": _terms_by_sentence(text)})
+        rows[documents].append({"id": id, **_facts(chance, number)})
+        rows[versions].append({"id": id, "document": id, "rendition": id, **_VERSION})
+    return rows
+
+
+def _insert(office: Engine, rows: _Rows) -> None:
+    with write(office) as connection:
+        for table, values in rows.items():
+            if connection.dialect.name == "postgresql" and table in (pages, page_terms):
+                copy_in(connection, table, map(itemgetter(*table.c.keys()), values))
+            else:
+                connection.execute(table.insert(), values)
+        for document in rows[documents]:
+            index(connection, documents, document["id"])
+
+
+def _terms_by_sentence(page: str) -> str:
+    """Return what `page_terms_of` does, but analyse each distinct sentence only once."""
+    words, accented, pairs = zip(*map(_analysed, page.split("\n")), strict=True)
+    across = [f"{one[-1]}{JOINT}{other[0]}" for one, other in pairwise(filter(None, words))]
+    distinct = sorted({*chain(*accented)}) + sorted({*across, *chain(*pairs)})
+    return " ".join(["", GAP, *chain(*words), GAP, *distinct, ""])
+
+
+@cache
+def _analysed(sentence: str) -> tuple[list[str], list[str], list[str]]:
+    _, words, accented = (part.split() for part in terms_of("", sentence).split(GAP))
+    return words, accented, [JOINT.join(pair) for pair in pairwise(words)]

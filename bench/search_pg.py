@@ -10,19 +10,14 @@ from typing import TYPE_CHECKING
 
 import httpx
 import psycopg
-from sqlalchemy import text
 
 from bench.documents import ARCHIVE, QUICK_SHARE
-from bench.documents_made import PAGES, fill_archive
+from bench.documents_made import PAGES, load_archive
 from bench.documents_search import searches
 from bench.office import times_of
 from bench.rounds import Unable
-from db.postgres import disable_timeouts
-from office.documents.fulltext.tables import PAGES_FULL_TEXT, page_terms
-from office.documents.tables import documents, pages, renditions, versions
 from office.kit.database.engine import open_office
 from office.kit.files.content import save_file
-from office.kit.search.tables import search_terms
 from tests.hub.served import a_hub
 from tests.servers import Postgres, running
 
@@ -33,6 +28,8 @@ if TYPE_CHECKING:
 
 PASSES, ROUNDS, QUICK_ROUNDS = 5, 15, 5
 DEBIAN_DEFAULTS = {"shared_buffers": "128MB", "max_wal_size": "1GB"}
+# The index is built with fewer calls to the C library. A search only tests terms for equality.
+BYTE_ORDER = "TEMPLATE template0 LC_COLLATE 'C'"
 BARS = {"x_sqlite": 1.5, "p95_x_sqlite": 1.5}
 
 
@@ -41,7 +38,7 @@ def measure(folder: Path, *, quick: bool) -> dict[str, object]:
     count = ARCHIVE // QUICK_SHARE if quick else ARCHIVE
     with ExitStack() as stack:
         postgres = stack.enter_context(running(Postgres(None, **DEBIAN_DEFAULTS)))
-        database = postgres.new_database("hub")
+        database = postgres.new_database("hub", BYTE_ORDER)
         hubs = [
             stack.enter_context(a_hub(folder / "postgres", DATABASE_URL=database)),
             stack.enter_context(a_hub(folder / "sqlite")),
@@ -54,20 +51,11 @@ def measure(folder: Path, *, quick: bool) -> dict[str, object]:
 
 
 def _fill(hubs: list[Hub], count: int) -> None:
-    """Fill SQLite and copy it. PostgreSQL builds its index far faster at the end."""
-    postgres, sqlite = offices = [open_office(h.data, h.doors.settings.database_url) for h in hubs]
+    offices = [open_office(hub.data, hub.doors.settings.database_url) for hub in hubs]
     for hub, office in zip(hubs, offices, strict=True):
         hub.prepare()
         picture = save_file(office, hub.doors.settings, io.BytesIO(b"RIFF"), 0)
-    fill_archive(sqlite, count, picture)
-    with sqlite.connect() as source, postgres.begin() as target:
-        disable_timeouts(target)
-        index = target.scalar(text(f"SELECT pg_get_indexdef('{PAGES_FULL_TEXT}'::regclass)"))
-        target.exec_driver_sql(f"DROP INDEX {PAGES_FULL_TEXT}")
-        for table in (renditions, pages, page_terms, documents, versions, search_terms):
-            for rows in source.execute(table.select()).mappings().partitions(1000):
-                target.execute(table.insert(), [dict(row) for row in rows])
-        target.exec_driver_sql(index)
+    load_archive(offices, count, picture)
     for office in offices:
         office.dispose()
 
