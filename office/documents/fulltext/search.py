@@ -8,17 +8,25 @@ from typing import TYPE_CHECKING, Any
 from msgspec import Struct
 from sqlalchemy import and_, exists, func, select, true
 
-from office.documents.access import SHELF
+from office.documents.fulltext.recent import recent_pages
 from office.documents.fulltext.rules import page_terms_of, page_tiers, passage
 from office.documents.fulltext.tables import PAGES_FULL_TEXT, page_terms
 from office.documents.rules import State
-from office.documents.tables import documents, pages, versions
-from office.kit.search.index import ROW_INDEX, TermIndex, filter_by_terms, store_terms
+from office.documents.tables import documents, pages, renditions, versions
+from office.kit.search.index import (
+    ROW_INDEX,
+    TermIndex,
+    join_as_written,
+    select_matches,
+    store_terms,
+)
 from office.kit.search.rules import terms_of
 from office.kit.search.sources import joined
 from office.kit.search.tables import search_terms
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
+
     from sqlalchemy import ColumnElement, Connection, Row, Select
 
     from office.kit.search.rules import Query
@@ -83,6 +91,7 @@ def find(
     """Search the versions that meet a condition on `SHELF`: their facts, then their pages."""
     if not query.words:
         return SearchResults([], capped=False)
+    join_as_written(connection)
     current = allowed & filters.condition() & ~_replaced()
     named = _by_facts(connection, query, current)
     span = None if filters.sessions is None else _span(connection, filters)
@@ -127,10 +136,13 @@ def _span(connection: Connection, filters: Filters) -> tuple[int, int]:
 
 def _by_facts(connection: Connection, query: Query, current: ColumnElement[bool]) -> list[Place]:
     own = (search_terms.c.row_id == documents.c.id) & (search_terms.c.table_name == documents.name)
-    rows = select(*_FACTS, search_terms.c.terms).select_from(SHELF.join(search_terms, own))
     result: dict[int, Row[Any]] = {}
     for wanted in query.tiers():
-        more = filter_by_terms(connection, rows.where(current), query, wanted, ROW_INDEX)
+        rows = select_matches(connection, query, wanted, ROW_INDEX)
+        rows = (
+            rows.join(documents, own).join_from(documents, versions).join_from(versions, renditions)
+        )
+        more = rows.add_columns(*_FACTS, search_terms.c.terms).where(current)
         _add(connection, result, more, versions.c.id, MOST_TITLES)
         if len(result) == MOST_TITLES:
             break
@@ -141,12 +153,9 @@ def _by_facts(connection: Connection, query: Query, current: ColumnElement[bool]
 def _by_text(
     connection: Connection, query: Query, current: ColumnElement[bool], among: TermIndex
 ) -> list[Place]:
-    indexed = SHELF.join(page_terms, page_terms.c.rendition == versions.c.rendition)
-    rows = select(page_terms.c.id, *_FACTS).select_from(indexed).where(current)
     result: dict[int, Row[Any]] = {}
-    for wanted in page_tiers(query):
-        more = filter_by_terms(connection, rows, query, wanted, among)
-        _add(connection, result, more, page_terms.c.id, MOST_PAGES)
+    for more in _page_searches(connection, query, current, among):
+        _add(connection, result, more, more.selected_columns.id, MOST_PAGES)
         if len(result) == MOST_PAGES:
             break
     texts = select(*pages.c["id", "number", "text"]).where(pages.c.id.in_(list(result)))
@@ -157,6 +166,24 @@ def _by_text(
         if id in read
     ]
     return _in_reading_order(places)
+
+
+def _page_searches(
+    connection: Connection, query: Query, current: ColumnElement[bool], among: TermIndex
+) -> Iterator[Select[Any]]:
+    """Yield the statements to run in turn, until enough pages are found."""
+
+    def shelved(rows: Select[Any]) -> Select[Any]:
+        rows = rows.join_from(page_terms, versions, page_terms.c.rendition == versions.c.rendition)
+        rows = rows.join_from(versions, documents).join_from(versions, renditions)
+        return rows.add_columns(page_terms.c.id, *_FACTS).where(current)
+
+    recent = recent_pages(connection, among.ids)
+    phrases = [phrase for phrase in query.phrases if " " in phrase]
+    for wanted in page_tiers(query):
+        if recent.often_have(wanted):
+            yield recent.having(shelved(select()), wanted + phrases)
+        yield shelved(select_matches(connection, query, wanted, among))
 
 
 def _add(

@@ -22,6 +22,13 @@ if TYPE_CHECKING:
     _Matches = tuple[FromClause, ColumnElement[Any], ColumnElement[bool]]  # source, id, condition
 
 MAX_HITS = 200  # per table: ranking all matches of a common word would take seconds
+# The planner underestimates the cost of splitting a page's terms, and would scan every row.
+# To weigh a merge join, it reads both ends of each index. Workers start too slowly to help.
+_AS_WRITTEN = """
+    SELECT set_config('enable_seqscan', 'off', true), set_config('enable_mergejoin', 'off', true),
+    set_config('join_collapse_limit', '1', true),
+    set_config('max_parallel_workers_per_gather', '0', true)
+"""
 
 
 class TermIndex(Struct, frozen=True):
@@ -120,18 +127,43 @@ def filter_by_terms(
     connection: Connection, rows: Select[Any], query: Query, terms: list[str], term_index: TermIndex
 ) -> Select[Any]:
     """Restrict `rows` to those with the query's phrases and all `terms`, newest first."""
+    if connection.dialect.name == "postgresql":
+        connection.exec_driver_sql("SET LOCAL enable_seqscan = off")  # see `_AS_WRITTEN`
+    matches, id, condition = _matches(connection, query, terms, term_index)
     table = term_index.table
-    rows = rows.where(
-        *(table.c.terms.contains(f" {phrase} ") for phrase in query.phrases if " " in phrase)
-    )
+    return rows.join_from(table, matches, id == table.c.id).where(condition).order_by(id.desc())
+
+
+def select_matches(
+    connection: Connection, query: Query, terms: list[str], term_index: TermIndex
+) -> Select[Any]:
+    """Like `filter_by_terms`, but begin a statement: the caller adds the joins and the columns."""
+    matches, id, condition = _matches(connection, query, terms, term_index)
+    table = term_index.table
+    rows = sa.select().select_from(matches.join(table, id == table.c.id))
+    return rows.where(condition).order_by(id.desc())
+
+
+def join_as_written(connection: Connection) -> None:
+    """Have PostgreSQL join tables in the order written, until the transaction ends.
+
+    Call it before `select_matches`. Weighing all orders takes longer than running most searches.
+    """
+    if connection.dialect.name == "postgresql":
+        connection.exec_driver_sql(_AS_WRITTEN)
+
+
+def _matches(
+    connection: Connection, query: Query, terms: list[str], term_index: TermIndex
+) -> _Matches:
+    table = term_index.table
     if connection.dialect.name == "sqlite":
         matches, id, condition = _match_sqlite(terms, term_index.full_text)
     else:
-        # The planner underestimates the cost of splitting a page's terms, and would scan every row.
-        connection.exec_driver_sql("SET LOCAL enable_seqscan = off")
         matches, id, condition = _match_postgres(terms, _alias(table), term_index.ids)
-    rows = rows.join_from(table, matches, id == table.c.id).where(condition)
-    return (rows.where(id.between(*term_index.ids)) if term_index.ids else rows).order_by(id.desc())
+    phrases = [table.c.terms.contains(f" {phrase} ") for phrase in query.phrases if " " in phrase]
+    span = [id.between(*term_index.ids)] if term_index.ids else []
+    return matches, id, sa.and_(*phrases, condition, *span)
 
 
 def _match_sqlite(terms: list[str], name: str) -> _Matches:

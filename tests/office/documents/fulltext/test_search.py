@@ -90,6 +90,29 @@ def test_nothing_is_found_that_may_not_be_read_or_is_replaced_or_gone(shelf: Pap
     assert found(shelf, "song tram") == []
 
 
+def test_the_newest_readable_pages_fill_the_list_however_many_are_withheld(
+    shelf: Papers, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("office.documents.fulltext.search.MOST_PAGES", 3)
+    oldest = shelf.add(["Đê", "Đê", "Đê cũ"], kind=Kind.ANNEX)
+    shelf.add(["Đê cũ"] * 4, to=["A2"])
+    newest = shelf.add(["Đê"])
+    shelf.add(["Đê cũ"] * 4, issued=False)
+    assert found(shelf, "đê") == [(newest, 1), (oldest, 2), (oldest, 3)]
+    assert found(shelf, "đê cũ") == [(oldest, 3)]
+    assert found(shelf, "đê", kind=Kind.ANNEX) == [(oldest, 1), (oldest, 2), (oldest, 3)]
+
+
+def test_a_search_leaves_the_planner_as_it_was_for_the_next_transaction(shelf: Papers) -> None:
+    if shelf.office.dialect.name == "sqlite":
+        pytest.skip("only PostgreSQL's planner is told anything")
+    with shelf.office.connect() as connection:
+        before = connection.exec_driver_sql("SHOW ALL").all()
+        find(connection, parse("de"), readable(DELEGATE), Filters())
+        connection.commit()
+        assert connection.exec_driver_sql("SHOW ALL").all() == before
+
+
 @pytest.mark.slow
 def test_a_search_says_when_there_may_be_more(papers: Papers) -> None:
     papers.add(["Đê"] * (MOST_PAGES + 1))
