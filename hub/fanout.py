@@ -20,7 +20,7 @@ from hub.metrics import AT_ONCE, PACED, HubMetrics
 from hub.screens import PartCache, ScreenGroup
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
+    from collections.abc import Callable, Iterable, Sequence
 
     from hub.connection import Tap
     from hub.meeting.base import Event
@@ -31,12 +31,23 @@ if TYPE_CHECKING:
 
 OWN_PART = "own"
 PACE_SECONDS = 0.05  # a burst of presses causes at most 20 updates a second
+YIELD_SECONDS = 0.005
+MAX_YIELDS = 30  # so that a steady stream of commands cannot keep the screens waiting
 
 
 class Fanout:
-    """Keeps this hub's screens of one meeting up to date."""
+    """Keeps this hub's screens of one meeting up to date.
 
-    def __init__(self, meeting: Meeting, metrics: HubMetrics | None = None) -> None:
+    While `is_committing()`, a paced update waits a little: it would delay the acknowledgements.
+    """
+
+    def __init__(
+        self,
+        meeting: Meeting,
+        metrics: HubMetrics | None = None,
+        is_committing: Callable[[], bool] = lambda: False,
+    ) -> None:
+        self._is_committing = is_committing
         self._meeting = meeting
         self._metrics = metrics or HubMetrics()
         self._committed_at = 0.0  # commit time of the oldest unsent event
@@ -128,7 +139,14 @@ class Fanout:
             self._flush()
         elif self._timer is None:  # deferred, so that fan-out delays no acknowledgement
             loop = asyncio.get_running_loop()
-            self._timer = loop.call_later(PACE_SECONDS, self._flush)
+            self._timer = loop.call_later(PACE_SECONDS, self._flush_paced, MAX_YIELDS)
+
+    def _flush_paced(self, yields: int) -> None:
+        if yields and self._is_committing():
+            loop = asyncio.get_running_loop()
+            self._timer = loop.call_later(YIELD_SECONDS, self._flush_paced, yields - 1)
+        else:
+            self._flush()
 
     def reset(self, meeting: Meeting) -> None:
         """Send all screens a snapshot, because `meeting` does not continue from their state."""

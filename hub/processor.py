@@ -65,6 +65,7 @@ class MeetingProcessor:
     """
 
     readable = True  # the last database access succeeded
+    _writing = False
     _unblock: Callable[[PendingCommand], None] | None = None
     ready_at = 0.0  # perf_counter() when the current state became ready to publish
 
@@ -113,6 +114,10 @@ class MeetingProcessor:
     def refusal_reason(self) -> str:
         """The reason why commands cannot be recorded now, or an empty string."""
         return self._storage.refusal_reason(readable=self.readable)
+
+    def is_committing(self) -> bool:
+        """Return whether any command awaits its outcome."""
+        return self._writing or bool(self._queue)
 
     def on_commit(self, listener: CommitListener) -> None:
         """Call `listener(meeting, events)` on the loop after every commit. It must not block."""
@@ -200,7 +205,9 @@ class MeetingProcessor:
             must_read = not self._apply_remote_rows() or must_read
             batch = self._next_batch()
             if batch or must_read:
+                self._writing = bool(batch)
                 await self._process(batch)
+                self._writing = False
 
     def close(self) -> None:
         """Stop the writer thread. Call this after cancelling `run`."""

@@ -44,7 +44,7 @@ class LiveMeeting:
 
     def __init__(self, processor: MeetingProcessor, bus: Bus, box: SecretBox) -> None:
         self.processor = processor
-        self.fanout = Fanout(processor.meeting, processor.metrics)
+        self.fanout = Fanout(processor.meeting, processor.metrics, processor.is_committing)
         self.presence = Presence(processor.number, self.fanout, bus)
         self.following = PointerRelay(processor, bus)
         self.captions = Captions(processor, self.fanout, bus)
