@@ -5,6 +5,8 @@ It says nothing about whether rows are genuine, only whether they are the same a
 
 from __future__ import annotations
 
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from hashlib import sha256
 from typing import TYPE_CHECKING
 
@@ -16,6 +18,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Engine
 
 CHUNK_SIZE = 1_000
+THREADS = 2
 _CHUNK = "FROM event WHERE meeting = ? AND number > ? AND number <= ?"
 _ROWS = f"SELECT {', '.join(Row._fields)} {_CHUNK} ORDER BY number"
 # No byte can move to another row unnoticed: no text has this separator, and the rest has a fixed
@@ -41,15 +44,18 @@ _COLUMNS = f"""
 
 def of_stored(engine: Engine, meeting: int, last: int) -> bytes:
     """Return the checksum of the stored rows up to number `last`, or b"" if any is malformed."""
-    checksum = sha256()
+    # SQLite and the digests release the interpreter lock, so the threads use a core each.
+    with ThreadPoolExecutor(THREADS, "checksum") as pool:
+        chunks = list(pool.map(partial(_stored_chunk, engine, meeting), _ranges(last)))
+    return sha256(b"".join(chunks)).digest() if all(chunks) else b""
+
+
+def _stored_chunk(engine: Engine, meeting: int, numbers: tuple[int, int]) -> bytes:
+    after, upto = numbers
     with engine.connect() as connection:
-        for after, upto in _ranges(last):
-            result = connection.exec_driver_sql(_COLUMNS, (meeting, after, upto))
-            count, well_formed, *columns = result.one()
-            if not count == well_formed == upto - after:
-                return b""
-            checksum.update(_digests(columns))
-    return checksum.digest()
+        result = connection.exec_driver_sql(_COLUMNS, (meeting, after, upto))
+        count, well_formed, *columns = result.one()
+    return _digests(columns) if count == well_formed == upto - after else b""
 
 
 def of_rows(chunks: Iterable[Sequence[Row]]) -> bytes:
