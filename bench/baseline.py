@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import json
 import os
+import shutil
 import subprocess
 import sys
+import tempfile
 from statistics import median
 from typing import TYPE_CHECKING, Any
 
@@ -22,6 +24,9 @@ INSTALL_SECONDS = 1800
 RUN_SECONDS = 4 * 3600
 # These use only the product's commands and pages, so they can measure a commit that lacks them.
 EXTERNAL = {"memory"}
+# For these an earlier commit fills its own data, but our crawler finds and times the pages.
+CRAWLED = {"petitions", "tasks"}
+CRAWLER = "bench/pages.py"
 
 
 def repeat(name: str, options: list[str], runs: int, commit: str | None) -> Figures:
@@ -30,18 +35,39 @@ def repeat(name: str, options: list[str], runs: int, commit: str | None) -> Figu
     sides = [(ours, ROOT)]
     if commit:
         tree = check_out(commit)
+        if name in CRAWLED:
+            shutil.copyfile(ROOT / CRAWLER, tree / CRAWLER)  # the next check-out undoes it
         python = str(tree / ".venv" / "bin" / "python")
         external = ([*ours, "--python", python], ROOT)
         sides.append(external if name in EXTERNAL else ([python, *ours[1:]], tree))
     results: list[list[Figures]] = [[] for _ in sides]
-    for run in range(runs):
-        for side in sorted(range(len(sides)), reverse=run % 2 == 1):
+    with tempfile.TemporaryDirectory(prefix="bench-data-") as kept:
+        for run, side in _turns(runs, len(sides)):
             print(f"Run {run + 1} of {runs}: {commit if side else 'this tree'}", file=sys.stderr)
-            results[side].append(_measure(*sides[side]))
+            results[side].append(_measure(*sides[side], f"{kept}/{side}"))
+    if commit and name in CRAWLED:
+        for pair in zip(*results, strict=True):
+            add_common_pages(*pair)
     figures = summarize(*results)
     if reasons := [run["invalid"] for side in results for run in side if "invalid" in run]:
         raise Invalid(f"in {len(reasons)} of the runs: {reasons[0]}", figures)
     return figures
+
+
+def _turns(runs: int, sides: int) -> list[tuple[int, int]]:
+    return [
+        (run, side) for run in range(runs) for side in sorted(range(sides), reverse=run % 2 == 1)
+    ]
+
+
+def add_common_pages(ours: Figures, baseline: Figures) -> None:
+    """Add figures for the addresses that both sides reached, since commits differ in pages."""
+    common = ours["each_ms"].keys() & baseline["each_ms"].keys()
+    for figures in (ours, baseline):
+        times = [figures["each_ms"][page] for page in common]
+        figures["common_pages"] = len(times)
+        figures["common_median_ms"] = median(times)
+        figures["common_slowest_ms"] = max(times)
 
 
 def summarize(ours: list[Figures], baseline: list[Figures] | None = None) -> Figures:
@@ -86,10 +112,11 @@ def _medians(columns: dict[str, list[float]]) -> dict[str, float]:
     return {name: round(median(values), 3) for name, values in columns.items()}
 
 
-def _measure(command: list[str], tree: Path) -> Figures:
+def _measure(command: list[str], tree: Path, kept_data: str) -> Figures:
     # Each side imports its own code, and keeps it compiled as an installation does.
     unset = ("PYTHONPATH", "PYTHONDONTWRITEBYTECODE")
     environment = {name: value for name, value in os.environ.items() if name not in unset}
+    environment["BENCH_KEPT_DATA"] = kept_data  # see `bench.pages.filled`
     done = subprocess.run(
         command, cwd=tree, env=environment, stdout=subprocess.PIPE, timeout=RUN_SECONDS
     )

@@ -1,13 +1,19 @@
-"""Times the office's pages as people reach them: by following links, filters included."""
+"""Times the office's pages as people reach them: by following links, filters included.
+
+`bench/baseline.py` copies this file into earlier commits, so it imports only what they have too.
+"""
 
 from __future__ import annotations
 
+import os
 import re
+import shutil
 import time
 from collections import Counter, deque
 from concurrent.futures import ProcessPoolExecutor
 from html import unescape
 from multiprocessing import get_context
+from pathlib import Path
 from statistics import median
 from typing import TYPE_CHECKING
 from urllib.parse import parse_qsl, urljoin, urlsplit
@@ -15,7 +21,7 @@ from urllib.parse import parse_qsl, urljoin, urlsplit
 import httpx
 
 from bench.rounds import Unable
-from hub.auth.service import Door
+from tests.hub.served import DOORS
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -25,12 +31,21 @@ if TYPE_CHECKING:
 WAIT_SECONDS, FILL_SECONDS = 120, 3600
 OF_A_KIND = 2  # addresses; the page of a row differs with its state
 BARS = {"slowest_ms": 200}
+KEPT_DATA = "BENCH_KEPT_DATA"  # names a folder in which the runs of a series share their data
 
 
 def filled(hub: Hub, fill: Callable[..., None], *counts: int) -> Hub:
     """Start a hub on a filled folder. Whoever opens one holds it until their process ends."""
+    kept = os.environ.get(KEPT_DATA)
+    if kept and Path(kept).exists():
+        hub.engine.dispose()
+        shutil.rmtree(hub.data)
+        shutil.copytree(kept, hub.data)
+        return hub.start()
     with ProcessPoolExecutor(1, get_context("spawn")) as apart:
         apart.submit(fill, hub.doors.settings, *counts).result(FILL_SECONDS)
+    if kept:
+        shutil.copytree(hub.data, kept)
     return hub.start()
 
 
@@ -38,18 +53,17 @@ def timed(
     hub: Hub, starts: Mapping[str, Sequence[str]], followed: re.Pattern[str], rounds: int
 ) -> dict[str, object]:
     """Return the median time of each page that a person reaches from their `starts`."""
-    took = dict[str, int]()
+    took = dict[str, float]()
     for person, first in starts.items():
-        cookies = hub.cookies(person, Door.DESK)
+        cookies = hub.cookies(person, DOORS["desk"])
         # Fixed cookies: one link would otherwise switch all later pages to another workspace.
         headers = {"cookie": "; ".join(f"{name}={value}" for name, value in cookies.items())}
         with httpx.Client(base_url=hub.url, headers=headers, timeout=WAIT_SECONDS) as browser:
             for path in list(reached(browser, first, followed)):
-                took[f"{person} {path}"] = round(
-                    median(ms_of(browser, path) for _ in range(rounds))
-                )
+                times = (ms_of(browser, path) for _ in range(rounds))
+                took[f"{person} {path}"] = round(median(times), 1)
     slowest = dict(sorted(took.items(), key=lambda page: -page[1]))
-    figures = {"slowest_ms": max(took.values()), "median_ms": median(took.values())}
+    figures = {"slowest_ms": max(took.values()), "median_ms": round(median(took.values()), 1)}
     return {**figures, "pages": len(took), "bars": BARS, "each_ms": slowest}
 
 

@@ -17,8 +17,27 @@ def test_each_side_runs_in_its_own_tree_and_goes_first_in_turn(tmp_path, monkeyp
     monkeypatch.setattr(baseline, "check_out", lambda _: tmp_path)
     monkeypatch.setattr(baseline, "_measure", lambda *call: calls.append(call) or {"ms": 1})
     assert main(["--runs", "2", "cold", "--baseline=80af6fd7", "--quick"]) == 0
-    assert [tree for _, tree in calls] == [baseline.ROOT, tmp_path, tmp_path, baseline.ROOT]
+    assert [tree for _, tree, _ in calls] == [baseline.ROOT, tmp_path, tmp_path, baseline.ROOT]
     assert calls[1][0] == [f"{tmp_path}/.venv/bin/python", "-m", "bench", "cold", "--quick"]
+
+
+def test_both_sides_use_our_crawler_and_are_compared_on_the_same_pages(tmp_path, monkeypatch):
+    (tmp_path / "bench").mkdir()
+    pages = {baseline.ROOT: {"/a": 5, "/new": 90}, tmp_path: {"/a": 10, "/gone": 1}}
+    kept = set()
+
+    def measure(_command, tree, kept_data):
+        kept.add((tree, kept_data))
+        return {"each_ms": pages[tree]}
+
+    monkeypatch.setattr(baseline, "check_out", lambda _: tmp_path)
+    monkeypatch.setattr(baseline, "_measure", measure)
+    figures = baseline.repeat("tasks", [], 2, "80af6fd7")
+    assert (figures["common_pages"], figures["x_baseline"]["common_median_ms"]) == (1, 0.5)
+    assert (tmp_path / "bench/pages.py").read_text() == (
+        baseline.ROOT / "bench/pages.py"
+    ).read_text()
+    assert len(kept) == len({folder for _, folder in kept}) == 2
 
 
 def test_an_unknown_commit_is_named(capsys):
