@@ -16,6 +16,7 @@ from hub.meeting.base import UserError
 from hub.meeting.rules.grounds import BEHIND
 from hub.meeting.rules.rule_table import cited
 from hub.meeting.state.meeting import Meeting
+from hub.web.templating import PageEnvironment
 from hub.web.users import Site, User, csrf_token, page_exists
 from hub.web.whitespace import ExplicitWhitespace
 
@@ -153,7 +154,7 @@ def templates() -> Environment:
 
 def create_environment(loader: BaseLoader) -> Environment:
     """Create a Jinja environment with autoescaping and strict undefined variables."""
-    return Environment(
+    return PageEnvironment(
         loader=loader,
         autoescape=True,
         undefined=StrictUndefined,
