@@ -19,8 +19,12 @@ from hub.meeting.people import Role
 
 _BY_PERSON = select(account).where(account.c.person == bindparam("person"))
 _NAMES = select(account.c.person, account.c.name).order_by(account.c.login)
+_NAME_OF = select(account.c.name).where(account.c.person == bindparam("person"))
 _STANDING = select(account.c.person, account.c.standing).where(
     account.c.person.in_(bindparam("people", expanding=True)), ~account.c.closed
+)
+_STANDING_OF = select(account.c.standing).where(
+    account.c.person == bindparam("person"), ~account.c.closed
 )
 # Built once: building a statement takes longer than running it, and a session has hundreds.
 _RENAME = update(account).where(account.c.person == bindparam("who"))
@@ -91,6 +95,15 @@ def names(auth: AuthService) -> dict[str, str]:
         return dict(connection.execute(_NAMES).all())
 
 
+def name_of(auth: AuthService, person: str) -> str:
+    """Return a person's display name, or raise UserError."""
+    with auth.engine.connect() as connection:
+        name: str | None = connection.scalar(_NAME_OF, {"person": person})
+    if name is None:
+        raise UserError("doors.nobody")
+    return name
+
+
 def find(auth: AuthService, person: str) -> Account:
     """Return a person's account."""
     with auth.engine.connect() as connection:
@@ -109,7 +122,7 @@ def find_by_identifier(auth: AuthService, identifier: str) -> Account:
 def standing_roles(auth: AuthService, person: str) -> frozenset[Role]:
     """Return a person's roles outside any session; empty for an unknown person."""
     with auth.engine.connect() as connection:
-        return standing_roles_in(connection, [person]).get(person, frozenset())
+        return _roles(connection.scalar(_STANDING_OF, {"person": person}) or "")
 
 
 def standing_roles_in(connection: Connection, people: Iterable[str]) -> dict[str, frozenset[Role]]:

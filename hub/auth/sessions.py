@@ -86,6 +86,7 @@ _ACTIVE = session.c.ended_at.is_(None) & (session.c.expires_at > bindparam("now"
 _BY_TOKENS = select(session).where(
     session.c.token.in_(bindparam("tokens", expanding=True)), _ACTIVE
 )
+_BY_TOKEN = select(session).where(session.c.token == bindparam("digest"), _ACTIVE)
 _CANDIDATES = select(session.c.person, session.c.door, session.c.signed_in, session.c.id).where(
     _ACTIVE
 )
@@ -136,7 +137,9 @@ def find(auth: AuthService, token: str, now: int) -> Session | None:
     A failed update is ignored, so that pages stay readable on a full disk.
     """
     with auth.engine.connect() as connection:
-        active = find_in(connection, [token], now).get(token)
+        found = connection.execute(_BY_TOKEN, {"digest": token_digest(token), "now": now})
+        row = found.mappings().first()
+    active = None if row is None else _session(row)
     if active is not None and now - active.seen_at >= MINUTE:
         with suppress(DBAPIError), write(auth.engine) as connection:
             statement = update(session).where(session.c.id == active.id).values(seen_at=now)

@@ -7,6 +7,7 @@ qualifies is used. `PAGES` lists the hub's own pages, and the application adds t
 
 from collections.abc import Callable, Container, Iterable
 from enum import Enum
+from functools import lru_cache
 from re import Pattern
 
 from msgspec import Struct
@@ -20,6 +21,7 @@ from hub.meeting.state.host_state import Host
 
 R = Role
 MAX_SESSION_DIGITS = 9  # of a session's number
+MATCHES_KEPT, LONGEST_KEPT = 1024, 200  # paths, and characters of one
 
 
 class Everyone(Enum):
@@ -171,9 +173,14 @@ class AccessTable:
             if path in self.rules:
                 raise ValueError(f"the page {path} is registered twice")
             self.rules[path] = AccessRule(path, compile_path(path)[0], allowed, doors)
+        # Trying hundreds of patterns is slow, and a page asks for its own rule several times.
+        self._match = lru_cache(MATCHES_KEPT)(self._first_match)
 
     def rule_for(self, path: str) -> AccessRule | None:
         """Return the rule that matches a path, if any."""
         if "{" not in path and path in self.rules:
             return self.rules[path]
+        return self._match(path) if len(path) <= LONGEST_KEPT else self._first_match(path)
+
+    def _first_match(self, path: str) -> AccessRule | None:
         return next((rule for rule in self.rules.values() if rule.pattern.match(path)), None)

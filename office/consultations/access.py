@@ -7,6 +7,7 @@ from office.consultations import queries
 from office.consultations.queries import Consultation
 from office.consultations.tables import consultations
 from office.kit.formats import parse_id
+from office.kit.lists.listing import all_of
 from office.kit.rights import INSIDE, OUTSIDE, Policy, actor_of, permitted
 from office.kit.roles import ORGANIZERS
 from office.kit.shortcuts import or_404
@@ -22,7 +23,7 @@ def is_organizer(request: PageRequest) -> bool:
 def visible(request: PageRequest) -> ColumnElement[bool]:
     """A drafter sees a consultation only while the public does."""
     own = permitted(actor_of(request), ANSWER, consultations)
-    return own if is_organizer(request) else own & queries.SHOWN
+    return own if is_organizer(request) else all_of(own, queries.SHOWN)
 
 
 def get_consultation(connection: Connection, request: PageRequest) -> Consultation:

@@ -14,13 +14,14 @@ from office.consultations.queries import SHOWN, UNANSWERED, WITH_DRAFT
 from office.consultations.rules import State
 from office.consultations.summary import is_published, summarise
 from office.consultations.tables import answers, comments, consultations, texts
+from office.kit.council.cached_sql import cached_sql
 from office.kit.rights import actor_of
 from office.kit.today import Todo
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
-    from sqlalchemy import Connection, Row, Select
+    from sqlalchemy import ColumnElement, Connection, Row, Select
 
     from hub.web.requests import PageRequest
 
@@ -42,8 +43,12 @@ _WORK: Select[Any] = select(
 
 def open_work(connection: Connection, request: PageRequest) -> Sequence[Row[Any]]:
     """Return the user's public consultations, with how many comments wait at each step."""
-    query = _WORK.where(SHOWN, visible(request)).order_by(consultations.c.id)
-    return connection.execute(query).all()
+    return connection.execute(_work_among(visible(request))).all()
+
+
+@cached_sql
+def _work_among(visible: ColumnElement[bool]) -> Select[Any]:
+    return _WORK.where(SHOWN, visible).order_by(consultations.c.id)
 
 
 def _work_of(request: PageRequest) -> Sequence[Row[Any]]:

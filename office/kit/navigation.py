@@ -44,6 +44,7 @@ GROUPS = {
         Area.SETTINGS,
     ),
 }
+_GROUP_OF = {area: key for key, areas in GROUPS.items() for area in areas}
 # Folded away for a council that has chosen the shorter menus but saved no profile.
 SELDOM_IN_A_COMMUNE = (
     *(Area.ARCHIVE, Area.LETTERS, Area.FEEDBACK, Area.TASKS),
@@ -227,7 +228,7 @@ def _area_link(language: str, area: Area, entries: list[Link], seldom: set[Area]
         path=entries[0].path,
         counted=[path for entry in entries for path in entry.counted],
         current=any(entry.current for entry in entries),
-        group=next((text(language, key) for key, areas in GROUPS.items() if area in areas), ""),
+        group=text(language, _GROUP_OF[area]) if area in _GROUP_OF else "",
         entries=entries,
         seldom=area in seldom,
     )

@@ -45,7 +45,7 @@ def build_shell(request: PageRequest) -> Shell:
     user = request.user
     takes_part = user.roles_in(request.site.sessions.current())
     return Shell(
-        name=accounts.find(request.site.auth, request.session.person).name,
+        name=accounts.name_of(request.site.auth, request.session.person),
         position=_job_title(request),
         areas=build_navigation(request),
         outside=is_outside(request),

@@ -13,6 +13,7 @@ from hub.clock import localtime
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.jobs.display import recent_jobs
 from office.kit.lists import Exporter, ListColumn, Listing, ListPage, update_saved_views
+from office.kit.lists.listing import all_of
 from office.kit.rendering import render
 from office.kit.rights import actor_of, permitted
 from office.letters import labels
@@ -66,7 +67,7 @@ class Letters(Listing):
         condition = super().where(replace(selection, filters={}))
         if selection.words and self.identities:
             condition |= letters.c.writer.in_(self.identities.named(selection.words))
-        return and_(condition, super().where(replace(selection, words="")))
+        return all_of(condition, super().where(replace(selection, words="")))
 
     def _key(self, name: str) -> ColumnElement[Any]:
         """No code is empty, so the usual order can follow its index."""

@@ -6,6 +6,7 @@ from collections import defaultdict
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
+from sqlalchemy import bindparam
 
 from hub.auth.service import MINUTE
 from hub.catalogue import catalogue, fill
@@ -22,6 +23,13 @@ if TYPE_CHECKING:
     from office.kit.jobs.queue import JobRow
 
 PATH = "/office/jobs"
+_RECENT = (
+    jobs.select()
+    .where(jobs.c.owner == bindparam("owner"), jobs.c.kind.in_(bindparam("kinds", expanding=True)))
+    .where(jobs.c.state.in_(ACTIVE) | (jobs.c.updated_at > bindparam("since")))
+    .order_by(jobs.c.id.desc())
+    .limit(3)
+)
 
 
 class JobSummary(Struct, frozen=True, kw_only=True):
@@ -65,11 +73,8 @@ def recent_jobs(
     connection: Connection, request: PageRequest, kinds: Iterable[JobKind]
 ) -> list[JobSummary]:
     """Return the user's active and recently finished jobs of these kinds."""
-    query = (
-        jobs.select().filter_by(owner=request.session.person).order_by(jobs.c.id.desc()).limit(3)
-    )
-    recent = jobs.c.state.in_(ACTIVE) | (jobs.c.updated_at > request.now - 5 * MINUTE)
-    rows = connection.execute(query.where(recent, jobs.c.kind.in_([kind.name for kind in kinds])))
+    chosen = {"owner": request.session.person, "kinds": [kind.name for kind in kinds]}
+    rows = connection.execute(_RECENT, chosen | {"since": request.now - 5 * MINUTE})
     return [describe(request, job) for job in rows]
 
 

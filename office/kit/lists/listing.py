@@ -170,16 +170,19 @@ class Listing:
         """Select the rows of all pages, in order; empty cells come last either way."""
         sort = selection.sort or self.sort or self.columns[0].name
         key = self._key(sort.removeprefix("-"))
-        order = (key.desc() if sort.startswith("-") else key).nulls_last()
+        order = _direction(key, descending=sort.startswith("-"))
         tie_breakers = self._key(self.columns[0].name), self.table.c.id
-        return select(self.table).where(self.where(selection)).order_by(order, *tie_breakers)
+        return ordered_rows(self.table, self.where(selection), order, *tie_breakers)
 
     def counts(
         self, connection: Connection, selections: list[Selection], visible: ColumnElement[bool]
     ) -> list[int]:
         """Count all selections in one pass. Override this where indexes are faster."""
-        query = _counts(self.table, visible, *map(self.where, selections))
-        return list(connection.execute(query).one())
+        conditions = [self.where(selection) for selection in selections]
+        distinct = dict.fromkeys(conditions)  # the selection is often one of the tabs
+        row = connection.execute(_counts(self.table, visible, *distinct)).one()
+        counted = dict(zip(distinct, row, strict=True))
+        return [counted[condition] for condition in conditions]
 
     def options(self, connection: Connection, name: str, visible: ColumnElement[bool]) -> list[str]:
         """Return a column's most common values in alphabetical order."""
@@ -205,8 +208,7 @@ class Listing:
     def condition(self, name: str, values: tuple[str, ...]) -> ColumnElement[bool]:
         """Return a filter's condition. Override this and `is_dated` if it is not a column."""
         if self.is_dated(name):
-            first, last = map(parse_filter_date, values)
-            return self.table.c[name].between(first or date.min, last or date.max)
+            return is_between(self.table.c[name], *map(parse_filter_date, values))
         return _is_among(self.table, name, values)
 
 
@@ -223,13 +225,33 @@ def any_of(*conditions: ColumnElement[bool]) -> ColumnElement[bool]:
 
 @cached_sql
 def _is_among(table: Table, name: str, values: tuple[str, ...]) -> ColumnElement[bool]:
-    return table.c[name].in_(values)
+    # SQLAlchemy rewrites a statement with `IN` each time it runs.
+    return table.c[name] == values[0] if len(values) == 1 else table.c[name].in_(values)
+
+
+@cached_sql
+def is_between(
+    day: ColumnElement[Any], first: date | None, last: date | None
+) -> ColumnElement[bool]:
+    return day.between(first or date.min, last or date.max)
 
 
 @cached_sql
 def _sort_key(table: Table, name: str) -> ColumnElement[Any]:
     column = table.c.get(f"{name}_order", table.c[name])
     return func.nullif(column, "") if column.type.python_type is str else column
+
+
+@cached_sql
+def _direction(key: ColumnElement[Any], *, descending: bool) -> ColumnElement[Any]:
+    return (key.desc() if descending else key).nulls_last()
+
+
+@cached_sql
+def ordered_rows(
+    table: Table, where: ColumnElement[bool], *order: ColumnElement[Any]
+) -> Select[Any]:
+    return select(table).where(where).order_by(*order)
 
 
 @cached_sql

@@ -7,15 +7,18 @@ from dataclasses import replace
 from math import ceil
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from sqlalchemy import Integer, bindparam
+
 from hub.catalogue import is_offered, text
 from hub.meeting.base import UserError
+from office.kit.council.cached_sql import cached_sql
 from office.kit.lists.listing import PAGE_SIZES, parse_filter_date
 from office.kit.lists.saved_views import get_saved_views, may_share_views
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
 
-    from sqlalchemy import ColumnElement, Connection
+    from sqlalchemy import ColumnElement, Connection, Select, Table
 
     from hub.web.requests import PageRequest
     from office.kit.lists.listing import ListColumn, Listing, Selection
@@ -68,10 +71,10 @@ class ListPage:
 
     def ids(self, connection: Connection, visible: ColumnElement[bool]) -> Sequence[Any]:
         """Return the ids of this page, in any order."""
-        ids = self.listing.rows(self.selection).with_only_columns(self.listing.table.c.id)
+        ids = _page_of_ids(self.listing.rows(self.selection), self.listing.table, visible)
         # Lets the scan stop at the last match.
         limit = min(self.selection.size, self.total - self.skipped)
-        return connection.scalars(ids.where(visible).limit(limit).offset(self.skipped)).all()
+        return connection.scalars(ids, {"size": limit, "skipped": self.skipped}).all()
 
     def around_ids(self) -> Selection:
         """Return the selection used to load the page's ids. Its filters may reveal hidden rows."""
@@ -81,9 +84,8 @@ class ListPage:
         self, connection: Connection, visible: ColumnElement[bool]
     ) -> Sequence[Mapping[Any, Any]]:
         """Load the page by id, because sorting whole rows takes five times as long."""
-        rows = self.listing.rows(self.around_ids())
-        on_page = self.listing.table.c.id.in_(self.ids(connection, visible))
-        return connection.execute(rows.where(on_page)).mappings().all()
+        rows = _with_ids(self.listing.rows(self.around_ids()), self.listing.table)
+        return connection.execute(rows, {"ids": self.ids(connection, visible)}).mappings().all()
 
     @property
     def tab(self) -> Tab | None:
@@ -103,6 +105,17 @@ class ListPage:
     def options(self, column: ListColumn) -> list[str]:
         selected = self.selection.filters.get(column.name, ())
         return list(dict.fromkeys((*self._options[column.name], *selected)))
+
+
+@cached_sql
+def _page_of_ids(rows: Select[Any], table: Table, visible: ColumnElement[bool]) -> Select[Any]:
+    ids = rows.with_only_columns(table.c.id).where(visible)
+    return ids.limit(bindparam("size", type_=Integer)).offset(bindparam("skipped", type_=Integer))
+
+
+@cached_sql
+def _with_ids(rows: Select[Any], table: Table) -> Select[Any]:
+    return rows.where(table.c.id.in_(bindparam("ids", expanding=True)))
 
 
 def _tabs(connection: Connection, request: PageRequest, listing: Listing) -> list[Tab]:

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from sqlalchemy import Select, func, or_, select
+from sqlalchemy import Select, func, select
 
 from hub.web.rendering import may_see
 from office.kit.council.cached_sql import cached_sql
 from office.kit.formats import format_weekday
+from office.kit.lists.listing import all_of
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may, permitted
 from office.tasks.escalation.rules import ExplanationStatus
@@ -72,9 +73,14 @@ def board(request: PageRequest) -> Response:
 def count_statuses(
     connection: Connection, today: date, where: ColumnElement[bool]
 ) -> dict[Status, int]:
-    shown = select(status_on(today).label("status")).where(where).subquery()
-    rows = connection.execute(select(shown.c.status, func.count()).group_by(shown.c.status))
+    rows = connection.execute(_by_status(today, where))
     return dict.fromkeys(OFFICIAL, 0) | {Status(status): total for status, total in rows}
+
+
+@cached_sql
+def _by_status(today: date, where: ColumnElement[bool]) -> Select[Any, int]:
+    shown = select(status_on(today).label("status")).where(where).subquery()
+    return select(shown.c.status, func.count()).group_by(shown.c.status)
 
 
 def _column(
@@ -111,14 +117,15 @@ def _urging(
     return None
 
 
+@cached_sql
+def _first_to_decide(own: ColumnElement[bool]) -> Select[Any]:
+    waiting = select(tasks, TO_JUDGE.label("to_judge")).where(own, TO_JUDGE | WAITING["extension"])
+    return waiting.order_by(tasks.c.due, tasks.c.id).limit(1)
+
+
 def _deciding(connection: Connection, request: PageRequest, scope: Scope) -> Step | None:
-    own = (
-        scope.where,
-        permitted(actor_of(request), DECIDE, tasks),
-        or_(TO_JUDGE, WAITING["extension"]),
-    )
-    first = select(tasks, TO_JUDGE.label("to_judge")).where(*own).order_by(tasks.c.due, tasks.c.id)
-    task = connection.execute(first.limit(1)).mappings().first()
+    own = all_of(scope.where, permitted(actor_of(request), DECIDE, tasks))
+    task = connection.execute(_first_to_decide(own)).mappings().first()
     if task is None:
         return None
     label = "views.act_report" if task["to_judge"] else "views.act_extension"

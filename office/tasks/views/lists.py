@@ -17,6 +17,8 @@ from office.kit.lists.listing import (
     TitledColumn,
     all_of,
     any_of,
+    is_between,
+    ordered_rows,
     parse_filter_date,
 )
 from office.kit.rights import Actor, actor_of
@@ -51,6 +53,10 @@ _FIRST_DUE = ListColumn("first_due", "views.first_due")
 _GIVEN, _DONE = ListColumn("given_on", "views.given_on"), ListColumn("done_on", "views.done_on")
 _ORIGIN = ListColumn("source_title", "views.source_title")
 _YES_NO = {value: f"views.answer_{value}" for value in ("yes", "no")}
+_EITHER: dict[str, dict[str, ColumnElement[bool]]] = {
+    "extended": {"yes": EXTENDED, "no": ~EXTENDED},
+    "open": {"yes": IS_OPEN, "no": ~IS_OPEN},
+}
 # Filters that are shown only where a link sets them.
 _OF_LINKS = (
     TitledColumn("subject", "views.source_title"),
@@ -76,45 +82,56 @@ class TaskListing(Listing):
 
     def condition(self, name: str, values: tuple[str, ...]) -> ColumnElement[bool]:
         if name == "day":
-            first, last = map(parse_filter_date, values)
-            return calendar_day(self.today).between(first or date.min, last or date.max)
+            return is_between(calendar_day(self.today), *map(parse_filter_date, values))
         if name == "subject_begins":
-            return or_(*(tasks.c.subject.startswith(value, autoescape=True) for value in values))
+            return _subject_begins(values)
         if name == "helping":
-            return tasks.c.id.in_(select(helpers.c.task).where(helpers.c.body.in_(values)))
+            return _helped_by(values)
         if result := self._made(name):
             return any_of(*(result[value] for value in values if value in result))
         return super().condition(name, tuple("" if value == NONE else value for value in values))
 
     def _made(self, name: str) -> Mapping[str, ColumnElement[bool]]:
         if name == "status":
-            return {status: has_status(status, self.today) for status in Status}
+            return _statuses(self.today)
         if name == "whose":
             return whose(self.actor)
         if name == "timely":
             return timeliness(self.today)
-        either = {"extended": EXTENDED, "open": IS_OPEN}.get(name)
-        if either is not None:
-            return {"yes": either, "no": ~either}
-        return WAITING if name == "waiting" else {}
+        return WAITING if name == "waiting" else _EITHER.get(name, {})
 
     def options(self, connection: Connection, name: str, visible: ColumnElement[bool]) -> list[str]:
         if name == "owner":  # its index answers this
-            owners = select(tasks.c.owner).where(visible).distinct().order_by(tasks.c.owner)
-            return list(connection.scalars(owners.limit(MAX_OPTIONS)))
+            return list(connection.scalars(_owners(visible)))
         return super().options(connection, name, visible) if name == "body" else []
 
     def rows(self, selection: Selection) -> Select[Any]:
         """Within a status, what is due first comes first."""
-        query = super().rows(selection)
         if (selection.sort or self.sort) != "status":
-            return query
-        return query.order_by(None).order_by(self._key("status"), tasks.c.due, tasks.c.id)
+            return super().rows(selection)
+        order = self._key("status"), tasks.c.due, tasks.c.id
+        return ordered_rows(tasks, self.where(selection), *order)
 
     def _key(self, name: str) -> ColumnElement[Any]:
         if name == "status":
             return _status_order(self.today)
         return tasks.c.number if name == "code" else super()._key(name)
+
+
+@cached_sql
+def _subject_begins(values: tuple[str, ...]) -> ColumnElement[bool]:
+    return or_(*(tasks.c.subject.startswith(value, autoescape=True) for value in values))
+
+
+@cached_sql
+def _helped_by(bodies: tuple[str, ...]) -> ColumnElement[bool]:
+    return tasks.c.id.in_(select(helpers.c.task).where(helpers.c.body.in_(bodies)))
+
+
+@cached_sql
+def _owners(visible: ColumnElement[bool]) -> Select[str]:
+    owners = select(tasks.c.owner).where(visible).distinct().order_by(tasks.c.owner)
+    return owners.limit(MAX_OPTIONS)
 
 
 @cached_sql
@@ -124,6 +141,11 @@ def has_status(status: Status, today: date) -> ColumnElement[bool]:
         return overdue(today)
     stored = tasks.c.status == status
     return stored & (tasks.c.due >= today) if status in rules.OPEN else stored
+
+
+@cached_sql
+def _statuses(today: date) -> Mapping[str, ColumnElement[bool]]:
+    return {status: has_status(status, today) for status in Status}
 
 
 @cached_sql

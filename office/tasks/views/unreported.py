@@ -9,6 +9,7 @@ from sqlalchemy import func, select
 
 from office.assignments.tables import contacts
 from office.kit.council.cached_sql import cached_sql
+from office.kit.lists.listing import all_of
 from office.kit.rights import Actor, actor_of, permitted
 from office.kit.rights.actors import post_is_staffed
 from office.kit.rights.closed_accounts import account_is_open
@@ -20,7 +21,7 @@ from office.tasks.store import IS_OPEN, PATH
 from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection
+    from sqlalchemy import ColumnElement, Connection, Select
 
     from hub.web.requests import PageRequest
     from office.tasks.views.scope import Scope
@@ -59,12 +60,16 @@ def _to_nudge(actor: Actor, today: date) -> ColumnElement[bool]:
     return silent & known & permitted(actor, DECIDE, tasks) & ~lately_nudged(today)
 
 
+@cached_sql
+def _first_day(where: ColumnElement[bool], first: date, last: date) -> Select[date]:
+    return select(func.min(tasks.c.due)).where(where, tasks.c.due.between(first, last))
+
+
 def first_silent(
     connection: Connection, request: PageRequest, scope: Scope, first: date, last: date
 ) -> Silent | None:
     fit, shown = _to_nudge(actor_of(request), request.today), (scope.where, IS_OPEN)
-    days = select(func.min(tasks.c.due)).where(*shown, fit, tasks.c.due.between(first, last))
-    if (day := connection.scalar(days)) is None:
+    if (day := connection.scalar(_first_day(all_of(*shown, fit), first, last))) is None:
         return None
     bodies = func.count(tasks.c.body.distinct()).filter(fit)
     counts = select(func.count(), func.count().filter(fit), bodies).select_from(tasks)
