@@ -37,8 +37,8 @@ KEPT_DATA = "BENCH_KEPT_DATA"  # names a folder in which the runs of a series sh
 def filled(hub: Hub, fill: Callable[..., None], *counts: int) -> Hub:
     """Start a hub on a filled folder. Whoever opens one holds it until their process ends."""
     kept = os.environ.get(KEPT_DATA)
+    hub.engine.dispose()  # copying an open database would drop this process's locks on it
     if kept and Path(kept).exists():
-        hub.engine.dispose()
         shutil.rmtree(hub.data)
         shutil.copytree(kept, hub.data)
         return hub.start()
