@@ -17,6 +17,7 @@ from msgspec.structs import replace
 
 from hub.catalogue import terminal_language, text
 from hub.catalogue.errors import describe_os_error
+from hub.quota import Usage
 from hub.settings import BadSettings, Settings, load, raise_descriptor_limit
 from hub.systemd import exit_status
 from media.contract import ContractBroken
@@ -94,8 +95,15 @@ async def run(settings: Settings, share: int = 0, *, watched: bool = False) -> N
         for control in controls:
             control.happened(happening)
 
+    usage = Usage(settings.data_dir)
+
+    def over_quota() -> bool:
+        return 0 < settings.quota_mb <= usage.used() >> 20
+
     async with (
-        aclosing(Recordings(settings.recordings_dir, settings.recordings_spare)) as recordings,
+        aclosing(
+            Recordings(settings.recordings_dir, settings.recordings_spare, over_quota)
+        ) as recordings,
         _engine(settings, share, happened) as engine,
     ):
         control = Control(lambda: engine.addresses, recordings)

@@ -15,6 +15,7 @@ from media.recorder_writer import FAILED, Begin, End, Only, Taken, Writer
 from media.stream.filenames import safe
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
     from pathlib import Path
 
     from hub.meeting.people import Party
@@ -123,9 +124,11 @@ class Recording:
 class Recordings:
     """The recordings of all meetings, by the orders of their hubs."""
 
-    def __init__(self, root: Path, floor: int) -> None:
+    def __init__(
+        self, root: Path, floor: int, over_quota: Callable[[], bool] = lambda: False
+    ) -> None:
         self._root = root
-        self._writer = Writer(root, floor)
+        self._writer = Writer(root, floor, over_quota)
         self._recordings: dict[str, Recording] = {}
 
     async def order(

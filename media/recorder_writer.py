@@ -16,6 +16,7 @@ from media.recorder_files import Folder
 from media.recorder_sitting import SittingFiles
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
     from pathlib import Path
 
     from hub.meeting.media.gates import Track
@@ -66,11 +67,11 @@ class End(NamedTuple):
 class Writer(Thread):
     """The thread; `standing` says of each meeting that is recorded whether anything is wrong."""
 
-    def __init__(self, root: Path, floor: int) -> None:
+    def __init__(self, root: Path, floor: int, over_quota: Callable[[], bool]) -> None:
         super().__init__(name="recorder", daemon=True)
         self.standing: dict[str, str] = {}
         self.wanting: frozenset[str] = frozenset()
-        self._root, self._floor = root, floor
+        self._root, self._floor, self._over_quota = root, floor, over_quota
         self._queue: deque[Taken | Begin | Only | End] = deque()
         self._wake, self._stopped = Event(), False
         self._begun: dict[str, Begin] = {}
@@ -191,7 +192,8 @@ class Writer(Thread):
                 self._fail(meeting, wrong)
             return
         free = result.f_bavail * result.f_frsize
-        was, self._full = self._full, free < self._floor * (BACK if self._full else 1)
+        is_low = free < self._floor * (BACK if self._full else 1)
+        was, self._full = self._full, is_low or self._over_quota()
         if self._full:
             for meeting in self._begun:
                 self._stop_for_space(meeting)

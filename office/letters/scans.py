@@ -17,6 +17,7 @@ from office.kit.files import content as kept
 from office.kit.files.attachments import MAX_ATTACHMENTS, AttachmentPanel
 from office.kit.files.encryption import decrypt_file
 from office.kit.files.file_types import detect_type, with_extension
+from office.kit.files.quota import require_quota
 from office.kit.files.store import open_store, store_errors
 from office.kit.formats import parse_id
 from office.kit.rights import actor_of, require
@@ -100,6 +101,7 @@ def keep(
     """Seal a file and attach it, unless the letter has it: a form may be sent twice."""
     key, type = key_of(site.auth.settings), detect_type(BytesIO(content))
     name, now = safe_name(with_extension(name, type)), site.now()
+    require_quota(site.auth.settings, len(content))
     digest = kept.save_file(site.office, site.auth.settings, BytesIO(key.seal(content)), now)
     with change(site.office, acting_user, now) as tx:
         there = tx.connection.execute(holder.files(id).filter_by(removed=False)).all()

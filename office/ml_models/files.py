@@ -9,6 +9,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from hub.meeting.base import UserError
+from office.kit.files.quota import require_quota
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -86,6 +87,7 @@ def _read_model_type(file: Path) -> str:
 
 def require_space(settings: Settings, size: int) -> None:
     """Keep the spare space free, because the disk may also hold a sitting's journal."""
+    require_quota(settings, size)
     needed = size + (settings.files_spare_mb << 20)
     free = shutil.disk_usage(settings.models_dir).free
     if free < needed:

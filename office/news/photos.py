@@ -11,6 +11,7 @@ from db.engine import chunked, write
 from hub.auth.service import DAY
 from hub.meeting.base import UserError
 from office.kit.files.content import save_file
+from office.kit.files.quota import require_quota
 from office.news.public import Photo
 from office.news.tables import drafts, photos
 
@@ -39,6 +40,7 @@ def resize(content: bytes) -> Resized:
 
 
 def save_photo(office: Engine, settings: Settings, resized: Resized, now: int) -> str:
+    require_quota(settings, len(resized[0]) + len(resized[1]))
     file, small = (save_file(office, settings, io.BytesIO(jpeg), now) for jpeg in resized[:2])
     row = {"file": file, "small": small, "width": resized[2], "height": resized[3]}
     with write(office) as connection:

@@ -12,6 +12,7 @@ from office.kit.download import download
 from office.kit.files.content import read_stored_file, save_file
 from office.kit.files.encryption import decrypt_file, encrypt_file
 from office.kit.files.file_types import detect_type
+from office.kit.files.quota import require_quota
 from office.kit.files.store import require_disk_space
 from office.kit.shortcuts import or_404
 from office.submissions.store import SealedFile, key_of
@@ -29,6 +30,7 @@ if TYPE_CHECKING:
 
 def save_sealed(office: Engine, settings: Settings, content: bytes, now: int) -> SealedFile:
     """Store a file outside any transaction."""
+    require_quota(settings, len(content), for_citizen=True)
     require_disk_space(settings, settings.files_dir, len(content))
     sealed = io.BytesIO(b"".join(encrypt_file(key_of(settings), io.BytesIO(content))))
     digest = save_file(office, settings, sealed, now)

@@ -86,7 +86,7 @@ def _store_photos(request: PortalRequest) -> tuple[str, ...]:
     if len(request.photos) > MOST_PHOTOS:
         raise UserError("kit.many_photos", most=MOST_PHOTOS)
     return tuple(
-        store_photo(request.office, request.settings, photo, request.now)
+        store_photo(request.office, request.settings, photo, request.now, for_citizen=True)
         for photo in request.photos
     )
 

@@ -94,7 +94,7 @@ def _read_file(request: PortalRequest, upload: Upload) -> bytes:
     if file_type not in ("jpg", "png"):
         raise refusal
     try:
-        return prepare_photo(request.settings, upload.content)
+        return prepare_photo(request.settings, upload.content, for_citizen=True)
     except UserError as error:
         if error.reason != "photos.no_picture":
             raise

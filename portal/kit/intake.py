@@ -257,7 +257,9 @@ class Intake:
 
         The rows are written first, so that the clean-up finds the files of a failed report.
         """
-        files = [io.BytesIO(prepare_photo(self._settings, photo)) for photo in photos]
+        files = [
+            io.BytesIO(prepare_photo(self._settings, photo, for_citizen=True)) for photo in photos
+        ]
         facts = [inspect_file(file, now) for file in files]
         self._writer.write(_announce, facts)
         for file_facts, file in zip(facts, files, strict=True):

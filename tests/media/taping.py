@@ -57,7 +57,8 @@ class Taped:
 
     def __init__(self, world: World, folder: Path, spare: int) -> None:
         self.world, self.root = world, folder
-        self.recordings = Recordings(folder, spare)
+        self.over_quota = False
+        self.recordings = Recordings(folder, spare, lambda: self.over_quota)
         self.stage: tuple[Party, ...] = ()
 
     @property

@@ -222,6 +222,15 @@ async def test_a_disk_without_room_is_told_and_the_rest_goes_on(
         assert not tape.folder().exists()
 
 
+async def test_a_used_up_quota_is_told_like_a_full_disk(loopback: None, tmp_path: Path) -> None:
+    async with taped(tmp_path) as tape:
+        tape.over_quota = True
+        await tape.world.speaker("A82", 440)
+        await tape.order(("A82", VOICE))
+        await until(lambda: tape.standing == ("", "full", 0))
+        assert not tape.folder().exists()
+
+
 @pytest.mark.slow
 async def test_a_folder_that_can_not_be_written_is_told_and_tried_again(
     loopback: None, tmp_path: Path, monkeypatch: pytest.MonkeyPatch

@@ -15,6 +15,7 @@ from hub.web.download import safe_name
 from office.documents.intake.mail.parser import attached_documents, is_mail
 from office.documents.intake.names import decode_name
 from office.kit.files.file_types import detect_type
+from office.kit.files.quota import require_quota
 from office.kit.files.store import CHUNK_SIZE, require_disk_space
 
 if TYPE_CHECKING:
@@ -132,6 +133,7 @@ class Unpacking:
         if member.compress_type not in (ZIP_STORED, ZIP_DEFLATED):
             return UserError("intake.broken_archive")
         self._bytes -= member.file_size
+        require_quota(self._settings, member.file_size)
         require_disk_space(self._settings, self._settings.data_dir, 2 * member.file_size)
         try:
             with archive.open(member) as packed:

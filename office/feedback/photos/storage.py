@@ -12,6 +12,7 @@ from office.feedback.photos.comparison import is_copy
 from office.feedback.photos.metadata import as_it_is, clean_photo
 from office.feedback.tables import photos
 from office.kit.files.content import save_file
+from office.kit.files.quota import require_quota
 from office.kit.files.store import require_disk_space
 from office.kit.processes import apart
 
@@ -24,17 +25,24 @@ if TYPE_CHECKING:
 
 
 def store_photo(
-    office: Engine, settings: Settings, content: bytes, now: int, unlike: Sequence[bytes] = ()
+    office: Engine,
+    settings: Settings,
+    content: bytes,
+    now: int,
+    unlike: Sequence[bytes] = (),
+    *,
+    for_citizen: bool = False,
 ) -> str:
     """Return the digest of the cleaned photo, refusing copies of `unlike`. Not inside a change."""
-    photo = prepare_photo(settings, content)
+    photo = prepare_photo(settings, content, for_citizen=for_citizen)
     if len(unlike) > 0 and apart(bool, is_copy, photo, list(unlike)):
         raise UserError("photos.same_as_report")
     return save_file(office, settings, io.BytesIO(photo), now)
 
 
-def prepare_photo(settings: Settings, content: bytes) -> bytes:
+def prepare_photo(settings: Settings, content: bytes, *, for_citizen: bool = False) -> bytes:
     """Return the cleaned photo, if the disk has room for it."""
+    require_quota(settings, len(content), for_citizen=for_citizen)
     require_disk_space(settings, settings.files_dir, len(content))
     return as_it_is(content) or apart(bytes, clean_photo, content)
 

@@ -13,6 +13,7 @@ from hub.web.download import MEDIA_TYPES, safe_name
 from office.kit.files.attachments import attach
 from office.kit.files.content import save_file, send_file
 from office.kit.files.file_types import detect_type, with_extension
+from office.kit.files.quota import require_quota
 from office.kit.files.store import require_disk_space
 from office.kit.files.tables import attachments, files
 from office.kit.formats import parse_id
@@ -63,9 +64,10 @@ class Evidence(Struct, frozen=True):
             ).scalar_one()
         if count + len(accepted) > MAX_FILES:
             raise UserError("files.too_many_attached", limit=MAX_FILES)
-        require_disk_space(
-            settings, settings.data_dir, sum(len(upload.content) for upload, _ in accepted)
-        )
+        size = sum(len(upload.content) for upload, _ in accepted)
+        require_disk_space(settings, settings.data_dir, size)
+        if accepted:  # a report without files is never refused
+            require_quota(settings, size)
         stored = []
         for upload, type in accepted:
             content = io.BytesIO(upload.content)

@@ -14,6 +14,7 @@ from hub.catalogue import text
 from hub.meeting.base import UserError
 from hub.web.download import safe_name
 from office.kit.files.encryption import SEALED, key_for
+from office.kit.files.quota import require_quota
 from office.kit.files.store import CHUNK_SIZE, PARTS, open_store, require_disk_space, store_errors
 from office.kit.files.tables import uploads
 from office.kit.jobs import enqueue
@@ -42,6 +43,7 @@ ERROR_STATUS = {
     "files.missing": 503,
     "files.store_away": 503,
     "files.no_room": 507,
+    "files.over_quota": 507,
 }
 
 
@@ -140,6 +142,7 @@ def _insert(connection: Connection, request: PageRequest, values: dict[str, Any]
 
 
 def _require_space(settings: Settings, size: int) -> None:
+    require_quota(settings, size)
     if not settings.s3_bucket:
         with store_errors():
             require_disk_space(settings, settings.files_dir, size)

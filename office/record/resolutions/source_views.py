@@ -16,6 +16,7 @@ from office.documents.tables import versions
 from office.kit.acts import run_idempotent
 from office.kit.files.content import save_file
 from office.kit.files.file_types import detect_type
+from office.kit.files.quota import require_quota
 from office.kit.rendering import render
 from office.record.resolutions import sources
 from office.record.resolutions.access import visit
@@ -87,6 +88,7 @@ def _kept_upload(request: PageRequest) -> str:
     content = io.BytesIO(request.upload.content if request.upload else b"")
     if detect_type(content) not in ("docx", "doc", "odt", "rtf", "pdf"):
         raise UserError("resolutions.file_needed")
+    require_quota(request.site.auth.settings, len(content.getvalue()))
     return save_file(request.site.office, request.site.auth.settings, content, request.now)
 
 

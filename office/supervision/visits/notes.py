@@ -11,6 +11,7 @@ from sqlalchemy import func, select
 from hub.clock import localtime
 from hub.meeting.base import UserError
 from office.kit.files.content import save_file
+from office.kit.files.quota import require_quota
 from office.kit.files.store import require_disk_space
 from office.kit.jobs import Retry
 from office.kit.processes import apart
@@ -101,6 +102,7 @@ def _require_place(connection: Connection, visit: int, kind: str) -> None:
 def keep_photo(site: Site, content: bytes) -> dict[str, str]:
     """Store a photo in both sizes, drawn anew: a browser without scripts sends it as it is."""
     settings = site.auth.settings
+    require_quota(settings, len(content))
     require_disk_space(settings, settings.files_dir, len(content))
     try:
         sizes = apart(list[bytes], _redrawn, content)
