@@ -31,20 +31,27 @@ def add_parser(subparsers: Subparsers) -> None:
 
 def run(arguments: Namespace) -> int:
     """Work until told to stop; 1 when a job was stuck."""
-    lower_priority()
     settings = pickle.load(sys.stdin.buffer) if arguments.watched else load_settings(arguments.data)
+    return run_worker(settings, watched=arguments.watched)
+
+
+def run_worker(settings: Settings, *, until_idle: bool = False, watched: bool = False) -> int:
+    """Run jobs until told to stop, or `until_idle`. Return the exit status."""
+    lower_priority()
     if not has_record(settings):
         raise CommandError("cli.no_record", data=settings.data_dir)
     with logs.configure_logging(settings.logs, settings.log_level):
-        return _serve(settings, arguments.watched)
+        return _serve(settings, until_idle, watched)
 
 
-def _serve(settings: Settings, watched: bool) -> int:
+def _serve(settings: Settings, until_idle: bool, watched: bool) -> int:
     gc.disable()  # what is loaded stays, and to look for garbage in it takes a sixth of the start
+    from office.exchange import outbox
     from office.kit.database.engine import open_office
     from office.kit.jobs.worker import Worker
     from office.kit.registry import job_kinds
     from office.kit.rights.closed_accounts import refresh_closed_accounts
+    from office.kit.stored_settings.store import current_settings
 
     install_demo_hooks()
     kinds = job_kinds().values()
@@ -58,7 +65,13 @@ def _serve(settings: Settings, watched: bool) -> int:
     if watched:
         stop_with_the_hub(worker.stopping.set)
     try:
-        return 0 if worker.serve() else 1
+        if not until_idle:
+            healthy = worker.serve()
+        elif current_settings(office, settings).exchanges:
+            healthy = worker.serve_until_idle(outbox.wake)  # however recent the last round was
+        else:
+            healthy = worker.serve_until_idle()
+        return 0 if healthy else 1
     finally:
         office.dispose()
 

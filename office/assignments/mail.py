@@ -13,7 +13,7 @@ from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.base import SECOND, UserError
 from office.assignments.kinds import Reminders, assignment_kinds
-from office.kit.notices.outbox import LANGUAGE, Outbox, fresh_key
+from office.kit.notices.outbox import LANGUAGE, Outbox, fresh_key, next_mail
 from office.kit.notices.rules import mail_time
 from office.kit.notices.sender import deliver_mail
 from office.kit.tables.cells import format_value
@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection, Row
 
+    from hub.settings import Settings
     from office.kit.jobs import Job
 
 JOB_NAME = "assignments.reminding"
@@ -66,9 +67,17 @@ def queue_reminder(
 
 def send_digests(job: Job) -> None:
     """Send each address its reminders. Two jobs must not do this at the same time."""
+    for outbox in _outboxes():
+        outbox.send_waiting(job)
+
+
+def next_digest(connection: Connection, settings: Settings, now: int) -> int | None:
+    return next_mail(_outboxes(), connection, settings, now)
+
+
+def _outboxes() -> Iterator[Outbox]:
     for kind in assignment_kinds():
-        send = partial(_send_digest, kind.reminders)
-        Outbox(kind.reminders.mails, JOB_NAME, send).send_waiting(job)
+        yield Outbox(kind.reminders.mails, JOB_NAME, partial(_send_digest, kind.reminders))
 
 
 def _next_morning(now: int) -> int:

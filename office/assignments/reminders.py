@@ -173,4 +173,4 @@ def _run(job: Job) -> None:
     mail.send_digests(job)
 
 
-REMIND = JobKind(mail.JOB_NAME, _run, every=timedelta(minutes=15))
+REMIND = JobKind(mail.JOB_NAME, _run, every=timedelta(minutes=15), next_run=mail.next_digest)

@@ -1,6 +1,5 @@
 """Mails a case's notices to its links. The queue holds no text, so erasure need not clear it."""
 
-from datetime import timedelta
 from typing import Any
 
 from sqlalchemy import Connection, Row, RowMapping, select
@@ -14,7 +13,7 @@ from office.feedback.answer_links import LINKS
 from office.feedback.reopening import barred, reserved_for
 from office.feedback.rules import State
 from office.feedback.tables import link_mails, links
-from office.kit.jobs import Job, JobKind
+from office.kit.jobs import Job
 from office.kit.notices.formatting import format_notice
 from office.kit.notices.outbox import LANGUAGE, Outbox, fresh_key
 
@@ -70,4 +69,4 @@ def _send(job: Job, mail: Row[Any]) -> None:
 
 
 OUTBOX = Outbox(link_mails, "feedback.mailing", _send)
-MAIL_AGAIN = JobKind("feedback.mailing_again", OUTBOX.send_waiting, every=timedelta(minutes=15))
+MAIL_AGAIN = OUTBOX.retry_job("feedback.mailing_again")

@@ -1,7 +1,7 @@
 """Mails invitations, changes and cancellations. A mail says what holds when it is sent."""
 
 from collections.abc import Sequence
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import Any
 
 from sqlalchemy import Connection, Row
@@ -16,7 +16,7 @@ from office.invitations.calendar_file import calendar_file, format_place
 from office.invitations.paths import LINKED, OWN
 from office.invitations.queries import INVITED
 from office.invitations.tables import invitations, keys, mails
-from office.kit.jobs import Job, JobKind
+from office.kit.jobs import Job
 from office.kit.link_keys import LinkKeys
 from office.kit.notices.mail import receiving_mailbox
 from office.kit.notices.outbox import Outbox
@@ -97,4 +97,4 @@ def _enclosure(job: Job, rows: Sequence[Row[Any]], address: str) -> Enclosure:
 
 
 OUTBOX = Outbox(mails, "invitations.sending", _send)
-RETRY = JobKind("invitations.retrying", OUTBOX.send_waiting, every=timedelta(minutes=10))
+RETRY = OUTBOX.retry_job("invitations.retrying", minutes=10)

@@ -19,6 +19,7 @@ def _audit_all(job: Job) -> None:
         ordered = UNCHECKED.order_by(is_published.desc(), renditions.c.id.desc())
         waiting = connection.scalars(ordered).all()
     for rendition in waiting:
+        job.require_slot()
         audit(job, rendition)
         make_copy(job, rendition)
         give_way(job, job_kinds())

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
@@ -11,7 +10,6 @@ from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.base import UserError
 from office.kit.council.profile import current_profile
-from office.kit.jobs import Job, JobKind
 from office.kit.notices.outbox import Outbox
 from office.kit.notices.sender import deliver_mail
 from office.kit.tables.cells import format_value
@@ -22,6 +20,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
 
     from hub.settings import Settings
+    from office.kit.jobs import Job
 
 
 def tell_sender(connection: Connection, settings: Settings, submission: int, now: int) -> None:
@@ -49,4 +48,4 @@ def _send(job: Job, mail: Row[Any]) -> None:
 
 
 OUTBOX = Outbox(submission_mails, "submissions.mailing", _send)
-MAIL_AGAIN = JobKind("submissions.mailing_again", OUTBOX.send_waiting, every=timedelta(minutes=15))
+MAIL_AGAIN = OUTBOX.retry_job("submissions.mailing_again")

@@ -3,18 +3,21 @@
 from contextlib import suppress
 from datetime import timedelta
 
-from sqlalchemy import Connection, select
+from sqlalchemy import Connection, func, select
 
 from db.engine import chunked, write
 from hub.auth.service import DAY, MINUTE
 from hub.meeting.base import UserError
+from hub.settings import Settings
 from office.kit.jobs import Job, JobKind, enqueue
-from office.kit.jobs.queue import run_again
+from office.kit.jobs.queue import microseconds, run_again
 from office.subscriptions import rules, store
 from office.subscriptions.delivery import Batch, settle_zalo
 from office.subscriptions.invitations import send_invitations
 from office.subscriptions.planning import IS_OPEN, plan_digests
-from office.subscriptions.tables import digests
+from office.subscriptions.tables import digests, subscribers, subscriptions
+
+CLEAN_UP_PERIOD = timedelta(hours=6)
 
 
 def invite_soon(connection: Connection) -> None:
@@ -38,6 +41,15 @@ def _send(job: Job) -> None:
         run_again(job, MINUTE // 2)
 
 
+def _next_message(connection: Connection, settings: Settings, _now: int) -> int | None:
+    """New digests are planned at the hour at which a sleeping council wakes anyway."""
+    reachable = subscribers.c.channel.in_(store.channels(connection, settings))
+    invitation = select(func.min(subscribers.c.invite_at))
+    digest = select(func.min(digests.c.next_at)).join_from(digests, subscribers)
+    times = (connection.scalar(query.where(reachable)) for query in (invitation, digest))
+    return min((at for at in times if at is not None), default=None)
+
+
 def _clean_up(job: Job) -> None:
     with write(job.office) as connection:
         expired = store.expire_requests(connection, job.now)
@@ -51,6 +63,15 @@ def _clean_up(job: Job) -> None:
             connection.execute(digests.delete().where(digests.c.id.in_(ids)))
 
 
+def _next_expiry(connection: Connection, _settings: Settings, _now: int) -> int | None:
+    """Wait one period, as a running hub may, so that one wake erases many requests."""
+    oldest = connection.scalar(select(func.min(subscriptions.c.at)).where(store.PENDING))
+    kept = rules.UNCONFIRMED_DAYS * DAY + microseconds(CLEAN_UP_PERIOD)
+    return None if oldest is None else oldest + kept
+
+
 INVITE = JobKind("subscriptions.inviting", _invite, quiet=True)
-SEND = JobKind("subscriptions.sending", _send, every=timedelta(minutes=10))
-CLEAN_UP = JobKind("subscriptions.cleaning", _clean_up, every=timedelta(hours=6), deletes=True)
+SEND = JobKind("subscriptions.sending", _send, every=timedelta(minutes=10), next_run=_next_message)
+CLEAN_UP = JobKind(
+    "subscriptions.cleaning", _clean_up, every=CLEAN_UP_PERIOD, deletes=True, next_run=_next_expiry
+)

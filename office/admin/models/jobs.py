@@ -49,5 +49,5 @@ def receive(job: Job) -> Outcome | None:
     return Outcome("models.ready") if is_installed else None
 
 
-DOWNLOAD = JobKind("models.download_job", download)
-RECEIVE = JobKind("models.upload_job", receive)
+DOWNLOAD = JobKind("models.download_job", download, heavy=True)
+RECEIVE = JobKind("models.upload_job", receive, heavy=True)

@@ -96,4 +96,4 @@ def _issued_before(connection: Connection, new: Row[Any]) -> Row[Any] | None:
     return connection.execute(issued.order_by(versions.c.number.desc()).limit(1)).first()
 
 
-COUNT_CHANGES = JobKind("compare.counting", _count)
+COUNT_CHANGES = JobKind("compare.counting", _count, heavy=True)

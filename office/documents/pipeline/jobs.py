@@ -96,7 +96,9 @@ class Making:
         numbers = sorted(set(range(1, survey.pages + 1)) - done)
         job.progress(len(done), survey.pages)
         began = monotonic()
-        with closing(render_pages(self._bench, self._is_source, numbers, with_ocr)) as rendered:
+        one_core = job.settings.on_province_server  # its slot stands for one
+        rendered = render_pages(self._bench, self._is_source, numbers, with_ocr, one_core=one_core)
+        with closing(rendered):
             for number, page in zip(numbers, rendered, strict=True):
                 if page.stamped:
                     rendered.close()

@@ -22,10 +22,10 @@ MIN_PAGES = 2  # left after the first scanned one; fewer do not repay the start 
 
 
 def render_pages(
-    bench: Bench, is_source: bool, numbers: Sequence[int], with_ocr: bool
+    bench: Bench, is_source: bool, numbers: Sequence[int], with_ocr: bool, *, one_core: bool = False
 ) -> Generator[RenderedPage, None, None]:
     """Yield pages of the open PDF. Closing the generator ends the work on later ones."""
-    processes = min(len(os.sched_getaffinity(0)), MAX_PROCESSES)
+    processes = 1 if one_core else min(len(os.sched_getaffinity(0)), MAX_PROCESSES)
     for index, number in enumerate(numbers):
         page = bench.child.ask(RenderedPage, "page", number, with_ocr)
         yield page

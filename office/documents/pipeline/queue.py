@@ -115,5 +115,10 @@ def _stopped(connection: Connection, args: dict[str, Any], reason: Outcome | Non
 
 
 RENDER = JobKind(
-    "pipeline.render", _render, timeout=timedelta(minutes=30), quiet=True, stopped=_stopped
+    "pipeline.render",
+    _render,
+    timeout=timedelta(minutes=30),
+    quiet=True,
+    stopped=_stopped,
+    heavy=True,
 )

@@ -80,5 +80,5 @@ def _black_out(job: Job, rendition: int, pdf: str, bars: list[Bar]) -> str:
 
 
 MAKE_COPY = JobKind(
-    "redaction.making", lambda job: make_copy(job, job.args["rendition"]), quiet=True
+    "redaction.making", lambda job: make_copy(job, job.args["rendition"]), quiet=True, heavy=True
 )

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import timedelta
+from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import func, select
@@ -19,7 +20,7 @@ from office.feedback.messages.tables import mails, texts, zalo_news
 from office.feedback.rules import Reason, State, format_code
 from office.feedback.tables import reporters, steps
 from office.kit.jobs import Job, JobKind, Retry
-from office.kit.notices.outbox import Outbox
+from office.kit.notices.outbox import Outbox, next_mail
 from office.kit.notices.sender import deliver_mail
 from office.kit.zalo.outbox import send_to_citizen
 
@@ -111,14 +112,20 @@ TEXTS = Outbox(
     lambda settings: bool(settings.sms_url),
     halts=(UNREACHABLE, _ENOUGH),
 )
+OUTBOXES = ZALO, MAILS, TEXTS
 
 
 def notify_reporters(job: Job) -> None:
     """Messages wait while their way is not set up."""
     sweep(job)
-    for outbox in (ZALO, MAILS, TEXTS):
+    for outbox in OUTBOXES:
         if outbox.is_set_up(job.settings):
             outbox.send_waiting(job)
 
 
-SEND = JobKind("messages.sending", notify_reporters, every=timedelta(seconds=30))
+SEND = JobKind(
+    "messages.sending",
+    notify_reporters,
+    every=timedelta(seconds=30),
+    next_run=partial(next_mail, OUTBOXES),
+)

@@ -113,4 +113,4 @@ def _remove_unused(job: Job) -> int:
 
 
 CLEAN_UP = JobKind("files.clean_up", clean_up, every=timedelta(days=1), deletes=True)
-CHECK = JobKind("files.check", check, every=timedelta(days=30))
+CHECK = JobKind("files.check", check, every=timedelta(days=30), heavy=True)

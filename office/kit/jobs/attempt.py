@@ -25,11 +25,14 @@ from office.kit.jobs.kinds import Interrupted, Job, Outcome, Retry
 from office.kit.jobs.tables import State
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from sqlalchemy import Engine
 
     from hub.settings import Settings
     from office.kit.jobs.kinds import JobKind
     from office.kit.jobs.queue import JobRow
+    from office.kit.jobs.slots import Slot
 
 log = logging.getLogger(__name__)
 
@@ -39,9 +42,22 @@ WATCHED_SECONDS = 10.0  # the owner has seen a quicker job finish, and needs no 
 
 
 class Attempt:
-    """A job that this process has leased."""
+    """A job that this process has leased.
 
-    def __init__(self, office: Engine, settings: Settings, kind: JobKind, row: JobRow) -> None:
+    On a province's server it has a `slot`, or else `defer`, which makes its kind wait for one.
+    """
+
+    def __init__(
+        self,
+        office: Engine,
+        settings: Settings,
+        kind: JobKind,
+        row: JobRow,
+        slot: Slot | None = None,
+        defer: Callable[[str], None] | None = None,
+    ) -> None:
+        self._slot = slot
+        self._defer = defer
         self._office = office
         self._settings = settings
         self._kind = kind
@@ -110,7 +126,15 @@ class Attempt:
             settings=self._settings,
             progress=self._report,
             lease=self._row.lease,
+            require_slot=self._require_slot,
+            slot_is_wanted=lambda: self._slot is not None and self._slot.is_wanted(),
         )
+
+    def _require_slot(self) -> None:
+        if self._defer:
+            self._defer(self._kind.name)
+            self.release()
+            raise Interrupted
 
     def _report(self, done: int, total: int) -> None:
         self._last_progress = monotonic()

@@ -32,6 +32,10 @@ class JobKind(Struct, frozen=True):
     stopped: Callable[[Connection, dict[str, Any], Outcome | None], None] | None = None
     max_retry_delay: timedelta = timedelta(hours=1)
     module: str = ""  # its runs do nothing while this module is switched off
+    heavy: bool = False  # on a province's server it waits for one of the shared slots
+    needs_mail: bool = False  # without a mail server, no sleeping council wakes for it
+    # When a periodic job next has work that can't wait for a sleeping council's daily run.
+    next_run: Callable[[Connection, Settings, int], int | None] | None = None
 
 
 class Outcome(Struct, frozen=True):
@@ -55,6 +59,9 @@ class Job(Struct, frozen=True, kw_only=True):
     """One attempt at a job, started at `now`.
 
     `progress(done, total)` reports progress. `done` is the progress of earlier attempts.
+
+    A job that is only sometimes heavy calls `require_slot()` when it has found such work. On a
+    province's server that ends the run, and the job starts again once it has a slot.
     """
 
     id: int
@@ -66,6 +73,8 @@ class Job(Struct, frozen=True, kw_only=True):
     settings: Settings
     progress: Callable[[int, int], None]
     lease: str = ""
+    require_slot: Callable[[], None] = lambda: None
+    slot_is_wanted: Callable[[], bool] = lambda: False  # by another council
 
     def require_lease(self, connection: Connection) -> None:
         """Abort this transaction if the job was cancelled or taken over by another worker."""

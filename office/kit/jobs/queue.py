@@ -84,9 +84,8 @@ def postpone_after_clock_jump(connection: Connection, kinds: Iterable[JobKind], 
     for kind in kinds:
         if kind.every and kind.deletes:
             overdue = jobs.update().where(jobs.c.periodic == kind.name, *leapt)
-            connection.execute(
-                overdue, {"due_at": now + microseconds(kind.every), "updated_at": now}
-            )
+            due_at = now + microseconds(kind.every)
+            connection.execute(overdue.values(state=State.WAITING, due_at=due_at, updated_at=now))
 
 
 def latest_job(connection: Connection, kind: JobKind, **args: object) -> JobRow | None:
@@ -139,13 +138,13 @@ def cancel(connection: Connection, kind: JobKind, job: JobRow) -> None:
 
 
 def give_way(job: Job, kinds: Iterable[str]) -> None:
-    """Requeue a running job behind any due jobs of these kinds."""
+    """Requeue a running job behind any due jobs of these kinds, or behind another council."""
     with job.office.connect() as connection:
         now = queue_time(connection)
         # Some periodic job is nearly always just due, and a free thread takes it in a moment.
         waits = jobs.c.periodic.is_(None) | (jobs.c.due_at <= now - 2 * SECOND)
         others_due = connection.scalar(_next_due(kinds, now).where(waits)) is not None
-    if others_due:
+    if others_due or job.slot_is_wanted():
         run_again(job, 0)
 
 

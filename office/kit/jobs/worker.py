@@ -5,67 +5,91 @@ from __future__ import annotations
 import logging
 from contextlib import contextmanager
 from threading import Event, Lock, Thread
+from time import monotonic
 from typing import TYPE_CHECKING
 
+from sqlalchemy import func, select
 from sqlalchemy.exc import SQLAlchemyError
 
-from office.kit.jobs import queue
+from db.engine import write
+from office.kit.database.tables import changes
+from office.kit.jobs import queue, wake
 from office.kit.jobs.attempt import Attempt
 from office.kit.jobs.kinds import Outcome
-from office.kit.stored_settings.store import read_rows, with_stored
+from office.kit.jobs.slots import take_slot
+from office.kit.jobs.tables import jobs
+from office.kit.stored_settings.store import current_settings
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
+    from collections.abc import Callable, Collection, Iterable, Iterator
 
-    from sqlalchemy import Engine
+    from sqlalchemy import Connection, Engine
 
     from hub.settings import Settings
     from office.kit.jobs.kinds import JobKind
+    from office.kit.jobs.queue import JobRow
+    from office.kit.jobs.slots import Slot
 
 log = logging.getLogger(__name__)
 
 THREADS = 2  # so that one long job does not hold up every short one
 POLL_SECONDS = 0.5
 RENEW_SECONDS = 5.0
+MAX_PASSES = 5
+NO_SLOTS_SECONDS = 60.0  # without the province's server, after which `serve_until_idle` gives up
+_NEWEST = select(*(select(func.max(table.c.id)).scalar_subquery() for table in (changes, jobs)))
 
 
 class Worker:
-    """Runs jobs of these kinds; any number of workers may share a database."""
+    """Runs jobs of these kinds; any number of workers may share a database.
+
+    On a province's server, heavy jobs have a thread of their own. It waits for a slot before it
+    claims one, so waiting costs a job no attempt and holds up no light job.
+    """
 
     def __init__(self, office: Engine, settings: Settings, kinds: Iterable[JobKind]) -> None:
         self._office = office
         self._settings = settings
         self._kinds = {kind.name: kind for kind in kinds}
+        self._deferred: set[str] = set()  # kinds whose next run needs a slot
         self._running: set[Attempt] = set()
         self._claiming = Lock()  # so that shutdown also releases a job being claimed
+        self._resting = Event()  # a thread has run out of work
+        self._no_slots_since: float | None = None
         self.stopping = Event()
 
     def run_due(self) -> int:
         """Run jobs in this thread until none is due; return how many attempts were made."""
         count = 0
-        while attempt := self._begin():
-            try:
-                attempt.run()
-            finally:
-                self._running.discard(attempt)
+        while self._run_next(lambda: self._kinds):
             count += 1
         return count
 
     def serve(self) -> bool:
         """Run until `stopping` is set. Return False if a job is stuck: the process must exit."""
-        threads = [Thread(target=self._work, daemon=True) for _ in range(THREADS)]
-        for thread in threads:
-            thread.start()
+        threads = self._start_threads(self.stopping)
         healthy = True
         while healthy and not self.stopping.wait(RENEW_SECONDS):
             healthy = self.renew_leases() and all(thread.is_alive() for thread in threads)
-        self.stopping.set()
-        with self._claiming:
-            unfinished = self._running.copy()
-        for attempt in unfinished:
-            with _log_database_errors():
-                attempt.release()
+        self._stop()
         return healthy
+
+    def serve_until_idle(self, prepare: Callable[[Connection], None] = lambda _: None) -> bool:
+        """Do all that a sleeping council has to do now. Return False if that was not possible.
+
+        One job's result may be another's work, so a pass that changed anything is repeated.
+        `prepare` is called in the transaction that begins each pass.
+        """
+        try:
+            for _ in range(MAX_PASSES):
+                newest = self._begin_pass(prepare)
+                if not self._finish_pass():
+                    return False
+                if self.stopping.is_set() or not self._needs_pass(newest):
+                    break
+            return True
+        finally:
+            self._stop()
 
     def renew_leases(self) -> bool:
         """Renew the running jobs' leases. Return False if one is stuck: threads can't be killed."""
@@ -78,30 +102,140 @@ class Worker:
                 attempt.renew()
         return True
 
-    def _work(self) -> None:
+    def _begin_pass(self, prepare: Callable[[Connection], None]) -> object:
+        with write(self._office) as connection:
+            now = queue.queue_time(connection)
+            queue.schedule(connection, self._kinds.values(), now)
+            wake.bring_forward(connection, self._kinds, now)
+            prepare(connection)
+            return connection.execute(_NEWEST).one()
+
+    def _finish_pass(self) -> bool:
+        finished = Event()
+        threads = self._start_threads(finished)
+        healthy, renewed_at = True, monotonic()
+        try:
+            while healthy and not (self.stopping.is_set() or self._is_idle()):
+                self._resting.wait(POLL_SECONDS)
+                self._resting.clear()
+                if monotonic() - renewed_at >= RENEW_SECONDS:
+                    renewed_at = monotonic()
+                    alive = all(thread.is_alive() for thread in threads)
+                    healthy = self.renew_leases() and alive and not self._is_cut_off()
+        finally:
+            finished.set()
+        return healthy
+
+    def _needs_pass(self, newest: object) -> bool:
+        with self._office.connect() as connection:
+            now = queue.queue_time(connection)
+            if connection.execute(_NEWEST).one() != newest:
+                return True
+        needed_at = wake.next_needed(self._office, self._settings, self._kinds, now)
+        return needed_at is not None and needed_at <= now
+
+    def _is_idle(self) -> bool:
+        with self._claiming:
+            return not (self._running or self._is_due(self._kinds))
+
+    def _is_cut_off(self) -> bool:
+        since = self._no_slots_since
+        return since is not None and monotonic() - since > NO_SLOTS_SECONDS
+
+    def _stop(self) -> None:
+        self.stopping.set()
+        with self._claiming:
+            unfinished = self._running.copy()
+        for attempt in unfinished:
+            with _log_database_errors():
+                attempt.release()
+
+    def _start_threads(self, finished: Event) -> list[Thread]:
+        steps: list[Callable[[], object]] = [self.run_due] * THREADS
+        if self._settings.on_province_server:
+            steps = [*[self._run_light] * THREADS, self._run_heavy]
+        threads = [Thread(target=self._work, args=(step, finished), daemon=True) for step in steps]
+        for thread in threads:
+            thread.start()
+        return threads
+
+    def _work(self, step: Callable[[], object], finished: Event) -> None:
         pause = 0.0
-        while not self.stopping.wait(pause):
+        while not finished.wait(pause):
             pause = RENEW_SECONDS
             with _log_database_errors():
-                self.run_due()
+                step()
                 pause = POLL_SECONDS
+            self._resting.set()
 
-    def _begin(self) -> Attempt | None:
-        with self._claiming:
-            if attempt := None if self.stopping.is_set() else self._claim():
-                self._running.add(attempt)
-            return attempt
+    def _run_light(self) -> None:
+        while self._run_next(self._light_kinds, defer=self._deferred.add):
+            pass
 
-    def _claim(self) -> Attempt | None:
+    def _run_heavy(self) -> None:
+        """Queue anew for each job, behind the councils that have come meanwhile."""
+        try:
+            while self._needs_slot():
+                self._run_in_slot()
+        except OSError:
+            if self._no_slots_since is None:
+                log.warning("the province's server gives no slot for heavy jobs")
+                self._no_slots_since = monotonic()
+        else:
+            self._no_slots_since = None
+
+    def _run_in_slot(self) -> None:
+        with take_slot(self._settings, self._keeps_waiting) as slot:
+            self._no_slots_since = None
+            if slot:
+                self._run_next(self._heavy_kinds, slot=slot)
+
+    def _keeps_waiting(self) -> bool:
+        self._no_slots_since = None  # the server has taken us into its queue
+        return self._needs_slot()
+
+    def _needs_slot(self) -> bool:
+        return not self.stopping.is_set() and self._is_due(self._heavy_kinds())
+
+    def _heavy_kinds(self) -> set[str]:
+        return {name for name, kind in self._kinds.items() if kind.heavy} | self._deferred
+
+    def _light_kinds(self) -> set[str]:
+        return self._kinds.keys() - self._heavy_kinds()
+
+    def _is_due(self, kinds: Iterable[str]) -> bool:
         with self._office.connect() as connection:  # polling takes no write lock
-            if not queue.is_due(connection, self._kinds, queue.queue_time(connection)):
-                return None
-            settings = with_stored(self._settings, read_rows(connection))
+            return queue.is_due(connection, kinds, queue.queue_time(connection))
+
+    def _run_next(
+        self,
+        kinds: Callable[[], Collection[str]],
+        slot: Slot | None = None,
+        defer: Callable[[str], None] | None = None,
+    ) -> bool:
+        """Make one attempt; False if no job is due."""
+        with self._claiming:
+            if self.stopping.is_set() or not (claimed := self._claim(kinds())):
+                return False
+            settings, row = claimed
+            self._deferred.discard(row.kind)
+            attempt = Attempt(self._office, settings, self._kinds[row.kind], row, slot, defer)
+            self._running.add(attempt)
+        try:
+            attempt.run()
+        finally:
+            self._running.discard(attempt)
+        return True
+
+    def _claim(self, kinds: Collection[str]) -> tuple[Settings, JobRow] | None:
+        if not self._is_due(kinds):
+            return None
+        settings = current_settings(self._office, self._settings)
         with self._office.begin() as connection:
             now = queue.queue_time(connection)
             queue.postpone_after_clock_jump(connection, self._kinds.values(), now)
-            row = queue.claim(connection, self._kinds, now)
-        return Attempt(self._office, settings, self._kinds[row.kind], row) if row else None
+            row = queue.claim(connection, kinds, now)
+        return (settings, row) if row else None
 
 
 @contextmanager

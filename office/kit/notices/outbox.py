@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from contextlib import contextmanager, suppress
+from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
-from sqlalchemy import JSON, BigInteger, Column, ForeignKey, Integer, Row, Table, Text, select
+from sqlalchemy import JSON, BigInteger, Column, ForeignKey, Integer, Row, Table, Text, func, select
 
 from db.engine import write
 from db.tables import office
@@ -29,7 +30,7 @@ from office.kit.notices.sender import (
 from office.kit.tables.cells import format_value
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
+    from collections.abc import Iterable, Iterator, Mapping
 
     from sqlalchemy import Connection
 
@@ -53,7 +54,7 @@ def mail_table(name: str, links: Table) -> Table:
 
 
 class Outbox(Struct, frozen=True):
-    """The mails in a `mail_table`. Its slice must also call `send_waiting` from a periodic job."""
+    """The mails in a `mail_table`. Its slice must also have a periodic job: see `retry_job`."""
 
     table: Table
     job_name: str
@@ -64,6 +65,17 @@ class Outbox(Struct, frozen=True):
     @property
     def job(self) -> JobKind:
         return JobKind(self.job_name, self.send_waiting, quiet=True)
+
+    def retry_job(self, name: str, minutes: int = 15) -> JobKind:
+        """Return the periodic job that sends what the first attempt has left."""
+        every = timedelta(minutes=minutes)
+        return JobKind(name, self.send_waiting, every=every, next_run=self.next_run)
+
+    def next_run(self, connection: Connection, settings: Settings, _now: int) -> int | None:
+        """Return when the next mail is due. Without a way to send it, none is worth waking for."""
+        if not self.is_set_up(settings):
+            return None
+        return connection.scalar(select(func.min(self.table.c.next_at)))
 
     def post(
         self, connection: Connection, link: int, key: str, facts: Mapping[str, Any], now: int
@@ -110,6 +122,14 @@ class Outbox(Struct, frozen=True):
     def _update(self, job: Job, mail: Row[Any], **values: object) -> None:
         with write(job.office) as connection:
             connection.execute(self.table.update().filter_by(id=mail.id).values(values))
+
+
+def next_mail(
+    outboxes: Iterable[Outbox], connection: Connection, settings: Settings, now: int
+) -> int | None:
+    """Return the `next_run` of a job that serves several outboxes."""
+    times = (outbox.next_run(connection, settings, now) for outbox in outboxes)
+    return min((at for at in times if at is not None), default=None)
 
 
 @contextmanager

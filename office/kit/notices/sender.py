@@ -121,4 +121,5 @@ def mail_job(
         max_retry_delay=timedelta(microseconds=RETRY_INTERVAL),
         quiet=True,
         stopped=stopped,
+        needs_mail=True,
     )

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
@@ -16,7 +15,6 @@ from office.kit.changes import change
 from office.kit.council.workspace import (
     call_in_workspace,
 )
-from office.kit.jobs import Job, JobKind
 from office.kit.notices.formatting import format_notice
 from office.kit.notices.outbox import LANGUAGE, Outbox, fresh_key
 from office.outgoing.recipients import Delivery, deliveries_of, note_delivery
@@ -32,6 +30,8 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from sqlalchemy import Connection, Row
+
+    from office.kit.jobs import Job
 
 
 ANNULLED = "answering.notice_annulled"
@@ -112,4 +112,4 @@ def _note_delivered(job: Job, paper: int) -> None:
 
 OUTBOX = Outbox(mails, "answering.mailing", _send)
 # Queued jobs store this name, which dates from when the job also sent the reminders.
-MAIL_AGAIN = JobKind("answering.reminding", OUTBOX.send_waiting, every=timedelta(minutes=15))
+MAIL_AGAIN = OUTBOX.retry_job("answering.reminding")

@@ -205,7 +205,13 @@ def _sweep(job: Job) -> None:
     for workspace in (COUNCIL_WORK, DELEGATION_WORK):
         call_in_workspace(workspace, sweep, job.office)
         with suppress(ModelUnavailable):  # a failure is logged, and the next run tries again
-            call_in_workspace(workspace, sweep_by_meaning, job.office, job.settings)
+            call_in_workspace(workspace, _sweep_by_meaning, job)
+
+
+def _sweep_by_meaning(job: Job) -> None:
+    if job.settings.on_province_server and meaning.lacks_vectors(job.office, job.settings):
+        job.require_slot()
+    sweep_by_meaning(job.office, job.settings)
 
 
 SWEEP = JobKind("likeness.sweeping", _sweep, every=timedelta(seconds=20))

@@ -29,6 +29,11 @@ def has_model(settings: Settings) -> bool:
     return model_folder(settings, "similarity") is not None
 
 
+def lacks_vectors(office: Engine, settings: Settings) -> bool:
+    with office.connect() as connection:
+        return bool(vector_store.missing(connection, _model(settings), 1))
+
+
 def index_missing(office: Engine, settings: Settings, limit: int | None = None) -> int:
     """Store the vectors that are missing, and return their number."""
     model = _model(settings)

@@ -97,6 +97,6 @@ def forget(tx: Change, session: int, items: Collection[str]) -> None:
 
 DROP = JobKind("archive.dropping", _drop, attempts=30)
 PACK = {
-    part: JobKind(name, partial(_pack, part), attempts=2, timeout=timedelta(minutes=30))
+    part: JobKind(name, partial(_pack, part), attempts=2, timeout=timedelta(minutes=30), heavy=True)
     for part, name in ((Part.OPEN, "archive.packing"), (Part.WHOLE, "archive.packing_whole"))
 }

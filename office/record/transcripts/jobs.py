@@ -13,6 +13,7 @@ from hub.meeting.base import SECOND, UserError
 from hub.meeting.media.clips import MADE
 from office.kit.formats import parse_id
 from office.kit.jobs import Job, JobKind, Retry
+from office.kit.jobs.queue import run_again
 from office.ml_models.store import model_folder
 from office.places.queries import commune_names
 from office.record.loader import account_in
@@ -70,11 +71,19 @@ def write_down(job: Job) -> None:
     work = list(_allowed(job, clips))
     done = 0
     while done < len(work) and (folder := model_folder(job.settings, "speech")):
+        job.require_slot()
         with listener(job.settings) as child:
             alive = True
             while alive and done < len(work) and folder == model_folder(job.settings, "speech"):
                 alive = _write(job, child, *work[done], (done, len(work)))
                 done += 1
+                _share_slot(job)
+
+
+def _share_slot(job: Job) -> None:
+    """Unlike `give_way`, this ignores the council's own jobs: the model is slow to load again."""
+    if job.slot_is_wanted():
+        run_again(job, 0)
 
 
 def _allowed(job: Job, clips: list[Clip]) -> Iterator[tuple[Clip, Speech]]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import exists, select
@@ -11,7 +10,6 @@ from hub.catalogue import text
 from hub.meeting.base import UserError
 from office.assignments.mail import send_to_link
 from office.kit.council.workspace import COUNCIL_WORK, call_in_workspace
-from office.kit.jobs import Job, JobKind
 from office.kit.notices.formatting import format_notice
 from office.kit.notices.outbox import LANGUAGE, Outbox, fresh_key
 from office.kit.tables.cells import format_value
@@ -25,6 +23,8 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from sqlalchemy import Connection, Row
+
+    from office.kit.jobs import Job
 
     Values = Mapping[Any, Any]
 
@@ -111,4 +111,4 @@ def _deliver(job: Job, link: Row[Any], mail: Row[Any], wording: str, **facts: st
 
 
 OUTBOX = Outbox(mails, "doing.mailing", _send)
-MAIL_AGAIN = JobKind("doing.mailing_again", OUTBOX.send_waiting, every=timedelta(minutes=15))
+MAIL_AGAIN = OUTBOX.retry_job("doing.mailing_again")

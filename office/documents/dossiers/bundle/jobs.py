@@ -87,4 +87,4 @@ def _list_of_contents(order: Order, members: list[Member]) -> bytes:
     return as_xlsx(Export(text(order.language, "dossiers.title"), order.name, headings, lines))
 
 
-PACK = JobKind("dossiers.packing", _pack)
+PACK = JobKind("dossiers.packing", _pack, heavy=True)
