@@ -27,6 +27,7 @@ DUMP, HEADS, PART, UNPROVEN = ".dump", ".heads", ".part", ".unproven"
 FILES = ".files"  # lists the office's files that a copy needs
 OFFICE = ".office"  # holds the head of the office's log in a copy
 TRUSTED = ".trusted"  # holds the certificates of the authorities trusted for signatures
+EXTRAS = ".extras"  # lists the recordings of a copy that was made for a move
 INCOMPLETE = ".incomplete"  # marks a copy whose sessions are proven, but not its office
 MANIFEST = ".manifest"  # names the blocks of a copy that is still whole
 MANIFEST_BEGINS = b"nghitruong blocks 1 "
@@ -190,7 +191,7 @@ def _remove_backup(backup: Path) -> None:
     """Take its name first, so that an interrupted removal leaves no half of a backup."""
     with suppress(OSError):
         part = backup.rename(backup.with_name(backup.name + PART))
-        for end in (HEADS, FILES, OFFICE, TRUSTED, INCOMPLETE, MANIFEST):
+        for end in (HEADS, FILES, OFFICE, TRUSTED, EXTRAS, INCOMPLETE, MANIFEST):
             remove(sibling_path(backup, end))
         remove(part)
 

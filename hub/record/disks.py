@@ -62,6 +62,8 @@ def path_id(path: Path) -> str:
 
 def detect_disks(settings: Settings) -> list[Disk]:
     """Return the disks mounted under `backup_mounts`, but not the system's or the data's own."""
+    if settings.on_province_server:  # its disks hold other councils' backups
+        return []
     roots = {Path(root) for root in settings.backup_mounts}
     own = {path.stat().st_dev for path in (Path("/"), settings.data_dir) if path.exists()}
     disks = []
@@ -74,6 +76,13 @@ def detect_disks(settings: Settings) -> list[Disk]:
             if device not in own and usage.total and mount.is_dir() and _is_attached(device):
                 disks.append(Disk(mount, usage.free, usage.total))
     return disks
+
+
+def backup_folders(top: Path) -> list[Path]:
+    """Return the folders of a disk in which backups are looked for."""
+    with suppress(OSError):
+        return [top, *top.glob("*/"), *(top / FOLDER).glob("*/")]
+    return []
 
 
 def _mount_points() -> list[Path]:
@@ -91,6 +100,8 @@ def _is_attached(device: int) -> bool:
 
 
 def chosen_disk(settings: Settings) -> ChosenDisk | None:
+    if settings.on_province_server:
+        return None
     try:
         return json.decode((settings.data_dir / CHOICE_FILE).read_bytes(), type=ChosenDisk)
     except (FileNotFoundError, DecodeError):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sqlite3
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import DBAPIError
@@ -12,7 +13,7 @@ from db.box_keys import BoxName, KeyFolder
 from db.engine import LIVE_FILE, OFFICE_FILE, live_engine, read_only_engine
 from db.migrate import upgrade
 from hub import progress
-from hub.record import backups
+from hub.record import backups, disks
 from hub.record.backup_writer import SETTINGS, BackupWriteError, copy_record
 from hub.record.dump import read_back
 from hub.record.folder import RecordLocation, sessions, verify_sessions
@@ -39,6 +40,20 @@ def find_backup(source: Path) -> Path | None:
     if source.name == LIVE_FILE and (source.is_file() or backups.is_packed(source.parent)):
         return source.parent
     return source if backups.is_dump(source) else None
+
+
+def find_on_disk(top: Path) -> list[Path]:
+    """Return the newest backup of each folder on a disk, the newest first."""
+    found: list[backups.Backup] = []
+    for folder in disks.backup_folders(top):
+        with suppress(OSError):
+            found += backups.complete_backups(folder)[-1:]
+    return [backup.path for backup in sorted(found, reverse=True)]
+
+
+def has_links(backup: Path) -> bool:
+    """A link could lead to any file of this machine."""
+    return backup.resolve() != backup or any(file.is_symlink() for file in backup.glob("*"))
 
 
 @progress.step("progress.copy")

@@ -15,6 +15,7 @@ from sqlalchemy.exc import DBAPIError, SQLAlchemyError
 from db.engine import LIVE_FILE, live_engine
 from db.failover import PrimaryFinder
 from db.postgres import Connections, create_pooled_engine
+from hub.auth import keys, recovery
 from hub.auth.backups import record_backup as note_backup
 from hub.catalogue import text
 from hub.catalogue.errors import describe_os_error
@@ -62,6 +63,7 @@ def add_parser(subparsers: Subparsers) -> None:
     parser.add_argument("--max-age", type=at_least_one, metavar="HOURS", help=about)
     about = text(language, "cli.backup_make_folder")
     parser.add_argument("--make-folder", action="store_true", help=about)
+    parser.add_argument("--move", action="store_true", help=text(language, "cli.backup_move"))
 
 
 def at_least_one(raw_value: str) -> int:
@@ -78,6 +80,8 @@ def run(arguments: Namespace) -> int:
         raise CommandError("cli.backup_no_folder", to=folder)
     if arguments.max_age is not None:
         return report_age(folder, arguments.max_age, as_json=arguments.json)
+    if arguments.move:
+        check_move(arguments.data, folder)
     if not folder.is_dir():
         make_folder(folder)
     try:
@@ -91,6 +95,19 @@ def run(arguments: Namespace) -> int:
     if not arguments.json:
         print(newest(folder), file=sys.stderr)
     return status
+
+
+def check_move(data: Path, folder: Path) -> None:
+    """Stop unless the keys can go along, and the folder can be handed to this council."""
+    place_of(data)  # stops if there is no record
+    keys_dir = load_settings(data).keys_dir
+    key = keys.read_key(keys_dir) if recovery.read_code(keys_dir) else None
+    if key is None:
+        raise CommandError("cli.backup_move_no_code")
+    own = tuple(recovery.SEALED_FILE.format(known.fingerprint) for known in key.with_fallbacks)
+    sealed = folder.glob(recovery.SEALED_FILE.format("*"))
+    if any(not file.name.startswith(own) for file in sealed):
+        raise CommandError("cli.backup_move_foreign", to=folder)
 
 
 def make_folder(folder: Path) -> None:
@@ -112,7 +129,7 @@ def on_same_disk(data: Path, folder: Path) -> bool:
 def back_up(arguments: Namespace) -> int:
     """Take a copy, remove those that are too many, and tell."""
     folder: Path = arguments.to
-    proven, copy = create_backup(arguments.data, folder)
+    proven, copy = create_backup(arguments.data, folder, move=arguments.move)
     tidied = copy.tidy(arguments.keep)
     if copy.office_misfit is not None:
         status = report_mismatch(0, copy.office_misfit, as_json=arguments.json)
@@ -148,16 +165,20 @@ def print_backup(
     if arguments.json:
         return
     print(text(language, "cli.backup_taken", copy=copy.path, count=kept))
+    if arguments.move:
+        print(text(language, "cli.backup_moved", to=folder))
     if spared:
         print(text(language, "cli.backup_spared", copy=spared[-1], count=len(spared)))
-    if same_disk:
+    if same_disk and not arguments.move:
         print(text(language, "cli.backup_same_disk", to=folder))
 
 
-def create_backup(data: Path, folder: Path) -> tuple[dict[int, VerifiedSession], Copy]:
+def create_backup(
+    data: Path, folder: Path, *, move: bool = False
+) -> tuple[dict[int, VerifiedSession], Copy]:
     """Take a copy of a record that can be read; Stopped when nothing came of it."""
     place_of(data)  # stops if there is no record
-    copy = Copy(load_settings(data), folder)
+    copy = Copy(load_settings(data), folder, move=move)
     try:
         proven = copy.take(lambda heads, office: format_results(heads) + office_line(office))
     except (DBAPIError, psycopg.Error, NotReadable) as failure:

@@ -16,6 +16,7 @@ from hub.record.restore import install_record
 from hub.record.transfer import TransferError
 from hub.settings import FILE
 from nghitruong.cli.restore import fill_database, lock_folder
+from office.admin.backups import extras
 from office.admin.backups.restoring import MOUNT_FILE, REPLACE_ACCOUNTS_FILE, is_empty
 from office.admin.backups.trusted import restore_trusted
 from office.kit.database.backup import backup_store, copy_office, has_changes
@@ -71,6 +72,7 @@ def _install_rest(settings: Settings, staged: Path) -> None:
     recovery.install_keys(settings.keys_dir, key_files)
     backups.sync_to_disk([settings.keys_dir])
     restore_trusted(settings, staged)
+    extras.install(staged, settings)
     if (staged / FILE).exists():
         keys.write_private(settings.data_dir / FILE, (staged / FILE).read_bytes())
     mount = Path((staged / MOUNT_FILE).read_text("utf-8"))

@@ -26,7 +26,7 @@ from hub.record.integrity import NotReadable
 from hub.record.packing import unpacked
 from hub.record.proof import check_witness
 from hub.record.replay import VerificationError
-from hub.record.restore import find_backup, install_record, is_taken, stage
+from hub.record.restore import find_backup, find_on_disk, has_links, install_record, is_taken, stage
 from hub.record.transfer import TransferError, transfer_record
 from nghitruong.app import portal_lease
 from nghitruong.app.storage import AlreadyServed, lock
@@ -37,19 +37,23 @@ from nghitruong.cli.ownership import preserve_ownership
 from nghitruong.cli.restore_exchange import exchange_warning, has_exchanged
 from nghitruong.cli.storage_errors import not_done, unreadable
 from nghitruong.cli.verify import add_witness, print_results, report_mismatch, witness_of
+from office.admin.backups import extras
+from office.admin.backups.portable import forget_old_place, stage_settings
 from office.admin.backups.trusted import restore_trusted
 from office.kit.database import backup as office_backup
 from office.kit.database.verify import VerifiedOffice
 
 if TYPE_CHECKING:
     from argparse import Namespace
-    from collections.abc import Callable, Iterator
+    from collections.abc import Callable, Iterator, Sequence
+    from contextlib import AbstractContextManager
 
     from hub.record.backup_writer import Heads
     from hub.settings import Settings
     from nghitruong.cli import Subparsers
 
     Prepare = Callable[[Path], "Proof"]
+    BringExtras = Callable[[Settings], AbstractContextManager[None]]
 
 
 class Proof(NamedTuple):
@@ -58,6 +62,7 @@ class Proof(NamedTuple):
     sessions: Heads
     office: VerifiedOffice | None
     exchanged: bool
+    skipped_settings: Sequence[str] = ()
 
 
 def add_parser(subparsers: Subparsers) -> None:
@@ -77,15 +82,22 @@ def add_parser(subparsers: Subparsers) -> None:
 def run(arguments: Namespace) -> int:
     """Prove the backup, then put it in place; what was there before is kept, or nothing changes."""
     settings, witness = load_settings(arguments.data), witness_of(arguments)
-    copy = source_of(arguments)
-    key_files = ask_for_keys(copy) if arguments.keys else {}
+    copy, key_files = choose_source(arguments)
+    if settings.on_province_server and has_links(copy.parent.resolve() / copy.name):
+        raise CommandError("cli.restore_links", source=copy)
+    moved = settings.on_province_server or extras.latest_move(copy) is not None
+    bring = partial(bring_extras, copy, skip_damaged=arguments.damaged_office)
     try:
         with as_backup(copy, settings) if is_archive(copy) else unpacked(copy) as backup:
-            prepare = partial(stage_all, backup, witness, damaged_office=arguments.damaged_office)
+            prepare = partial(
+                stage_all, backup, witness, damaged_office=arguments.damaged_office, moved=moved
+            )
             if settings.database_url:
-                proof, aside = into_database(settings, backup, prepare), None
+                proof, aside = into_database(settings, backup, prepare, bring), None
             else:
-                proof, aside = into_folder(settings, backup, prepare, replace=arguments.replace)
+                proof, aside = into_folder(
+                    settings, backup, prepare, bring, replace=arguments.replace
+                )
             notes = (
                 []
                 if is_archive(copy)
@@ -108,33 +120,55 @@ def run(arguments: Namespace) -> int:
     return 0
 
 
-def ask_for_keys(copy: Path) -> dict[str, bytes]:
-    """Open the sealed keys. The code is no argument, which would stay in the shell's history."""
+def choose_source(arguments: Namespace) -> tuple[Path, dict[str, bytes]]:
+    """Return the backup that is meant and, with `--keys`, its keys."""
+    copies = sources_of(arguments)
+    if arguments.keys:
+        return ask_for_keys(copies)
+    if len(copies) > 1:
+        folders = ", ".join(str(copy.parent) for copy in copies)
+        raise CommandError("cli.restore_several", folders=folders)
+    return copies[0], {}
+
+
+def ask_for_keys(copies: list[Path]) -> tuple[Path, dict[str, bytes]]:
+    """Return the first backup whose keys the code opens, and those keys.
+
+    The code is no argument, which would stay in the shell's history.
+    """
     prompt = text(terminal_language(), "backups.code") + ": "
     typed = getpass(prompt) if sys.stdin.isatty() else sys.stdin.readline()
-    try:
-        return recovery.open_keys(copy.resolve().parent, recovery.parse_code(typed))
-    except UserError as error:
-        raise CommandError(error.reason, **error.values) from error
+    refusals = []
+    for copy in copies:
+        try:
+            return copy, recovery.open_keys(copy.resolve().parent, recovery.parse_code(typed))
+        except UserError as error:
+            refusals.append(error)
+    raise CommandError(refusals[0].reason, **refusals[0].values) from refusals[0]
 
 
 def finish(restored: Settings, copy: Path, whole: Path, proof: Proof) -> list[str]:
     """Put the trusted authorities back, and return what the operator has yet to see to."""
     exchanges = proof.exchanged or restored.exchanges
-    return [restore_trusted(restored, whole, copy), exchange_warning(copy) if exchanges else ""]
+    notes = [restore_trusted(restored, whole, copy), exchange_warning(copy) if exchanges else ""]
+    if names := ", ".join(proof.skipped_settings):
+        notes.append(text(terminal_language(), "backups.skipped_settings", names=names))
+    return notes
 
 
-def source_of(arguments: Namespace) -> Path:
-    """Return the backup or the archive that is meant."""
+def sources_of(arguments: Namespace) -> list[Path]:
+    """Return the backup or the archive that is named, or those in the folders of a disk."""
     source: Path = arguments.source
     if source.suffix.lower() == ".zip" and source.is_file():
         raise CommandError("archive.cli_zipped", source=source)
     copy = source if is_archive(source) else find_backup(source)
     if copy is None:
+        if copies := find_on_disk(source):
+            return copies
         raise CommandError("cli.restore_none", source=source)
     if copy.parent == source and not arguments.json:
         print_choice(copy)
-    return copy
+    return [copy]
 
 
 def print_choice(copy: Path) -> None:
@@ -149,7 +183,9 @@ def print_choice(copy: Path) -> None:
         print(message, file=sys.stderr)
 
 
-def stage_all(copy: Path, witness: list[str], folder: Path, *, damaged_office: bool) -> Proof:
+def stage_all(
+    copy: Path, witness: list[str], folder: Path, *, damaged_office: bool, moved: bool
+) -> Proof:
     """Write sessions and office into an empty folder and prove them there."""
     proven, office = stage(copy, folder), None
     try:
@@ -164,11 +200,30 @@ def stage_all(copy: Path, witness: list[str], folder: Path, *, damaged_office: b
             for file in folder.glob(f"{OFFICE_FILE}*"):
                 file.unlink()
     check_witness(proven, set(witness) - set(office.digests if office else ()))
-    return Proof(proven, office, has_exchanged(folder))
+    skipped = forget_old_place(folder) if moved and office else []
+    return Proof(proven, office, has_exchanged(folder), skipped)
+
+
+@contextmanager
+def bring_extras(copy: Path, settings: Settings, *, skip_damaged: bool) -> Iterator[None]:
+    """Verify a move's recordings before the block, and put them in place after it."""
+    if extras.latest_move(copy) is None:
+        yield
+        return
+    settings.data_dir.mkdir(mode=0o700, parents=True, exist_ok=True)
+    with TemporaryDirectory(dir=settings.data_dir, prefix=".restoring-") as folder:
+        if damaged := extras.stage(copy, settings, Path(folder)).damaged:
+            facts = {"count": len(damaged), "first": damaged[0]}
+            if not skip_damaged:
+                raise CommandError("cli.restore_extras_damaged", **facts)
+            print(text(terminal_language(), "backups.extras_damaged", **facts), file=sys.stderr)
+        yield
+        with preserve_ownership(settings.recordings_dir):
+            extras.install(Path(folder), settings)
 
 
 def into_folder(
-    settings: Settings, copy: Path, prepare: Prepare, *, replace: bool
+    settings: Settings, copy: Path, prepare: Prepare, bring: BringExtras, *, replace: bool
 ) -> tuple[Proof, Path | None]:
     """Put a backup into a data folder that nobody serves."""
     data = settings.data_dir
@@ -178,12 +233,16 @@ def into_folder(
             raise CommandError("cli.restore_taken", data=data)
         with TemporaryDirectory(dir=data, prefix=".restoring-") as staged:
             proof = prepare(Path(staged))
-            there = settings_after(settings, copy)
-            with preserve_ownership(there.files_dir):
+            # A shared server never takes the backup's settings.toml as it is.
+            given = Path(staged) if settings.on_province_server else copy
+            if settings.on_province_server and not (data / SETTINGS).exists():
+                skipped = stage_settings(settings, copy, given)
+                proof = proof._replace(skipped_settings=[*skipped, *proof.skipped_settings])
+            there = settings_after(settings, given)
+            with bring(there), preserve_ownership(there.files_dir):
                 office_backup.copy_files(office_backup.backup_store(copy), there, Path(staged))
-            aside = install_record(
-                Path(staged), copy, data
-            )  # last: a record without its files would serve
+            # Last: a record without its files would serve.
+            aside = install_record(Path(staged), given, data)
     return proof, aside
 
 
@@ -208,13 +267,14 @@ def lock_folder(data: Path) -> Iterator[None]:
         os.close(handle)
 
 
-def into_database(settings: Settings, copy: Path, prepare: Prepare) -> Proof:
+def into_database(settings: Settings, copy: Path, prepare: Prepare, bring: BringExtras) -> Proof:
     """Put a backup into a database that holds no session and no office work yet."""
     with TemporaryDirectory(prefix="nghitruong-") as folder:
         staged = Path(folder)
         proof = prepare(staged)
         try:
-            fill_database(settings, copy, staged)
+            with bring(settings):
+                fill_database(settings, copy, staged)
         except TransferError as refused:
             raise CommandError("cli.restore_database_taken") from refused
     return proof

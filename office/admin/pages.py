@@ -3,6 +3,8 @@
 from starlette.responses import Response
 
 from hub.addresses import LOOPBACK
+from hub.meeting.base import UserError
+from hub.meeting.kinds import Stage
 from hub.web.requests import MAX_FIELDS, PageRequest
 from office.accounts.reauthentication import reauthenticated
 from office.kit.roles import ADMINISTRATOR
@@ -23,6 +25,7 @@ TABS = {
     f"{PATH}/settings": "admin.tab_settings",
     f"{PATH}/log": "admin.tab_log",
 }
+OWN_PC_TABS = (MODELS_PATH, f"{PATH}/certificate")  # closed on a province's server
 # The page below `PATH` to which an error links.
 CURES = {
     "signing.untrusted": "authorities",
@@ -53,6 +56,18 @@ def admin_page(
 
 def first_tab(request: PageRequest) -> Response:
     return request.redirect(next(path for path in TABS if path in request.site.pages.rules))
+
+
+def refuse_on_province_server(request: PageRequest, reason: str) -> None:
+    """Close a page that would reach the machine, where other councils share it."""
+    if request.site.auth.settings.on_province_server:
+        raise UserError(reason)
+
+
+def is_sitting(request: PageRequest) -> bool:
+    meetings = request.site.sessions.meetings().values()
+    stages = {sitting.stage for meeting in meetings for sitting in meeting.sittings.values()}
+    return bool(stages & {Stage.OPEN, Stage.SUSPENDED})
 
 
 def is_open_demonstration(request: PageRequest) -> bool:

@@ -16,6 +16,12 @@ def back_up(job: Job) -> Outcome | None:
     return work.back_up(job)
 
 
+def move(job: Job) -> Outcome:
+    from office.admin.backups import work
+
+    return work.back_up(job, move=True)
+
+
 def try_restore(job: Job) -> Outcome:
     from office.admin.backups import work
 
@@ -23,5 +29,6 @@ def try_restore(job: Job) -> Outcome:
 
 
 HOURLY = JobKind("backups.hourly", back_up, every=timedelta(hours=1), timeout=TIMEOUT)
-BACK_UP = JobKind("backups.backing_up", back_up, attempts=2, timeout=TIMEOUT)
-TRY_RESTORE = JobKind("backups.trying", try_restore, attempts=2, timeout=TIMEOUT)
+BACK_UP = JobKind("backups.backing_up", back_up, attempts=2, timeout=TIMEOUT, heavy=True)
+MOVE = JobKind("backups.moving", move, attempts=2, timeout=TIMEOUT, heavy=True)
+TRY_RESTORE = JobKind("backups.trying", try_restore, attempts=2, timeout=TIMEOUT, heavy=True)

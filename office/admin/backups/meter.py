@@ -26,6 +26,20 @@ RESTORE: Stages = {
     "progress.files": (30, 70),
     "cli.backup_step_files": (70, 99),
 }
+MOVE: Stages = {
+    "cli.backup_step_tables": (2, 10),
+    "cli.backup_step_recheck": (10, 20),
+    "cli.backup_step_files": (20, 30),
+    "cli.backup_step_extras": (30, 90),
+    "cli.backup_step_blocks": (90, 95),
+    "cli.backup_step_pack": (95, 99),
+}
+RESTORE_ALL: Stages = {
+    **RESTORE,
+    "progress.files": (30, 50),
+    "cli.backup_step_files": (50, 75),
+    "cli.backup_step_extras": (75, 99),
+}
 
 
 class Meter:

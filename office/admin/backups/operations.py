@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import errno
+import math
 import os
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -11,6 +12,7 @@ from hub import progress
 from hub.auth import recovery
 from hub.record import backups
 from hub.record.backup_writer import (
+    BackupMismatch,
     BackupWriteError,
     copy_database,
     copy_file,
@@ -21,6 +23,7 @@ from hub.record.folder import RecordLocation
 from hub.record.integrity import NotReadable
 from hub.record.packing import lock_backups, pack_backups
 from hub.record.replay import VerificationError
+from office.admin.backups import extras
 from office.admin.backups.trusted import back_up_trusted
 from office.kit.database.backup import (
     RECHECK_SECONDS,
@@ -48,13 +51,22 @@ class Tidied(NamedTuple):
 
 
 class Copy:
-    """One backup of record and office. The sittings are copied whatever state the office is in."""
+    """One backup of record and office. The sittings are copied whatever state the office is in.
+
+    One for a `move` gets its name only when the keys and the extras are beside it.
+    """
 
     def __init__(
-        self, settings: Settings, folder: Path, recheck_seconds: float = RECHECK_SECONDS
+        self,
+        settings: Settings,
+        folder: Path,
+        recheck_seconds: float = RECHECK_SECONDS,
+        *,
+        move: bool = False,
     ) -> None:
+        self._move = move
         self._settings = settings
-        self._recheck_seconds = recheck_seconds
+        self._recheck_seconds = math.inf if move else recheck_seconds
         end = backups.DUMP if settings.database_url else ""
         self.path = folder / (backups.new_name(folder, backups.hour_now()) + end)
         self.office = VerifiedOffice()
@@ -66,9 +78,12 @@ class Copy:
         engine = read_only_engine(settings.data_dir, settings.database_url)
         record = RecordLocation(engine, settings.keys_dir)
         backups.clear_abandoned(self.path.parent)
-        return take_backup(
-            record, self.path, self._write, lambda heads: describe(heads, self.office)
-        )
+        try:
+            return take_backup(
+                record, self.path, self._write, lambda heads: describe(heads, self.office)
+            )
+        finally:
+            extras.prune(self.path.parent)  # a failed move must not leave the disk full
 
     def tidy(self, keep: int | None) -> Tidied:
         """Pack the earlier backups and, if this one is complete, keep only the newest."""
@@ -91,6 +106,7 @@ class Copy:
             return []
         if keep:
             backups.prune_backups(self.path.parent, keep, self.path, spared)
+            extras.prune(self.path.parent)
         packed = pack_backups(self.path)
         if keep and not packed.damaged:
             prune_files(self.path.parent, packed.files)
@@ -109,6 +125,10 @@ class Copy:
         except OSError as error:
             raise BackupWriteError(part.parent, error) from error
         self._add_office(part)
+        if self._move and self.office_misfit is None:
+            if not recovery.are_saved(settings.keys_dir, part.parent):
+                raise BackupMismatch(part.parent)
+            extras.back_up(settings, self.path)
         if self.office_misfit is None:  # a first attempt may have left the mark
             backups.remove(backups.sibling_path(self.path, backups.INCOMPLETE))
         else:

@@ -11,7 +11,7 @@ from hub.auth.audit import ActingUser
 from hub.meeting.base import UserError
 from hub.web.requests import PageRequest
 from office.admin.backups import restoring
-from office.admin.pages import is_open_demonstration
+from office.admin.pages import is_open_demonstration, refuse_on_province_server
 from office.kit.rendering import render
 
 STOP_SECONDS = 5.0  # the browser still has to fetch the last page's styles
@@ -60,6 +60,7 @@ def _finish(request: PageRequest) -> Response:
 
 
 def _authorize(request: PageRequest) -> ActingUser:
+    refuse_on_province_server(request, "backups.province_no_restore")
     auth = request.site.auth
     if "token" not in request.path:  # this route admits administrators only
         if is_open_demonstration(request):

@@ -4,7 +4,6 @@ This runs in a thread, because a job would store the keys in the database that i
 `nghitruong.cli.recovery` installs the result when the hub starts again.
 """
 
-import json
 import logging
 import os
 from contextlib import suppress
@@ -29,9 +28,10 @@ from hub.meeting.people import Role
 from hub.record import backups, disks
 from hub.record.folder import RecordLocation, sessions
 from hub.record.packing import unpacked
-from hub.settings import FILE, BadSettings, Settings, default_values, load
-from hub.settings_file import read_settings_file
-from office.admin.backups import meter
+from hub.record.restore import has_links
+from hub.settings import Settings
+from office.admin.backups import extras, meter
+from office.admin.backups.portable import forget_old_place, stage_settings
 from office.admin.backups.trusted import restore_trusted
 from office.admin.backups.work import explain_errors, stage_backup
 from office.kit.database.backup import backup_store, copy_files, has_changes, verify_office
@@ -42,20 +42,6 @@ log = logging.getLogger(__name__)
 MAX_LISTED = 1000
 MOUNT_FILE = "mount"
 REPLACE_ACCOUNTS_FILE = "replace-accounts"
-# By prefix. A disk must not name a program, a file, a database or an address of this machine.
-PORTABLE_SETTINGS = (
-    *("language", "smtp_", "sms_", "turn_", "loudness", "file_limit_mb", "upload_limit"),
-    *("exchange_organ_id", "exchange_url", "exchange_token", "exchange_limit_", "exchange_poll_"),
-    *("exchange_protocol", "exchange_allow_http", "exchange_system_id", "exchange_secret"),
-    *("exchange_client_id", "exchange_username", "exchange_password"),
-    *("exchange_paths", "exchange_scopes"),
-    "signing_plugin",
-    *("signing_seal_", "signing_token_", "signing_remote_", "signing_time_", "signing_long_"),
-    *("signing_smartca_", "signing_mysign_"),
-    *("totp_required", "password_length", "pin_", "free_tries", "lock_minutes", "offline_hours"),
-    *("staff_session_", "seat_session_", "display_session_", "set_up_link_hours"),
-)
-PORTABLE_SWITCHES = ("portal", "media", "broadcast")
 
 
 class Source(NamedTuple):
@@ -96,30 +82,19 @@ def find_sources(settings: Settings) -> list[Source]:
     folders = [
         _sources_in(disk.mount, folder)
         for disk in disks.detect_disks(settings)
-        for folder in _folders_on(disk.mount)
+        for folder in disks.backup_folders(disk.mount)
     ]
     newest_first = sorted(filter(None, folders), key=lambda found: found[0].at, reverse=True)
     return [source for found in newest_first for source in found[:MAX_LISTED]]
-
-
-def _folders_on(mount: Path) -> list[Path]:
-    with suppress(OSError):
-        return [mount, *mount.glob("*/"), *(mount / disks.FOLDER).glob("*/")]
-    return []
 
 
 def _sources_in(mount: Path, folder: Path) -> list[Source]:
     with suppress(OSError):
         known = reversed(backups.complete_backups(folder))
         return [
-            Source(mount, backup.path, backup.at) for backup in known if not _has_links(backup.path)
+            Source(mount, backup.path, backup.at) for backup in known if not has_links(backup.path)
         ]
     return []
-
-
-def _has_links(backup: Path) -> bool:
-    """A link could lead to any file of this machine."""
-    return backup.resolve() != backup or any(file.is_symlink() for file in backup.glob("*"))
 
 
 def unlock(sources: list[Source], code: str) -> tuple[Source, dict[str, bytes]]:
@@ -157,9 +132,10 @@ class Preparation(Thread):
         self._acting_user = acting_user
         self._folder = settings.data_dir / recovery.PREPARING
         self.source = source
-        self.meter = meter.Meter(meter.RESTORE)
+        self.meter = meter.Meter(meter.RESTORE_ALL)
         self.counts: dict[str, int] = {}
         self.skipped_settings: list[str] = []
+        self.extras = extras.Staged()
         self.administrators: dict[str, str] = {}  # names by person
         self.set_up_token = ""
         self.error: UserError | None = None
@@ -212,7 +188,10 @@ class Preparation(Thread):
         # The disk may have been pulled out while its files were copied.
         verify_office(open_store(self._settings), self._folder)
         restore_trusted(staged, backup)
-        self._stage_settings(backup)
+        self.skipped_settings = stage_settings(self._settings, backup, self._folder)
+        if extras.latest_move(self.source.path):
+            self.skipped_settings += forget_old_place(self._folder)
+        self.extras = extras.stage(self.source.path, self._settings, self._folder)
         (self._folder / MOUNT_FILE).write_bytes(bytes(self.source.mount))
         backups.sync_to_disk([*self._folder.rglob("*"), self._folder])
         return counts
@@ -242,28 +221,6 @@ class Preparation(Thread):
             engine.dispose()
         if used and used.isdisjoint(known.fingerprint for known in key.with_fallbacks):
             raise UserError("doors.recovery_other_sheet")
-
-    def _stage_settings(self, backup: Path) -> None:
-        """Add the backup's portable settings to this machine's, which win."""
-        here = read_settings_file(self._settings.data_dir / FILE, default_values())
-        try:
-            saved = read_settings_file(backup / FILE, default_values())
-            taken = {
-                name: saved[name]
-                for name in saved.keys() - here.keys()
-                if name.startswith(PORTABLE_SETTINGS) or name in PORTABLE_SWITCHES
-            }
-            self.skipped_settings = sorted(saved.keys() - taken.keys())
-            if taken:
-                lines = (
-                    f"{name} = {json.dumps(raw.value, ensure_ascii=False)}\n"
-                    for name, raw in sorted((taken | here).items())
-                )
-                (self._folder / FILE).write_text("".join(lines), encoding="utf-8")
-                load(self._folder)
-        except BadSettings:  # the hub would not start with them
-            backups.remove(self._folder / FILE)
-            self.skipped_settings = [FILE]
 
 
 _preparations: dict[Path, Preparation] = {}

@@ -10,10 +10,10 @@ from hub.auth import first_run, recovery
 from hub.meeting.base import UserError
 from hub.record import disks
 from hub.web.requests import PageRequest
-from office.admin.backups.jobs import BACK_UP, HOURLY, TRY_RESTORE
+from office.admin.backups.jobs import BACK_UP, HOURLY, MOVE, TRY_RESTORE
 from office.admin.backups.status import BACKUPS_PATH, RECOVERY_PATH, backup_status
 from office.admin.log import log_action
-from office.admin.pages import is_open_demonstration
+from office.admin.pages import is_open_demonstration, is_sitting, refuse_on_province_server
 from office.kit.jobs import JobKind, enqueue
 from office.kit.jobs.display import JobSummary, describe
 from office.kit.jobs.tables import State, jobs
@@ -24,6 +24,9 @@ SHEET_PATH = f"{RECOVERY_PATH}/sheet"
 
 def show_backups(request: PageRequest, error: UserError | None = None) -> Response:
     auth = request.site.auth
+    if auth.settings.on_province_server:
+        status = backup_status(auth.settings, auth.engine)
+        return render(request, "backups/province.html", backup=status)
     return render(
         request,
         "backups/backups.html",
@@ -38,15 +41,20 @@ def show_backups(request: PageRequest, error: UserError | None = None) -> Respon
 def show_progress(request: PageRequest) -> Response:
     """Return the live part alone. A backup may outlast the second factor's few minutes."""
     auth = request.site.auth
+    if auth.settings.on_province_server:
+        return request.redirect(BACKUPS_PATH)
     status = backup_status(auth.settings, auth.engine)
     return render(request, "backups/progress.html", backup=status, jobs=_latest_jobs(request))
 
 
 def update_backups(request: PageRequest) -> Response:
     _refuse_in_open_demonstration(request)
+    refuse_on_province_server(request, "backups.province_no_disks")
     match request.form.get("act"):
         case "back_up":
             _start(request, BACK_UP)
+        case "move":
+            return _start_move(request)
         case "try":
             _start(request, TRY_RESTORE)
         case "forget":
@@ -72,6 +80,15 @@ def _choose_disk(request: PageRequest) -> Response:
     return request.redirect(first_run.guide_or(auth, request.user.roles, BACKUPS_PATH))
 
 
+def _start_move(request: PageRequest) -> Response:
+    if not recovery.is_printed(request.site.auth.settings.keys_dir):
+        return show_backups(request, UserError("backups.move_no_sheet"))
+    if is_sitting(request):  # its recordings are growing, and a secret vote would be lost
+        return show_backups(request, UserError("backups.move_in_sitting"))
+    _start(request, MOVE)
+    return request.redirect(BACKUPS_PATH)
+
+
 def _start(request: PageRequest, kind: JobKind) -> None:
     if disks.chosen_disk(request.site.auth.settings) is None:
         raise UserError("backups.no_disk")
@@ -83,7 +100,7 @@ def _start(request: PageRequest, kind: JobKind) -> None:
 
 
 def _latest_jobs(request: PageRequest) -> list[JobSummary]:
-    own = jobs.c.kind.in_((BACK_UP.name, TRY_RESTORE.name)) & (
+    own = jobs.c.kind.in_((BACK_UP.name, MOVE.name, TRY_RESTORE.name)) & (
         jobs.c.owner == request.session.person
     )
     # Until a disk was chosen, the hourly job ended well without backing up.

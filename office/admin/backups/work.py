@@ -42,16 +42,16 @@ WAIT_SECONDS = 1800
 _backing_up = Lock()  # the worker's two threads would choose the same name
 
 
-def back_up(job: Job) -> Outcome:
+def back_up(job: Job, *, move: bool = False) -> Outcome:
     folder = _plugged_folder(job.settings)
     if not _backing_up.acquire(timeout=WAIT_SECONDS):
         raise Retry("backups.disk_failed")
     try:
         with (
             explain_errors(job.settings, "backups.record_damaged"),
-            meter.report_progress(job, meter.BACKUP),
+            meter.report_progress(job, meter.MOVE if move else meter.BACKUP),
         ):
-            return _back_up(job, folder)
+            return _back_up(job, folder, move=move)
     except Exception:
         _record(job.settings, folder, proven=False)
         raise
@@ -59,13 +59,15 @@ def back_up(job: Job) -> Outcome:
         _backing_up.release()
 
 
-def _back_up(job: Job, folder: Path) -> Outcome:
-    copy = Copy(job.settings, folder, math.inf if job.owner else RECHECK_SECONDS)
+def _back_up(job: Job, folder: Path, *, move: bool) -> Outcome:
+    copy = Copy(job.settings, folder, math.inf if job.owner else RECHECK_SECONDS, move=move)
     copy.take(_format_heads)
     tidied = copy.tidy(KEEP)
     if failure := copy.office_misfit or tidied.error:
         raise failure
     _record(job.settings, folder, proven=True)
+    if move:
+        return Outcome("backups.moved")
     if tidied.damaged:
         return Outcome("backups.done_damaged", {"count": len(tidied.damaged)})
     return Outcome("backups.done")

@@ -1,0 +1,244 @@
+"""What only a backup for a move holds: above all, the recordings and their clips.
+
+The backups of a folder share these files, named by digest. Each has its own list of them.
+"""
+
+from __future__ import annotations
+
+import errno
+import hashlib
+import os
+import shutil
+from contextlib import suppress
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, NamedTuple
+
+from msgspec import DecodeError, Meta, Struct, json
+
+from hub import progress
+from hub.record import backups
+from hub.record.backup_writer import BackupMismatch, BackupWriteError
+from office.kit.zalo.tokens import PENDING_FILE
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Sequence
+
+    from hub.settings import Settings
+
+SHARED = "nghitruong.extras"
+STAGED = "extras"  # in the folder where a restore is prepared
+RESERVED_BYTES = 1 << 20  # for the sidecar files written after a backup is verified
+
+
+class Extra(Struct, frozen=True):
+    name: str  # begins with one of the `_places`
+    digest: Annotated[str, Meta(pattern=r"^[0-9a-f]{64}\Z")]
+    size: Annotated[int, Meta(ge=0)]
+    modified_ns: Annotated[int, Meta(ge=0, le=(1 << 63) - 1)]
+
+
+class Staged(NamedTuple):
+    files: int = 0
+    damaged: Sequence[str] = ()
+
+
+def latest_move(backup: Path) -> Path | None:
+    """Return the backup whose extras go with this one: hourly backups may follow a move's."""
+    backup = backup.resolve()
+    if not (backup.parent / SHARED).exists():
+        return backup if _is_move(backup) else None
+    paths = [known.path for known in backups.list_backups(backup.parent)]
+    earlier = paths[: paths.index(backup)] if backup in paths else []
+    return next(filter(_is_move, [backup, *reversed(earlier)]), None)
+
+
+def back_up(settings: Settings, backup: Path) -> None:
+    """Copy the files that the backup's folder lacks, read them back, and list them all."""
+    store = backup.parent / SHARED
+    try:
+        files = _find_files(settings)
+        store.mkdir(mode=0o700, exist_ok=True)
+        sizes = {name: file.stat().st_size for name, file in files.items()}
+        stored = sum(file.stat().st_size for file in store.iterdir())
+        _require_space(store, sum(sizes.values()) - stored + RESERVED_BYTES)
+        extras = [_store(name, files[name], store) for name in _track(sizes)]
+        _list_path(backup).write_bytes(json.encode(extras))
+        backups.sync_to_disk([store, _list_path(backup)])
+        if _read_list(backup) != extras:
+            raise BackupMismatch(backup.parent)
+    except DecodeError as error:
+        raise BackupMismatch(backup.parent) from error
+    except OSError as error:
+        raise BackupWriteError(backup.parent, error) from error
+
+
+def prune(folder: Path) -> None:
+    """Delete the files that no backup lists, unless one is in progress or a list is damaged."""
+    with suppress(OSError, DecodeError):
+        stored = list((folder / SHARED).iterdir())
+        if any(folder.glob(f"nghitruong-*{backups.PART}")):
+            return
+        moves = filter(_is_move, (backup.path for backup in backups.list_backups(folder)))
+        listed = {extra.digest for move in moves for extra in _read_list(move)}
+        for file in stored:
+            if file.name not in listed:
+                backups.remove(file)
+
+
+def stage(backup: Path, settings: Settings, folder: Path) -> Staged:
+    """Copy the intact files that this installation lacks into a folder, for `install`."""
+    move = latest_move(backup)
+    if move is None:
+        return Staged()
+    try:
+        extras = {extra.name: extra for extra in _read_list(move)}
+    except (OSError, DecodeError):
+        return Staged(0, [_list_path(move).name])
+    targets = {name: _target(settings, name) for name in extras}
+    damaged = [name for name, target in targets.items() if target is None]
+    try:
+        missing = (name for name, target in targets.items() if target and not target.exists())
+        sizes = {name: extras[name].size for name in missing}
+        _require_space(folder, sum(sizes.values()) + (settings.files_spare_mb << 20))
+        store = move.parent / SHARED
+        damaged += [
+            name
+            for name in _track(sizes)
+            if not _fetch(extras[name], store, folder / STAGED / name)
+        ]
+    except OSError as error:
+        raise BackupWriteError(folder.parent, error) from error
+    return Staged(len(extras) - len(damaged), damaged)
+
+
+def install(folder: Path, settings: Settings) -> None:
+    """Put staged files in place. It replaces none, and can be repeated after a power cut."""
+    changed: set[Path] = set()
+    for name, file in _files_below(folder / STAGED).items():
+        target = _target(settings, name)
+        if target and not target.exists():
+            target.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+            _move(file, target)
+            changed.update(target.parents[: len(Path(name).parts)])
+    backups.sync_to_disk(changed)
+
+
+def _places(settings: Settings) -> dict[str, Path]:
+    """The rest of a data folder is in every backup, is made again, or belongs to the machine."""
+    return {"recordings": settings.recordings_dir, PENDING_FILE: settings.data_dir / PENDING_FILE}
+
+
+def _target(settings: Settings, name: str) -> Path | None:
+    """Return where a file belongs. A list on somebody's disk must lead nowhere else."""
+    first, *rest = name.split("/")
+    place = _places(settings).get(first)
+    if place is None or "\0" in name or {"", ".", ".."} & set(rest):
+        return None
+    return place.joinpath(*rest) if bool(rest) != (first == PENDING_FILE) else None
+
+
+def _find_files(settings: Settings) -> dict[str, Path]:
+    found = {}
+    for name, place in _places(settings).items():
+        if place.is_file():
+            found[name] = place
+        found |= {f"{name}/{below}": file for below, file in _files_below(place).items()}
+    return found
+
+
+def _files_below(folder: Path) -> dict[str, Path]:
+    """Return the regular files by relative name. A folder that can't be read is an error."""
+    found = {}
+    for entry in sorted(folder.iterdir()) if folder.is_dir() else ():
+        if entry.is_symlink() or entry.name == "lost+found":
+            continue
+        if entry.is_file():
+            found[entry.name] = entry
+        found |= {f"{entry.name}/{name}": file for name, file in _files_below(entry).items()}
+    return found
+
+
+def _list_path(backup: Path) -> Path:
+    return backups.sibling_path(backup.resolve(), backups.EXTRAS)
+
+
+def _is_move(backup: Path) -> bool:
+    return _list_path(backup).is_file()
+
+
+def _read_list(backup: Path) -> list[Extra]:
+    text = _list_path(backup).read_text("utf-8", "replace")
+    return json.decode(text, type=list[Extra])
+
+
+def _track(sizes: dict[str, int]) -> Iterator[str]:
+    """Count megabytes. Each file is a step, so that a cancelled job ends at the next one."""
+    done = 0
+    total = sum(sizes.values())
+    for name, size in sizes.items():
+        with progress.step("cli.backup_step_extras") as step:
+            step.update(done >> 20, total >> 20)
+            yield name
+        done += size
+
+
+def _require_space(folder: Path, size: int) -> None:
+    if shutil.disk_usage(folder).free < size:
+        raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
+
+
+def _digest(file: Path) -> str:
+    with file.open("rb") as stream:
+        return hashlib.file_digest(stream, "sha256").hexdigest()
+
+
+def _store(name: str, source: Path, store: Path) -> Extra:
+    stat = source.stat()
+    extra = Extra(name, _digest(source), stat.st_size, max(stat.st_mtime_ns, 0))
+    target = store / extra.digest
+    if not _is_intact(target, extra):
+        shutil.copyfile(source, target)
+        backups.sync_to_disk([target])
+        if not _is_intact(target, extra):
+            raise BackupMismatch(store.parent)
+    return extra
+
+
+def _is_intact(file: Path, extra: Extra) -> bool:
+    with suppress(OSError):
+        return _has_size(file, extra.size) and _digest(file) == extra.digest
+    return False
+
+
+def _has_size(file: Path, size: int) -> bool:
+    return file.is_file() and file.stat().st_size == size
+
+
+def _fetch(extra: Extra, store: Path, target: Path) -> bool:
+    """Copy a file and return whether it is intact. Only a lack of space is raised."""
+    source = store / extra.digest
+    try:
+        if _has_size(source, extra.size):
+            target.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+            shutil.copyfile(source, target)
+            os.utime(target, ns=(extra.modified_ns, extra.modified_ns))
+            backups.sync_to_disk([target])
+    except OSError as error:
+        if error.errno in (errno.ENOSPC, errno.EDQUOT):
+            raise
+    if _is_intact(target, extra):
+        return True
+    backups.remove(target)
+    return False
+
+
+def _move(file: Path, target: Path) -> None:
+    try:
+        file.rename(target)
+    except OSError as error:
+        if error.errno != errno.EXDEV:
+            raise
+        part = target.with_name(target.name + backups.PART)  # recordings may have their own disk
+        shutil.copy2(file, part)
+        backups.sync_to_disk([part])
+        part.rename(target)
