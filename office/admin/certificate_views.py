@@ -12,11 +12,10 @@ from hub.auth.installed_certificate import FILE, load_installed
 from hub.auth.keys import BadKey, write_private
 from hub.catalogue.errors import describe_os_error
 from hub.meeting.base import UserError
-from hub.meeting.kinds import Stage
 from hub.web.links import qr_data_uri
 from hub.web.requests import PageRequest
 from office.admin.log import log_action
-from office.admin.pages import PATH
+from office.admin.pages import PATH, is_sitting, refuse_on_province_server
 from office.admin.uploads import uploaded_files
 from office.kit.processes import apart
 from office.kit.rendering import render
@@ -28,6 +27,7 @@ MAX_HOST_LENGTH = 253
 def show(request: PageRequest, error: UserError | None = None) -> Response:
     from office.admin.server_certificate import summarize
 
+    refuse_on_province_server(request, "admin.province_certificate")
     folder = request.site.auth.settings.keys_dir
     installed = load_installed(folder)
     link = f"{request.origin}/certificate"
@@ -50,6 +50,7 @@ def show(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def change(request: PageRequest) -> Response:
+    refuse_on_province_server(request, "admin.province_certificate")
     actions = {"renew": _renew, "install": _install, "remove": _remove}
     action = or_404(actions.get(request.form.get("action", "")))
     try:
@@ -105,9 +106,7 @@ def _install(request: PageRequest) -> None:
 
 def _refuse_during_sitting(request: PageRequest) -> None:
     """A tablet that does not trust the new issuer could not reconnect."""
-    meetings = request.site.sessions.meetings().values()
-    stages = {sitting.stage for meeting in meetings for sitting in meeting.sittings.values()}
-    if stages & {Stage.OPEN, Stage.SUSPENDED}:
+    if is_sitting(request):
         raise UserError("admin.certificate_in_sitting")
 
 

@@ -9,7 +9,15 @@ from office.admin import (
     settings_views,
     zalo_views,
 )
-from office.admin.pages import CONNECTIONS_PATH, CURES, PATH, TABS, admin_page, first_tab
+from office.admin.pages import (
+    CONNECTIONS_PATH,
+    CURES,
+    OWN_PC_TABS,
+    PATH,
+    TABS,
+    admin_page,
+    first_tab,
+)
 from office.kit.roles import ADMINISTRATOR
 from office.kit.slice import Area, Entry, Page, Slice
 
@@ -33,6 +41,6 @@ SLICE = Slice(
     ],
     entries=[Entry(Area.SETTINGS, "admin.title", PATH)],
     connections=[mail_views.CONNECTION, zalo_views.CONNECTION],
-    for_macros={"admin_tabs": TABS, "admin_cures": CURES},
+    for_macros={"admin_tabs": TABS, "admin_cures": CURES, "admin_own_pc_tabs": OWN_PC_TABS},
     manual="administrator",
 )

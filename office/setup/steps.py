@@ -23,11 +23,12 @@ def load_steps(request: PageRequest) -> list[Step]:
     """Return the steps in order. The chair comes last, and may take over this browser."""
     settings = request.site.auth.settings
     disk = disks.chosen_disk(settings)
+    backup = Step("backup", disk is not None, BACKUPS_PATH, disk.name if disk else "")
     *preparing, chair = _session_steps(request)
     return [
         *_council_steps(request),
         *preparing,
-        Step("backup", disk is not None, BACKUPS_PATH, disk.name if disk else ""),
+        *([] if settings.on_province_server else [backup]),
         Step("recovery", recovery.is_printed(settings.keys_dir), RECOVERY_PATH),
         chair,
     ]

@@ -39,6 +39,7 @@ from office.kit.council.store import load_profile
 from office.kit.database.migrate import applied_migrations, find_migrations
 from office.kit.files.availability import is_available, is_writable, nearest_existing
 from office.kit.files.maintenance import is_used
+from office.kit.files.quota import used_mb
 from office.kit.files.store import open_store
 from office.kit.files.tables import files
 from office.kit.jobs.queue import queue_time
@@ -52,16 +53,20 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Engine, Row
 
+    from hub.auth.backups import Backups
     from hub.settings import Settings
     from office.admin.health.installation import Installation
 
 CERTIFICATE_PATH = "/office/admin/certificate"
 HOUR = 60 * MINUTE
 MAX_BACKUP_AGE = 26 * HOUR  # a daily backup passes too
+MAX_PROVINCE_BACKUP_AGE = 50 * HOUR  # an idle council is backed up only about daily
 MARGIN_MB = 256  # so that the alert comes before uploads and recordings stop
+QUOTA_WARNING_PERCENT = 90
 EXPIRY_NOTICE = certificates.RENEW_BEFORE / 2
 MAX_OUTAGE = 15 * MINUTE  # of a connection; a shorter one is only a warning
 TRIAL = Finding(Status.UNUSED, "trial")
+PROVINCE = Finding(Status.UNUSED, "province")
 
 
 def check_settings(installation: Installation) -> Iterator[Finding]:
@@ -139,6 +144,16 @@ def check_disk(installation: Installation) -> Iterator[Finding]:
     yield from (_free_space(*disk) for disk in disks.values())
     if not settings.database_url and (kind := network_share_type(settings.data_dir)):
         yield warning("disk_share", kind=kind)
+    if settings.quota_mb:
+        yield _quota(used_mb(settings), settings.quota_mb)
+
+
+def _quota(used: int, quota: int) -> Finding:
+    if used >= quota:
+        return problem("quota_full", used=used, quota=quota)
+    if 100 * used >= QUOTA_WARNING_PERCENT * quota:
+        return warning("quota_low", used=used, quota=quota)
+    return ok("quota_ok", used=used, quota=quota)
 
 
 def _free_space(folder: Path, spare_mb: int) -> Finding:
@@ -181,7 +196,9 @@ def check_backup(installation: Installation) -> Iterator[Finding]:
         return
     status = backup_status(installation.settings, installation.live)
     last = status.last
-    if status.disk and not status.plugged:
+    if installation.settings.on_province_server:
+        yield _province_backup(installation, last)
+    elif status.disk and not status.plugged:
         yield problem("backup_unplugged", BACKUPS_PATH, disk=status.disk.name)
     elif last.failed:
         yield problem("backup_failed", BACKUPS_PATH)
@@ -197,6 +214,18 @@ def check_backup(installation: Installation) -> Iterator[Finding]:
         yield warning("backup_same_disk", BACKUPS_PATH, time=_format_time(last.at))
     else:
         yield ok("backup_ok", time=_format_time(last.at))
+
+
+def _province_backup(installation: Installation, last: Backups) -> Finding:
+    if last.failed:
+        return problem("backup_failed")
+    if last.at is None:
+        pending = Finding(Status.UNUSED, "backup_pending")
+        return pending if installation.is_new() else problem("backup_none")
+    if installation.now - last.at > MAX_PROVINCE_BACKUP_AGE:
+        hours = (installation.now - last.at) // HOUR
+        return problem("backup_old", time=_format_time(last.at), hours=hours)
+    return ok("backup_ok", time=_format_time(last.at))
 
 
 def _backs_up_to_own_disk(installation: Installation) -> bool:
@@ -233,6 +262,8 @@ def check_keys(installation: Installation) -> Iterator[Finding]:
 
 def _saved_keys(installation: Installation) -> Finding:
     status = backup_status(installation.settings, installation.live)
+    if installation.settings.on_province_server:  # the province's own code opens its backups
+        return ok("keys_printed") if status.printed else warning("keys_no_sheet", RECOVERY_PATH)
     if not status.printed:
         return (warning if installation.is_new() else problem)("keys_unprinted", RECOVERY_PATH)
     if status.disk and not status.plugged:
@@ -347,6 +378,8 @@ def check_certificate(installation: Installation) -> Iterator[Finding]:
     settings = installation.settings
     if installation.is_trial():
         yield TRIAL
+    elif settings.on_province_server:
+        yield PROVINCE
     elif settings.own_certificate:
         yield _own_certificate(installation)
         if (settings.keys_dir / installed_certificate.FILE).exists():
@@ -385,6 +418,9 @@ def _uploaded_certificate(installation: Installation) -> Finding:
 def check_ports(installation: Installation) -> Iterator[Finding]:
     """The caller adds the ports that are taken: only it knows whether they are its own."""
     settings = installation.settings
+    if settings.on_province_server:
+        yield PROVINCE
+        return
     if is_missing_address(settings.host):
         yield problem("address_missing", host=settings.host)
     if settings.portal == "serve" and settings.portal_port == settings.port:

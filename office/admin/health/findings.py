@@ -28,6 +28,7 @@ class Finding(Struct, frozen=True):
     values: dict[str, str | int] = {}
     link: str = ""  # the page that fixes it
     command: str = ""  # what a technician types
+    for_province: bool = False  # only the technician of the shared server can fix it
 
     @property
     def is_bad(self) -> bool:
@@ -37,7 +38,8 @@ class Finding(Struct, frozen=True):
         return self._translate(language, f"health.{self.code}")
 
     def cure(self, language: str) -> str:
-        return self._translate(language, f"health.{self.code}_cure")
+        key = "health.tell_province" if self.for_province else f"health.{self.code}_cure"
+        return self._translate(language, key)
 
     def _translate(self, language: str, key: str) -> str:
         """Tolerate missing words, because another version may have stored the finding."""

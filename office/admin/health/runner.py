@@ -8,6 +8,7 @@ from threading import Lock, Thread
 from time import monotonic
 from typing import TYPE_CHECKING
 
+from msgspec.structs import replace
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.catalogue import text
@@ -16,6 +17,7 @@ from hub.meeting.sitting.hours import clock_shape
 from office.admin.health.checks import CHECKS, clock_problem, damaged_database
 from office.admin.health.findings import SKIPPED, Finding, Report, problem
 from office.admin.health.installation import Installation
+from office.admin.pages import OWN_PC_TABS
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Iterator
@@ -23,6 +25,8 @@ if TYPE_CHECKING:
     from hub.web.users import Site
 
 TIMEOUT = 25.0  # seconds, for all checks
+# On a province's server, these are all that a council can fix itself. By prefix.
+COUNCIL_CURES = ("connection_", "mail_", "keys_no_sheet", "quota_")
 _running = {name: Lock() for name in CHECKS}  # a dead disk keeps at most one thread per check
 
 
@@ -58,7 +62,16 @@ def run_checks(
 def check_site(site: Site, language: str, names: Collection[str] = CHECKS) -> Report:
     """Check a running hub from the inside."""
     with closing(installation_of(site, language)) as installation:
-        return run_checks(installation, names, _observed(site, language))
+        report = run_checks(installation, names, _observed(site, language))
+    if site.auth.settings.on_province_server:
+        return {name: [*map(_without_shell, findings)] for name, findings in report.items()}
+    return report
+
+
+def _without_shell(finding: Finding) -> Finding:
+    if finding.is_bad and not finding.code.startswith(COUNCIL_CURES):
+        return replace(finding, link="", command="", for_province=True)
+    return replace(finding, link="") if finding.link in OWN_PC_TABS else finding
 
 
 def installation_of(site: Site, language: str) -> Installation:

@@ -13,7 +13,7 @@ from hub.web.download import download, safe_name
 from office.accounts.reauthentication import is_confirmed
 from office.admin.log import log_action
 from office.admin.models.jobs import DOWNLOAD, RECEIVE
-from office.admin.pages import MODELS_PATH, is_open_demonstration
+from office.admin.pages import MODELS_PATH, is_open_demonstration, refuse_on_province_server
 from office.kit.files.attachments import pending_uploads
 from office.kit.files.uploads import error_response, start_upload
 from office.kit.jobs import enqueue
@@ -33,6 +33,7 @@ if TYPE_CHECKING:
 
 
 def show(request: PageRequest, error: UserError | None = None) -> Response:
+    refuse_on_province_server(request, "models.province")
     return render(
         request,
         "models/index.html",
@@ -134,6 +135,7 @@ def remove(request: PageRequest) -> Response:
 
 
 def _purpose(request: PageRequest) -> str:
+    refuse_on_province_server(request, "models.province")
     if request.path["purpose"] not in PURPOSES:
         raise UserError("doors.no_page")
     return request.path["purpose"]

@@ -14,5 +14,7 @@ SLICE = Slice(
         Page("/office/rehearsal/progress", OPERATORS, get=rehearsal.progress),
         Page("/office/rehearsal/report", OPERATORS, get=rehearsal.report),
     ],
-    entries=[Entry(Area.PREPARE, "doors.rehearsal", "/office/rehearsal")],
+    entries=[
+        Entry(Area.PREPARE, "doors.rehearsal", "/office/rehearsal", shown=views.has_own_machine)
+    ],
 )

@@ -32,6 +32,7 @@ class RehearsalPages:
 
     def front(self, request: PageRequest, refusal: UserError | None = None) -> Response:
         """Show the rehearsal under way, or the last verdict and the key for another."""
+        _refuse_on_province_server(request)
         rehearsal_status = self._rehearsals.standing(request.site.auth.settings)
         return render(
             request,
@@ -45,6 +46,7 @@ class RehearsalPages:
 
     def start(self, request: PageRequest) -> Response:
         """Start one; never beside a real sitting, whose machine it would load."""
+        _refuse_on_province_server(request)
         try:
             _refuse_beside_a_sitting(request)
             port, tablets = (
@@ -79,6 +81,15 @@ class RehearsalPages:
             raise UserError("doors.no_page")
         name = "bao-cao-dien-tap.pdf" if request.user.language == "vi" else "rehearsal.pdf"
         return download(request, file, name)
+
+
+def has_own_machine(request: PageRequest) -> bool:
+    return not request.site.auth.settings.on_province_server
+
+
+def _refuse_on_province_server(request: PageRequest) -> None:
+    if not has_own_machine(request):
+        raise UserError("office.rehearsal_province")
 
 
 def _refuse_beside_a_sitting(request: PageRequest) -> None:
