@@ -9,11 +9,14 @@ from sqlalchemy import func, select
 
 from db.engine import chunked, write
 from hub.meeting.base import SECOND, UserError
+from office.documents.pipeline.erasure import HUB
 from office.exchange.edxml.messages import ORGAN_ID
+from office.exchange.levels import Relation, add_to_directory, relation_of, web_address
 from office.exchange.organs.directory import search_terms, search_text
 from office.exchange.organs.tables import organs
 from office.exchange.outbox import fault_of, note_link
 from office.exchange.tables import link, listed
+from office.kit.changes import change
 from office.kit.jobs import JobKind, Outcome, enqueue
 from office.kit.tables.cells import tidy
 
@@ -22,6 +25,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection, Row
 
+    from office.exchange.ends.folder import FolderEnd
     from office.exchange.ends.port import Agency, End
     from office.kit.jobs import Job
 
@@ -86,6 +90,18 @@ def schedule_refresh(connection: Connection, now: int) -> None:
         enqueue(connection, REFRESH)
 
 
+def follow_folder(job: Job, end: FolderEnd) -> None:
+    """Refresh as soon as a folder's list changes, so that a new commune's first package counts."""
+    with job.office.connect() as connection:
+        known = connection.scalar(select(link.c.list_version))
+    if (version := end.list_version()) in ("", known):
+        return
+    with suppress(UserError):  # the list's page shows the cause
+        refresh(job, end)
+        with write(job.office) as connection:
+            note_link(connection, list_version=version)
+
+
 def refresh(job: Job, end: End) -> int:
     """Write what has changed, in short transactions, and return the number of bodies.
 
@@ -99,17 +115,18 @@ def refresh(job: Job, end: End) -> int:
         with write(job.office) as connection:
             note_link(connection, list_fault=fault_of(error))
         raise
-    done = 0
+    done, own = 0, agencies.get(job.settings.exchange_organ_id)
     for codes in chunked(sorted(agencies)):
         job.progress(done, len(agencies))
-        _store(job, {code: _row(code, agencies) for code in codes})
+        _store(job, {code: _row(code, agencies, own) for code in codes})
         done += len(codes)
     for codes in chunked(before - agencies.keys()):
         with write(job.office) as connection:
             job.require_lease(connection)
             connection.execute(listed.delete().where(listed.c.code.in_(codes)))
-    with write(job.office) as connection:
-        note_link(connection, listed_at=job.now, list_fault=None)
+    with change(job.office, HUB, job.now) as tx:
+        add_to_directory(tx)
+        note_link(tx.connection, listed_at=job.now, list_fault=None)
     return len(agencies)
 
 
@@ -127,14 +144,17 @@ def _code(raw: str) -> str:
     return code if ORGAN_ID.match(code) else ""
 
 
-def _row(code: str, agencies: Mapping[str, Agency]) -> dict[str, str]:
+def _row(code: str, agencies: Mapping[str, Agency], own: Agency | None) -> dict[str, str]:
     agency = agencies[code]
     parent = agencies.get(_code(agency.pcode))
     name = tidy(agency.name)[:LONGEST_NAME] or code
     superior = tidy(parent.name)[:LONGEST_NAME] if parent else ""
     former_code = _code(agency.former_code)
+    relation = relation_of(agency, own)
     return {
         "code": code,
+        "relation": relation,
+        "portal": web_address(agency.portal) if relation == Relation.COMMUNE else "",
         "name": name,
         "superior": superior,
         "former_code": "" if former_code in agencies else former_code,

@@ -14,6 +14,7 @@ from hub.catalogue import LANGUAGES
 from hub.clock import localtime
 from hub.meeting.base import UserError
 from office.exchange.axis_list import FETCH, LONGEST_NAME, NEW, search
+from office.exchange.levels import ALL_COMMUNES
 from office.exchange.operations import hindrance
 from office.exchange.organs.directory import Directory
 from office.exchange.organs.forms import OrganForm
@@ -27,6 +28,7 @@ from office.kit.jobs import enqueue
 from office.kit.jobs.display import recent_jobs
 from office.kit.rendering import render
 from office.kit.rights import actor_of
+from office.kit.shortcuts import or_404
 from office.kit.tables.cells import tidy
 from office.outgoing.queries import hidden
 from office.outgoing.recipients import add_recipients, deliveries_of
@@ -90,7 +92,7 @@ def act(request: PageRequest) -> Response:
         run_idempotent(request, lambda tx: _act(tx, request))
     except UserError as error:
         return page(request, error)
-    if "paper" in request.query and request.form.get("act") == "add":
+    if "paper" in request.query and request.form.get("act") in ("add", "communes"):
         return request.redirect(f"/office/outgoing/{parse_id(request.query['paper'])}")
     return request.redirect(_back(request))
 
@@ -104,6 +106,8 @@ def _back(request: PageRequest) -> str:
 def _act(tx: Change, request: PageRequest) -> bool:
     if request.form.get("act") == "add":
         _add(tx, request)
+    elif request.form.get("act") == "communes":
+        add_recipients(tx, or_404(_paper(tx.connection, request)).id, [ALL_COMMUNES])
     elif "adopt" in request.form:
         _adopt(tx, request)
     else:

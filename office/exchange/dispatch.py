@@ -231,7 +231,7 @@ def _post(job: Job, end: End, package: Row[Any], message: Message) -> str:
     from office.exchange.edxml.writer import write as write_package
 
     with scratch(job.settings) as folder, TemporaryFile(dir=folder) as whole:
-        if isinstance(message, Document):
+        if isinstance(message, Document) and package.files:
             kept = ((name, copy_kept(job.settings, entry, folder)) for entry, name in package.files)
             message = replace(message, attachments=tuple(Attachment(*entry) for entry in kept))
         write_package(message, whole, limit=job.settings.exchange_limit)
@@ -239,7 +239,7 @@ def _post(job: Job, end: End, package: Row[Any], message: Message) -> str:
         if _sends_once(job):
             _update(job, package, unconfirmed=True, last_failure=None)
         try:
-            return end.send(whole, "edoc" if package.paper else "status")
+            return end.send(whole, "edoc" if isinstance(message, Document) else "status")
         except (Away, Rejected) as error:
             if not isinstance(error, Unanswered):
                 _update(job, package, unconfirmed=False, last_failure=package.last_failure)

@@ -10,11 +10,14 @@ from sqlalchemy import select
 from hub.catalogue import text
 from hub.clock import localtime
 from office.exchange import decisions
+from office.exchange.commune_totals import take_totals
 from office.exchange.edxml.messages import DocumentReference, Purpose
 from office.exchange.edxml.statuses import StatusCode
 from office.exchange.erasure import erase_package
+from office.exchange.level_messages import Petition, Reply
 from office.exchange.organs.directory import Directory
 from office.exchange.outbox import mark, send_status
+from office.exchange.passing import commune, province
 from office.exchange.receipts import hear, paper_cited
 from office.exchange.tables import State, enclosures, inbox
 from office.kit.confirm import MAX_REASON_LENGTH
@@ -26,6 +29,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Row
 
     from office.exchange.edxml.messages import Document, Organ, Status
+    from office.exchange.level_messages import Data
     from office.kit.changes import Change
 
 DOCUMENTS = (State.WAITING, State.ACCEPTED, State.REFUSED, State.RECALLED, State.REPLACED)
@@ -46,8 +50,24 @@ class Arrival:
         if status.code is StatusCode.RECALL_ASKED:
             self._take_recall(status.about, status.description)
         else:
-            state = State.NOTED if hear(self._c, status, self._theirs) else State.IGNORED
+            is_news = commune.take_status(self._c, status) or hear(self._c, status, self._theirs)
+            state = State.NOTED if is_news else State.IGNORED
             self._mark(state=state, code=status.about.code[:LONGEST_NAME], told=status.code)
+
+    def take_data(self, document: Document, data: Data) -> bool:
+        """Act on a message from the level above or below; False if it is for the clerk."""
+        package = self._describe(document, [])
+        if not package.addressee or document.business.purpose is not Purpose.NEW:
+            return False
+        if isinstance(data, Petition):
+            state = province.take_petition(self._c, package, data)
+        elif isinstance(data, Reply):
+            state = commune.take_reply(self._c, document, data)
+        else:
+            state = take_totals(self._c, package, data)
+        if state:
+            self._mark(state=state)
+        return state is not None
 
     def take_document(self, document: Document, files: list[dict[str, Any]]) -> None:
         if document.revoked and not (files and _has_own_number(document)):

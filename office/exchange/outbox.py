@@ -77,6 +77,14 @@ def send_status(tx: Change, package: Row[Any], code: StatusCode, reason: str = "
         _add(tx, code=package.code, about=package.id, ended_at=tx.now, fault=fault_of(bad))
 
 
+def send_again(connection: Connection, package: int) -> None:
+    """Queue a package anew if it has ended without leaving."""
+    failed = outbox.update().filter_by(id=package).where(outbox.c.fault.is_not(None))
+    fresh = dict.fromkeys(("ended_at", "fault", "last_failure", "first_refused_at", "retry_at"))
+    connection.execute(failed.values(failures=0, **fresh))
+    wake(connection)
+
+
 def mark(connection: Connection, package: int, /, **values: object) -> Row[Any]:
     marked = inbox.update().filter_by(id=package).values(values)
     return connection.execute(marked.returning(inbox)).one()

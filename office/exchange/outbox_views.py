@@ -13,6 +13,7 @@ from hub.meeting.base import UserError
 from office.exchange import operations
 from office.exchange.decisions import URGENCY
 from office.exchange.edxml.messages import Business, DocumentReference, Organ, Purpose, Replaced
+from office.exchange.levels import ALL_COMMUNES, communes_of
 from office.exchange.outbox import DELAYED
 from office.exchange.overview import link_of
 from office.exchange.receipts import (
@@ -59,8 +60,13 @@ def offer(connection: Connection, request: PageRequest, paper: Row[Any]) -> dict
             connection, paper.id, settings.exchange_organ_id, today, language
         )
     lines, link = deliveries_of(connection, [paper.id]), link_of(connection)
+    communes = {row.code for row in communes_of(connection)}
+    has_communes = communes <= {*plan.to, *(row.organ for row in sent)} or any(
+        line.name == ALL_COMMUNES for line in lines[paper.id]
+    )
     return {
         "set_up": settings.exchanges,
+        "communes": 0 if has_communes else len(communes),
         "plan": plan,
         "hindered": hindered,
         "standing": delivery_statuses(connection, lines, language)[paper.id],

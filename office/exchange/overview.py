@@ -42,7 +42,9 @@ TO_DECIDE = inbox.c.state.in_((State.WAITING, State.UNREADABLE)) | (
 )
 WAITING = select(inbox).where(TO_DECIDE).order_by(inbox.c.priority.desc(), inbox.c.id)
 _NEWEST = select(inbox).order_by(inbox.c.id.desc())
-_LEFT = ~QUEUED & (outbox.c.paper.is_not(None) | outbox.c.fault.is_not(None))
+_LEFT = ~QUEUED & (
+    outbox.c.paper.is_not(None) | (outbox.c.topic != "") | outbox.c.fault.is_not(None)
+)
 _LEFT_OUT = select(copies.c.paper).where(copies.c.hindrance.is_not(None), copies.c.status == "")
 VIEWS = {
     "waiting": WAITING,

@@ -13,6 +13,7 @@ from office.exchange import inbox as exchange_inbox
 from office.exchange.edxml.faults import SECRET, BadPackage
 from office.exchange.edxml.messages import Document
 from office.exchange.erasure import erase_package
+from office.exchange.level_messages import read_data
 from office.exchange.outbox import fault_of, mark
 from office.exchange.scratch import scratch
 from office.exchange.signature import signature_of
@@ -65,6 +66,8 @@ def _unpack(job: Job, package: Row[Any], folder: Path) -> None:
     with (copy := copy_kept(job.settings, package.raw, folder)).open("rb") as raw:
         message = read(raw, folder, limit=job.settings.exchange_limit)
     signature = to_builtins(signature_of(copy, job.settings)) if message.signed else None
+    if isinstance(message, Document) and _take_data(job, package, message):
+        return
     attached = message.attachments if isinstance(message, Document) else ()
     secret = any(_is_stamped(job, attachment) for attachment in attached)
     files = [] if secret else [_store_attachment(job, attachment) for attachment in attached]
@@ -80,6 +83,17 @@ def _unpack(job: Job, package: Row[Any], folder: Path) -> None:
             arrival.refuse_secret(message)
         else:
             arrival.take_document(message, files)
+
+
+def _take_data(job: Job, package: Row[Any], document: Document) -> bool:
+    """The files of such a message are not stored, so they are not searched for a stamp either."""
+    if (data := read_data(document)) is None:
+        return False
+    with change(job.office, HUB, job.now) as tx:
+        job.require_lease(tx.connection)
+        own_id = job.settings.exchange_organ_id
+        arrival = exchange_inbox.Arrival(tx, package.id, document.sender, own_id)
+        return arrival.take_data(document, data)
 
 
 def _is_stamped(job: Job, attachment: Attachment) -> bool:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 from datetime import timedelta
+from os import SEEK_END
 from tempfile import TemporaryFile
 from typing import IO, TYPE_CHECKING, Any
 
@@ -15,10 +16,11 @@ from hub.clock import localtime
 from hub.meeting.base import SECOND, UserError
 from office.documents.pipeline.erasure import HUB, discard
 from office.exchange import outbox
-from office.exchange.axis_list import schedule_refresh
+from office.exchange.axis_list import follow_folder, schedule_refresh
 from office.exchange.decisions import send_progress
 from office.exchange.dispatch import post_all
 from office.exchange.ends.port import LISTED, Away, Refused, Rejected
+from office.exchange.next_round import next_round
 from office.exchange.organs.directory import Directory
 from office.exchange.outbox import fault_of, note_link
 from office.exchange.packages import unpack_all
@@ -27,6 +29,7 @@ from office.exchange.tables import State, inbox, link
 from office.kit.changes import change
 from office.kit.connections import record_error, record_success
 from office.kit.files.content import save_file
+from office.kit.files.quota import require_quota
 from office.kit.jobs import JobKind, Retry
 from office.registers.books import count_of
 
@@ -50,6 +53,7 @@ def _round(job: Job) -> None:
     if not job.settings.exchanges or not _is_due(job):
         return
     from office.exchange.ends.factory import open_end
+    from office.exchange.ends.folder import FolderEnd
 
     if (end := open_end(job.settings)) is None:
         return
@@ -59,6 +63,8 @@ def _round(job: Job) -> None:
         note_link(tx.connection, polled_at=job.now)
     away = _attempt(_fetch_all, job, end)
     try:
+        if isinstance(end, FolderEnd):  # after the fetch, so the list has every sender
+            follow_folder(job, end)
         unpack_all(job)
     finally:
         _note_contact(job, _attempt(post_all, job, end) or away)
@@ -149,6 +155,7 @@ def _fetch(job: Job, end: End, id: str) -> bool:
                 raise
             return False
         else:
+            require_quota(job.settings, raw.seek(0, SEEK_END))  # it stays on the axis
             keep_raw(job, raw)
             fetched = True
     with write(job.office) as connection:
@@ -180,4 +187,11 @@ def _keep(job: Job, digest: str, **values: object) -> Row[Any]:
         return existing or connection.execute(new.returning(inbox)).one()
 
 
-ROUND = JobKind(outbox.ROUND, _round, every=timedelta(seconds=10), attempts=1, module="exchange")
+ROUND = JobKind(
+    outbox.ROUND,
+    _round,
+    every=timedelta(seconds=10),
+    attempts=1,
+    module="exchange",
+    next_run=next_round,
+)

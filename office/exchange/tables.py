@@ -94,6 +94,8 @@ outbox = Table(
     *_texts("code", "envelope", "receipt"),  # the envelope is the package without its files
     Column("files", JSON, nullable=False, default=[]),  # pairs of digest and name
     Column("paper", ForeignKey(outgoing.c.id), index=True),  # none for a status
+    # Set in place of `paper` for a message of `level_messages`, whose envelope holds its files.
+    Column("topic", Text, nullable=False, server_default=""),
     Column("about", ForeignKey(inbox.c.id), index=True),
     Column("owner", Text, nullable=False),
     Column("queued_at", BigInteger, nullable=False),
@@ -155,6 +157,7 @@ link = Table(
     Column("list_scheduled_at", BigInteger),
     Column("list_checked_at", BigInteger),  # when a refusal last made us ask for the list
     Column("list_fault", JSON(none_as_null=True)),
+    Column("list_version", Text, nullable=False, server_default=""),  # of a folder's list
 )
 
 # The bodies that the axis named when it was last asked.
@@ -165,5 +168,17 @@ listed = Table(
     *_texts("name", "phone", "words"),
     Column("superior", Text, nullable=False, server_default=""),  # its name
     Column("former_code", Text, nullable=False, server_default="", index=True),
+    Column("relation", Text, nullable=False, server_default="", index=True),  # a `Relation` to us
+    Column("portal", Text, nullable=False, server_default=""),
     Index(None, "name"),
+)
+
+# The latest that each commune has shared. A row without totals keeps older packages out.
+totals = Table(
+    "exchange_totals",
+    office,
+    Column("code", Text, primary_key=True),
+    Column("revision", BigInteger, nullable=False),
+    Column("day", Date, nullable=False),
+    *(Column(name, Integer) for name in ("sessions", "resolutions", "petitions", "overdue")),
 )

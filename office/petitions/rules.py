@@ -40,6 +40,7 @@ class Source(StrEnum):
     MEETING = auto()
     COUNTER = auto()
     ONLINE = auto()
+    COMMUNE = auto()  # passed up by a commune's council
     FILE = auto()
     ARCHIVE = auto()  # from a file, and sent long before it was imported: nobody is chased for it
 

@@ -89,7 +89,7 @@ class AxisEnd:
 
     def register(self, agency: Agency) -> None:
         fields = msgspec.structs.asdict(agency)
-        del fields["former_code"]  # not part of this protocol
+        del fields["former_code"], fields["portal"]  # not part of this protocol
         self._ask("registerAgency", Answer[object], **fields)
 
     def unregister(self, code: str) -> None:

@@ -89,6 +89,14 @@ class FolderEnd:
                 line = _wrong_line(raw)
                 raise Rejected("ends.bad_directory_line", file=str(listed), line=line) from wrong
 
+    def list_version(self) -> str:
+        """Return a mark that changes with the list of bodies; none if there is no list."""
+        try:
+            known = (self.root / DIRECTORY).stat()
+        except OSError:
+            return ""
+        return f"{self.organ} {known.st_size} {known.st_mtime_ns}"
+
     def _folder(self, name: str) -> Path:
         with suppress(FileExistsError):
             (self.root / name).mkdir()

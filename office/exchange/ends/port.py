@@ -40,6 +40,7 @@ class Agency(Struct, frozen=True, kw_only=True):
     mobile: str = ""
     fax: str = ""
     former_code: str = ""
+    portal: str = ""  # the address of its public website, where a province's server knows it
 
 
 class End(Protocol):

@@ -158,13 +158,19 @@ def group_unit(tx: Change, name: str) -> int | None:
     return tx.connection.scalar(query) or int(tx.insert(unit, **row, **derived_values(unit, row)))
 
 
-def usual_round(connection: Connection, request: PageRequest) -> str:
-    """Return the round under way, or else the one before the session at hand."""
-    since = request.today - ROUND_LASTS
+def round_under_way(connection: Connection, today: date) -> str:
+    since = today - ROUND_LASTS
     for table, day in ((meetings, meetings.c.day), (petitions, petitions.c.received)):
         recent = select(table.c.round).where(day >= since, table.c.round != "", in_workspace(table))
         if result := connection.scalar(recent.order_by(day.desc()).limit(1)):
             return str(result)
+    return ""
+
+
+def usual_round(connection: Connection, request: PageRequest) -> str:
+    """Return the round under way, or else the one before the session at hand."""
+    if result := round_under_way(connection, request.today):
+        return result
     if for_delegation():
         return ""
     name, language = (

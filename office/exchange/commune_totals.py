@@ -1,0 +1,30 @@
+"""Keeps the latest totals that each commune has shared with its province."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from msgspec.structs import asdict
+from sqlalchemy import select
+
+from office.exchange.levels import Relation, is_listed_as
+from office.exchange.outbox import mark
+from office.exchange.tables import State, totals
+
+if TYPE_CHECKING:
+    from sqlalchemy import Row
+
+    from office.exchange.level_messages import Totals
+    from office.kit.changes import Change
+
+
+def take_totals(tx: Change, package: Row[Any], shared: Totals) -> State | None:
+    if not is_listed_as(tx.connection, Relation.COMMUNE, package.sender):
+        return None
+    mark(tx.connection, package.id, raw=None)  # so that withdrawn totals cannot be looked up
+    last = tx.connection.scalar(select(totals.c.revision).filter_by(code=package.sender))
+    if shared.revision <= (last or 0):
+        return State.IGNORED
+    tx.connection.execute(totals.delete().filter_by(code=package.sender))
+    tx.connection.execute(totals.insert().values(code=package.sender, **asdict(shared)))
+    return State.NOTED

@@ -1,0 +1,240 @@
+"""A province's end: enters a commune's petition, and replies whenever its outcome changes."""
+
+from __future__ import annotations
+
+from hashlib import sha256
+from typing import TYPE_CHECKING, Any
+
+import msgspec
+from sqlalchemy import select
+
+from db.engine import chunked
+from hub.catalogue import text
+from hub.clock import localtime
+from hub.meeting.base import UserError
+from office.exchange.edxml.messages import DocumentReference, Organ
+from office.exchange.edxml.statuses import StatusCode
+from office.exchange.level_messages import Answer, Reply, make_document, next_revision, queue_data
+from office.exchange.levels import Relation, is_listed_as, territory_of
+from office.exchange.outbox import send_status
+from office.exchange.passing.tables import arrivals
+from office.exchange.tables import State as PackageState
+from office.exchange.tables import inbox
+from office.kit.council.profile import module_on
+from office.kit.tables.cells import format_value, tidy
+from office.petitions import store
+from office.petitions.directory import Directory
+from office.petitions.likeness.lineage import family, is_free
+from office.petitions.meetings.store import round_under_way
+from office.petitions.rules import Level, Result, Source, State
+from office.petitions.tables import answers, petitions
+from office.privacy.reporters import mask_personal_data
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator, Sequence
+
+    from sqlalchemy import Connection, Row, RowMapping
+
+    from office.exchange.level_messages import Petition
+    from office.kit.changes import Change
+
+ARRIVALS = select(
+    arrivals,
+    *inbox.c["sender", "sender_name", "own_id", "addressee", "document", "code", "issued"],
+).join_from(arrivals, inbox)
+_LEAST_DONE_FIRST = (
+    Result.NOT_RESOLVED,
+    Result.PLANNED,
+    Result.IN_PROGRESS,
+    Result.RESOLVED,
+    Result.EXPLAINED,
+)
+
+
+def arrival_of(connection: Connection, petition: int) -> Row[Any] | None:
+    return connection.execute(ARRIVALS.where(arrivals.c.petition == petition)).first()
+
+
+def take_petition(tx: Change, package: Row[Any], passed: Petition) -> PackageState | None:
+    """Return None if the package is for the clerk to read."""
+    if not module_on("petitions") or not is_listed_as(
+        tx.connection, Relation.COMMUNE, package.sender
+    ):
+        return None
+    same = inbox.c.sender == package.sender, inbox.c.document == package.document
+    if tx.connection.execute(ARRIVALS.where(*same)).first():
+        return PackageState.DOUBLE
+    today = localtime(tx.now).date()
+    petition = store.add(
+        tx,
+        text=passed.text,
+        received=today,
+        source=Source.COMMUNE,
+        reference=package.code,
+        round=round_under_way(tx.connection, today),
+        **Directory(tx.connection).place(territory_of(package.sender_name), today),
+    )
+    new = arrivals.insert().values(
+        petition=petition,
+        package=package.id,
+        received=passed.received,
+        place=tidy(passed.place),
+        source=passed.source if passed.source in tuple(Source) else "",
+        returned="",
+        fingerprint=_fingerprint(None, ""),
+        revision=0,
+    )
+    tx.connection.execute(new)
+    send_status(tx, package, StatusCode.ACCEPTED)
+    return PackageState.NOTED
+
+
+def may_return(connection: Connection, petition: RowMapping) -> bool:
+    """Petitions that were merged into it would be closed with it."""
+    return is_free(petition) and not family(connection, petition["id"]).merged
+
+
+def send_back(tx: Change, petition: int, reason: str) -> None:
+    """Return a petition to its commune. Here the reason closes it, as the council's own answer."""
+    arrival = arrival_of(tx.connection, petition)
+    if not arrival or not may_return(tx.connection, store.read(tx.connection, petition)):
+        raise UserError("petitions.moved_on")
+    tx.connection.execute(arrivals.update().filter_by(petition=petition).values(returned=reason))
+    today, body = localtime(tx.now).date(), arrival.addressee
+    store.move(tx, petition, State.CLASSIFIED, level=Level.COUNCIL, body=body, unit=None)
+    store.move(tx, petition, State.SENT, sent_on=today)
+    store.move(tx, petition, State.ANSWERED, answered_on=today)
+    store.move(tx, petition, State.EVALUATED, result=Result.EXPLAINED)
+    tx.insert(
+        answers,
+        petition=petition,
+        owner=tx.by.actor,
+        body=body,
+        state="accepted",
+        day=today,
+        text=text("vi", "passing.returned_to", body=arrival.sender_name, reason=reason),
+        claim=Result.EXPLAINED,
+        **dict.fromkeys(("notation", "claim_reason", "verdict"), ""),
+    )
+
+
+def reply_to_changes(tx: Change) -> None:
+    """Whichever page has accepted, returned, merged or undone something, the commune hears it."""
+    changed = {int(id) for id, is_new in tx.touched.get(petitions.name, {}).items() if not is_new}
+    given = [int(id) for id in tx.touched.get(answers.name, {})]
+    if not (changed or given) or not tx.connection.scalar(select(arrivals.c.petition).limit(1)):
+        return
+    for ids in chunked(given):
+        changed.update(
+            tx.connection.scalars(select(answers.c.petition).where(answers.c.id.in_(ids)))
+        )
+    for ids in chunked(sorted(_with_dependents(tx.connection, changed))):
+        for arrival in tx.connection.execute(ARRIVALS.where(arrivals.c.petition.in_(ids))).all():
+            _reply(tx, arrival)
+
+
+def _with_dependents(connection: Connection, changed: set[int]) -> set[int]:
+    """Add the petitions that were merged or split into these, and so share their outcome."""
+    result, new = set(changed), changed
+    while new:
+        found: set[int] = set()
+        for ids in chunked(sorted(new)):
+            merged = select(petitions.c.id).where(petitions.c.merged_into.in_(ids))
+            split = select(petitions.c.parent).where(petitions.c.id.in_(ids))
+            found.update(filter(None, connection.scalars(merged.union(split))))
+        new = found - result
+        result |= new
+    return result
+
+
+def _reply(tx: Change, arrival: Row[Any]) -> None:
+    parts = {row["id"]: row for row in _counted_as(tx.connection, arrival.petition)}
+    returned = arrival.returned or ("" if parts else text("vi", "passing.became_letter"))
+    answer = None if returned else _joint_answer(tx.connection, parts.values())
+    fingerprint = _fingerprint(answer, returned)
+    if fingerprint == arrival.fingerprint:
+        return
+    revision = next_revision(arrival.revision, tx.now)
+    cited = DocumentReference(
+        organ=arrival.sender, code=arrival.code, id=arrival.document, issued=arrival.issued
+    )
+    document = make_document(
+        Organ(arrival.own_id, arrival.addressee),
+        Organ(arrival.sender, arrival.sender_name),
+        tx.now,
+        code=store.read(tx.connection, arrival.petition)["code"],
+        subject=text("vi", "passing.reply_subject", code=arrival.code),
+        answers=(cited,),
+    )
+    reply = Reply(revision=revision, answer=answer, returned=returned)
+    package = queue_data(tx, document, reply, _readable(arrival, reply))
+    sent = arrivals.update().values(fingerprint=fingerprint, revision=revision, reply=package)
+    tx.connection.execute(sent.filter_by(petition=arrival.petition))
+
+
+def _fingerprint(answer: Answer | None, returned: str) -> str:
+    return sha256(msgspec.json.encode((answer, returned))).hexdigest()
+
+
+def _counted_as(connection: Connection, petition: int) -> Iterator[RowMapping]:
+    """Yield the petitions in which this one is handled now."""
+    row = store.read(connection, petition)
+    if row["state"] == State.MERGED:
+        yield from _counted_as(connection, row["merged_into"])
+    elif row["state"] == State.SPLIT:
+        parts = select(petitions.c.id).filter_by(parent=petition).order_by(petitions.c.id)
+        for part in connection.scalars(parts).all():
+            yield from _counted_as(connection, part)
+    elif row["state"] != State.MOVED:
+        yield row
+
+
+def _joint_answer(connection: Connection, parts: Iterable[RowMapping]) -> Answer | None:
+    """A petition that was split is answered once every part is."""
+    found = [_accepted_answer(connection, part) for part in parts]
+    given = [answer for answer in found if answer]
+    if len(given) < len(found):
+        return None
+    return given[0] if len(given) == 1 else join_answers(given)
+
+
+def join_answers(given: Sequence[Answer]) -> Answer:
+    """The whole is as far as its slowest part."""
+    results = {answer.result for answer in given}
+    return Answer(
+        body="; ".join(dict.fromkeys(answer.body for answer in given)),
+        text="\n\n".join(f"{answer.body}: {answer.text}" for answer in given),
+        notation="; ".join(answer.notation for answer in given if answer.notation),
+        day=max((answer.day for answer in given if answer.day), default=None),
+        result=next((result for result in _LEAST_DONE_FIRST if result in results), None),
+        result_due=max((answer.result_due for answer in given if answer.result_due), default=None),
+        reason="\n".join(answer.reason for answer in given if answer.reason),
+    )
+
+
+def _accepted_answer(connection: Connection, petition: RowMapping) -> Answer | None:
+    """The committee's result goes with it. Its remark and the body's files stay here."""
+    accepted = select(answers).filter_by(petition=petition["id"], state="accepted")
+    row = connection.execute(accepted.order_by(answers.c.id.desc()).limit(1)).first()
+    if row is None:
+        return None
+    result = petition["result"] or row.claim
+    return Answer(
+        body=row.body,
+        text=mask_personal_data(row.text),
+        notation=row.notation,
+        day=row.day,
+        result=Result(result) if result else None,
+        result_due=petition["result_due"] if petition["result"] else row.claim_due,
+        reason=mask_personal_data(row.claim_reason),
+    )
+
+
+def _readable(arrival: Row[Any], reply: Reply) -> list[str]:
+    if reply.returned:
+        return [text("vi", "passing.returned_to", body=arrival.sender_name, reason=reply.returned)]
+    if (answer := reply.answer) is None:
+        return [text("vi", "passing.withdrawn", body=arrival.addressee)]
+    heading = " · ".join(filter(None, (answer.body, answer.notation, format_value(answer.day))))
+    result = text("vi", f"petitions.result_{answer.result}") if answer.result else ""
+    return [heading, answer.text, result, answer.reason]

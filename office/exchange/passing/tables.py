@@ -1,0 +1,37 @@
+"""Both ends of a petition's way. Neither is logged: an undo cannot call a package back."""
+
+from sqlalchemy import BigInteger, Column, Date, ForeignKey, Integer, Table, Text
+
+from db.tables import office
+from office.exchange.tables import inbox, outbox
+from office.kit.derived_columns import text_columns
+from office.petitions.tables import petitions
+
+# In a commune. A petition that was returned may be passed up again, in a new row.
+passes = Table(
+    "petition_pass",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("petition", ForeignKey(petitions.c.id), nullable=False, index=True),
+    Column("package", ForeignKey(outbox.c.id), nullable=False),
+    Column("document", Text, nullable=False, unique=True),
+    *text_columns("superior", "body"),  # its identifier and its name
+    *text_columns("owner", "status", "returned"),  # `returned` is the province's reason
+    Column("heard_at", BigInteger),  # when the status came
+    Column("revision", BigInteger, nullable=False),  # of the latest reply
+    Column("answer", Integer),  # the petition's answer that this reply made
+    sqlite_autoincrement=True,
+)
+
+# In a province.
+arrivals = Table(
+    "petition_arrival",
+    office,
+    Column("petition", ForeignKey(petitions.c.id), primary_key=True, autoincrement=False),
+    Column("package", ForeignKey(inbox.c.id), nullable=False, index=True),
+    Column("received", Date, nullable=False),  # by the commune, as are the place and the source
+    *text_columns("place", "source", "returned"),
+    *text_columns("fingerprint"),  # of what the latest reply says
+    Column("revision", BigInteger, nullable=False),
+    Column("reply", ForeignKey(outbox.c.id)),
+)

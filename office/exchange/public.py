@@ -1,0 +1,33 @@
+"""What the portal may read of the exchange: the addresses of the communes' portals."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+
+from sqlalchemy import select
+
+from office.exchange.levels import Relation, communes_of, territory_of
+from office.exchange.tables import listed
+from office.kit.council.profile import module_on
+from office.kit.text import capfirst
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
+_ANY_PORTAL = (
+    select(listed.c.code).filter_by(relation=Relation.COMMUNE).where(listed.c.portal != "").limit(1)
+)
+
+
+class CommunePortal(NamedTuple):
+    name: str  # Xã Tân Phú
+    url: str  # empty if it is not known
+
+
+def has_commune_portals(connection: Connection) -> bool:
+    return module_on("exchange") and connection.scalar(_ANY_PORTAL) is not None
+
+
+def commune_portals(connection: Connection) -> list[CommunePortal]:
+    rows = communes_of(connection) if has_commune_portals(connection) else []
+    return [CommunePortal(capfirst(territory_of(row.name)), row.portal) for row in rows]
