@@ -38,6 +38,7 @@ SLICES = (
     "office.incoming",
     "office.exchange",
     "office.exchange.organs",
+    "office.exchange.passing",
     "office.members",
     "office.convening",
     "office.convening.comments",
@@ -111,6 +112,7 @@ SLICES = (
     "office.centre.wall",
     "office.centre.api_keys",
     "office.centre.periodic",
+    "office.centre.sharing",
     "office.publishing",
     "office.publishing.look",
     "office.publishing.meetings",
@@ -136,6 +138,7 @@ SECRECY_SLICES = (
     "office.documents.fulltext",
     "office.outgoing",
     "office.exchange",
+    "office.exchange.passing",
     "office.record.minutes",
     "office.record.resolutions",
     "office.record.annexes",
@@ -170,6 +173,7 @@ MODULES = {
     "office.exchange": ("exchange",),
     "office.tasks.kpi": ("kpi",),
     "office.centre": ("centre",),
+    "office.centre.sharing": ("exchange",),
 }
 
 # These slices serve the National Assembly delegation too; see `office/delegation/routing.py`.

@@ -1,7 +1,7 @@
 """Registers the centre's desk, lists, ratings and decisions."""
 
-from office.centre import desk, exports, lists, ratings
-from office.centre.links import DECISIONS, DESK, LIST, RATINGS
+from office.centre import communes, desk, exports, lists, ratings
+from office.centre.links import COMMUNES, DECISIONS, DESK, LIST, RATINGS
 from office.centre.milestones import REMEMBER
 from office.centre.permissions import READ
 from office.kit.slice import Area, Entry, Page, Slice
@@ -14,12 +14,14 @@ SLICE = Slice(
         Page(LIST, READ.allowed, lists.page),
         Page(f"{LIST}/file", READ.allowed, exports.of_list),
         Page(RATINGS, READ.allowed, ratings.page),
+        Page(COMMUNES, READ.allowed, communes.page),
     ],
     entries=[
         Entry(Area.CENTRE, "centre.figures", DESK),
         Entry(Area.CENTRE, "centre.decisions", DECISIONS),
         Entry(Area.CENTRE, "centre.list", LIST),
         Entry(Area.CENTRE, "centre.ratings", RATINGS),
+        Entry(Area.CENTRE, "centre.communes", COMMUNES, shown=communes.has_communes),
     ],
     jobs=[REMEMBER],
     today=desk.today,

@@ -1,0 +1,69 @@
+"""Counts the four totals. The page that shows them and the job that sends them both ask here."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from db.engine import read_only_engine
+from db.summaries import read_outline_rows
+from hub.meeting.kinds import Mark
+from hub.meeting.sitting.outline import outline_of
+from hub.record.sketch import council_journals, sketch_in
+from office.centre.figures import Figures
+from office.centre.periods import YEAR, Period
+from office.centre.rules import Work
+from office.convening.rules import events_of
+from office.outgoing.operations import State
+from office.outgoing.series import NORMATIVE, RESOLUTION
+from office.outgoing.tables import outgoing
+from office.registers.books import count_of
+
+if TYPE_CHECKING:
+    from datetime import date
+
+    from sqlalchemy import Connection, Engine
+
+    from hub.meeting.state.meeting import Meeting
+    from hub.settings import Settings
+
+# A session's papers are late before one session only, which says little about a commune.
+OWED = [work for work in Work if work is not Work.DOCUMENTS]
+
+
+def count_totals(office: Engine, settings: Settings, today: date) -> dict[str, int]:
+    """Return the totals of this year so far, and the work of any year that is overdue."""
+    year = Period.around(today, YEAR)
+    with office.connect() as connection:
+        figures = Figures(connection, today)
+        return {
+            "sessions": _sessions(settings, today.year),
+            "resolutions": _resolutions(connection, year),
+            "petitions": figures.total(Work.PETITIONS, year).received,
+            "overdue": sum(map(figures.backlog, OWED)),
+        }
+
+
+def _sessions(settings: Settings, year: int) -> int:
+    live = read_only_engine(settings.data_dir, settings.database_url)
+    try:
+        with live.connect() as journals:
+            rows = (read_outline_rows(journals, number) for number in council_journals(journals))
+            return sum(_was_held(meeting, year) for meeting in map(sketch_in, rows) if meeting)
+    finally:
+        live.dispose()
+
+
+def _was_held(meeting: Meeting, year: int) -> bool:
+    if meeting.deleted or meeting.mark is Mark.REHEARSAL or not outline_of(meeting).begun:
+        return False
+    return any(event.day.year == year for event in events_of(meeting)[:1])
+
+
+def _resolutions(connection: Connection, year: Period) -> int:
+    return count_of(
+        connection,
+        outgoing,
+        outgoing.c.series.in_((RESOLUTION, NORMATIVE)),
+        outgoing.c.state == State.ISSUED,
+        outgoing.c.day.between(*year.days),
+    )

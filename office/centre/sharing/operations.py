@@ -1,0 +1,119 @@
+"""Keeps a commune's consent, and sends its totals when they differ from those last sent."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from sqlalchemy import select
+
+from hub.catalogue import text
+from hub.clock import localtime
+from hub.meeting.base import UserError
+from office.centre.sharing.counting import count_totals
+from office.centre.sharing.tables import consent
+from office.documents.pipeline.erasure import HUB
+from office.exchange.edxml.messages import Organ
+from office.exchange.level_messages import (
+    TOTALS,
+    Totals,
+    make_document,
+    next_revision,
+    queue_data,
+    read_data,
+)
+from office.exchange.levels import superior_of
+from office.exchange.outbox import QUEUED
+from office.exchange.tables import outbox
+from office.kit.changes import change
+from office.kit.council.profile import current_profile
+from office.kit.jobs import JobKind
+from office.kit.tables.cells import format_value
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Mapping
+
+    from sqlalchemy import Connection, Row
+
+    from office.kit.changes import Change
+    from office.kit.jobs import Job
+
+OURS = outbox.c.topic == "totals"
+
+
+class Sent(NamedTuple):
+    package: Row[Any]
+    totals: Totals
+
+
+def shared_names(connection: Connection) -> list[str]:
+    """Consent holds only for the council that it was given to."""
+    superior, given = superior_of(connection), connection.execute(select(consent)).first()
+    return given.totals.split() if given and superior and given.superior == superior.code else []
+
+
+def last_sent(connection: Connection) -> Sent | None:
+    from office.exchange.edxml.reader import read
+
+    newest = select(outbox).where(OURS).order_by(outbox.c.id.desc()).limit(1)
+    if (package := connection.execute(newest).first()) is None:
+        return None
+    data = read_data(read(package.envelope.encode()))
+    return Sent(package, data) if isinstance(data, Totals) else None
+
+
+def share(tx: Change, own_id: str, names: Collection[str], counted: Mapping[str, int]) -> None:
+    """Share these totals from now on, and no others."""
+    if (superior := superior_of(tx.connection)) is None:
+        raise UserError("passing.no_superior")
+    values = {"superior": superior.code, "totals": " ".join(n for n in TOTALS if n in names)}
+    if given := tx.connection.scalar(select(consent.c.id)):
+        tx.update(consent, given, **values)
+    else:
+        tx.insert(consent, **values)
+    _send_if_changed(tx, own_id, counted)
+
+
+def _send_if_changed(tx: Change, own_id: str, counted: Mapping[str, int]) -> None:
+    superior, last = superior_of(tx.connection), last_sent(tx.connection)
+    shared = {name: counted[name] for name in shared_names(tx.connection)}
+    today = localtime(tx.now).date()
+    if superior is None or (_says(last, shared, today.year) if last else not shared):
+        return
+    # What has not left yet is outdated, and may be what the commune has just withdrawn.
+    tx.connection.execute(outbox.delete().where(OURS, QUEUED, ~outbox.c.tried))
+    document = make_document(
+        Organ(own_id, current_profile().name or own_id),
+        Organ(superior.code, superior.name),
+        tx.now,
+        code=f"SL-{today:%Y%m%d}",
+        subject=text("vi", "sharing.subject", day=format_value(today)),
+    )
+    revision = next_revision(last.totals.revision if last else 0, tx.now)
+    unshared = text("vi", "centre.not_shared")
+    lines = (
+        f"{text('vi', f'centre.total_{name}', year=today.year)}: {shared.get(name, unshared)}"
+        for name in TOTALS
+    )
+    queue_data(tx, document, Totals(revision=revision, day=today, **shared), lines)
+
+
+def _says(last: Sent, shared: Mapping[str, int], year: int) -> bool:
+    """Say that the province has these totals, or will get them."""
+    same = all(getattr(last.totals, name) == shared.get(name) for name in TOTALS)
+    return same and not last.package.fault and (last.totals.day.year == year or not shared)
+
+
+def _send_daily(job: Job) -> None:
+    if not job.settings.exchanges:
+        return
+    with job.office.connect() as connection:
+        if connection.scalar(select(consent.c.id)) is None:
+            return
+    counted = count_totals(job.office, job.settings, localtime(job.now).date())
+    with change(job.office, HUB, job.now) as tx:
+        job.require_lease(tx.connection)
+        _send_if_changed(tx, job.settings.exchange_organ_id, counted)
+
+
+SEND = JobKind("sharing.sending", _send_daily, every=timedelta(days=1), module="exchange")

@@ -1,0 +1,17 @@
+"""Registers the page of consent and the daily job."""
+
+from hub.auth.posts import PostRole
+from hub.meeting.people import Role
+from office.centre.sharing import views
+from office.centre.sharing.operations import SEND
+from office.kit.slice import Area, Entry, Page, Slice
+
+# Those who speak for the council. A commune's only clerk is its administrator.
+DECIDERS = frozenset({Role.ADMINISTRATOR, Role.PRESIDING, PostRole.OFFICE_HEAD})
+
+SLICE = Slice(
+    pages=[Page(views.PATH, DECIDERS, views.page, views.save)],
+    entries=[Entry(Area.SETTINGS, "sharing.title", views.PATH, shown=views.is_offered)],
+    jobs=[SEND],
+    manual="levels",
+)

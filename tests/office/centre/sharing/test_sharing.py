@@ -1,0 +1,131 @@
+"""A commune shares the totals that it chooses, and its province shows no more than those."""
+
+import re
+from datetime import date
+
+import pytest
+from msgspec.structs import replace
+from sqlalchemy import create_engine, literal, null, select
+
+from db.engine import write
+from hub.auth.service import Door
+from hub.meeting.kinds import AttendanceKind
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.session import OpenSitting
+from office.centre.communes import line_of
+from office.centre.links import COMMUNES
+from office.centre.sharing.counting import count_totals
+from office.centre.sharing.operations import SEND
+from office.centre.sharing.views import PATH
+from office.convening.rules import events_of
+from office.exchange.edxml.messages import Organ
+from office.exchange.edxml.reader import read
+from office.exchange.edxml.writer import serialize_message
+from office.exchange.tables import inbox
+from office.kit.council.store import load_profile
+from office.kit.jobs import enqueue
+from tests.hub.auth.hall import ADMIN
+from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES
+from tests.office.exchange.province import PROVINCE, STRANGER, TAN_PHU, province
+
+__all__ = ["province"]
+UNSHARED = "Không chia sẻ"
+OPENING = (
+    (CLERK, RecordAttendance(sitting="B1", people=DELEGATES, kind=AttendanceKind.PRESENT)),
+    (CHAIR, OpenSitting(sitting="B1")),
+)
+
+
+@pytest.fixture
+def both(province):
+    upper, commune = province.open(PROVINCE), province.open(TAN_PHU)
+    assert "centre" in load_profile(commune.office).modules_off
+    commune.add_petition()
+    return upper, commune
+
+
+def choose(commune, *names: str, **more: str) -> str:
+    head = commune.signed_in(ADMIN, Door.DESK)
+    head.open(PATH)
+    head.follow(head.fill_in(PATH, total=list(names), **more))
+    commune.round()
+    return head.text()
+
+
+def next_day(commune) -> None:
+    with write(commune.office) as connection:
+        enqueue(connection, SEND)
+    commune.work()
+    commune.round()
+
+
+def table(upper) -> dict[str, list[str]]:
+    upper.round()
+    rows = re.findall(r"<tr>(.*?)</tr>", upper.clerk.open(COMMUNES).text, re.S)[1:]
+    cells = (re.findall(r"<t[hd].*?</t[hd]>", row, re.S) for row in rows)
+    lines = ([" ".join(re.sub("<.*?>", " ", it).split()) for it in row] for row in cells)
+    return {line[0]: line[1:5] for line in lines}
+
+
+def test_nothing_is_sent_without_consent_or_without_a_change(both):
+    upper, commune = both
+    next_day(commune)
+    choose(commune)
+    assert upper.take_post() == []
+    choose(commune, "petitions")
+    next_day(commune)
+    commune.issue("về ngân sách")  # a total that is not shared
+    next_day(commune)
+    assert len(upper.take_post()) == 1
+    commune.add_petition()
+    next_day(commune)
+    assert table(upper)["Xã Tân Phú"] == [UNSHARED, UNSHARED, "2", UNSHARED]
+
+
+def test_what_is_not_shared_is_not_zero_and_a_withdrawal_clears_all(both):
+    upper, commune = both
+    commune.issue("về ngân sách")
+    assert "Đang chia sẻ 3 trong 4" in choose(commune, "resolutions", "petitions", "overdue")
+    (shared,) = upper.take_post()
+    upper.get(shared)
+    of_one = "của 1 trong 2 đơn vị"
+    assert table(upper) == {
+        "Tổng": ["– của 0 trong 2 đơn vị", f"1 {of_one}", f"1 {of_one}", f"0 {of_one}"],
+        "Phường An Hòa": [UNSHARED] * 4,
+        "Xã Tân Phú": [UNSHARED, "1", "1", "0"],
+    }
+    choose(commune, "petitions", withdraw="all")
+    upper.round()
+    upper.get(shared + b"\n")  # a late copy
+    assert table(upper)["Xã Tân Phú"] == [UNSHARED] * 4
+    assert upper.rows(inbox, "raw") == [(None,)] * 3
+
+
+def test_totals_of_a_stranger_wait_for_the_clerk(both, monkeypatch):
+    monkeypatch.setattr("office.exchange.packages.is_stamped", lambda *_: False)
+    upper, commune = both
+    choose(commune, "petitions")
+    (shared,) = map(read, upper.take_post())
+    upper.get(serialize_message(replace(shared, sender=Organ(STRANGER.code, STRANGER.name))))
+    assert upper.rows(inbox, "state") == [("waiting",)]
+
+
+def test_last_years_totals_are_not_this_years():
+    counts = {"sessions": literal(4), "resolutions": null(), "petitions": literal(0)}
+    columns = counts | {"overdue": literal(2), "day": literal(date(2026, 12, 31))}
+    engine = create_engine("sqlite://")
+    with engine.connect() as connection:
+        row = connection.execute(select(*(it.label(name) for name, it in columns.items()))).one()
+    engine.dispose()
+    assert line_of("", row, 2026).counts == {"sessions": 4, "petitions": 0, "overdue": 2}
+    assert line_of("", row, 2027)[2:] == ({"overdue": 2}, {"sessions", "petitions"})
+
+
+@pytest.mark.parametrize(("script", "held"), [((), 0), (OPENING, 1)])
+def test_a_session_counts_in_its_year_once_it_has_opened(office, script, held):
+    office.hub.prepare(None, *script)
+    day = events_of(office.meeting())[0].day
+    settings = office.hub.doors.settings
+    with office.tables() as tables:
+        assert count_totals(tables, settings, day)["sessions"] == held
+        assert count_totals(tables, settings, date(day.year + 1, 1, 1))["sessions"] == 0
