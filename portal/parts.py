@@ -21,6 +21,7 @@ PARTS = [
     "portal.phone",
     "portal.sessions",
     "portal.delegates",
+    "portal.communes",
     "portal.weekly",
     "portal.open311",
     "portal.data_api",

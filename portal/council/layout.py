@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 from weakref import WeakKeyDictionary
 
+from office.exchange.public import has_commune_portals
 from office.feedback.switches import takes_reports
 from office.kit.formats import format_weekday as weekday
 from office.kit.tables.cells import format_value
@@ -20,6 +21,7 @@ if TYPE_CHECKING:
     from portal.kit.portal import Portal
     from portal.kit.requests import PortalRequest
 
+COMMUNES = "/communes"
 MENU = {
     "/news": "council.news",
     "/sessions": "council.sessions",
@@ -28,6 +30,7 @@ MENU = {
     "/promises": "council.promises",
     "/look-up": "council.look_up",
     "/delegates": "council.delegates",
+    COMMUNES: "communes.menu",
 }
 FOOTER = MENU | {
     "/schedule": "calendars.weekly",
@@ -41,8 +44,16 @@ PERSONAL = {
     "/privacy": "council.privacy",
 }
 SMALL_MENU = ("/news", "/sessions", "/resolutions", "/look-up")  # the footer keeps the others
+
+
+class LayoutState(NamedTuple):
+    look: Look
+    accepts_reports: bool
+    has_communes: bool
+
+
 # For error pages, which cannot always query the database.
-last_layout_state: WeakKeyDictionary[Portal, tuple[Look, bool]] = WeakKeyDictionary()
+last_layout_state: WeakKeyDictionary[Portal, LayoutState] = WeakKeyDictionary()
 
 
 def render_page(
@@ -50,7 +61,9 @@ def render_page(
 ) -> Response:
     """Like `render`; the template also gets `look`, `written(day)` and `weekday(day)`."""
     with request.office.connect() as connection:
-        state = last_layout_state[request.portal] = look_of(connection), takes_reports(connection)
+        state = last_layout_state[request.portal] = LayoutState(
+            look_of(connection), takes_reports(connection), has_commune_portals(connection)
+        )
     return render_in_layout(request, template, status, state, values)
 
 
@@ -58,18 +71,23 @@ def render_in_layout(
     request: PortalRequest,
     template: str,
     status: int,
-    state: tuple[Look, bool],
+    state: LayoutState,
     values: dict[str, object],
 ) -> Response:
-    """Render without a query. `state` is the site's look and whether reports are accepted."""
-    look, accepts_reports = state
+    """Render without a query."""
+    look, accepts_reports, has_communes = state
+    contents = {
+        path: label
+        for path, label in FOOTER.items()
+        if link_on(path) and (has_communes or path != COMMUNES)
+    }
     english = request.language == "en"
     frame = {
         "title": (english and look.title_en) or look.title or request.t("council.title"),
         "name": (english and look.name_en) or look.name or request.portal.heard.sitting.council,
-        "contents": {path: label for path, label in FOOTER.items() if link_on(path)},
+        "contents": contents,
         "personal": {path: label for path, label in PERSONAL.items() if link_on(path)},
-        "menu": list(filter(link_on, SMALL_MENU if look.small else MENU)),
+        "menu": [path for path in (SMALL_MENU if look.small else MENU) if path in contents],
         "taking": accepts_reports and link_on("/feedback"),
     }
     format_weekday = partial(weekday, request.language, this_year=request.today.year)

@@ -1,0 +1,1 @@
+"""The portals of a province's communes."""

@@ -1,0 +1,31 @@
+"""The page on which a citizen finds their commune's portal."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from hub.meeting.base import UserError
+from office.exchange.public import commune_portals
+from portal.council.layout import COMMUNES, render_page
+from portal.kit.page import Page
+from portal.kit.spelling import matches_name
+
+if TYPE_CHECKING:
+    from starlette.responses import Response
+
+    from portal.kit.requests import PortalRequest
+
+LONGEST_QUERY = 100
+
+
+def page(request: PortalRequest) -> Response:
+    with request.office.connect() as connection:
+        portals = commune_portals(connection)
+    if not portals:
+        raise UserError("doors.no_page")
+    typed = request.query.get("q", "").strip()[:LONGEST_QUERY]
+    found = [portal for portal in portals if not typed or matches_name(typed, portal.name)]
+    return render_page(request, "communes/page.html", found=found, total=len(portals), typed=typed)
+
+
+ROUTES = [Page(COMMUNES, page, cache=10)]
