@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Any
 import jinja2
 
 import hub.web.rendering
-import hub.web.templating
 import hub.web.whitespace
 import office.kit.rendering
 
@@ -41,8 +40,9 @@ def shared_templates() -> list[Environment]:
     """Return the doors' and the office's templates, which from now on are kept as bytecode."""
     # Jinja notices a changed template, but not that it is to be read in another way.
     makers = (hub.web.rendering, office.kit.rendering)
-    compilers = (jinja2, hub.web.templating, hub.web.whitespace, *makers)
-    how = b"".join(Path(str(module.__file__)).read_bytes() for module in compilers)
+    how = b"".join(
+        Path(str(module.__file__)).read_bytes() for module in (jinja2, hub.web.whitespace, *makers)
+    )
     folder = Path(__file__).parent / "__pycache__" / f"templates-{sha256(how).hexdigest()[:12]}"
     folder.mkdir(parents=True, exist_ok=True)
     found = [module.templates() for module in makers]

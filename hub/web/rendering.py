@@ -16,7 +16,6 @@ from hub.meeting.base import UserError
 from hub.meeting.rules.grounds import BEHIND
 from hub.meeting.rules.rule_table import cited
 from hub.meeting.state.meeting import Meeting
-from hub.web.templating import PageEnvironment
 from hub.web.users import Site, User, csrf_token, page_exists
 from hub.web.whitespace import ExplicitWhitespace
 
@@ -154,7 +153,7 @@ def templates() -> Environment:
 
 def create_environment(loader: BaseLoader) -> Environment:
     """Create a Jinja environment with autoescaping and strict undefined variables."""
-    return PageEnvironment(
+    return Environment(
         loader=loader,
         autoescape=True,
         undefined=StrictUndefined,
