@@ -1,10 +1,14 @@
 # `make demo` needs Python 3.11 or newer with pip and venv, git and make; everything else it brings.
-.PHONY: demo cluster package test test-all check soak docs pictures lock fix clean
+.PHONY: demo province cluster package test test-all check soak docs pictures lock fix clean
 SHELL = /bin/sh
 
 demo: ## serve a demonstration council on this machine; ARGS="--host 0.0.0.0 --port 8000" changes the address
 	@scripts/install
 	@env -u DATABASE_URL -u REDIS_URL .venv/bin/nghitruong demo $(ARGS)
+
+province: ## serve a demonstration province with three communes on this machine; it needs nginx; ARGS="--port 8000" sets the port
+	@scripts/install
+	@.venv/bin/nghitruong province demo $(ARGS)
 
 cluster: ## run three hubs, PostgreSQL, Redis and nginx on this machine; ARGS="--port 8000" sets the port
 	@scripts/install

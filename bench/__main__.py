@@ -37,6 +37,7 @@ BENCHES = {
         "tablet",
         "ocr",
         "search_pg",
+        "province",
     )
 } | {"peers": "bench.peers.measuring"}
 INVALID, UNABLE = 3, 2

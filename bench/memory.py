@@ -42,20 +42,20 @@ def measure(folder: Path, *, quick: bool, python: str = sys.executable) -> dict[
     port, portal = free_port(), free_port()
     with _running(python, ["serve"], folder / "new", port, portal) as (process, _):
         time.sleep(NEW_SECONDS)
-        new = _megabytes(process, "Rss")
+        new = megabytes(process, "Rss")
     with _running(python, ["demo", "--json"], folder / "data", port, portal) as (_, line):
         link = next(one["sign_in"] for one in json.loads(line)["people"] if one["role"] == "clerk")
     with _running(python, ["serve"], folder / "data", port, portal) as (process, _):
         print("Using the office and the portal", file=sys.stderr)
         _use(link, port, portal)
-        in_use = _megabytes(process, "Rss")
+        in_use = megabytes(process, "Rss")
         print("Leaving the installation idle", file=sys.stderr)
         time.sleep(REST_SECONDS)
         resident, proportional = [], []
         for _ in range(QUICK_SAMPLES if quick else SAMPLES):
             time.sleep(1)
-            resident.append(_megabytes(process, "Rss"))
-            proportional.append(_megabytes(process, "Pss"))
+            resident.append(megabytes(process, "Rss"))
+            proportional.append(megabytes(process, "Pss"))
     return {
         "idle_mb": round(mean(sum(sample.values()) for sample in resident)),
         "idle_pss_mb": round(mean(sum(sample.values()) for sample in proportional)),
@@ -105,7 +105,7 @@ def _follow_links(client: httpx.Client, start: str, followed: re.Pattern[str], c
         raise Unable(f"fewer than {count} pages were reached from {start}")
 
 
-def _megabytes(process: int, field: str) -> dict[str, int]:
+def megabytes(process: int, field: str) -> dict[str, int]:
     """Return the memory of a process and of each descendant."""
     folder = Path(f"/proc/{process}")
     found = {}
@@ -114,5 +114,5 @@ def _megabytes(process: int, field: str) -> dict[str, int]:
         if match := re.search(rf"^{field}: +(\d+)", (folder / "smaps_rollup").read_text(), re.M):
             found[f"{command} ({process})"] = int(match[1]) // 1024
         for child in children(process):
-            found |= _megabytes(child, field)
+            found |= megabytes(child, field)
     return found

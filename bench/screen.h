@@ -29,7 +29,7 @@ struct screen {
     enum way way;
     int attempt;              /* how often coming back was tried */
     long long due;            /* when waiting, or patience, is over */
-    char *path, *cookie;
+    char *path, *cookie, *host;
     int port;                 /* of its own server, where there are several */
     int kept;                 /* bytes of a frame not yet whole */
     size_t skip;              /* bytes still to come of a frame too long to look at */
@@ -202,12 +202,13 @@ static int dial(struct screen *screen, int flags, unsigned events)
 static void knock(struct screen *screen)
 {
     char request[REQUEST_BYTES];
+    const char *host = screen->host ? screen->host : "127.0.0.1";
 
     snprintf(request, sizeof request,
-             "GET %s HTTP/1.1\r\nHost: 127.0.0.1:%d\r\nOrigin: http://127.0.0.1:%d\r\n"
+             "GET %s HTTP/1.1\r\nHost: %s:%d\r\nOrigin: http://%s:%d\r\n"
              "Upgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\n"
              "Sec-WebSocket-Key: " KEY "\r\nCookie: %s\r\n\r\n",
-             screen->path, screen->port, screen->port, screen->cookie);
+             screen->path, host, screen->port, host, screen->port, screen->cookie);
     send_whole(screen, request, strlen(request));
 }
 

@@ -4,7 +4,8 @@
  *     screens PORT
  *
  * First come the screens, "PATH COOKIE" one a line, ended by an empty line; all connect, and when
- * every handshake is done a line says so. "PATH COOKIE PORT" is a screen of another server. Then each line asks for one of these:
+ * every handshake is done a line says so. "PATH COOKIE PORT" is a screen of another server,
+ * and "PATH COOKIE PORT HOST" one that asks for a host name there. Then each line asks for one of these:
  *
  *     quiet MS         read until nothing has come for MS milliseconds
  *     one MARK TEXT    the first screen asks TEXT; over when it has its answer and every other
@@ -168,6 +169,7 @@ static void all_come_in(void)
         if (other)
             *other++ = 0;
         screen->port = other ? atoi(other) : port;
+        screen->host = other && strchr(other, ' ') ? strdup(strchr(other, ' ') + 1) : NULL;
         screen->seat = count++;
         screen->path = strdup(line);
         screen->cookie = strdup(cookie);

@@ -218,6 +218,11 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     speech_device: Literal["cpu", "cuda"] = "cpu"
     speech_captions: bool = False
 
+    # A province's server sets these for each of its councils.
+    province_socket: str = ""  # where its conversions ask for a worker
+    sleep_seconds: Annotated[int, Meta(ge=0, le=1_000_000)] = 0  # 0: the hub never stops by itself
+    quota_mb: Annotated[int, Meta(ge=0, le=1_000_000)] = 0  # 0: only the disk limits its data
+
     hub_name: str = ""  # empty: this machine's name and the port
     metrics_token: Token = ""  # empty: no access to metrics by token
     logs: Literal["auto", "json", "text"] = "auto"
@@ -242,6 +247,11 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
         return strip_default_port(
             f"{scheme}://{f'[{host}]' if ':' in host else host}:{self.portal_port}"
         )
+
+    @property
+    def on_province_server(self) -> bool:
+        """Whether this council shares a server, whose technician backs it up and upgrades it."""
+        return bool(self.province_socket)
 
     @property
     def feeds(self) -> bool:
@@ -349,8 +359,8 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     @property
     def private(self) -> bool:
         """Whether traffic is safe from eavesdropping: HTTPS or loopback only."""
-        hosts = {urlsplit(origin).hostname for origin in self.public_origins}
-        return self.secure or hosts <= set(LOOPBACK)
+        hosts = (urlsplit(origin).hostname or "" for origin in self.public_origins)
+        return self.secure or all(host in LOOPBACK or host.endswith(".localhost") for host in hosts)
 
     @cached_property
     def allowed_origins(self) -> Origins:

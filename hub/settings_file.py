@@ -49,6 +49,12 @@ def read_settings_file(file: Path, defaults: Mapping[str, Any]) -> dict[str, Raw
     return settings
 
 
+def format_settings(values: Mapping[str, object]) -> bytes:
+    """Return a settings file. JSON writes texts, numbers, flags and lists as TOML does."""
+    lines = (f"{name} = {json.dumps(values[name], ensure_ascii=False)}\n" for name in values)
+    return "".join(lines).encode()
+
+
 def _refuse_other_names(file: Path) -> None:
     """Refuse a file that an editor saved with `.txt` or capitals, rather than ignore it."""
     names = {file.name, f"{file.name}.txt"}

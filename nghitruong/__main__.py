@@ -49,6 +49,8 @@ COMMANDS = {  # and the module of each
     "search": "search",
     "signatures": "signatures",
     "token": "token",
+    "province": "province",
+    "council": "council",
 }
 
 # These show their progress. With --json the second group reports errors on stderr as JSON, which a
@@ -62,6 +64,7 @@ LONG_COMMANDS = (
     "exchange",
     "doctor",
     "models",
+    "province",
 )
 RECORD_COMMANDS = ("verify", "export", "copy", "backup", "restore", "recordings", "questions")
 

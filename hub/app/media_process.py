@@ -100,12 +100,12 @@ class MediaProcess:
                 await stop_process(process)
 
 
-async def stop_process(process: asyncio.subprocess.Process) -> None:
+async def stop_process(process: asyncio.subprocess.Process, seconds: float = STOP_SECONDS) -> None:
     """Terminate a child process, and kill it after a timeout."""
     with suppress(ProcessLookupError):
         process.terminate()
         try:
-            async with asyncio.timeout(STOP_SECONDS):
+            async with asyncio.timeout(seconds):
                 await process.wait()
         except TimeoutError:
             process.kill()

@@ -91,15 +91,18 @@ def is_printed(keys_dir: Path) -> bool:
     return (keys_dir / PRINTED_FILE).exists() and bool(read_code(keys_dir))
 
 
-def save_keys(keys_dir: Path, folder: Path) -> None:
-    """Seal the keys into a folder of backups, if there is a code and they are not there intact."""
-    code = read_code(keys_dir)
-    if not code or are_saved(keys_dir, folder):
+def save_keys(keys_dir: Path, folder: Path, other_code_dir: Path | None = None) -> None:
+    """Seal the keys into a folder of backups, if there is a code and they are not there intact.
+
+    A province's server seals a second copy with its own code, which is in `other_code_dir`.
+    """
+    code = read_code(other_code_dir or keys_dir)
+    if not code or (files := _current_files(keys_dir)) in _unseal_all(folder, code):
         return
-    files = _current_files(keys_dir)
     if len(files.get(keys.FILE, b"")) != keys.TOKEN_BYTES:
         return
-    target = folder / SEALED_FILE.format(keys.Key(files[keys.FILE]).fingerprint)
+    suffix = f"-{sheet_number(code)}" if other_code_dir else ""
+    target = folder / SEALED_FILE.format(keys.Key(files[keys.FILE]).fingerprint + suffix)
     keys.write_private(target, _key(code).seal(msgpack.encode(files)))
 
 

@@ -326,6 +326,15 @@ class Application:
             else not self.storage_monitor.unreachable
         )
 
+    def in_sitting(self) -> bool:
+        """Return whether any body is in a sitting, or in one of its breaks."""
+        return any(sits(live.processor.meeting) for live in self.meetings.values())
+
+    def must_stay_awake(self) -> bool:
+        """Return whether anything would be late if the hub stopped until the next request."""
+        busy = self.recordings.waiting or not all(live.is_idle for live in self.meetings.values())
+        return bool(busy) or self.in_sitting()
+
     def _send_heartbeats(self) -> None:
         """Notify all screens at once that the disk has failed or recovered."""
         for meeting in self.meetings.values():

@@ -16,6 +16,7 @@ from starlette.routing import Route, WebSocketRoute
 from hub.web.bundle import load_bundle
 from hub.web.guard import build_middleware
 from nghitruong.app.endpoint import LiveEndpoint
+from office.kit.council.store import load_profile
 from office.kit.registry import import_slices
 
 if TYPE_CHECKING:
@@ -79,6 +80,8 @@ class ASGIApplication:
             table = office.routes.page_table(*{route.path for route in self._app.demo_routes})
             self._app.site = replace(self._app.site, pages=table)
             self._starlette = self._build(page_routes(self._app), office.routes.upload_paths())
+        if self._app.settings.on_province_server:  # so that its first page names the council
+            await asyncio.to_thread(load_profile, self._app.record.office)
         self._app.office_importable.set()
 
     async def _let_screens_in(self, deadline: float) -> None:

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING
 from hub import logs
 from hub.catalogue import text
 from hub.memory import share_one_heap
+from hub.systemd import take_sockets
 from nghitruong.app import portal_lease
 from nghitruong.cli import (
     CommandError,
@@ -48,23 +49,25 @@ def run(arguments: Namespace) -> int:
     share_one_heap()
     lower_priority()
     use_batch_scheduling()
-    settings = pickle.load(sys.stdin.buffer) if arguments.watched else _settings(arguments)
+    held = take_sockets() or [socket.socket(fileno=entry) for entry in arguments.watched or ()]
+    settings = pickle.load(sys.stdin.buffer) if arguments.watched else _settings(arguments, held)
     watch = HubWatcher(settings, arguments.lease) if arguments.watched else None
     if watch and not watch.visitor_comes(arguments.watched):
+        for sock in held:
+            sock.close()
         return 0
     with logs.configure_logging(settings.logs, settings.log_level):
-        return _serve(
-            settings, [socket.socket(fileno=entry) for entry in arguments.watched or ()], watch
-        )
+        return _serve(settings, held, watch)
 
 
-def _settings(arguments: Namespace) -> Settings:
+def _settings(arguments: Namespace, held: list[socket.socket]) -> Settings:
     typed = {"host": arguments.host, "portal_port": arguments.port}
     settings = load_settings(arguments.data, **{k: v for k, v in typed.items() if v is not None})
     if not has_record(settings):
         raise CommandError("cli.no_record", data=settings.data_dir)
     portal_lease.dismiss(settings.data_dir)
-    check_address(settings.host, settings.portal_port, may_come=True)
+    if not held:
+        check_address(settings.host, settings.portal_port, may_come=True)
     return settings
 
 
@@ -105,17 +108,17 @@ def _serve(settings: Settings, held: list[socket.socket], watch: HubWatcher | No
         )
     if watch:
         watch.at_the_end(lambda: setattr(server, "should_exit", True))
-        if seconds := settings.portal_idle_seconds:
-            needed = partial(_is_needed, portal, watch)
-            server.background_tasks.append(partial(server.stop_when_idle, seconds, needed))
+    if held and (seconds := settings.portal_idle_seconds):
+        needed = partial(_is_needed, portal, watch)
+        server.background_tasks.append(partial(server.stop_when_idle, seconds, needed))
     try:
         status = run_server(server, held)
-        return portal_lease.IDLE_STATUS if server.idle else status
+        return portal_lease.IDLE_STATUS if watch and server.idle else status
     finally:
         app.close()
         portal.office.dispose()
 
 
-def _is_needed(portal: Portal, watch: HubWatcher) -> bool:
+def _is_needed(portal: Portal, watch: HubWatcher | None) -> bool:
     """Nobody would restart a portal without its hub, and a restart would reset the rate limits."""
-    return watch.alone or not portal.limits.are_clear(portal.now())
+    return bool(watch and watch.alone) or not portal.limits.are_clear(portal.now())

@@ -31,6 +31,7 @@ from nghitruong.app.portal_feed import send_bulletins
 from nghitruong.app.portal_process import supervise_portal
 from nghitruong.app.saved_bulletin import portal_saves_bulletin, save_bulletins
 from nghitruong.app.server import create_server, do_nothing
+from nghitruong.app.sleep import mark_sittings
 from nghitruong.cli import CommandError, terminal_language
 from nghitruong.cli.address_check import check_address
 from nghitruong.cli.clock import print_clock_problem
@@ -52,8 +53,13 @@ Work = Callable[[], Coroutine[None, None, None]]
 log = logging.getLogger(__name__)
 
 
-def run(arguments: Namespace, settings: Settings, sockets: list[socket]) -> int:
-    """Serve until told to stop; 1 when the record failed while serving."""
+def run(
+    arguments: Namespace, settings: Settings, sockets: list[socket], *, activated: bool = False
+) -> int:
+    """Serve until told to stop; 1 when the record failed while serving.
+
+    If it was `activated`, whoever passed the sockets starts it again at the next connection.
+    """
     if arguments.read_only:
         from nghitruong.cli.edge import serve_edge  # only an edge must load Redis at its start
 
@@ -62,18 +68,19 @@ def run(arguments: Namespace, settings: Settings, sockets: list[socket]) -> int:
     if os.access(confirmed, os.F_OK):
         from nghitruong.cli.recovery import install_confirmed  # slow to load
 
-        while sockets:  # the restored settings may name another address
+        while sockets and not activated:  # the restored settings may name another address
             sockets.pop().close()
         install_confirmed(settings)
         settings = settings_of(arguments)
     app = open_application(settings)
     app.clocks.on_change = print_clock_problem
-    first = cache(partial(first_link, app))
+    # A new link would end the one that the province's technician has handed out.
+    first = cache(lambda: None if settings.on_province_server else first_link(app))
     tell = partial(print_addresses, app, first)
     folder = runtime_directory()
     tasks = [partial(publish_address, app, folder, first)] if folder else []
-    status = serve(app, tell, tell, tasks=tasks, sockets=sockets)
-    if confirmed.exists():
+    status = serve(app, tell, tell, tasks=tasks, sockets=sockets, may_sleep=activated)
+    if confirmed.exists() and not activated:
         start_again(arguments)
     return status
 
@@ -136,6 +143,8 @@ def serve(
     portal: Sequence[socket] = (),
     tasks: Sequence[Work] = (),
     sockets: Sequence[socket] = (),
+    *,
+    may_sleep: bool = False,
 ) -> int:
     """Serve an open application until told to stop.
 
@@ -150,7 +159,7 @@ def serve(
         raise
     install_demo_hooks()
     with logs.configure_logging(app.settings.logs, app.settings.log_level):
-        return _serve(app, ready, moved, list(portal), tasks, list(sockets))
+        return _serve(app, ready, moved, list(portal), tasks, list(sockets), may_sleep)
 
 
 def _serve(
@@ -160,6 +169,7 @@ def _serve(
     portal: list[socket],
     tasks: Sequence[Work],
     sockets: list[socket],
+    may_sleep: bool,
 ) -> int:
     def answers() -> None:
         log.info("the hub is open", extra=about)
@@ -169,6 +179,11 @@ def _serve(
     try:
         result = create_server(app, answers, moved)
         result.background_tasks = [*tasks, *_for_portal(app, result, portal)]
+        if may_sleep and (seconds := app.settings.sleep_seconds):
+            result.background_tasks += [
+                partial(result.stop_when_idle, seconds, app.must_stay_awake),
+                partial(mark_sittings, app.settings.data_dir, app.in_sitting),
+            ]
         return run_server(result, sockets)
     finally:
         app.close()

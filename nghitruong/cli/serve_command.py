@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.memory import share_one_heap
+from hub.systemd import take_sockets
 from nghitruong.app.sockets import try_listening
 from nghitruong.cli import command_parser, load_settings, non_empty, terminal_language
 
@@ -44,10 +45,11 @@ def run(arguments: Namespace) -> int:
     settings = settings_of(arguments)
     # A load balancer needs the refusal, to turn to another hub.
     alone = not (settings.database_url or arguments.read_only)
-    sockets = try_listening(settings.host, settings.port) if alone else []
+    passed = take_sockets()
+    sockets = passed or (try_listening(settings.host, settings.port) if alone else [])
     with ExitStack() as stack:
         for sock in sockets:
             stack.enter_context(sock)
         from nghitruong.cli import serve
 
-        return serve.run(arguments, settings, sockets)
+        return serve.run(arguments, settings, sockets, activated=bool(passed))

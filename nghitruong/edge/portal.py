@@ -6,17 +6,22 @@ import asyncio
 from collections import Counter
 from contextlib import suppress
 from functools import partial
+from math import inf
+from time import monotonic
 from typing import TYPE_CHECKING
 
 import uvicorn
 
 from hub.app.address_monitor import AddressMonitor
+from hub.feed import BEAT_SECONDS, SILENT_SECONDS
 from hub.settings import raise_descriptor_limit
 from nghitruong.app.portal_feed import receive_bulletins
 from nghitruong.app.server import OPTIONS, Server, do_nothing, listen_options, tls_options
+from nghitruong.app.sleep import bulletin_between_sittings
 
 if TYPE_CHECKING:
     from collections.abc import Callable
+    from pathlib import Path
 
     from starlette.types import ASGIApp, Receive, Scope, Send
 
@@ -34,8 +39,18 @@ class WaitForBulletin:
 
     def __init__(self, app: ASGIApp, take: Take) -> None:
         self._app, self._take, self._open = app, take, asyncio.Event()
+        self._heard_at = -inf
+
+    async def stand_in_for_hub(self, data_dir: Path) -> None:
+        """A hub that sleeps between sittings says nothing, and that is no fault to report."""
+        while True:
+            silent = monotonic() - self._heard_at > SILENT_SECONDS / 2
+            if silent and (bulletin := bulletin_between_sittings(data_dir)):
+                self.take(bulletin)
+            await asyncio.sleep(BEAT_SECONDS)
 
     def take(self, bulletin: Bulletin) -> None:
+        self._heard_at = monotonic()
         self._take(bulletin)
         self._open.set()
 
@@ -63,6 +78,8 @@ def portal_server(
         else partial(receive_bulletins, settings.data_dir)
     )
     server.background_tasks = [partial(hear, informed.take)]
+    if settings.sleep_seconds:
+        server.background_tasks.append(partial(informed.stand_in_for_hub, settings.data_dir))
     return server
 
 

@@ -33,7 +33,8 @@ def test_systemd_understands_every_unit(tmp_path: Path, unit: Path) -> None:
 @needs("systemd-analyze")
 @pytest.mark.parametrize("unit", sorted(DEPLOY.glob("*/*.service")), ids=lambda unit: unit.name)
 def test_every_service_stays_confined(tmp_path: Path, unit: Path) -> None:
-    tenths = {"nghitruong": 33, "nghitruong@": 33, "nghitruong-disk@": 49}.get(unit.stem, 20)
+    converting = dict.fromkeys(("nghitruong", "nghitruong@", "nghitruong-province"), 33)
+    tenths = (converting | {"nghitruong-disk@": 49}).get(unit.stem, 20)
     copy = shutil.copy(unit, tmp_path / unit.name.replace("@.", "@1."))
     command = ["systemd-analyze", "security", "--offline=true", f"--threshold={tenths}", str(copy)]
     told = subprocess.run(command, capture_output=True, text=True, timeout=20, check=False)

@@ -96,6 +96,7 @@ BEFORE = {
     f"cp -rpu {DATA}/recordings /media/usb/": f"install -d -o nghitruong {DATA}/recordings/1",
     # The Makefile names the servers; docs/operate/cluster.md has the command.
     'make cluster ARGS="--port 8000"': commands("docs/operate/cluster.md")[0].command,
+    'make province ARGS="--port 8000"': "sudo apt-get install nginx",
     PODMAN: containers.PREPARE,
     f"{COMPOSE} build": containers.STAND_INS,
 }
@@ -157,12 +158,13 @@ BRING = (
 )
 BROUGHT = {
     "make demo": "scripts/install",
+    "make province": "scripts/install",
     "make cluster": "scripts/install",
     "make pictures": "scripts/debian-packages && scripts/install dev",
 }
 
 # These serve until Ctrl-C.
-SERVE = r"^make (demo|cluster)\b|\bserve\b"
+SERVE = r"^make (demo|province|cluster)\b|\bserve\b"
 
 # Where other statuses than 0 are a right answer, and what must be said with them.
 ENDS: dict[str, tuple[tuple[int, ...], str]] = {

@@ -1,0 +1,1 @@
+"""Serve all councils of a province on one server, each with its own processes and folder."""

@@ -1,0 +1,150 @@
+"""The technician's requests, which the page and the command both send."""
+
+from __future__ import annotations
+
+import asyncio
+from functools import partial
+from typing import TYPE_CHECKING, Annotated, Literal
+
+from msgspec import Meta, Struct
+
+from hub.auth import recovery
+from hub.meeting.base import UserError
+from nghitruong.province import commune_list, maintenance, releases
+from nghitruong.province.records import State
+from office.kit.tables.isolation import read_in_child
+from office.kit.tables.messages import format_problem
+from office.kit.tables.problems import Unreadable
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+    from nghitruong.province.council import Council
+    from nghitruong.province.province import Province
+
+Name = Literal[
+    "add", "link", "suspend", "resume", "quota", "backup", "upgrade", "move_out", "move_in"
+]
+SERVED = (State.ACTIVE, State.SUSPENDED)
+# The states in which a council takes each action.
+ALLOWED: dict[str, tuple[State, ...]] = {
+    "link": (State.NEW, State.ACTIVE),
+    "suspend": (State.ACTIVE,),
+    "resume": (State.SUSPENDED, State.MOVED),
+    "quota": (State.NEW, *SERVED),
+    "backup": SERVED,
+    "upgrade": tuple(State),
+    "move_out": SERVED,
+    "move_in": tuple(State),
+}
+
+
+class Action(Struct, frozen=True, kw_only=True):
+    """Without a `council`, `link`, `backup` and `upgrade` apply to all that need it."""
+
+    action: Name
+    council: str = ""
+    lines: str = ""
+    file: bytes = b""
+    file_name: str = ""
+    quota_mb: Annotated[int, Meta(ge=0, le=1_000_000)] = 0
+    release: str = ""  # a version or a folder; empty: the newest
+    folder: str = ""  # of a move; empty: `moves/NAME`
+    code: str = ""
+
+
+async def perform(province: Province, action: Action) -> None:
+    """Queue the tasks. What is refused, now or later, goes to `province.refusals`."""
+    if not province.pending:
+        province.refusals.clear()
+    try:
+        if action.action == "add":
+            province.add(await _read_entries(province, action))
+        elif action.action == "upgrade":
+            province.upgrade(_chosen(province, action), _release(province, action.release))
+        else:
+            for council in _chosen(province, action):
+                await _perform_on(province, council, action)
+    except UserError as error:
+        province.refusals.append(error)
+    except OSError as error:
+        province.refusals.append(UserError("province.not_saved", reason=str(error)))
+
+
+def may(council: Council, action: str) -> bool:
+    record = council.record
+    if action == "move_in" and record.state is State.ACTIVE:
+        return not (record.report.set_up or council.hub.running)  # nobody works there yet
+    if action == "link" and record.report.set_up:
+        return False
+    if action == "resume" and record.must_roll_back:
+        return True
+    return record.state in ALLOWED[action]
+
+
+def _chosen(province: Province, action: Action) -> list[Council]:
+    if not action.council and action.action in ("link", "backup", "upgrade"):
+        councils = [one for one in province.councils.values() if may(one, action.action)]
+        # A new link would end the one that its clerk may have already.
+        return [one for one in councils if not (action.action == "link" and one.set_up_link)]
+    council = province.find(action.council)
+    if not may(council, action.action):
+        raise UserError(f"province.cannot_{action.action}", council=council.record.territory)
+    return [council]
+
+
+async def _perform_on(province: Province, council: Council, action: Action) -> None:
+    submit = partial(province.submit, council)
+    match action.action:
+        case "link":
+            submit("prepare", maintenance.prepare)
+        case "suspend":
+            submit("suspend", maintenance.suspend)
+        case "resume":
+            submit("resume", maintenance.resume)
+        case "backup":
+            submit("backup", maintenance.back_up)
+        case "quota":
+            _set_quota(council, action.quota_mb)
+        case "move_out":
+            submit("move_out", partial(maintenance.move_out, target=move_folder(council, action)))
+        case "move_in":
+            source = move_folder(council, action)
+            code = recovery.parse_code(action.code)
+            submit("move_in", partial(maintenance.move_in, source=source, code=code))
+
+
+def _set_quota(council: Council, megabytes: int) -> None:
+    """A hub reads its quota when it starts, so restart one that is not in a sitting."""
+    if not megabytes:
+        raise UserError("province.bad_quota")
+    council.update(quota_mb=megabytes)
+    for service in (council.hub, council.portal):
+        if not council.is_sitting():
+            service.stop()
+
+
+def move_folder(council: Council, action: Action | None = None) -> Path:
+    given = action.folder.strip() if action else ""
+    return council.settings.folder / (given or f"moves/{council.record.name}")
+
+
+def _release(province: Province, wanted: str) -> releases.Release:
+    for release in releases.installed(province.settings):
+        if not wanted or wanted.rstrip("/") in release:
+            return release
+    raise UserError("province.no_release", release=wanted, folder=province.settings.releases_at)
+
+
+async def _read_entries(province: Province, action: Action) -> list[commune_list.Entry]:
+    entries = commune_list.read_lines(action.lines)
+    if action.file_name:
+        read = partial(read_in_child, commune_list.read_file, action.file, action.file_name)
+        try:
+            entries += await asyncio.to_thread(read)
+        except Unreadable as error:
+            reason = format_problem(error.problem, province.settings.language)
+            raise UserError("province.list_unreadable", reason=reason) from error
+    if not entries:
+        raise UserError("province.list_empty")
+    return entries

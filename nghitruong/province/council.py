@@ -1,0 +1,245 @@
+"""Serve one council: its hub and portal on demand, its jobs while it sleeps, and its backups."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import os
+from contextlib import asynccontextmanager, contextmanager, suppress
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+import msgspec
+from msgspec.structs import replace
+
+from db.engine import LIVE_FILE, OFFICE_FILE
+from hub.auth import recovery
+from hub.clock import machine_time
+from hub.meeting.base import SECOND, UserError
+from hub.settings import Settings, load
+from nghitruong.app import sleep
+from nghitruong.province import commands, records
+from nghitruong.province.activation import Program, Service, ServicePool
+from nghitruong.province.commands import CommandFailed
+from nghitruong.province.records import Prepared, Report, State
+
+if TYPE_CHECKING:
+    from collections.abc import AsyncIterator, Iterator
+    from pathlib import Path
+
+    from nghitruong.province.records import Record
+    from nghitruong.province.settings import ProvinceSettings
+
+log = logging.getLogger(__name__)
+
+POLL_SECONDS = 2.0
+LONGEST_TURN_SECONDS = 30.0  # a long conversion must not hold up other councils' reminders
+RETRY = 15 * 60 * SECOND
+BACKUP_INTERVAL = 3600 * SECOND
+SET_UP_INTERVAL = 30 * SECOND
+LONGEST_SLEEP = 25 * 3600 * SECOND  # a later time means that the clock was set back
+FAILURES = (CommandFailed, OSError, msgspec.DecodeError)
+
+
+class Limits:
+    """What all councils share. Each semaphore serves those who wait in order."""
+
+    def __init__(self, settings: ProvinceSettings) -> None:
+        cores = os.cpu_count() or 1
+        self.services = ServicePool(settings.max_awake, cores)
+        self.jobs = asyncio.Semaphore(cores)
+        self.backups = asyncio.Semaphore(settings.workers)
+        self.maintenance = asyncio.Semaphore(cores)
+
+
+class Council:
+    """`task` names what the technician has asked for, until it is done."""
+
+    def __init__(self, settings: ProvinceSettings, record: Record, limits: Limits) -> None:
+        self.settings = settings
+        self.record = record
+        self.limits = limits
+        self.task = ""
+        self.set_up_link = ""  # never stored
+        self.data = commands.data_dir(settings, record)
+        self.backups = settings.folder / settings.backups_at / record.name
+        self.hub = Service(
+            settings.socket(record.hub_host),
+            limits.services,
+            self._hub_program,
+            last_used=partial(self._written_at, LIVE_FILE),
+            is_needed=self.is_sitting,
+        )
+        # Portals are stopped before hubs: they start sooner, and nobody is signed in to one.
+        self.portal = Service(
+            settings.socket(record.name),
+            limits.services,
+            self._portal_program,
+            last_used=lambda: self._portal_started_at - machine_time(),
+        )
+        self._portal_started_at = self._reported_at = 0
+        self._backup_tried_at = record.backed_up_at
+        self._serving: list[asyncio.Task[None]] = []
+
+    def load_settings(self) -> Settings:
+        """Return the settings that its processes get."""
+        return load(self.data, commands.environment(self.settings, self.record))
+
+    def is_sitting(self) -> bool:
+        return sleep.is_sitting(self.data)
+
+    def update(self, **values: Any) -> None:
+        record = replace(self.record, **values)
+        records.save(self.settings.councils_dir, record)
+        self.record = record
+
+    def note(self, **values: Any) -> None:
+        """Like `update`, where a full disk must not stop the council."""
+        self.record = replace(self.record, **values)
+        with suppress(OSError):
+            self.update()
+
+    @contextmanager
+    def attempt(self, task: str) -> Iterator[None]:
+        """Remember whether a task has failed, and log why."""
+        try:
+            yield
+        except FAILURES as error:
+            log.error("%s: %s failed: %s", self.record.name, task, error)
+            self.note(failures=self.record.failures | {task})
+        else:
+            self.note(failures=self.record.failures - {task})
+
+    async def run(self, *arguments: object) -> bytes:
+        return await commands.run_command(self.settings, self.record, *arguments)
+
+    def start(self) -> None:
+        """Serve an active council, and refuse connections to any other."""
+        if self.record.state is not State.ACTIVE or self.record.must_roll_back:
+            self.close()
+        elif not self._serving:
+            with suppress(OSError):  # `run` reports it
+                self.hub.open()
+                self.portal.open()
+            work = (self.hub.run, self.portal.run, self._run_jobs, self._run_backups)
+            self._serving = [asyncio.create_task(one(), name=self.record.name) for one in work]
+
+    async def stop(self) -> None:
+        """End its processes. Connections are queued until `start` or `close`."""
+        serving, self._serving = self._serving, []
+        for task in serving:
+            task.cancel()
+        if serving:
+            await asyncio.wait(serving)
+
+    def close(self) -> None:
+        self.hub.close()
+        self.portal.close()
+
+    @asynccontextmanager
+    async def stopped(self) -> AsyncIterator[None]:
+        """Keep everybody else away from the folder. This never interrupts a sitting."""
+        if self.hub.running and self.is_sitting():
+            raise UserError("province.in_sitting", council=self.record.territory)
+        await self.stop()
+        try:
+            yield
+        except Exception:  # but not a cancellation, with which the server stops
+            self.start()
+            raise
+        self.start()
+
+    def _hub_program(self) -> Program:
+        # Once it sleeps again, its jobs run and say when it must wake.
+        self.note(changed=True, report=replace(self.record.report, wake_at=0))
+        self._reported_at = machine_time()
+        return self._program("serve")
+
+    def _portal_program(self) -> Program:
+        self._portal_started_at = machine_time()
+        return self._program("portal")
+
+    def _program(self, command: str) -> Program:
+        return Program(
+            commands.command_line(self.record, self.data, command),
+            commands.environment(self.settings, self.record),
+            commands.open_log(self.settings, self.record),
+        )
+
+    async def _run_jobs(self) -> None:
+        while True:
+            await asyncio.sleep(POLL_SECONDS)
+            if self.hub.running:  # it has its own worker
+                await self._refresh_report()
+            elif self._has_work():
+                async with asyncio.TaskGroup() as tasks, self.limits.jobs:
+                    work = tasks.create_task(self._work())
+                    await asyncio.wait([work], timeout=LONGEST_TURN_SECONDS)
+
+    async def _refresh_report(self) -> None:
+        """Follow a council that stays awake, and notice soon that its set-up link was used."""
+        interval = BACKUP_INTERVAL if self.record.report.set_up else SET_UP_INTERVAL
+        written_at = self._written_at(LIVE_FILE)
+        if written_at < self._reported_at or machine_time() - self._reported_at < interval:
+            return
+        self._reported_at = machine_time()
+        with suppress(*FAILURES):
+            async with self.limits.jobs:
+                output = await self.run("council", "prepare")
+            report = msgspec.json.decode(output, type=Prepared).report
+            self.note(report=replace(report, wake_at=0))
+
+    def _has_work(self) -> bool:
+        """Whether a job is due, a citizen has sent something, or a package has arrived."""
+        record = self.record
+        if not 0 < record.report.wake_at - machine_time() < LONGEST_SLEEP:
+            return True
+        if "work" in record.failures:
+            return False
+        tray = self.settings.exchange_dir / record.organ_id
+        has_post = _modified_at(tray) > record.work_began_at and any(tray.glob("*xml"))
+        return has_post or self._written_at(OFFICE_FILE) > record.work_ended_at
+
+    async def _work(self) -> None:
+        began = machine_time()
+        report = replace(self.record.report, wake_at=began + RETRY)
+        with self.attempt("work"):
+            report = msgspec.json.decode(await self.run("council", "work"), type=Report)
+        if self.hub.running:
+            report = replace(report, wake_at=0)
+        self.note(report=report, work_began_at=began, work_ended_at=machine_time(), changed=True)
+
+    def _written_at(self, database: str) -> int:
+        """A reader leaves an empty log, which does not count."""
+        wal = self.data / f"{database}-wal"
+        with suppress(OSError):
+            if wal.stat().st_size:
+                return _modified_at(wal)
+        return _modified_at(self.data / database)
+
+    async def _run_backups(self) -> None:
+        while True:
+            await asyncio.sleep(POLL_SECONDS)
+            interval = RETRY if "backup" in self.record.failures else BACKUP_INTERVAL
+            if self.record.changed and abs(machine_time() - self._backup_tried_at) > interval:
+                async with self.limits.backups:
+                    await self.back_up()
+
+    async def back_up(self) -> bool:
+        """Take a verified backup. The province's recovery code opens the keys beside it."""
+        began = self._backup_tried_at = machine_time()
+        in_use = self.hub.running
+        with self.attempt("backup"):
+            keep = self.settings.backups_kept
+            await self.run("backup", self.backups, "--make-folder", "--keep", keep)
+            recovery.save_keys(self.data / "keys", self.backups, self.settings.keys_dir)
+            in_use = in_use or self.hub.running or self.record.work_ended_at > began
+            self.update(backed_up_at=machine_time(), changed=in_use)
+        return "backup" not in self.record.failures
+
+
+def _modified_at(path: Path) -> int:
+    try:
+        return path.stat().st_mtime_ns // 1000
+    except OSError:
+        return 0

@@ -1,0 +1,88 @@
+"""Prepare a council's folder and report on it. This runs in a process of that council's own."""
+
+from __future__ import annotations
+
+from contextlib import ExitStack
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from db.engine import live_engine
+from db.migrate import upgrade
+from hub.auth import accounts, first_run, links
+from hub.auth.audit import ActingUser
+from hub.auth.keys import load_key
+from hub.auth.service import AuthService
+from hub.catalogue import text
+from hub.clock import machine_time
+from hub.meeting.base import HUB_ACTOR, UserError
+from nghitruong.province.records import Prepared, Report
+from office.admin.health.tables import health_problem
+from office.kit.changes import change
+from office.kit.council.store import load_profile
+from office.kit.database.engine import open_office
+from office.kit.files.quota import used_mb
+from office.kit.jobs.wake import next_wake
+from office.profile.forms import ProfileForm
+from office.profile.operations import save_profile, switch_modules
+
+if TYPE_CHECKING:
+    from sqlalchemy import Engine
+
+    from hub.settings import Settings
+
+
+def prepare_council(settings: Settings, name: str = "", *, link: bool = False) -> Prepared:
+    """Create or migrate the databases. A council that has a name or an administrator keeps it."""
+    settings.data_dir.mkdir(mode=0o700, parents=True, exist_ok=True)
+    with ExitStack() as stack:
+        auth, office = open_databases(settings, stack)
+        if name and load_profile(office).level is None:
+            _save_name(office, settings, name)
+        token = None
+        if link and not _is_set_up(auth):
+            administrator = text(settings.language, "cli.administrator")
+            token = links.first_administrator(auth, administrator, machine_time())
+        url = f"{settings.public_origins[0]}/set-up/{token}" if token else ""
+        return Prepared(_report(auth, office), url)
+
+
+def report(settings: Settings) -> Report:
+    with ExitStack() as stack:
+        return _report(*open_databases(settings, stack))
+
+
+def open_databases(settings: Settings, stack: ExitStack) -> tuple[AuthService, Engine]:
+    live = live_engine(settings.data_dir)
+    stack.callback(live.dispose)
+    upgrade(live)
+    office = open_office(settings.data_dir, settings.database_url)
+    stack.callback(office.dispose)
+    return AuthService(live, load_key(settings.keys_dir), settings), office
+
+
+def _save_name(office: Engine, settings: Settings, name: str) -> None:
+    form = ProfileForm(settings.language, {"name": name})
+    if not form.validate():
+        raise UserError("province.entry_level", name=name)
+    with change(office, ActingUser(HUB_ACTOR, ""), machine_time()) as tx:
+        save_profile(tx, form)
+        if settings.exchanges:
+            switch_modules(tx, on=["exchange"])
+
+
+def _report(auth: AuthService, office: Engine) -> Report:
+    with office.connect() as connection:
+        problems = sorted(set(connection.scalars(select(health_problem.c.name))))
+    return Report(
+        wake_at=next_wake(office, auth.settings, machine_time()),
+        used_mb=used_mb(auth.settings),
+        set_up=_is_set_up(auth),
+        problems=tuple(problems),
+    )
+
+
+def _is_set_up(auth: AuthService) -> bool:
+    """Once it has people, the technician's page must offer no way in."""
+    people = {account.person for account in accounts.list_accounts(auth)}
+    return not first_run.is_new(auth) or bool(people - {links.FIRST_ADMINISTRATOR})

@@ -1,0 +1,209 @@
+"""All councils of a province, and the tasks that the technician has given them."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections import deque
+from contextlib import suppress
+from functools import partial
+from typing import TYPE_CHECKING
+
+import msgspec
+
+from hub.auth.keys import write_private
+from hub.meeting.base import UserError
+from nghitruong.province import maintenance, records
+from nghitruong.province.council import POLL_SECONDS, Council, Limits
+from nghitruong.province.records import Record, State
+from nghitruong.province.releases import Release, own_release, release_in
+from office.exchange.ends.folder import DIRECTORY
+from office.exchange.ends.port import Agency
+from office.kit.council.profile import CouncilLevel
+from office.places.rules import toned
+from office.profile.rules import parse_name
+
+if TYPE_CHECKING:
+    from collections.abc import Awaitable, Callable, Iterable
+
+    from nghitruong.province.commune_list import Entry
+    from nghitruong.province.settings import ProvinceSettings
+
+    Work = Callable[[Council], Awaitable[None]]
+
+log = logging.getLogger(__name__)
+
+MAX_COUNCILS = 1000  # each takes a UDP port above `media_port`
+MAX_REFUSALS = 600
+LASTING_FAILURES = {"prepare", "work", "backup", "upgrade"}  # any other has changed nothing
+
+
+class Province:
+    """`refusals` says what the technician's last request has left undone."""
+
+    def __init__(self, settings: ProvinceSettings) -> None:
+        self.settings = settings
+        self.limits = Limits(settings)
+        found = sorted(records.read_all(settings.councils_dir), key=lambda record: record.number)
+        self.councils = {record.name: Council(settings, record, self.limits) for record in found}
+        self.refusals: deque[UserError] = deque(maxlen=MAX_REFUSALS)
+        self._tasks: set[asyncio.Task[None]] = set()
+
+    @property
+    def own(self) -> Council:
+        """The provincial council."""
+        return next(iter(self.councils.values()))
+
+    @property
+    def pending(self) -> int:
+        return len(self._tasks)
+
+    def find(self, name: str) -> Council:
+        """Return a council by its host name, or by its name as people write it."""
+        if name in self.councils:
+            return self.councils[name]
+        level, place = parse_name(name)
+        found = [
+            council
+            for council in self.councils.values()
+            if toned(council.record.place) == toned(place) and level in (None, council.record.level)
+        ]
+        if len(found) != 1:
+            raise UserError("province.no_council", name=name)
+        return found[0]
+
+    def start(self) -> None:
+        """Serve the councils, and finish what was interrupted."""
+        self.register_own()
+        for council in self.councils.values():
+            council.start()
+            if council.record.must_roll_back:
+                self.submit(council, "upgrade", maintenance.roll_back)
+            elif council.record.state is State.NEW:
+                self.submit(council, "prepare", maintenance.prepare)
+        self.write_directory()
+
+    async def stop(self) -> None:
+        for task in self._tasks:
+            task.cancel()
+        await asyncio.gather(*self._tasks, return_exceptions=True)
+        await asyncio.gather(*(council.stop() for council in self.councils.values()))
+        for council in self.councils.values():
+            council.close()
+
+    def add(self, entries: Iterable[Entry]) -> None:
+        """Create the councils that do not exist yet, so that a list can be given again."""
+        for entry in entries:
+            if problem := entry.problem or self._conflict(entry):
+                self.refusals.append(UserError(problem, name=entry.text))
+            else:
+                council = self.register(entry.level, entry.place, entry.organ_id)
+                self.submit(council, "prepare", maintenance.prepare)
+        self.write_directory()
+
+    def _conflict(self, entry: Entry) -> str:
+        known = [council.record for council in self.councils.values()]
+        if any(
+            (record.level, toned(record.place)) == (entry.level, toned(entry.place))
+            for record in known
+        ):
+            return "province.entry_exists"
+        if entry.organ_id in {record.organ_id for record in known}:
+            return "province.entry_organ_id_taken"
+        return "province.entry_too_many" if len(known) >= MAX_COUNCILS else ""
+
+    def register_own(self) -> None:
+        if not self.councils:
+            level, place = parse_name(self.settings.name)
+            self.register(level or CouncilLevel.PROVINCE, place, self.settings.organ_id)
+
+    def register(self, level: CouncilLevel, place: str, organ_id: str = "") -> Council:
+        """Give a new council its names and its record. Its data is not prepared yet."""
+        known = [council.record for council in self.councils.values()]
+        number = max((record.number + 1 for record in known), default=0)
+        taken = {record.organ_id for record in known}
+        generated = (f"{self.settings.organ_id}.{n:03d}" for n in range(number, 2 * MAX_COUNCILS))
+        release = release_in(self.own.record.release) if known else own_release()
+        # A folder whose record is unreadable keeps its name too.
+        names = {folder.name for folder in self.settings.councils_dir.glob("*")}
+        record = Record(
+            name=records.host_name(level, place, names),
+            number=number,
+            level=level,
+            place=place,
+            organ_id=organ_id or next(code for code in generated if code not in taken),
+            release=release.folder,
+            version=release.version,
+            quota_mb=self.settings.quota_mb,
+        )
+        records.save(self.settings.councils_dir, record)
+        council = self.councils[record.name] = Council(self.settings, record, self.limits)
+        return council
+
+    def submit(self, council: Council, task: str, work: Work) -> None:
+        """Queue a task. If it fails, the other councils' tasks go on."""
+        if council.task:
+            self.refusals.append(UserError("province.busy", council=council.record.territory))
+            return
+        council.task = task
+        running = asyncio.create_task(self._perform(council, work), name=task)
+        self._tasks.add(running)
+        running.add_done_callback(self._tasks.discard)
+
+    async def _perform(self, council: Council, work: Work) -> None:
+        task = council.task
+        try:
+            async with self.limits.maintenance:
+                with council.attempt(task):
+                    await work(council)
+            if task in (failures := council.record.failures):
+                council.note(failures=failures & LASTING_FAILURES)
+                raise UserError(f"province.{task}_failed", council=council.record.territory)
+            with suppress(OSError):
+                self.write_directory()
+        except UserError as error:
+            self.refusals.append(error)
+        finally:
+            council.task = ""
+
+    def upgrade(self, councils: Iterable[Council], release: Release) -> None:
+        for council in councils:
+            record = council.record
+            if Release(record.release, record.version) == release:
+                continue
+            if record.state in (State.NEW, State.MOVED):  # no data of theirs is served here
+                council.update(release=release.folder, version=release.version)
+            else:
+                self.submit(council, "upgrade", partial(maintenance.upgrade, release=release))
+
+    async def follow_releases(self) -> None:
+        """Upgrade the councils whose installation was replaced, before they migrate unasked."""
+        while True:
+            folders = {council.record.release for council in self.councils.values()}
+            releases = {folder: release_in(folder) for folder in folders}
+            for council in self.councils.values():
+                record = council.record
+                release = releases[record.release]
+                waits = council.task or council.is_sitting() or "upgrade" in record.failures
+                if release.is_newer_than(record.version) and not waits:
+                    with suppress(OSError):
+                        self.upgrade([council], release)
+            await asyncio.sleep(POLL_SECONDS)
+
+    def write_directory(self) -> None:
+        """List the councils for the exchange, and for the province's portal."""
+        if not self.settings.exchange:
+            return
+        agencies = [
+            Agency(
+                code=record.organ_id,
+                name=record.title,
+                pcode=self.settings.organ_id if record.number else "",
+                portal="" if record.state is State.MOVED else self.settings.origin(record.name),
+            )
+            for record in (council.record for council in self.councils.values())
+        ]
+        file = self.settings.exchange_dir / DIRECTORY
+        content = msgspec.json.encode(agencies)
+        if not file.exists() or file.read_bytes() != content:
+            write_private(file, content)

@@ -1,0 +1,105 @@
+"""The province's server process. No request of a council passes through it."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import signal
+from contextlib import ExitStack, contextmanager
+from typing import TYPE_CHECKING
+
+import uvicorn
+
+from hub.settings import raise_descriptor_limit
+from nghitruong.app.server import OPTIONS
+from nghitruong.app.storage import lock
+from nghitruong.province.activation import listen
+from nghitruong.province.control import control_application
+from nghitruong.province.gateway import Gateway
+from nghitruong.province.page import TechnicianPage
+from nghitruong.province.province import Province
+from nghitruong.province.settings import GATEWAY_HOST, PAGE_HOST
+from nghitruong.province.sign_in import SignIn
+from nghitruong.province.unavailable import unavailable_application
+from nghitruong.province.workers import share_workers
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator
+
+    from starlette.applications import Starlette
+
+    from nghitruong.province.settings import ProvinceSettings
+
+OWNER_ONLY = 0o600
+WITH_NGINX = 0o660
+UNAVAILABLE_SOCKET = "_unavailable"
+
+
+class PageServer(uvicorn.Server):
+    """One of several in the process, so it leaves the signals alone."""
+
+    def __init__(self, application: Starlette) -> None:
+        options = OPTIONS | {"ws": "none", "lifespan": "off", "proxy_headers": False}
+        super().__init__(uvicorn.Config(application, **options))
+
+    @contextmanager
+    def capture_signals(self) -> Iterator[None]:
+        yield
+
+
+def serve(settings: ProvinceSettings, ready: Callable[[], None]) -> None:
+    """Serve until SIGTERM or SIGINT. Raise AlreadyServed if another server has the folder."""
+    raise_descriptor_limit()
+    handle = lock(settings.folder)
+    try:
+        if not settings.sockets_dir.exists():
+            settings.sockets_dir.mkdir()
+            settings.sockets_dir.chmod(0o750)
+        settings.exchange_dir.mkdir(exist_ok=True)
+        asyncio.run(_serve(settings, ready))
+    finally:
+        os.close(handle)
+
+
+async def _serve(settings: ProvinceSettings, ready: Callable[[], None]) -> None:
+    stopping = asyncio.Event()
+    for number in (signal.SIGTERM, signal.SIGINT):
+        asyncio.get_running_loop().add_signal_handler(number, stopping.set)
+    province = Province(settings)
+    try:
+        province.start()
+        await _serve_sockets(province, stopping, ready)
+    finally:
+        await province.stop()
+
+
+async def _serve_sockets(
+    province: Province, stopping: asyncio.Event, ready: Callable[[], None]
+) -> None:
+    settings = province.settings
+    sign_in = SignIn()
+    applications = [
+        (settings.socket(PAGE_HOST), WITH_NGINX, TechnicianPage(province, sign_in).application()),
+        (settings.socket(GATEWAY_HOST), WITH_NGINX, Gateway(province).application()),
+        (settings.sockets_dir / UNAVAILABLE_SOCKET, WITH_NGINX, unavailable_application(province)),
+        (settings.control_socket, OWNER_ONLY, control_application(province, sign_in)),
+    ]
+    with ExitStack() as stack:
+        servers = {
+            PageServer(application): stack.enter_context(listen(path, mode))
+            for path, mode, application in applications
+        }
+        workers = stack.enter_context(listen(settings.workers_socket, OWNER_ONLY))
+        async with asyncio.TaskGroup() as tasks:
+            for server, sock in servers.items():
+                tasks.create_task(server.serve([sock]))
+            background = [
+                tasks.create_task(share_workers(workers, settings.workers)),
+                tasks.create_task(province.follow_releases()),
+            ]
+            ready()
+            await stopping.wait()
+            for server in servers:
+                server.should_exit = True
+            for task in background:
+                task.cancel()

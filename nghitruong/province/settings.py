@@ -1,0 +1,108 @@
+"""The settings of a province's server, from `province.toml` in its folder."""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+from typing import Annotated, Literal
+
+import msgspec
+from msgspec import Meta, Struct
+
+from hub.addresses import strip_default_port
+from hub.auth.keys import write_private
+from hub.meeting.base import UserError
+from hub.settings import Port, PositiveInt
+from hub.settings_file import format_settings, read_settings_file
+
+FILE = "province.toml"
+PAGE_HOST = "quan-tri"
+GATEWAY_HOST = "truc"
+HUB_PREFIX = "hop-"
+
+Domain = Annotated[str, Meta(pattern=r"^([a-z0-9]([a-z0-9-]*[a-z0-9])?\.)*[a-z][a-z0-9-]*\Z")]
+# Leaves room for a commune's number.
+OrganId = Annotated[str, Meta(pattern=r"^[0-9A-Z]+(\.[0-9A-Z]+)*\Z", max_length=30)]
+
+
+class ProvinceSettings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """`docs/operate/province.md` describes each setting."""
+
+    folder: Path
+    name: str  # tỉnh Hương Giang
+    domain: Domain
+    organ_id: OrganId
+    scheme: Literal["https", "http"] = "https"
+    port: Port = 443
+    language: Literal["vi", "en"] = "vi"
+    # A socket's path has at most 107 bytes, of which a host name may take 53.
+    sockets_at: Annotated[str, Meta(max_length=50)] = "/run/nghitruong-province"
+    backups_at: str = "backups"
+    releases_at: str = "/opt/nghitruong-releases"
+    backups_kept: PositiveInt = 100
+    quota_mb: PositiveInt = 5120
+    sleep_seconds: PositiveInt = 600
+    max_awake: PositiveInt = 40
+    workers: PositiveInt = max(1, (os.cpu_count() or 1) // 2)
+    media_port: Annotated[int, Meta(ge=0, le=64_000)] = 30_000  # 0: no audio and video
+    exchange: bool = True
+
+    def origin(self, host: str) -> str:
+        """Return the address of a host name under the province's domain."""
+        return strip_default_port(f"{self.scheme}://{host}.{self.domain}:{self.port}")
+
+    def socket(self, host: str) -> Path:
+        return self.sockets_dir / f"{host}.sock"
+
+    @property
+    def sockets_dir(self) -> Path:
+        return self.folder / self.sockets_at
+
+    @property
+    def control_socket(self) -> Path:
+        """For the command. No host name leads to it, or to the workers' socket."""
+        return self.sockets_dir / "_control"
+
+    @property
+    def workers_socket(self) -> Path:
+        return self.sockets_dir / "_workers"
+
+    @property
+    def keys_dir(self) -> Path:
+        return self.folder / "keys"
+
+    @property
+    def councils_dir(self) -> Path:
+        return self.folder / "councils"
+
+    @property
+    def exchange_dir(self) -> Path:
+        return self.folder / "exchange"
+
+
+def load(folder: Path) -> ProvinceSettings:
+    """Raise BadSettings for an unreadable file, and UserError for a wrong value."""
+    fields = msgspec.structs.fields(ProvinceSettings)
+    examples = {field.name: "" if field.required else field.default for field in fields}
+    values = read_settings_file(folder / FILE, examples)
+    if not values:
+        raise UserError("province.no_settings", folder=str(folder))
+    return parse(folder, {name: setting.value for name, setting in values.items()})
+
+
+def parse(folder: Path, values: dict[str, object]) -> ProvinceSettings:
+    try:
+        return msgspec.convert(
+            values | {"folder": folder.resolve()}, ProvinceSettings, strict=False
+        )
+    except msgspec.ValidationError as error:
+        raise UserError("province.bad_settings", reason=str(error)) from error
+
+
+def create(folder: Path, values: dict[str, object]) -> ProvinceSettings:
+    """Write the settings of a new province."""
+    settings = parse(folder, values)
+    if (folder / FILE).exists():
+        raise UserError("province.exists", folder=str(folder))
+    write_private(folder / FILE, format_settings(values))
+    return settings

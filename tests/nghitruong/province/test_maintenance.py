@@ -1,0 +1,151 @@
+"""Suspending, upgrading and moving councils, with real processes."""
+
+import shlex
+import sqlite3
+import sys
+from contextlib import closing
+from io import BytesIO
+
+import pytest
+from msgspec.structs import replace
+
+from db.engine import LIVE_FILE
+from hub import settings
+from hub.auth import recovery
+from hub.auth.service import Door
+from nghitruong.__main__ import main
+from office.exchange.edxml.messages import Organ
+from office.exchange.edxml.writer import serialize_message
+from office.exchange.ends.axis import AxisEnd
+from office.exchange.ends.port import Away, Rejected
+from tests.hub.meeting.sentences import CLERK, plan
+from tests.office.exchange.edxml.samples import DOCUMENT
+
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(600)]
+
+# The same program under another version. For one council, its migration empties the journal.
+RELEASE = """#!/bin/sh
+case "$*" in *prepare*/tan-phu/data)
+    for data; do :; done
+    {python} -c 'import sqlite3, sys; sqlite3.connect(sys.argv[1]).execute("DROP TABLE event")' \\
+        "$data/live.sqlite3"
+    exit 1
+esac
+exec {python} "$@"
+"""
+
+
+def install_release(folder, version):
+    (folder / f"lib/python3/site-packages/nghitruong-{version}.dist-info").mkdir(parents=True)
+    (folder / "bin").mkdir()
+    (folder / "bin/python").write_text(RELEASE.format(python=shlex.quote(sys.executable)))
+    (folder / "bin/python").chmod(0o700)
+
+
+def events_in(data):
+    with closing(sqlite3.connect(data / LIVE_FILE)) as record:
+        return record.execute("SELECT digest FROM event").fetchall()
+
+
+def with_session(province, council):
+    record = province.record_of(council)
+    record.prepare(plan())
+    cookies = record.cookies(CLERK, Door.DESK)
+    record.close()
+    return cookies
+
+
+def test_one_failed_upgrade_is_rolled_back_and_stops_no_other(provinces, tmp_path):
+    install_release(tmp_path / "releases/new", "99.0.0")
+    with provinces(releases_at=str(tmp_path / "releases")) as province:
+        own, commune = province.prepare(["Tân Phú"])
+        cookies = with_session(province, commune)
+        events = events_in(commune.data)
+        [refusal] = province.start().act("upgrade")
+        assert refusal.startswith("The upgrade of xã Tân Phú failed")
+        failed, upgraded = province.status("tan-phu"), province.status(own.record.name)
+        assert (failed.version, upgraded.version) == (commune.record.version, "99.0.0")
+        assert failed.backed_up_at > 0
+        assert upgraded.backed_up_at > 0
+        assert events_in(commune.data) == events
+        assert province.http("hop-tan-phu", cookies).get("/office").status_code == 200
+        older = province.act("upgrade", own.record.name, release=commune.record.version)
+        assert "cannot go back" in older[0]
+
+
+def test_a_council_moves_to_its_own_pc_and_back_with_all_it_has(provinces, tmp_path, monkeypatch):
+    stick, pc = tmp_path / "stick", tmp_path / "pc"
+    with provinces() as province:
+        _, commune = province.prepare(["Tân Phú"])
+        cookies = with_session(province, commune)
+        events = events_in(commune.data)
+        (commune.data / "recordings/1").mkdir(parents=True)
+        (commune.data / "recordings/1/voice.ogg").write_bytes(b"a speech")
+        province.start()
+        assert "recovery sheet" in province.act("move_out", "tan-phu", folder=str(stick))[0]
+        code = recovery.create_code(commune.data / "keys")
+        recovery.mark_printed(commune.data / "keys")
+        assert province.act("move_out", "Xã Tân Phú", folder=str(stick)) == []
+        assert "moved to its own server" in province.http("tan-phu").get("/").text
+
+        monkeypatch.setattr("nghitruong.cli.restore.getpass", lambda _: code)
+        monkeypatch.setattr(sys.stdin, "isatty", lambda: True)
+        assert main(["restore", str(stick), "--keys", "--data", str(pc)]) == 0
+        assert events_in(pc) == events
+        assert (pc / "recordings/1/voice.ogg").read_bytes() == b"a speech"
+        token = settings.load(pc, {}).exchange_token
+        check_exchange(province, commune.record.organ_id, token)
+
+        (pc / "recordings/1/later.ogg").write_bytes(b"another")
+        back = tmp_path / "back"
+        assert main(["backup", str(back), "--make-folder", "--move", "--data", str(pc)]) == 0
+        wrong = province.act("move_in", "tan-phu", folder=str(back), code=province.code)
+        assert "could not be moved in" in wrong[0]
+        assert province.act("move_in", "tan-phu", folder=str(back), code=code) == []
+        assert (commune.data / "recordings/1/later.ogg").read_bytes() == b"another"
+        assert province.http("hop-tan-phu", cookies).get("/office").status_code == 200
+        with pytest.raises(Away, match="not_let_in"):
+            end_of(province, commune.record.organ_id, token).waiting()
+
+
+def package_from(sender, recipient):
+    parties = {"sender": Organ(sender, "HĐND"), "to": (Organ(recipient, "HĐND"),)}
+    return serialize_message(replace(DOCUMENT, **parties))
+
+
+def end_of(province, organ_id, token):
+    end = AxisEnd(f"http://127.0.0.1:{province.port}", organ_id, token)
+    end._headers["Host"] = f"truc.localhost:{province.port}"  # Python may not resolve that name
+    return end
+
+
+def check_exchange(province, organ_id, token):
+    """From its PC, it reaches its own tray and no other."""
+    end = end_of(province, organ_id, token)
+    assert [agency.code for agency in end.agencies()] == ["H99.01", organ_id]
+    package = package_from(organ_id, organ_id)
+    end.send(BytesIO(package), "edoc")
+    [key] = end.waiting()
+    end.fetch(key, fetched := BytesIO())
+    assert fetched.getvalue() == package
+    end.settle(key)
+    assert end.waiting() == []
+    with pytest.raises(Rejected):
+        end.send(BytesIO(package_from("H99.01", organ_id)), "edoc")
+    with pytest.raises(Away, match="not_let_in"):
+        end_of(province, "H99.01", token).waiting()
+
+
+def test_the_provinces_code_restores_a_council_from_its_hourly_backup(provinces):
+    with provinces() as province:
+        _, commune = province.prepare(["Tân Phú"])
+        cookies = with_session(province, commune)
+        key = (commune.data / "keys/installation.key").read_bytes()
+        province.start()
+        assert province.act("backup", "tan-phu") == []
+        assert province.act("suspend", "tan-phu") == []
+        assert "is suspended" in province.http("hop-tan-phu", cookies).get("/office").text
+        source = str(commune.backups)
+        assert province.act("move_in", "tan-phu", folder=source, code=province.code) == []
+        assert (commune.data / "keys/installation.key").read_bytes() == key
+        assert province.http("hop-tan-phu", cookies).get("/office").status_code == 200
