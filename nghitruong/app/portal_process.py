@@ -60,9 +60,7 @@ async def supervise_portal(
         while True:
             began = monotonic()
             try:
-                status = await _run(settings, [sock.fileno() for sock in sockets], should_stop)
-                if status == portal_lease.IDLE_STATUS:
-                    continue
+                status = await _run_until_it_fails(settings, sockets, should_stop)
                 log.warning("the portal has ended with status %d", status)
             except OSError as error:
                 log.warning("no portal for now: %s", type(error).__name__)
@@ -88,6 +86,15 @@ async def _acquire_port(settings: Settings, blocked: asyncio.Event) -> list[sock
             blocked.set()
     blocked.clear()
     return sockets
+
+
+async def _run_until_it_fails(
+    settings: Settings, sockets: list[socket.socket], should_stop: Callable[[], bool]
+) -> int:
+    status = portal_lease.IDLE_STATUS
+    while status == portal_lease.IDLE_STATUS:
+        status = await _run(settings, [sock.fileno() for sock in sockets], should_stop)
+    return status
 
 
 async def _run(settings: Settings, sockets: list[int], should_stop: Callable[[], bool]) -> int:

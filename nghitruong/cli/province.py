@@ -1,4 +1,4 @@
-"""The provincial technician's command. All but `init`, `nginx` and `demo` need the server."""
+"""The provincial technician's command. Most of it asks the running server."""
 
 from __future__ import annotations
 
@@ -58,6 +58,9 @@ def add_parser(subparsers: Subparsers) -> None:
             _option(parser, "quota_mb", "quota_mb", type=int, metavar="MB")
         if name.startswith("move"):
             _option(parser, "--folder", "folder", type=path, metavar="DIR")
+    parser = _parser(acts, "reset", reset)
+    _option(parser, "council", "council", metavar="COUNCIL")
+    _option(parser, "login", "login", metavar="LOGIN")
     parser = _parser(acts, "demo", demo, DEMO_FOLDER)
     _option(parser, "--port", "port", type=int, default=DEMO_PORT)
 
@@ -83,7 +86,7 @@ def _explaining(run: Callable[[Namespace], int], arguments: Namespace) -> int:
         raise CommandError(error.reason, **error.values) from error
     except BadSettings as error:
         reason = error.describe(terminal_language())
-        raise CommandError("province.bad_settings", reason=reason) from error
+        raise CommandError("province.bad_settings", cause=reason) from error
 
 
 def init(arguments: Namespace) -> int:
@@ -175,6 +178,19 @@ def _read_code() -> str:
     """The code is no argument, which would stay in the shell's history."""
     prompt = text(terminal_language(), "backups.code") + ": "
     return getpass(prompt) if sys.stdin.isatty() else sys.stdin.readline()
+
+
+def reset(arguments: Namespace) -> int:
+    """This opens a council to whoever has the link, so the page does not offer it."""
+    from nghitruong.province.council_tasks import reset_link
+    from nghitruong.province.province import Province
+    from nghitruong.province.records import State
+
+    council = Province(province_settings.load(arguments.data)).find(arguments.council)
+    if council.record.state is not State.ACTIVE:
+        raise UserError("province.not_served", council=council.record.territory)
+    print(reset_link(council.load_settings(), arguments.login))
+    return 0
 
 
 def demo(arguments: Namespace) -> int:

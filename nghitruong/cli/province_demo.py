@@ -27,6 +27,7 @@ if TYPE_CHECKING:
     from argparse import Namespace
     from pathlib import Path
 
+    from nghitruong.province.council import Council
     from nghitruong.province.settings import ProvinceSettings
 
 DOMAIN = "localhost"  # browsers take every name under it for this machine
@@ -77,13 +78,9 @@ def _prepare(province: Province) -> dict[str, str]:
     province.write_directory()
     councils = list(province.councils.values())[: 1 + len(demo.COMMUNES)]
     with progress.step("province.demo_preparing", len(councils)) as step:
-        for number, council in enumerate(councils):
+        for council in councils:
             if council.record.state is State.NEW:
-                if number:
-                    demo.prepare_commune(council, share=demo.COMMUNES[number - 1][2])
-                else:
-                    open_demonstration(council.load_settings()).close()
-                demo.activate(council)
+                _fill(council)
             step.advance()
     language = terminal_language()
     links = {
@@ -92,6 +89,15 @@ def _prepare(province: Province) -> dict[str, str]:
     }
     portal = province.settings.origin(province.own.record.name)
     return links | {text(language, "province.demo_portal"): portal}
+
+
+def _fill(council: Council) -> None:
+    if number := council.record.number:
+        *_, shares = demo.COMMUNES[number - 1]
+        demo.prepare_commune(council, share=shares)
+    else:
+        open_demonstration(council.load_settings()).close()
+    demo.activate(council)
 
 
 def _print_links(settings: ProvinceSettings, links: dict[str, str]) -> None:

@@ -68,7 +68,7 @@ async def perform(province: Province, action: Action) -> None:
     except UserError as error:
         province.refusals.append(error)
     except OSError as error:
-        province.refusals.append(UserError("province.not_saved", reason=str(error)))
+        province.refusals.append(UserError("province.not_saved", cause=str(error)))
 
 
 def may(council: Council, action: str) -> bool:
@@ -119,6 +119,7 @@ def _set_quota(council: Council, megabytes: int) -> None:
     if not megabytes:
         raise UserError("province.bad_quota")
     council.update(quota_mb=megabytes)
+    council.wake()  # a refused package may now fit
     for service in (council.hub, council.portal):
         if not council.is_sitting():
             service.stop()
@@ -144,7 +145,7 @@ async def _read_entries(province: Province, action: Action) -> list[commune_list
             entries += await asyncio.to_thread(read)
         except Unreadable as error:
             reason = format_problem(error.problem, province.settings.language)
-            raise UserError("province.list_unreadable", reason=reason) from error
+            raise UserError("province.list_unreadable", cause=reason) from error
     if not entries:
         raise UserError("province.list_empty")
     return entries

@@ -139,9 +139,7 @@ class Service:
         while True:
             try:
                 sock = self.open()
-                if not self._is_needed():
-                    async with watching(sock.fileno()) as connected:
-                        await connected.wait()
+                await self._wait_for_demand(sock)
                 began = monotonic()
                 status = await self._run_once(sock)
             except OSError as error:
@@ -158,6 +156,11 @@ class Service:
                 pause = min(2 * pause, LONGEST_PAUSE_SECONDS)
             else:
                 pause = FIRST_PAUSE_SECONDS
+
+    async def _wait_for_demand(self, sock: socket.socket) -> None:
+        if not self._is_needed():
+            async with watching(sock.fileno()) as connected:
+                await connected.wait()
 
     async def _run_once(self, sock: socket.socket) -> int:
         with ExitStack() as files:

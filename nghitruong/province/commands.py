@@ -93,9 +93,11 @@ async def run_command(
 ) -> bytes:
     """Return a command's output. It yields the processor to the hubs, and reads `secret`."""
     command = command_line(record, data or data_dir(settings, record), *arguments)
+    if arguments != ("council", "work"):  # a worker lowers its priority itself
+        command.insert(0, "nice")
     with open_log(settings, record) as log, TemporaryFile() as output:
         process = await asyncio.create_subprocess_exec(
-            *("nice", *command),
+            *command,
             env=environment(settings, record),
             stdin=PIPE if secret else DEVNULL,
             stdout=output,

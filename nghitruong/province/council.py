@@ -48,6 +48,7 @@ class Limits:
         cores = os.cpu_count() or 1
         self.services = ServicePool(settings.max_awake, cores)
         self.jobs = asyncio.Semaphore(cores)
+        self.workers = asyncio.Semaphore(cores + settings.max_awake // 4)  # also those that wait
         self.backups = asyncio.Semaphore(settings.workers)
         self.maintenance = asyncio.Semaphore(cores)
 
@@ -98,6 +99,10 @@ class Council:
         self.record = replace(self.record, **values)
         with suppress(OSError):
             self.update()
+
+    def wake(self) -> None:
+        """Run its jobs as soon as it has no hub."""
+        self.note(report=replace(self.record.report, wake_at=0))
 
     @contextmanager
     def attempt(self, task: str) -> Iterator[None]:
@@ -150,8 +155,8 @@ class Council:
         self.start()
 
     def _hub_program(self) -> Program:
-        # Once it sleeps again, its jobs run and say when it must wake.
-        self.note(changed=True, report=replace(self.record.report, wake_at=0))
+        self.note(changed=True)
+        self.wake()  # once it sleeps again, its jobs say when they must next run
         self._reported_at = machine_time()
         return self._program("serve")
 
@@ -172,7 +177,7 @@ class Council:
             if self.hub.running:  # it has its own worker
                 await self._refresh_report()
             elif self._has_work():
-                async with asyncio.TaskGroup() as tasks, self.limits.jobs:
+                async with self.limits.workers, asyncio.TaskGroup() as tasks, self.limits.jobs:
                     work = tasks.create_task(self._work())
                     await asyncio.wait([work], timeout=LONGEST_TURN_SECONDS)
 

@@ -112,7 +112,7 @@ def _connect_from_outside(council: Council, token: str) -> None:
 async def move_in(council: Council, source: Path, code: str) -> None:
     """Restore a backup beside the council's folder, and serve it once it is verified."""
     record = council.record
-    staged = council.data.with_name("data.new")
+    staged = council.data.with_name("data-incoming")
     await asyncio.to_thread(shutil.rmtree, staged, ignore_errors=True)
     await run_command(
         council.settings, record, "restore", source, "--keys", data=staged, secret=code

@@ -182,13 +182,16 @@ class Province:
             folders = {council.record.release for council in self.councils.values()}
             releases = {folder: release_in(folder) for folder in folders}
             for council in self.councils.values():
-                record = council.record
-                release = releases[record.release]
-                waits = council.task or council.is_sitting() or "upgrade" in record.failures
-                if release.is_newer_than(record.version) and not waits:
-                    with suppress(OSError):
-                        self.upgrade([council], release)
+                self._follow(council, releases[council.record.release])
             await asyncio.sleep(POLL_SECONDS)
+
+    def _follow(self, council: Council, release: Release) -> None:
+        record = council.record
+        if not release.is_newer_than(record.version):
+            return
+        if not (council.task or council.is_sitting() or "upgrade" in record.failures):
+            with suppress(OSError):
+                self.upgrade([council], release)
 
     def write_directory(self) -> None:
         """List the councils for the exchange, and for the province's portal."""
@@ -207,3 +210,4 @@ class Province:
         content = msgspec.json.encode(agencies)
         if not file.exists() or file.read_bytes() != content:
             write_private(file, content)
+            self.own.wake()  # its portal lists the communes

@@ -96,7 +96,7 @@ def parse(folder: Path, values: dict[str, object]) -> ProvinceSettings:
             values | {"folder": folder.resolve()}, ProvinceSettings, strict=False
         )
     except msgspec.ValidationError as error:
-        raise UserError("province.bad_settings", reason=str(error)) from error
+        raise UserError("province.bad_settings", cause=str(error)) from error
 
 
 def create(folder: Path, values: dict[str, object]) -> ProvinceSettings:

@@ -32,7 +32,7 @@ PACKAGE_LISTS = (
 )
 NOT_SHOWN = ("tests/", "bench/", "scripts/", "docs/", *PACKAGE_LISTS)
 FILE_NAMES = (
-    r"(?:atom|css|csv|db|geojson|html|ics|js|json|log|pdf|png|py|sqlite3?|svg|tsx?|txt|xlsx)"
+    r"(?:atom|css|csv|db|geojson|html|ics|js|json|log|pdf|png|py|sqlite3?|svg|toml|tsx?|txt|xlsx)"
 )
 
 KEY = re.compile(rf"[a-z_]+[0-9]*\.(?!{FILE_NAMES}$)[a-z0-9_]+(?:\.[a-z0-9_]+)*")

@@ -7,7 +7,7 @@ from office.centre.sharing.operations import SEND
 from office.kit.slice import Area, Entry, Page, Slice
 
 # Those who speak for the council. A commune's only clerk is its administrator.
-DECIDERS = frozenset({Role.ADMINISTRATOR, Role.PRESIDING, PostRole.OFFICE_HEAD})
+DECIDERS = frozenset[Role | PostRole]({Role.ADMINISTRATOR, Role.PRESIDING, PostRole.OFFICE_HEAD})
 
 SLICE = Slice(
     pages=[Page(views.PATH, DECIDERS, views.page, views.save)],

@@ -46,7 +46,7 @@ def next_wake(office: Engine, settings: Settings, now: int) -> int:
         queued = connection.scalar(select(func.min(jobs.c.due_at)).where(*one_off))
     # Counted from their last run, so a run that began just before the hour does not skip a day.
     last_runs = [row.updated_at for row in periodic if _is_frequent(kinds[row.kind])]
-    times = [
+    times: list[int | None] = [
         _next_morning(min([now, *last_runs])),
         queued,
         next_needed(office, settings, kinds, now),

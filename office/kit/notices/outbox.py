@@ -75,7 +75,8 @@ class Outbox(Struct, frozen=True):
         """Return when the next mail is due. Without a way to send it, none is worth waking for."""
         if not self.is_set_up(settings):
             return None
-        return connection.scalar(select(func.min(self.table.c.next_at)))
+        due_at: int | None = connection.scalar(select(func.min(self.table.c.next_at)))
+        return due_at
 
     def post(
         self, connection: Connection, link: int, key: str, facts: Mapping[str, Any], now: int

@@ -6,6 +6,7 @@ import pytest
 from starlette.routing import Route
 from starlette.testclient import TestClient
 
+from nghitruong.__main__ import main
 from nghitruong.province import settings as province_settings
 from nghitruong.province.page import TechnicianPage
 from nghitruong.province.province import Province
@@ -58,7 +59,7 @@ def test_an_old_link_signs_nobody_in():
 
 @pytest.mark.slow
 @pytest.mark.timeout(300)
-async def test_from_an_empty_server_to_a_clerks_first_page(provinces, tmp_path):
+async def test_from_an_empty_server_to_a_clerks_first_page(provinces, tmp_path, capsys):
     with provinces(language="en") as province:
         province.start()
         async with started(QUICK) as browser:
@@ -90,3 +91,8 @@ async def test_from_an_empty_server_to_a_clerks_first_page(provinces, tmp_path):
             await pictured(clerk, tmp_path / "guide.png", full_page=True)
         assert "has an administrator" in province.act("link", "tan-phu")[0]
         assert province.status("tan-phu").set_up_link == ""
+        data = ("--data", str(province.settings.folder))
+        assert main(["province", "reset", "tan-phu", "nobody", *data]) == 2
+        assert main(["province", "reset", "Xã Tân Phú", "Admin", *data]) == 0
+        path = capsys.readouterr().out.strip().partition(str(province.port))[2]
+        assert 'name="password"' in province.http("hop-tan-phu").get(path).text
