@@ -14,6 +14,7 @@ import time
 from statistics import median
 from typing import TYPE_CHECKING
 
+import httpx
 from sqlalchemy import func, select
 
 from bench.ballots import council, delegates, opening, presses
@@ -26,6 +27,7 @@ from bench.starting import starting
 from bench.tally import COUNTED
 from db.journal import event
 from hub.auth.service import Door
+from hub.clock import machine_time
 from hub.meeting.kinds import Choice
 from hub.meeting.votes.vote_start import OpenVote
 from tests.hub.meeting.sentences import CHAIR
@@ -48,7 +50,7 @@ ROUNDS, QUICK_ROUNDS, WARM = 20, 7, 2
 WAKES, QUICK_WAKES = 5, 3
 SETTLE_SECONDS = 300
 MEDIA_PORT = 41_000
-BARS = {"memory_mb": 8192, "lost": 0, "tally_x_alone": 3.0, "wake_x_cold": 2.0}
+BARS = {"memory_mb": 8192, "lost": 0, "tally_x_alone": 3.0, "wake_x_cold": 2.0, "page_x_cold": 2.0}
 
 
 def measure(folder: Path, *, quick: bool) -> dict[str, object]:
@@ -60,6 +62,8 @@ def measure(folder: Path, *, quick: bool) -> dict[str, object]:
         voters = {one: province.record_of(one) for one in communes[:voting]}
         for record in voters.values():
             record.prepare(council(TABLETS), *opening(TABLETS))
+        for one in communes:  # the hourly backup is not what is measured
+            one.update(backed_up_at=machine_time())
         sleepers = {one: province.record_of(one) for one in communes[voting : voting + wakes]}
         cookies = {one: _with_session(record) for one, record in sleepers.items()}
         province.start()
@@ -78,13 +82,18 @@ def _with_session(record: Hub) -> dict[str, str]:
 def _waking(
     province: ServedProvince, folder: Path, sleepers: dict[Council, dict[str, str]]
 ) -> dict[str, object]:
-    """Time a sleeping council and a single hub's cold start in turn, each to its first snapshot."""
-    woken, pages, cold = [], [], []
+    """Time a sleeping council and a single hub's cold start in turn, to a snapshot and to a page."""
+    woken, pages, cold, cold_pages = [], [], [], []
     with a_hub(folder / "single") as single:
         start_cold = starting(single, _with_session(single))
         start_cold()
         for sleeper, cookies in sleepers.items():
             cold.append(start_cold().last / 1e3)
+            began = time.monotonic()
+            single.start()
+            httpx.get(f"{single.url}/sign-in", timeout=PATIENCE).raise_for_status()
+            cold_pages.append(time.monotonic() - began)
+            single.stop()
             began = time.monotonic()
             woken.append(asyncio.run(_first_snapshot(province, sleeper, cookies)) - began)
             province.http(sleeper.record.hub_host).get("/sign-in").raise_for_status()
@@ -96,6 +105,8 @@ def _waking(
         "wake_s": round(median(woken), 2),
         "wake_page_s": round(median(pages), 2),
         "cold_start_s": round(median(cold), 2),
+        "cold_page_s": round(median(cold_pages), 2),
+        "page_x_cold": round(median(pages) / median(cold_pages), 2),
         "wake_x_cold": round(median(woken) / median(cold), 2),
     }
 
@@ -158,16 +169,16 @@ async def _open_vote(province: ServedProvince, one: Council, record: Hub) -> str
 
 
 def _wait_until_started(province: ServedProvince, voters: Sequence[Council]) -> None:
-    """A sitting begins long before its first vote: workers have started, and a backup is made."""
+    """A sitting begins long before its first vote, so let every council finish starting."""
 
     def settled() -> bool:
         statuses = {status.name: status for status in province.client.status().councils}
-        return all(statuses[one.record.name].backed_up_at for one in voters)
+        return all(statuses[one.record.name].set_up for one in voters)
 
     deadline = time.monotonic() + SETTLE_SECONDS
     while not settled():
         if time.monotonic() > deadline:
-            raise Unable("the councils were not backed up")
+            raise Unable("the councils did not report")
         time.sleep(1)
     wait_until(lambda: _runnable() <= (os.cpu_count() or 1), PATIENCE)
 
