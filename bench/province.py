@@ -82,7 +82,7 @@ def _with_session(record: Hub) -> dict[str, str]:
 def _waking(
     province: ServedProvince, folder: Path, sleepers: dict[Council, dict[str, str]]
 ) -> dict[str, object]:
-    """Time a sleeping council and a single hub's cold start in turn, to a snapshot and to a page."""
+    """Time a sleeping council and a single hub's start in turn, to a snapshot and to a page."""
     woken, pages, cold, cold_pages = [], [], [], []
     with a_hub(folder / "single") as single:
         start_cold = starting(single, _with_session(single))

@@ -1,6 +1,5 @@
 """The settings that a backup may bring to another machine."""
 
-import json
 from pathlib import Path
 
 from sqlalchemy import inspect
@@ -8,7 +7,7 @@ from sqlalchemy import inspect
 from db.engine import OFFICE_FILE, office_engine, write
 from hub.record import backups
 from hub.settings import FILE, BadSettings, Settings, default_values, load
-from hub.settings_file import read_settings_file
+from hub.settings_file import format_settings, read_settings_file
 from office.admin.backups.jobs import MOVE
 from office.kit.jobs.tables import jobs
 from office.kit.stored_settings.allowed import DEFAULTS, clean, fixed_names
@@ -41,11 +40,8 @@ def stage_settings(settings: Settings, backup: Path, folder: Path) -> list[str]:
             if _is_portable(settings, name, saved[name].value)
         }
         if taken:
-            lines = (
-                f"{name} = {json.dumps(raw.value, ensure_ascii=False)}\n"
-                for name, raw in sorted((taken | here).items())
-            )
-            (folder / FILE).write_text("".join(lines), encoding="utf-8")
+            values = {name: raw.value for name, raw in sorted((taken | here).items())}
+            (folder / FILE).write_bytes(format_settings(values))
             load(folder)
     except BadSettings:  # the hub would not start with them
         backups.remove(folder / FILE)
