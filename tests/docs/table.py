@@ -96,7 +96,6 @@ BEFORE = {
     f"cp -rpu {DATA}/recordings /media/usb/": f"install -d -o nghitruong {DATA}/recordings/1",
     # The Makefile names the servers; docs/operate/cluster.md has the command.
     'make cluster ARGS="--port 8000"': commands("docs/operate/cluster.md")[0].command,
-    'make province ARGS="--port 8000"': "sudo apt-get install nginx",
     PODMAN: containers.PREPARE,
     f"{COMPOSE} build": containers.STAND_INS,
 }
