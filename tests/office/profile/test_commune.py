@@ -37,8 +37,21 @@ PROVINCIAL = re.compile(
 )
 # These offer the choice of a level, or really mean the commune's province.
 MEANT = (
+    "admin.province_",
+    "backups.move",
+    "backups.province",
+    "centre.communes_none",
     "desk.aloud_council.province",
+    "exchange.topic_",
+    "files.over_quota",
+    "health.backup_pending",
+    "health.province",
+    "health.quota_",
+    "health.tell_province",
     "look.province",
+    "models.province",
+    "office.rehearsal_province",
+    "passing.",
     "petitions.level_province",
     "phone.complaints_how",
     "profile.level_province",
@@ -47,6 +60,8 @@ MEANT = (
     "sending.through_delegation",
     "sending.usual_central",
     "sending.usual_delegation",
+    "setup.hint_recovery_province",
+    "sharing.",
     "triage.about_central",
     "triage.about_province",
 )
@@ -128,7 +143,8 @@ def test_no_text_is_provincial_unless_the_province_is_meant(language):
         for key, text in texts.items()
         if PROVINCIAL.search(text) and call_with_profile(ward, is_offered, key)
     ]
-    assert [key for key in found if not key.startswith((*MEANT, *DELEGATION, "demo."))] == []
+    elsewhere = ("demo.", "province.")  # on no page of a council
+    assert [key for key in found if not key.startswith((*MEANT, *DELEGATION, *elsewhere))] == []
     assert texts["escalation.usual_above"] == "Chủ tịch Ủy ban nhân dân phường"
 
 
