@@ -8,7 +8,8 @@ from urllib.parse import quote
 
 from starlette.responses import PlainTextResponse, Response
 
-from portal.council.layout import FOOTER
+from office.exchange.public import has_commune_portals
+from portal.council.layout import COMMUNES, FOOTER
 from portal.kit.modules import link_on
 from portal.parts import part_modules
 
@@ -25,6 +26,9 @@ NOT_FOR_ROBOTS = ("/search", "/choose", "/look-up?", "/sent", "/subscribe", "/za
 
 def sitemap(request: PortalRequest) -> Response:
     paths = dict.fromkeys(path.partition("#")[0] for path in _paths(request))
+    with request.office.connect() as connection:
+        if not has_commune_portals(connection):
+            del paths[COMMUNES]
     listed = [path for path in paths if link_on(path) and not path.startswith(NOT_FOR_ROBOTS)]
     urls = (request.settings.portal_url + quote(path, safe="/?=&%") for path in listed[:LIMIT])
     return Response(

@@ -127,7 +127,7 @@ def test_an_ordinary_backup_has_no_recordings_and_keeps_the_portal(data, stick, 
 
 def test_a_move_needs_a_code_and_a_folder_of_its_own(data, stick):
     (stick / recovery.SEALED_FILE.format("another")).touch()
-    assert "another council's backups" in stopped(move(data, stick))
+    assert "backups of another council" in stopped(move(data, stick))
     (data / "keys" / recovery.CODE_FILE).unlink()
     assert "no recovery code" in stopped(move(data, stick / "own"))
     assert list_backups(stick) == list_backups(stick / "own") == []

@@ -33,9 +33,11 @@ def test_the_page_appears_with_the_list_and_is_searched_without_accents(public, 
     citizen = public.guest()
     assert 'href="/communes"' not in citizen.open("/").text
     assert citizen.open("/communes").status_code == 404
+    assert "/communes<" not in citizen.open("/sitemap.xml").text
 
     list_communes(public.street.house, tmp_path)
     assert citizen.open("/").text.count('href="/communes"') == 3  # menu, home page and footer
+    assert "/communes<" in citizen.open("/sitemap.xml").text
     page = citizen.open("/communes").text
     assert '<a href="https://tan-phu.example" lang="vi">Xã Tân Phú</a>' in page
     assert "Phường An Hòa" in page
