@@ -11,6 +11,8 @@ import itertools
 import os
 import sys
 import time
+from contextlib import contextmanager
+from io import BytesIO
 from statistics import median
 from typing import TYPE_CHECKING
 
@@ -18,6 +20,7 @@ import httpx
 from sqlalchemy import func, select
 
 from bench.ballots import council, delegates, opening, presses
+from bench.documents_made import scan_pdf
 from bench.load import Screens, compiled
 from bench.machine import places
 from bench.memory import megabytes
@@ -25,11 +28,16 @@ from bench.product import doors
 from bench.rounds import Unable
 from bench.starting import starting
 from bench.tally import COUNTED
+from db.engine import write
 from db.journal import event
 from hub.auth.service import Door
 from hub.clock import machine_time
 from hub.meeting.kinds import Choice
 from hub.meeting.votes.vote_start import OpenVote
+from office.documents.pipeline import start_rendition
+from office.documents.tables import pages
+from office.kit.database.engine import open_office
+from office.kit.files.content import save_file
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import a_hub
 from tests.nghitruong.province.served import a_province
@@ -37,7 +45,7 @@ from tests.pace import PATIENCE
 from tests.servers import wait_until
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
+    from collections.abc import Callable, Iterator, Sequence
     from pathlib import Path
 
     from nghitruong.province.council import Council
@@ -49,6 +57,7 @@ QUICK_COUNCILS, QUICK_VOTING = 13, 4
 ROUNDS, QUICK_ROUNDS, WARM = 20, 7, 2
 WAKES, QUICK_WAKES = 5, 3
 SETTLE_SECONDS = 300
+SCAN_PAGES = 30
 MEDIA_PORT = 41_000
 BARS = {"memory_mb": 8192, "lost": 0, "tally_x_alone": 3.0, "wake_x_cold": 2.0, "page_x_cold": 2.0}
 
@@ -83,7 +92,7 @@ def _waking(
     province: ServedProvince, folder: Path, sleepers: dict[Council, dict[str, str]]
 ) -> dict[str, object]:
     """Time a sleeping council and a single hub's start in turn, to a snapshot and to a page."""
-    woken, pages, cold, cold_pages = [], [], [], []
+    woken, woken_pages, cold, cold_pages = [], [], [], []
     with a_hub(folder / "single") as single:
         start_cold = starting(single, _with_session(single))
         start_cold()
@@ -97,16 +106,16 @@ def _waking(
             began = time.monotonic()
             woken.append(asyncio.run(_first_snapshot(province, sleeper, cookies)) - began)
             province.http(sleeper.record.hub_host).get("/sign-in").raise_for_status()
-            pages.append(time.monotonic() - began)
+            woken_pages.append(time.monotonic() - began)
             province.act("suspend", sleeper.record.name)  # or it would disturb the next round
     for sleeper in sleepers:
         province.act("resume", sleeper.record.name)
     return {
         "wake_s": round(median(woken), 2),
-        "wake_page_s": round(median(pages), 2),
+        "wake_page_s": round(median(woken_pages), 2),
         "cold_start_s": round(median(cold), 2),
         "cold_page_s": round(median(cold_pages), 2),
-        "page_x_cold": round(median(pages) / median(cold_pages), 2),
+        "page_x_cold": round(median(woken_pages) / median(cold_pages), 2),
         "wake_x_cold": round(median(woken) / median(cold), 2),
     }
 
@@ -145,18 +154,42 @@ def _voting(
 
     memory: list[dict[str, int]] = []
     before, together, after = tallies(1), tallies(len(voters)), tallies(1)
+    with _importing(list(voters)[-1]):
+        beside_import = median(tallies(1))
     alone = median(before + after)
-    sent = (len(voters) + 2) * (WARM + rounds) * TABLETS
+    sent = (len(voters) + 3) * (WARM + rounds) * TABLETS
     return {
         "tally_alone_ms": round(alone),
         "tally_together_ms": round(median(together)),
         "tally_worst_ms": round(max(together)),
         "tally_x_alone": round(median(together) / alone, 2),
+        "import_x_alone": round(beside_import / alone, 2),
         "ballots": sent,
         "lost": sent - sum(map(_stored_ballots, voters.values())),
         "memory_mb": max(sample["Pss"] for sample in memory),
         "resident_mb": max(sample["Rss"] for sample in memory),
     }
+
+
+@contextmanager
+def _importing(one: Council) -> Iterator[None]:
+    """Keep a council's worker busy with the OCR of a scan."""
+    office = open_office(one.data)
+    try:
+        scan = save_file(office, one.load_settings(), BytesIO(scan_pdf(SCAN_PAGES)), machine_time())
+        with write(office) as connection:
+            start_rendition(connection, scan, "bao-cao.pdf", None)
+
+        def pages_read() -> int:
+            with office.connect() as connection:
+                return connection.execute(select(func.count()).select_from(pages)).scalar_one()
+
+        wait_until(lambda: pages_read() > 0, SETTLE_SECONDS)
+        yield
+        if pages_read() == SCAN_PAGES:
+            raise Unable("the import ended before the vote")
+    finally:
+        office.dispose()
 
 
 async def _open_vote(province: ServedProvince, one: Council, record: Hub) -> str:

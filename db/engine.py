@@ -26,6 +26,7 @@ BUSY_SECONDS = 5
 READER_SECONDS = 0.2
 CHECKPOINT_RETRY_SECONDS = 0.02
 POOL_SECONDS = 10
+CACHED_STATEMENTS = 1500  # the office has more than either default holds
 CHUNK_SIZE = 500
 DEFAULT_LOCK = 0  # for everything but the journals, whose lock ids are their meetings' numbers
 T = TypeVar("T")
@@ -143,6 +144,9 @@ def _sqlite_engine(file: Path) -> Engine:
         pool_size=4,
         max_overflow=60,
         pool_timeout=POOL_SECONDS,
+        pool_use_lifo=True,  # the connection that was used last has the warmest caches
+        query_cache_size=CACHED_STATEMENTS,
+        connect_args={"cached_statements": CACHED_STATEMENTS},
     )
     event.listen(engine, "connect", _prepare)
     event.listen(engine, "begin", _begin)

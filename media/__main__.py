@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import errno
 import logging
+import os
 import signal
 import sys
 from argparse import ArgumentParser
@@ -53,6 +54,9 @@ def main(argv: Sequence[str] | None = None) -> int:
     logging.basicConfig(format="%(name)s: %(message)s")
     raise_descriptor_limit()
     sys.setswitchinterval(GIVES_WAY)
+    # A province's hub passes its batch scheduling on, but a packet must not wait.
+    if hasattr(os, "SCHED_BATCH") and os.sched_getscheduler(0) == os.SCHED_BATCH:
+        os.sched_setscheduler(0, os.SCHED_OTHER, os.sched_param(0))
     return until_stopped(arguments)
 
 

@@ -52,17 +52,21 @@ class Steering:
             self._hang_up()
             await asyncio.sleep(AGAIN)
 
-    def order(self, meeting: str, number: int, passing: Passing, clock: int = 0) -> None:
+    def order(
+        self, meeting: str, number: int, passing: Passing, clock: int = 0, *, urgent: bool = True
+    ) -> None:
         """Let this pass and nothing else, at once and from now on until the next order.
 
-        `clock` is how far the journal's clock is ahead of the machine's steady one (µs).
+        `clock` is how far the journal's clock is ahead of the machine's steady one (µs). An order
+        that is not `urgent` goes with the next renewal.
         """
         frame = self._orders.get(meeting)
         if frame is None or number >= frame.number:
             self._orders[meeting] = Order(
                 *(meeting, number, passing.open, passing.listening), passing.recorded, clock
             )
-            self._send(self._orders[meeting])
+            if urgent:
+                self._send(self._orders[meeting])
 
     def forget(self, meeting: str) -> None:
         """Say nothing more about a meeting: its gates close when the lease is over."""

@@ -39,6 +39,7 @@ if TYPE_CHECKING:
 
 log = logging.getLogger("media")
 TICK = 0.02  # what was asked for and lost again must not wait for the next picture
+IDLE_TICK = 0.2  # without a connection; a province runs dozens of these processes
 REPORTING = 0.5  # a device that hears nothing from us for a second looks for another way
 ANSWERING = 30.0  # how long we wait for the answer to an offer
 MOST_CONNECTIONS = 1000
@@ -253,7 +254,7 @@ class Embedded:
     async def _tick(self) -> None:
         reported, whole = time.monotonic(), False
         while True:
-            await asyncio.sleep(TICK)
+            await asyncio.sleep(TICK if self._meetings else IDLE_TICK)
             now = time.monotonic()
             for meeting, exchange in list(self._exchanges.items()):
                 self._look_after(meeting, exchange, now)

@@ -109,12 +109,14 @@ class ProcessPool:
             for line in self._lines:
                 tasks.create_task(line.steering.run())
 
-    def order(self, meeting: str, number: int, passing: Passing, clock: int = 0) -> None:
+    def order(
+        self, meeting: str, number: int, passing: Passing, clock: int = 0, *, urgent: bool = True
+    ) -> None:
         """Let this pass and nothing else, at all processes; one of them records."""
         home = self._home(meeting)
         for at, line in enumerate(self._lines):
             here = passing if at == home else replace(passing, recorded=None)
-            line.steering.order(meeting, number, here, clock)
+            line.steering.order(meeting, number, here, clock, urgent=urgent)
 
     def forget(self, meeting: str) -> None:
         """Say nothing more about a meeting."""

@@ -165,7 +165,8 @@ class HybridMeeting:
             *(meeting.attendance, meeting.admitted, meeting.requests, meeting.questioning),
             *(meeting.call, meeting.host, meeting.session, meeting.deleted),
         )
-        if self._passing is None or not identical(self._passing[0], inputs):
+        outdated = self._passing is None or not identical(self._passing[0], inputs)
+        if outdated:
             passing = Passing(
                 gates(meeting) | lobby_gates(meeting), listening(meeting), recorded(meeting)
             )
@@ -174,7 +175,10 @@ class HybridMeeting:
             self._passing = inputs, passing
         if self._passing is not None:
             clock = self._processor.clock.now() - time.monotonic_ns() // 1000
-            self._client.steering.order(self.name, meeting.number, self._passing[1], clock)
+            # A ballot changes no rule, and need not wake the media process.
+            self._client.steering.order(
+                self.name, meeting.number, self._passing[1], clock, urgent=outdated
+            )
 
     def on_reachability(self) -> None:
         """Reset the state when the media process becomes reachable or unreachable.

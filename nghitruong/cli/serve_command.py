@@ -10,6 +10,7 @@ from hub.memory import share_one_heap
 from hub.systemd import take_sockets
 from nghitruong.app.sockets import try_listening
 from nghitruong.cli import command_parser, load_settings, non_empty, terminal_language
+from office.kit.priority import use_batch_scheduling
 
 if TYPE_CHECKING:
     from argparse import ArgumentParser, Namespace
@@ -43,6 +44,8 @@ def run(arguments: Namespace) -> int:
     """A screen that is refused tries again a second later; one that is queued loses no time."""
     share_one_heap()
     settings = settings_of(arguments)
+    if settings.on_province_server:
+        use_batch_scheduling()  # nginx then passes on many ballots for one commit
     # A load balancer needs the refusal, to turn to another hub.
     alone = not (settings.database_url or arguments.read_only)
     passed = take_sockets()

@@ -9,7 +9,7 @@ import secrets
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import func, select, text
+from sqlalchemy import bindparam, case, func, select, text
 
 from db.engine import write
 from hub.clock import machine_time
@@ -24,7 +24,7 @@ from office.kit.jobs.tables import ACTIVE, STOPPED, State, jobs
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
-    from sqlalchemy import Connection, Row, Select
+    from sqlalchemy import Connection, Row
 
     from office.kit.jobs.kinds import Job, JobKind
 
@@ -36,6 +36,14 @@ MAX_WAITING = 10_000  # of one kind
 _SCHEDULE = text(
     "INSERT INTO job (kind, periodic, args, state, due_at, updated_at, attempts, done, total) "
     "VALUES (:kind, :kind, '{}', 'waiting', :due_at, :now, 0, 0, 0) ON CONFLICT DO NOTHING"
+)
+_CLOCK_WENT_BACK = jobs.c.updated_at > bindparam("lease_end")
+_NEXT_DUE = (
+    select(jobs.c.id)
+    .where(jobs.c.due_at >= 0, (jobs.c.due_at <= bindparam("now")) | _CLOCK_WENT_BACK)
+    .where(jobs.c.kind.in_(bindparam("kinds", expanding=True)))
+    .order_by(jobs.c.due_at, jobs.c.id)
+    .limit(1)
 )
 
 
@@ -81,11 +89,13 @@ def run_now(connection: Connection, kind: JobKind) -> None:
 def postpone_after_clock_jump(connection: Connection, kinds: Iterable[JobKind], now: int) -> None:
     """Postpone deleting jobs by one period after a clock jump, so the clock can be corrected."""
     leapt = jobs.c.due_at.between(1, now - microseconds(CLOCK_JUMP)), jobs.c.state != State.RUNNING
-    for kind in kinds:
-        if kind.every and kind.deletes:
-            overdue = jobs.update().where(jobs.c.periodic == kind.name, *leapt)
-            due_at = now + microseconds(kind.every)
-            connection.execute(overdue.values(state=State.WAITING, due_at=due_at, updated_at=now))
+    later = {
+        kind.name: now + microseconds(kind.every) for kind in kinds if kind.every and kind.deletes
+    }
+    if later:
+        overdue = jobs.update().where(jobs.c.periodic.in_(later), *leapt)
+        due_at = case(later, value=jobs.c.periodic)
+        connection.execute(overdue.values(state=State.WAITING, due_at=due_at, updated_at=now))
 
 
 def latest_job(connection: Connection, kind: JobKind, **args: object) -> JobRow | None:
@@ -97,12 +107,12 @@ def latest_job(connection: Connection, kind: JobKind, **args: object) -> JobRow 
 
 def is_due(connection: Connection, kinds: Iterable[str], now: int) -> bool:
     """Whether any job of these kinds is due."""
-    return connection.scalar(_next_due(kinds, now)) is not None
+    return connection.scalar(_NEXT_DUE, _parameters(kinds, now)) is not None
 
 
 def claim(connection: Connection, kinds: Iterable[str], now: int) -> JobRow | None:
     """Lease the next job that is due or whose lease has expired."""
-    first = _next_due(kinds, now).with_for_update(skip_locked=True).scalar_subquery()
+    first = _NEXT_DUE.with_for_update(skip_locked=True).scalar_subquery()
     statement = jobs.update().values(
         state=State.RUNNING,
         lease=secrets.token_hex(8),
@@ -111,7 +121,8 @@ def claim(connection: Connection, kinds: Iterable[str], now: int) -> JobRow | No
         seconds_left=None,
         updated_at=now,
     )
-    return connection.execute(statement.where(jobs.c.id == first).returning(jobs)).first()
+    statement = statement.where(jobs.c.id == first).returning(jobs)
+    return connection.execute(statement, _parameters(kinds, now)).first()
 
 
 def update_leased(connection: Connection, job: JobRow, now: int, **values: object) -> bool:
@@ -143,7 +154,7 @@ def give_way(job: Job, kinds: Iterable[str]) -> None:
         now = queue_time(connection)
         # Some periodic job is nearly always just due, and a free thread takes it in a moment.
         waits = jobs.c.periodic.is_(None) | (jobs.c.due_at <= now - 2 * SECOND)
-        others_due = connection.scalar(_next_due(kinds, now).where(waits)) is not None
+        others_due = connection.scalar(_NEXT_DUE.where(waits), _parameters(kinds, now)) is not None
     if others_due or job.slot_is_wanted():
         run_again(job, 0)
 
@@ -178,9 +189,6 @@ def microseconds(span: timedelta) -> int:
     return span // timedelta(microseconds=1)
 
 
-def _next_due(kinds: Iterable[str], now: int) -> Select[int]:
+def _parameters(kinds: Iterable[str], now: int) -> dict[str, object]:
     """Kinds that only a newer version knows are left to its workers."""
-    clock_went_back = jobs.c.updated_at > now + LEASE
-    due = jobs.c.due_at >= 0, (jobs.c.due_at <= now) | clock_went_back
-    query = select(jobs.c.id).where(*due, jobs.c.kind.in_(list(kinds)))
-    return query.order_by(jobs.c.due_at, jobs.c.id).limit(1)
+    return {"kinds": list(kinds), "now": now, "lease_end": now + LEASE}

@@ -34,6 +34,7 @@ log = logging.getLogger(__name__)
 
 THREADS = 2  # so that one long job does not hold up every short one
 POLL_SECONDS = 0.5
+HOSTED_POLL_SECONDS = 1.5  # dozens of workers poll on a province's server, with three threads each
 RENEW_SECONDS = 5.0
 MAX_PASSES = 5
 NO_SLOTS_SECONDS = 60.0  # without the province's server, after which `serve_until_idle` gives up
@@ -67,7 +68,8 @@ class Worker:
 
     def serve(self) -> bool:
         """Run until `stopping` is set. Return False if a job is stuck: the process must exit."""
-        threads = self._start_threads(self.stopping)
+        poll = HOSTED_POLL_SECONDS if self._settings.on_province_server else POLL_SECONDS
+        threads = self._start_threads(self.stopping, poll)
         healthy = True
         while healthy and not self.stopping.wait(RENEW_SECONDS):
             healthy = self.renew_leases() and all(thread.is_alive() for thread in threads)
@@ -112,7 +114,7 @@ class Worker:
 
     def _finish_pass(self) -> bool:
         finished = Event()
-        threads = self._start_threads(finished)
+        threads = self._start_threads(finished, POLL_SECONDS)
         healthy, renewed_at = True, monotonic()
         try:
             while healthy and not (self.stopping.is_set() or self._is_idle()):
@@ -150,22 +152,24 @@ class Worker:
             with _log_database_errors():
                 attempt.release()
 
-    def _start_threads(self, finished: Event) -> list[Thread]:
+    def _start_threads(self, finished: Event, poll: float) -> list[Thread]:
         steps: list[Callable[[], object]] = [self.run_due] * THREADS
         if self._settings.on_province_server:
             steps = [*[self._run_light] * THREADS, self._run_heavy]
-        threads = [Thread(target=self._work, args=(step, finished), daemon=True) for step in steps]
+        threads = [
+            Thread(target=self._work, args=(step, finished, poll), daemon=True) for step in steps
+        ]
         for thread in threads:
             thread.start()
         return threads
 
-    def _work(self, step: Callable[[], object], finished: Event) -> None:
+    def _work(self, step: Callable[[], object], finished: Event, poll: float) -> None:
         pause = 0.0
         while not finished.wait(pause):
             pause = RENEW_SECONDS
             with _log_database_errors():
                 step()
-                pause = POLL_SECONDS
+                pause = poll
             self._resting.set()
 
     def _run_light(self) -> None:
