@@ -51,13 +51,15 @@ def add_parser(subparsers: Subparsers) -> None:
         _option(parser, "council", "council_or_all", nargs="?", type=non_empty, metavar="COUNCIL")
         if name == "upgrade":
             _option(parser, "--release", "release")
-    for name in ("suspend", "resume", "quota", "move-out", "move-in"):
+    for name in ("suspend", "resume", "remove", "quota", "move-out", "move-in"):
         parser = _parser(acts, name, act)
         _option(parser, "council", "council", metavar="COUNCIL")
         if name == "quota":
             _option(parser, "quota_mb", "quota_mb", type=int, metavar="MB")
         if name.startswith("move"):
             _option(parser, "--folder", "folder", type=path, metavar="DIR")
+        if name == "move-in":
+            _option(parser, "--replace", "replace", action="store_true")
     parser = _parser(acts, "reset", reset)
     _option(parser, "council", "council", metavar="COUNCIL")
     _option(parser, "login", "login", metavar="LOGIN")
@@ -167,6 +169,7 @@ def act(arguments: Namespace) -> int:
         release=given.get("release") or "",
         folder=str(folder.absolute()) if folder else "",
         code=_read_code() if arguments.act == "move-in" else "",
+        replace=given.get("replace", False),
     )
     before = client.status()
     after = client.perform(action)

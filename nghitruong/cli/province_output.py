@@ -41,6 +41,8 @@ def print_outcome(
             print(_describe(council))
             if with_links and council.set_up_link:
                 print(f"    {council.set_up_link}")
+    for notice in after.notices:
+        print(notice)
     for refusal in after.refusals:
         print(refusal, file=sys.stderr)
     if not after.refusals:

@@ -10,7 +10,7 @@ from msgspec import Meta, Struct
 
 from hub.auth import recovery
 from hub.meeting.base import UserError
-from nghitruong.province import commune_list, maintenance, releases
+from nghitruong.province import commune_list, maintenance, moving, releases
 from nghitruong.province.records import State
 from office.kit.tables.isolation import read_in_child
 from office.kit.tables.messages import format_problem
@@ -23,7 +23,16 @@ if TYPE_CHECKING:
     from nghitruong.province.province import Province
 
 Name = Literal[
-    "add", "link", "suspend", "resume", "quota", "backup", "upgrade", "move_out", "move_in"
+    "add",
+    "link",
+    "suspend",
+    "resume",
+    "quota",
+    "backup",
+    "upgrade",
+    "move_out",
+    "move_in",
+    "remove",
 ]
 SERVED = (State.ACTIVE, State.SUSPENDED)
 # The states in which a council takes each action.
@@ -36,6 +45,7 @@ ALLOWED: dict[str, tuple[State, ...]] = {
     "upgrade": tuple(State),
     "move_out": SERVED,
     "move_in": tuple(State),
+    "remove": (State.NEW, *SERVED),
 }
 
 
@@ -51,12 +61,14 @@ class Action(Struct, frozen=True, kw_only=True):
     release: str = ""  # a version or a folder; empty: the newest
     folder: str = ""  # of a move; empty: `moves/NAME`
     code: str = ""
+    replace: bool = False  # a backup may take the place of the data in use
 
 
 async def perform(province: Province, action: Action) -> None:
     """Queue the tasks. What is refused, now or later, goes to `province.refusals`."""
     if not province.pending:
         province.refusals.clear()
+        province.notices.clear()
     try:
         if action.action == "add":
             province.add(await _read_entries(province, action))
@@ -76,6 +88,8 @@ def may(council: Council, action: str) -> bool:
     if action == "move_in" and record.state is State.ACTIVE:
         return not (record.report.set_up or council.hub.running)  # nobody works there yet
     if action == "link" and record.report.set_up:
+        return False
+    if action == "remove" and (record.report.set_up or not record.number):
         return False
     if action == "resume" and record.must_roll_back:
         return True
@@ -106,12 +120,14 @@ async def _perform_on(province: Province, council: Council, action: Action) -> N
             submit("backup", maintenance.back_up)
         case "quota":
             _set_quota(council, action.quota_mb)
+        case "remove":
+            submit("remove", province.remove)
         case "move_out":
-            submit("move_out", partial(maintenance.move_out, target=move_folder(council, action)))
+            submit("move_out", partial(moving.move_out, target=_folder(council, action)))
         case "move_in":
-            source = move_folder(council, action)
-            code = recovery.parse_code(action.code)
-            submit("move_in", partial(maintenance.move_in, source=source, code=code))
+            source, code = _folder(council, action), recovery.parse_code(action.code)
+            work = partial(moving.move_in, source=source, code=code, confirmed=action.replace)
+            submit("move_in", work)
 
 
 def _set_quota(council: Council, megabytes: int) -> None:
@@ -125,9 +141,9 @@ def _set_quota(council: Council, megabytes: int) -> None:
             service.stop()
 
 
-def move_folder(council: Council, action: Action | None = None) -> Path:
-    given = action.folder.strip() if action else ""
-    return council.settings.folder / (given or f"moves/{council.record.name}")
+def _folder(council: Council, action: Action) -> Path:
+    given = action.folder.strip()
+    return council.settings.folder / given if given else moving.default_folder(council)
 
 
 def _release(province: Province, wanted: str) -> releases.Release:

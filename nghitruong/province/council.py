@@ -113,7 +113,8 @@ class Council:
             log.error("%s: %s failed: %s", self.record.name, task, error)
             self.note(failures=self.record.failures | {task})
         else:
-            self.note(failures=self.record.failures - {task})
+            if task in self.record.failures:
+                self.note(failures=self.record.failures - {task})
 
     async def run(self, *arguments: object) -> bytes:
         return await commands.run_command(self.settings, self.record, *arguments)

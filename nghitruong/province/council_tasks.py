@@ -45,7 +45,8 @@ def prepare_council(settings: Settings, name: str = "", *, link: bool = False) -
             administrator = text(settings.language, "cli.administrator")
             token = links.first_administrator(auth, administrator, machine_time())
         url = f"{settings.public_origins[0]}/set-up/{token}" if token else ""
-        return Prepared(_report(auth, office), url)
+        profile = load_profile(office)
+        return Prepared(_report(auth, office), url, profile.name if profile.level else "")
 
 
 def reset_link(settings: Settings, login: str) -> str:

@@ -1,29 +1,20 @@
-"""What the technician does to one council: prepare, suspend, upgrade and move it."""
+"""What the technician does to one council: prepare, suspend, upgrade or remove it."""
 
 from __future__ import annotations
 
-import asyncio
-import shutil
 from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec.structs import replace
 
-from hub.auth import recovery
-from hub.auth.keys import new_token, token_digest, write_private
-from hub.clock import localtime, machine_time
+from hub.clock import machine_time
 from hub.meeting.base import UserError
-from hub.settings import FILE as SETTINGS_FILE
-from hub.settings_file import format_settings, read_settings_file
 from nghitruong.province.commands import CommandFailed, run_command
 from nghitruong.province.council import FAILURES
 from nghitruong.province.records import Prepared, State
 from nghitruong.province.releases import version_key
-from nghitruong.province.settings import GATEWAY_HOST
 
 if TYPE_CHECKING:
-    from pathlib import Path
-
     from nghitruong.province.council import Council
     from nghitruong.province.releases import Release
 
@@ -84,51 +75,16 @@ async def roll_back(council: Council) -> None:
     council.start()
 
 
-async def move_out(council: Council, target: Path) -> None:
-    """Write all that a council has for its own PC, and stop serving it. Its folder stays."""
-    if not recovery.is_printed(council.data / "keys"):
-        raise UserError("province.no_sheet", council=council.record.territory)
+async def remove(council: Council) -> None:
+    """Set aside the folders of a council that nobody has set up, such as one with a wrong name."""
     async with council.stopped():
-        token = new_token()
-        if council.settings.exchange:
-            _connect_from_outside(council, token)
-        await council.run("backup", target, "--make-folder", "--move")
-        council.update(state=State.MOVED, token_digest=token_digest(token).hex())
-
-
-def _connect_from_outside(council: Council, token: str) -> None:
-    """The backup carries these settings to the PC. Here, the environment overrides them."""
-    file = council.data / SETTINGS_FILE
-    values = {name: setting.value for name, setting in read_settings_file(file, {}).items()} | {
-        "exchange_organ_id": council.record.organ_id,
-        "exchange_protocol": "simple",
-        "exchange_url": council.settings.origin(GATEWAY_HOST),
-        "exchange_allow_http": council.settings.scheme == "http",
-        "exchange_token": token,
-    }
-    write_private(file, format_settings(values))
-
-
-async def move_in(council: Council, source: Path, code: str) -> None:
-    """Restore a backup beside the council's folder, and serve it once it is verified."""
-    record = council.record
-    staged = council.data.with_name("data-incoming")
-    await asyncio.to_thread(shutil.rmtree, staged, ignore_errors=True)
-    await run_command(
-        council.settings, record, "restore", source, "--keys", data=staged, secret=code
-    )
-    output = await run_command(council.settings, record, "council", "prepare", data=staged)
-    report = msgspec.json.decode(output, type=Prepared).report
-    async with council.stopped():
-        if council.data.exists():
-            aside = f"data-before-{localtime(machine_time()):%Y%m%dT%H%M%S}"
-            council.data.rename(council.data.with_name(aside))
-        staged.rename(council.data)
-        council.set_up_link = ""
-        council.update(
-            state=State.ACTIVE,
-            report=replace(report, wake_at=0),
-            token_digest="",
-            changed=True,
-            must_roll_back=False,
-        )
+        if council.data.exists():  # its clerk may have opened the link a moment ago
+            output = await council.run("council", "prepare")
+            if msgspec.json.decode(output, type=Prepared).report.set_up:
+                raise UserError("province.cannot_remove", council=council.record.territory)
+        name = f"{council.record.name}.{council.record.number}"
+        if council.backups.exists():  # a later council of this name needs an empty folder
+            council.backups.rename(council.backups.with_name(name))
+        council.settings.removed_dir.mkdir(exist_ok=True)
+        council.data.parent.rename(council.settings.removed_dir / name)
+        council.record = replace(council.record, state=State.SUSPENDED)  # so that it stays closed

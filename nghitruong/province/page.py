@@ -24,7 +24,7 @@ from hub.settings import Settings
 from hub.web.rendering import create_environment, format_timestamp, static_url
 from hub.web.routes import BaseStaticFiles
 from hub.web.security import BodyLimitMiddleware, SecurityHeadersMiddleware, TrustedOriginMiddleware
-from nghitruong.province import actions, releases
+from nghitruong.province import actions, moving, releases
 from nghitruong.province.commands import log_file
 from nghitruong.province.settings import PAGE_HOST
 from nghitruong.province.sign_in import SESSION_SECONDS
@@ -151,7 +151,8 @@ class TechnicianPage:
             releases=releases.installed(province.settings),
             free_gb=shutil.disk_usage(province.settings.folder).free >> 30,
             may=actions.may,
-            move_folder=actions.move_folder,
+            move_folder=moving.default_folder,
+            replaces_work=moving.replaces_work,
             log_file=partial(log_file, province.settings),
             token=self.form_token(request),
         )

@@ -15,12 +15,12 @@ from hub.auth.keys import write_private
 from hub.meeting.base import UserError
 from nghitruong.province import maintenance, records
 from nghitruong.province.council import POLL_SECONDS, Council, Limits
+from nghitruong.province.notices import Notice
 from nghitruong.province.records import Record, State
 from nghitruong.province.releases import Release, own_release, release_in
 from office.exchange.ends.folder import DIRECTORY
 from office.exchange.ends.port import Agency
 from office.kit.council.profile import CouncilLevel
-from office.places.rules import toned
 from office.profile.rules import parse_name
 
 if TYPE_CHECKING:
@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from nghitruong.province.commune_list import Entry
     from nghitruong.province.settings import ProvinceSettings
 
-    Work = Callable[[Council], Awaitable[None]]
+    Work = Callable[[Council], Awaitable[Notice | None]]
 
 log = logging.getLogger(__name__)
 
@@ -39,7 +39,7 @@ LASTING_FAILURES = {"prepare", "work", "backup", "upgrade"}  # any other has cha
 
 
 class Province:
-    """`refusals` says what the technician's last request has left undone."""
+    """`refusals` and `notices` say what became of the technician's last request."""
 
     def __init__(self, settings: ProvinceSettings) -> None:
         self.settings = settings
@@ -47,6 +47,7 @@ class Province:
         found = sorted(records.read_all(settings.councils_dir), key=lambda record: record.number)
         self.councils = {record.name: Council(settings, record, self.limits) for record in found}
         self.refusals: deque[UserError] = deque(maxlen=MAX_REFUSALS)
+        self.notices: deque[Notice] = deque(maxlen=MAX_REFUSALS)
         self._tasks: set[asyncio.Task[None]] = set()
 
     @property
@@ -63,11 +64,7 @@ class Province:
         if name in self.councils:
             return self.councils[name]
         level, place = parse_name(name)
-        found = [
-            council
-            for council in self.councils.values()
-            if toned(council.record.place) == toned(place) and level in (None, council.record.level)
-        ]
+        found = [one for one in self.councils.values() if one.record.is_named(level, place)]
         if len(found) != 1:
             raise UserError("province.no_council", name=name)
         return found[0]
@@ -98,15 +95,25 @@ class Province:
                 self.refusals.append(UserError(problem, name=entry.text))
             else:
                 council = self.register(entry.level, entry.place, entry.organ_id)
+                self._point_out_namesake(council.record)
                 self.submit(council, "prepare", maintenance.prepare)
         self.write_directory()
 
+    def _point_out_namesake(self, new: Record) -> None:
+        """Tân Phù beside Tân Phú may be another commune, or a typing error."""
+        other = self.councils.get(records.slugify(new.place))
+        if other and other.record is not new:
+            names = {"council": new.territory, "other": other.record.territory}
+            self.notices.append(Notice("province.namesake", **names))
+
+    async def remove(self, council: Council) -> Notice:
+        await maintenance.remove(council)
+        del self.councils[council.record.name]
+        return Notice("province.removed", council=council.record.territory)
+
     def _conflict(self, entry: Entry) -> str:
         known = [council.record for council in self.councils.values()]
-        if any(
-            (record.level, toned(record.place)) == (entry.level, toned(entry.place))
-            for record in known
-        ):
+        if any(record.is_named(entry.level, entry.place) for record in known):
             return "province.entry_exists"
         if entry.organ_id in {record.organ_id for record in known}:
             return "province.entry_organ_id_taken"
@@ -120,8 +127,10 @@ class Province:
     def register(self, level: CouncilLevel, place: str, organ_id: str = "") -> Council:
         """Give a new council its names and its record. Its data is not prepared yet."""
         known = [council.record for council in self.councils.values()]
-        number = max((record.number + 1 for record in known), default=0)
-        taken = {record.organ_id for record in known}
+        # Other councils' directories may still know a removed council by its identifier.
+        ever = [*known, *records.read_all(self.settings.removed_dir)]
+        number = max((record.number + 1 for record in ever), default=0)
+        taken = {record.organ_id for record in ever}
         generated = (f"{self.settings.organ_id}.{n:03d}" for n in range(number, 2 * MAX_COUNCILS))
         release = release_in(self.own.record.release) if known else own_release()
         # A folder whose record is unreadable keeps its name too.
@@ -151,11 +160,13 @@ class Province:
         running.add_done_callback(self._tasks.discard)
 
     async def _perform(self, council: Council, work: Work) -> None:
-        task = council.task
+        task, notice = council.task, None
         try:
             async with self.limits.maintenance:
                 with council.attempt(task):
-                    await work(council)
+                    notice = await work(council)
+            if notice:
+                self.notices.append(notice)
             if task in (failures := council.record.failures):
                 council.note(failures=failures & LASTING_FAILURES)
                 raise UserError(f"province.{task}_failed", council=council.record.territory)

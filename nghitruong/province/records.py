@@ -15,6 +15,7 @@ from hub.auth.keys import write_private
 from nghitruong.province.settings import GATEWAY_HOST, HUB_PREFIX, PAGE_HOST
 from office.kit.council.profile import COUNCIL, LEVEL_WORDS, CouncilLevel
 from office.kit.tables.words import normalize_text
+from office.places.rules import toned
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
@@ -47,6 +48,7 @@ class Prepared(Struct):
 
     report: Report
     set_up_link: str = ""
+    title: str = ""  # from its profile, if it has one
 
 
 class Record(Struct, frozen=True, kw_only=True):
@@ -79,6 +81,9 @@ class Record(Struct, frozen=True, kw_only=True):
     @property
     def hub_host(self) -> str:
         return HUB_PREFIX + self.name
+
+    def is_named(self, level: CouncilLevel | None, place: str) -> bool:
+        return level in (None, self.level) and toned(place) == toned(self.place)
 
 
 def read_all(folder: Path) -> Iterator[Record]:

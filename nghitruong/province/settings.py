@@ -76,6 +76,10 @@ class ProvinceSettings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=
         return self.folder / "councils"
 
     @property
+    def removed_dir(self) -> Path:
+        return self.folder / "removed"
+
+    @property
     def exchange_dir(self) -> Path:
         return self.folder / "exchange"
 

@@ -38,6 +38,7 @@ class ProvinceStatus(Struct, frozen=True, kw_only=True):
     councils: list[CouncilStatus]
     pending: int  # tasks
     refusals: list[str]
+    notices: list[str] = []
 
 
 def province_status(province: Province, language: str) -> ProvinceStatus:
@@ -45,6 +46,7 @@ def province_status(province: Province, language: str) -> ProvinceStatus:
         councils=[council_status(one, language) for one in province.councils.values()],
         pending=province.pending,
         refusals=[error_message(language, error) for error in province.refusals],
+        notices=[notice.translate(language) for notice in province.notices],
     )
 
 
@@ -95,7 +97,9 @@ def _problems(council: Council, language: str) -> list[str]:
         problems.append(text(language, "province.does_not_start"))
     if record.must_roll_back and not council.task:
         problems.append(text(language, "province.not_rolled_back"))
-    if record.report.used_mb >= NEARLY_FULL * record.quota_mb:
+    if record.report.used_mb >= record.quota_mb:
+        problems.append(text(language, "province.full"))
+    elif record.report.used_mb >= NEARLY_FULL * record.quota_mb:
         problems.append(text(language, "province.nearly_full"))
     # A newer release may report a check that this one does not know.
     names = catalogue(language)

@@ -71,6 +71,7 @@ class Plan(Struct):
     lines: dict[str, list[int]] = {}  # the register's recipients that mean each body
     called: dict[str, str] = {}  # as `to`, with the ended bodies that each stands for
     by_hand: list[str] = []  # recipients that the directory does not know
+    unreachable: dict[str, str] = {}  # as `to`, for bodies that are not on this exchange
 
 
 def hindrance(connection: Connection, paper: Row[Any]) -> UserError | None:
@@ -93,7 +94,12 @@ def files_of(connection: Connection, paper: Row[Any], since: int = 0) -> dict[st
 
 
 def plan_for(
-    connection: Connection, paper: int, own_id: str, today: date, language: str = "vi"
+    connection: Connection,
+    paper: int,
+    own_id: str,
+    today: date,
+    language: str = "vi",
+    reachable: Collection[str] | None = None,
 ) -> Plan:
     directory, sent = Directory(connection, today), copies_of(connection, paper)
     lines = deliveries_of(connection, [paper])[paper]
@@ -105,6 +111,9 @@ def plan_for(
         if not (meant := directory.meant_by(line.name)):
             plan.by_hand.append(line.name)
         for code in (value for value in meant if value not in reached):
+            if reachable is not None and code not in reachable:
+                plan.unreachable[code] = meant[code]
+                continue
             plan.to[code] = meant[code]
             plan.lines.setdefault(code, []).append(line.id)
     for code, name in plan.to.items():
@@ -113,10 +122,17 @@ def plan_for(
     return plan
 
 
-def send(tx: Change, paper: Row[Any], us: Organ, chosen: Collection[str], terms: Terms) -> None:
+def send(
+    tx: Change,
+    paper: Row[Any],
+    us: Organ,
+    chosen: Collection[str],
+    terms: Terms,
+    reachable: Collection[str] | None = None,
+) -> None:
     """Queue one package, with the `chosen` files, for all who lack the paper or have refused it."""
     _require_free(tx, paper)
-    plan = plan_for(tx.connection, paper.id, us.id, localtime(tx.now).date())
+    plan = plan_for(tx.connection, paper.id, us.id, localtime(tx.now).date(), reachable=reachable)
     document = as_sent(tx.connection, paper.id) or _document(paper, us, terms)
     to = tuple(Organ(*entry) for entry in plan.to.items())
     document = replace(document, sender=us, to=to)

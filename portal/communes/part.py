@@ -5,7 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.meeting.base import UserError
+from hub.meeting.sitting.names import fold
 from office.exchange.public import commune_portals
+from office.profile.rules import parse_name
 from portal.council.layout import COMMUNES, render_page
 from portal.kit.page import Page
 from portal.kit.spelling import matches_name
@@ -24,8 +26,17 @@ def page(request: PortalRequest) -> Response:
     if not portals:
         raise UserError("doors.no_page")
     typed = request.query.get("q", "").strip()[:LONGEST_QUERY]
-    found = [portal for portal in portals if not typed or matches_name(typed, portal.name)]
+    found = [portal for portal in portals if not typed or _matches(typed, portal.name)]
     return render_page(request, "communes/page.html", found=found, total=len(portals), typed=typed)
+
+
+def _matches(typed: str, name: str) -> bool:
+    """Also find "HĐND xã Lộc Khê", "p. Lộc Khê" and "lockhe"."""
+    _, place = parse_name(typed)
+    joined = fold(place).replace(" ", "")
+    if matches_name(typed, name) or matches_name(place, name):
+        return True
+    return fold(parse_name(name)[1]).replace(" ", "").startswith(joined)
 
 
 ROUTES = [Page(COMMUNES, page, cache=10)]

@@ -169,6 +169,17 @@ async def test_a_cut_is_confirmed_at_once_and_what_is_older_is_not(
         await late.die()
 
 
+async def test_an_order_that_is_not_urgent_goes_with_the_next_renewal(data: Path) -> None:
+    async with a_process(data):
+        hub = Hub(data)
+        await until(lambda: not hub.away)
+        hub.steering.order(MEETING, 8, OPEN, urgent=False)
+        hub.steering.order(MEETING, 9, OPEN, urgent=False)
+        await until(lambda: InForce(MEETING, 9) in hub.heard)
+        assert InForce(MEETING, 8) not in hub.heard
+        await hub.die()
+
+
 async def test_it_comes_back_and_the_hub_finds_it_again(data: Path) -> None:
     hub = Hub(data)
     with pytest.raises(Turned, match="media_away"):

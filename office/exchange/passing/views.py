@@ -82,8 +82,11 @@ def pass_up(request: PageRequest) -> Response:
     settings = request.site.auth.settings
     with request.site.office.connect() as connection:
         row, superior = _get_petition(connection, request), superior_of(connection)
+        was_passed = commune.last_pass(connection, row["id"]) is not None
     if superior is None or not settings.exchanges:
         raise UserError("passing.no_superior")
+    if was_passed and not (request.form or commune.may_pass(row)):  # as by the back key
+        return request.redirect(f"{store.PATH}/{row['id']}")
     form = PassForm(request.user.language, request.form or None, None if request.form else row)
     refusal = None
 

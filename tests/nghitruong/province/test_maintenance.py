@@ -13,6 +13,7 @@ from db.engine import LIVE_FILE
 from hub import settings
 from hub.auth import recovery
 from hub.auth.service import Door
+from hub.catalogue import text
 from nghitruong.__main__ import main
 from office.exchange.edxml.messages import Organ
 from office.exchange.edxml.writer import serialize_message
@@ -85,7 +86,10 @@ def test_a_council_moves_to_its_own_pc_and_back_with_all_it_has(provinces, tmp_p
         assert "recovery sheet" in province.act("move_out", "tan-phu", folder=str(stick))[0]
         code = recovery.create_code(commune.data / "keys")
         recovery.mark_printed(commune.data / "keys")
+        unmounted = tmp_path / "usb/tan-phu"
+        assert "There is no folder" in province.act("move_out", "tan-phu", folder=str(unmounted))[0]
         assert province.act("move_out", "Xã Tân Phú", folder=str(stick)) == []
+        assert str(stick) in province.client.status().notices[0]
         assert "moved to its own server" in province.http("tan-phu").get("/").text
 
         monkeypatch.setattr("nghitruong.cli.restore.getpass", lambda _: code)
@@ -100,7 +104,7 @@ def test_a_council_moves_to_its_own_pc_and_back_with_all_it_has(provinces, tmp_p
         back = tmp_path / "back"
         assert main(["backup", str(back), "--make-folder", "--move", "--data", str(pc)]) == 0
         wrong = province.act("move_in", "tan-phu", folder=str(back), code=province.code)
-        assert "could not be moved in" in wrong[0]
+        assert wrong == [text("en", "doors.recovery_other_sheet")]
         assert province.act("move_in", "tan-phu", folder=str(back), code=code) == []
         assert (commune.data / "recordings/1/later.ogg").read_bytes() == b"another"
         assert province.http("hop-tan-phu", cookies).get("/office").status_code == 200
@@ -138,14 +142,43 @@ def check_exchange(province, organ_id, token):
 
 def test_the_provinces_code_restores_a_council_from_its_hourly_backup(provinces):
     with provinces() as province:
-        _, commune = province.prepare(["Tân Phú"])
+        own, commune = province.prepare(["Tân Phú"])
         cookies = with_session(province, commune)
+        commune.update(report=replace(commune.record.report, set_up=True))
         key = (commune.data / "keys/installation.key").read_bytes()
         province.start()
-        assert province.act("backup", "tan-phu") == []
+        assert province.act("backup") == []
         assert province.act("suspend", "tan-phu") == []
         assert "is suspended" in province.http("hop-tan-phu", cookies).get("/office").text
-        source = str(commune.backups)
-        assert province.act("move_in", "tan-phu", folder=source, code=province.code) == []
+
+        def restore(folder, **values):
+            values |= {"folder": str(folder), "code": province.code}
+            return province.act("move_in", "tan-phu", **values)
+
+        assert "There is no copy" in restore(commune.data.parent / "nothing", replace=True)[0]
+        assert "would lack all later work" in restore(commune.backups)[0]
+        assert "belongs to Hội đồng nhân dân tỉnh" in restore(own.backups, replace=True)[0]
+        assert province.status("tan-phu").state == "suspended"
+        assert list(commune.data.parent.glob("data*")) == [commune.data]
+        assert restore(commune.backups, replace=True) == []
+        assert "data-before-" in province.client.status().notices[0]
         assert (commune.data / "keys/installation.key").read_bytes() == key
         assert province.http("hop-tan-phu", cookies).get("/office").status_code == 200
+
+
+def test_a_mistyped_commune_is_pointed_out_and_removed_unless_it_is_set_up(provinces):
+    with provinces() as province:
+        own, commune = province.prepare(["Tân Phú"])
+        with_session(province, commune)  # the server has not heard of that yet
+        assert province.start().act("add", lines="Xã Tân Phù") == []
+        assert "beside xã Tân Phú" in province.client.status().notices[0]
+        for name in (own.record.name, "tan-phu"):
+            assert "cannot be removed" in province.act("remove", name)[0]
+        assert province.http("hop-tan-phu").get("/healthz").status_code == 200
+        mistyped = province.status("xa-tan-phu")
+        assert province.act("remove", "Xã Tân Phù") == []
+        assert not (province.settings.councils_dir / "xa-tan-phu").exists()
+        assert "no council at this address" in province.http("xa-tan-phu").get("/").text
+        assert "Tân Phù" not in (province.settings.exchange_dir / "agencies.json").read_text()
+        assert province.act("add", lines="Xã Tân Phù") == []
+        assert province.status("xa-tan-phu").organ_id != mistyped.organ_id

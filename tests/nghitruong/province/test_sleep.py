@@ -33,6 +33,7 @@ async def test_an_idle_council_sleeps_while_a_sitting_stays_and_returns_after_a_
         assert province.http("hop-loc-khe").get("/sign-in").status_code == 200
         province.wait_for("loc-khe", "sitting")
         [first] = province.processes("loc-khe", "serve")
+        assert os.sched_getscheduler(first) == os.SCHED_BATCH
 
         assert "xã Tân Phú" in province.http("hop-tan-phu").get("/sign-in").text
         province.wait_for("tan-phu", "asleep")

@@ -1,14 +1,15 @@
 """A province and its communes know each other from the list of bodies."""
 
 import pytest
-from msgspec.structs import replace
+from msgspec.structs import force_setattr, replace
 
 from office.exchange.ends.port import Agency
 from office.exchange.levels import relation_of, web_address
 from office.exchange.organs.tables import organs
-from office.exchange.tables import PATH, inbox
+from office.exchange.tables import PATH, copies, inbox
 from tests.office.exchange.councils import rounds
 from tests.office.exchange.province import AN_HOA, PROVINCE, STRANGER, TAN_PHU, province
+from tests.office.registers.desk import OUT
 
 __all__ = ["province"]
 
@@ -65,3 +66,12 @@ def test_one_press_addresses_a_paper_to_every_commune_even_a_new_one(province):
     assert commune.rows(inbox, "state", "sender_name") == [("waiting", PROVINCE.name)]
     assert commune.rows(organs, "code").count(("H5",)) == 1
     assert upper.rows(organs, "code").count(("H5.001",)) == 1
+
+
+def test_on_a_provinces_server_other_bodies_are_left_to_another_way(province):
+    upper = province.open(PROVINCE)
+    paper = upper.issue("về ngân sách", b"", upper.other, TAN_PHU.name)
+    force_setattr(upper.site.auth.settings, "province_socket", "workers.sock")
+    assert f"máy chủ này, cần gửi cách khác: {upper.other}." in upper.shows(f"{OUT}/{paper}")
+    upper.send(paper)
+    assert upper.rows(copies, "organ") == [(TAN_PHU.code,)]

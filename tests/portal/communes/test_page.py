@@ -43,9 +43,10 @@ def test_the_page_appears_with_the_list_and_is_searched_without_accents(public, 
     assert "Phường An Hòa" in page
     assert "javascript:" not in page
     assert "Xa Xôi" not in page
-    found = citizen.open("/communes?q=tan+phu").text
-    assert "Xã Tân Phú" in found
-    assert "An Hòa" not in found
+    for typed in ("tan phu", "HĐND xã Tân Phú", "x. tân phú", "tanphu"):
+        found = citizen.open(f"/communes?q={typed}").text
+        assert 'lang="vi">Xã Tân Phú' in found, typed
+        assert "An Hòa" not in found
     assert "Không có xã" in citizen.open("/communes?q=<i>").text
 
 

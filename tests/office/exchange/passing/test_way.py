@@ -111,7 +111,7 @@ def test_personal_data_leaves_only_with_the_clerks_tick(province):
     (package,) = (province.post / PROVINCE.code).iterdir()
     files = [file.content.decode() for file in read(package.read_bytes()).attachments]
     assert [(ROAD in file, "0912" in file) for file in files] == [(True, False)] * 2
-    assert commune.clerk.open(path).status_code == 400  # not twice
+    assert commune.clerk.open(path).headers["location"] == f"{PATH}/{petition}"  # not twice
 
 
 def test_repeated_and_reordered_packages_change_nothing(province):
