@@ -117,6 +117,8 @@ def _measure(command: list[str], tree: Path, kept_data: str) -> Figures:
     unset = ("PYTHONPATH", "PYTHONDONTWRITEBYTECODE")
     environment = {name: value for name, value in os.environ.items() if name not in unset}
     environment["BENCH_KEPT_DATA"] = kept_data  # see `bench.pages.filled`
+    if tree != ROOT:
+        environment["BENCH_EARLIER_COMMIT"] = "1"
     done = subprocess.run(
         command, cwd=tree, env=environment, stdout=subprocess.PIPE, timeout=RUN_SECONDS
     )

@@ -32,6 +32,7 @@ WAIT_SECONDS, FILL_SECONDS = 120, 3600
 OF_A_KIND = 2  # addresses; the page of a row differs with its state
 BARS = {"slowest_ms": 200}
 KEPT_DATA = "BENCH_KEPT_DATA"  # names a folder in which the runs of a series share their data
+EARLIER = "BENCH_EARLIER_COMMIT"  # set for a baseline, whose broken links can't be mended
 
 
 def filled(hub: Hub, fill: Callable[..., None], *counts: int) -> Hub:
@@ -74,6 +75,8 @@ def reached(
     while waiting:
         path = waiting.popleft()
         answer = browser.get(path)
+        if answer.is_error and os.environ.get(EARLIER):
+            continue
         if answer.is_error:
             raise Unable(f"{path} is linked, but answers {answer.status_code}")
         if answer.is_success and "content-disposition" not in answer.headers:

@@ -35,7 +35,7 @@ def default_folder(council: Council) -> Path:
 
 def replaces_work(council: Council) -> bool:
     """Whether a backup would take the place of the data that the council last worked with."""
-    return council.record.report.set_up and council.record.state is not State.MOVED
+    return council.record.state is State.SUSPENDED
 
 
 async def move_out(council: Council, target: Path) -> Notice:

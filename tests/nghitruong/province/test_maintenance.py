@@ -144,7 +144,6 @@ def test_the_provinces_code_restores_a_council_from_its_hourly_backup(provinces)
     with provinces() as province:
         own, commune = province.prepare(["Tân Phú"])
         cookies = with_session(province, commune)
-        commune.update(report=replace(commune.record.report, set_up=True))
         key = (commune.data / "keys/installation.key").read_bytes()
         province.start()
         assert province.act("backup") == []
