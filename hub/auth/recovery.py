@@ -120,6 +120,17 @@ def open_keys(folder: Path, code: str) -> dict[str, bytes]:
     raise UserError("doors.recovery_other_sheet" if has_keys else "doors.recovery_no_keys")
 
 
+def open_first(backups: list[Path], code: str) -> tuple[Path, dict[str, bytes]]:
+    """Return the first backup whose keys the code opens, and those keys."""
+    refusals = []
+    for backup in backups:
+        try:
+            return backup, open_keys(backup.resolve().parent, code)
+        except UserError as error:
+            refusals.append(error)
+    raise refusals[0]
+
+
 def install_keys(keys_dir: Path, files: dict[str, bytes]) -> None:
     """Put recovered keys in place. A replaced installation key stays as a spare."""
     if (keys_dir / keys.FILE).exists():

@@ -138,13 +138,10 @@ def ask_for_keys(copies: list[Path]) -> tuple[Path, dict[str, bytes]]:
     """
     prompt = text(terminal_language(), "backups.code") + ": "
     typed = getpass(prompt) if sys.stdin.isatty() else sys.stdin.readline()
-    refusals = []
-    for copy in copies:
-        try:
-            return copy, recovery.open_keys(copy.resolve().parent, recovery.parse_code(typed))
-        except UserError as error:
-            refusals.append(error)
-    raise CommandError(refusals[0].reason, **refusals[0].values) from refusals[0]
+    try:
+        return recovery.open_first(copies, recovery.parse_code(typed))
+    except UserError as error:
+        raise CommandError(error.reason, **error.values) from error
 
 
 def finish(restored: Settings, copy: Path, whole: Path, proof: Proof) -> list[str]:

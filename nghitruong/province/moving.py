@@ -101,15 +101,10 @@ async def move_in(council: Council, source: Path, code: str, *, confirmed: bool)
 def _find_backup(source: Path, code: str) -> Path:
     """Return the newest backup in a folder or on a disk whose keys the code opens."""
     found = find_backup(source)
-    refusal = UserError("cli.restore_none", source=str(source))
-    for backup in [found] if found else find_on_disk(source):
-        try:
-            recovery.open_keys(backup.resolve().parent, code)
-        except UserError as error:
-            refusal = error
-        else:
-            return backup
-    raise refusal
+    candidates = [found] if found else find_on_disk(source)
+    if not candidates:
+        raise UserError("cli.restore_none", source=str(source))
+    return recovery.open_first(candidates, code)[0]
 
 
 async def _stage(council: Council, backup: Path, code: str, staged: Path) -> Prepared:
