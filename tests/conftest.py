@@ -168,7 +168,7 @@ def office_url(request: pytest.FixtureRequest) -> Iterator[str]:
         yield ""
         return
     server, name = request.getfixturevalue("office_postgres"), secrets.token_hex(8)
-    yield server.new_database(name, "TEMPLATE migrated")
+    yield server.new_database(name, "TEMPLATE migrated STRATEGY FILE_COPY")
     server.drop_database(name)
 
 

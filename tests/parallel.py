@@ -78,6 +78,8 @@ def supervise(session, workers, files):
             case "report", data:
                 report = config.hook.pytest_report_from_serializable(config=config, data=data)
                 config.hook.pytest_runtest_logreport(report=report)
+                if report.failed:
+                    announce_failure(config, report)
             case "finished", _:
                 del running[worker.connection]
             case _:
@@ -85,6 +87,13 @@ def supervise(session, workers, files):
                 del running[worker.connection]
     if session.shouldfail:
         raise session.Failed(session.shouldfail)
+
+
+def announce_failure(config, report):
+    """Name a failure at once, because a run that is stopped prints no summary."""
+    crash = getattr(report.longrepr, "reprcrash", "")
+    cause = str(crash).partition("\n")[0]
+    config.get_terminal_writer().line(f"\nFailed: {report.nodeid} {cause}")
 
 
 class Worker:

@@ -1,6 +1,7 @@
 """`--workers` runs each test once and hides no failure."""
 
 import os
+import re
 import subprocess
 import sys
 
@@ -39,6 +40,8 @@ def test_cleanup_fails(request): request.addfinalizer(lambda: 1 / 0)
     assert result.returncode == 1
     assert "3 failed, 6 passed, 3 skipped, 3 errors" in result.stdout
     assert result.stdout.count("output of test_b") == 1
+    before_summary = result.stdout.partition("= ERRORS =")[0]
+    assert re.search(r"Failed: test_b.py::test_fails \S+:6: assert \[1\] == \[2\]", before_summary)
     assert (tmp_path / "imported").read_text().split() == ["test_a", "test_b", "test_c"]
 
 

@@ -16,7 +16,12 @@ from tests.machine import needs
 from tests.pace import PATIENCE
 from tests.servers import wait_until
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(600), pytest.mark.usefixtures("bundled")]
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.no_cover,
+    pytest.mark.timeout(600),
+    pytest.mark.usefixtures("bundled"),
+]
 LINKS = 6  # the technician, four clerks and the portal
 
 

@@ -24,7 +24,12 @@ from tests.hub.meeting.sentences import ADMIN, CHAIR, CLERK, plan
 from tests.machine import require
 from tests.nghitruong.province.served import a_province
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(600), pytest.mark.usefixtures("bundled")]
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.no_cover,
+    pytest.mark.timeout(600),
+    pytest.mark.usefixtures("bundled"),
+]
 SOMEBODY = ActingUser(ADMIN, "")
 SIGN_IN = ("/sign-in", "/sign-in/staff", "/pair")
 

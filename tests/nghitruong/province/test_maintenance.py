@@ -22,7 +22,7 @@ from office.exchange.ends.port import Away, Rejected
 from tests.hub.meeting.sentences import CLERK, plan
 from tests.office.exchange.edxml.samples import DOCUMENT
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(600)]
 
 # The same program under another version. For one council, its migration empties the journal.
 RELEASE = """#!/bin/sh

@@ -58,6 +58,7 @@ def test_an_old_link_signs_nobody_in():
 
 
 @pytest.mark.slow
+@pytest.mark.no_cover
 @pytest.mark.timeout(300)
 async def test_from_an_empty_server_to_a_clerks_first_page(provinces, tmp_path, capsys):
     with provinces(language="en") as province:

@@ -20,7 +20,7 @@ from tests.hub.meeting.sentences import CHAIR
 from tests.pace import PATIENCE
 from tests.servers import wait_until
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(300)]
 
 
 async def test_an_idle_council_sleeps_while_a_sitting_stays_and_returns_after_a_crash(provinces):
