@@ -157,13 +157,17 @@ def _matches(
     connection: Connection, query: Query, terms: list[str], term_index: TermIndex
 ) -> _Matches:
     table = term_index.table
+    phrases = [f" {phrase} " for phrase in query.phrases if " " in phrase]
     if connection.dialect.name == "sqlite":
         matches, id, condition = _match_sqlite(terms, term_index.full_text)
+        found = [table.c.terms.contains(phrase) for phrase in phrases]
     else:
         matches, id, condition = _match_postgres(terms, _alias(table), term_index.ids)
-    phrases = [table.c.terms.contains(f" {phrase} ") for phrase in query.phrases if " " in phrase]
+        # A test that names the match runs after the join. Otherwise it may read every row first.
+        zero = id * sa.literal_column("0")
+        found = [sa.func.strpos(table.c.terms, phrase) > zero for phrase in phrases]
     span = [id.between(*term_index.ids)] if term_index.ids else []
-    return matches, id, sa.and_(*phrases, condition, *span)
+    return matches, id, sa.and_(*found, condition, *span)
 
 
 def _match_sqlite(terms: list[str], name: str) -> _Matches:

@@ -1,12 +1,13 @@
 """The same searches on SQLite and on PostgreSQL, and the three ways to them."""
 
 import json
+import re
 import unicodedata
 from datetime import date
 from pathlib import Path
 
 import pytest
-from sqlalchemy import Engine
+from sqlalchemy import Engine, event
 
 from db.engine import write
 from hub.auth.service import Door
@@ -22,6 +23,7 @@ from office.kit.search.index import index
 from office.kit.search.rules import parse
 from tests.office.documents.papers import Papers
 from tests.office.secretariat import Secretariat
+from tests.servers import ON_POSTGRES
 
 DELEGATE = Reader(person="A5", roles=frozenset({Role.DELEGATE}), session=1)
 
@@ -111,6 +113,23 @@ def test_a_search_leaves_the_planner_as_it_was_for_the_next_transaction(shelf: P
         find(connection, parse("de"), readable(DELEGATE), Filters())
         connection.commit()
         assert connection.exec_driver_sql("SHOW ALL").all() == before
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("office_url", [ON_POSTGRES], indirect=True)
+def test_a_phrase_is_looked_for_only_in_pages_that_have_its_words(shelf: Papers) -> None:
+    shelf.add(["Nội dung"] * 200)
+    shelf.add(["Bảng giá đất"] * 300)
+    statements = []
+    with shelf.office.connect() as connection:
+        connection.exec_driver_sql("ANALYZE")
+        event.listen(connection, "after_cursor_execute", lambda *sent: statements.append(sent[2:4]))
+        phrase = parse('"noi dung"')
+        assert len(find(connection, phrase, readable(DELEGATE), Filters()).places) == MOST_PAGES
+        [(search, values)] = [one for one in statements if "rendition_page_terms_1" in one[0]]
+        plan = "\n".join(connection.exec_driver_sql(f"EXPLAIN ANALYZE {search}", values).scalars())
+    assert " noi dung " in plan
+    assert not re.search(r" noi dung .*\n\s*Rows Removed", plan), plan
 
 
 @pytest.mark.slow
