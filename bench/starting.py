@@ -85,7 +85,8 @@ def bare_start() -> Round:
 
 def _bare() -> float:
     since = time.monotonic()
-    subprocess.run(BARE, check=True, timeout=GIVE_UP_SECONDS)
+    # Without a pipe to wait for, the timeout polls at doubling intervals: 17 ms would read as 32.
+    subprocess.run(BARE, check=True, stdout=subprocess.PIPE, timeout=GIVE_UP_SECONDS)
     return time.monotonic() - since
 
 
