@@ -14,7 +14,7 @@ from msgspec.structs import replace
 
 from hub.meeting.agenda.purposes import RESOLUTION, says
 from hub.meeting.kinds import ResultStatus, VoteStage
-from hub.meeting.memo import identical
+from hub.meeting.memo import identical, memoize_last
 from hub.meeting.votes.drafts import drafts
 from hub.meeting.votes.matters import Matter, draft_of, matters_by_vote, wording
 from hub.meeting.votes.votes import OVER, declared_votes, votes_over
@@ -51,29 +51,29 @@ class Results(NamedTuple):
         return self.status.get(vote) in (ResultStatus.STANDS, ResultStatus.PARTLY_REPLACED)
 
     def replaced_by(self, vote: str) -> tuple[str, ...]:
-        return tuple(
-            dict.fromkeys(
-                replacement.later
-                for replacement in self.replacements
-                if replacement.earlier == vote
-            )
-        )
+        entries = _by_vote(self.replacements).get(vote, ())
+        return tuple(dict.fromkeys(entry.later for entry in entries if entry.earlier == vote))
 
     def replaces(self, vote: str) -> tuple[str, ...]:
         """Return the results that a vote has replaced, or will replace once it is declared."""
         if vote not in self.status:
             return self.standing_for(vote)
-        return tuple(
-            dict.fromkeys(
-                replacement.earlier
-                for replacement in self.replacements
-                if replacement.later == vote
-            )
-        )
+        entries = _by_vote(self.replacements).get(vote, ())
+        return tuple(dict.fromkeys(entry.earlier for entry in entries if entry.later == vote))
 
     def standing_for(self, vote: str) -> tuple[str, ...]:
         """Return the results that stand on the matters of a vote."""
         return tuple(dict.fromkeys(filter(None, map(self.standing.get, self.matters[vote]))))
+
+
+@memoize_last
+def _by_vote(replacements: tuple[Replacement, ...]) -> dict[str, list[Replacement]]:
+    """Index the replacements by both of their votes, because a view asks about every vote."""
+    index: dict[str, list[Replacement]] = {}
+    for replacement in replacements:
+        index.setdefault(replacement.earlier, []).append(replacement)
+        index.setdefault(replacement.later, []).append(replacement)
+    return index
 
 
 _QUESTION = attrgetter("id", "title", "item", "about", "repeats", "sheet", "frozen")
