@@ -1,6 +1,7 @@
 """Writes this version's data into an archive: `python -m tests.releases.freeze ARCHIVE`."""
 
 import asyncio
+import json
 import sqlite3
 import subprocess
 import sys
@@ -11,6 +12,11 @@ from contextlib import closing
 from pathlib import Path
 from unittest.mock import patch
 
+from msgspec.structs import replace
+
+from hub.app.snapshots import SnapshotStore
+from hub.auth import recovery
+from hub.batch import Checkpoint
 from hub.meeting.kinds import AttendanceKind, Choice, Form
 from hub.meeting.rules.settings import Settings as Rules
 from hub.meeting.sitting.attendance import RecordAttendance
@@ -23,6 +29,7 @@ from hub.settings import Settings
 from nghitruong.cli.demo import open_demonstration
 from nghitruong.demo.axis import FOLDER, with_axis
 from nghitruong.demo.office import documents
+from nghitruong.province import records
 from office.exchange.simulator.state import prepare
 from office.kit.jobs.queue import schedule
 from office.kit.jobs.worker import Worker
@@ -31,9 +38,10 @@ from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, plan
 from tests.hub.record.boxed import RATING
 from tests.hub.served import a_hub
 from tests.hub.verifiable.council import PRESENT, Council
+from tests.nghitruong.province.served import a_province
 
 CHOICES = (Choice.FOR,) * 4 + (Choice.AGAINST,) * 2 + (Choice.ABSTAIN,)
-KEPT = ("live.sqlite3", "office.sqlite3", "keys", "files", "verified.json")
+KEPT = ("live.sqlite3", "office.sqlite3", "keys", "files", "snapshots", "verified.json")
 
 
 def demo(data):
@@ -50,6 +58,9 @@ def demo(data):
         for _ in range(6):
             time.sleep(5)  # the demonstration's jobs queue each other a few seconds ahead
             worker.run_due()
+        session = house.meetings[1].processor
+        snapshots = SnapshotStore(data, house.engine, house.doors.key)
+        snapshots.save(1, Checkpoint(session.meeting, session.head))
 
 
 def secret(data):
@@ -88,6 +99,28 @@ def verifiable(data):
         council.enrolled().opened(RATING).cast(["hc", "ll"], voters).closed().counted().declared()
 
 
+def province(folder):
+    """A council in each state. Tân Phú has a packed backup with one session, and one with two."""
+    with a_province(folder) as served:
+        _, active, _, moved = served.prepare(["Tân Phú", "Ưu Lộc", "Phong Hải"])
+        served.start()
+        for _ in range(2):
+            with closing(served.record_of(active)) as record:
+                record.prepare(plan())
+            assert served.act("backup", "tan-phu") == []
+        codes = {"province": served.code, "phong-hai": recovery.create_code(moved.data / "keys")}
+        recovery.mark_printed(moved.data / "keys")
+        assert served.act("quota", "tan-phu", quota_mb=777) == []
+        assert served.act("suspend", "uu-loc") == []
+        assert served.act("move_out", "phong-hai") == []
+    (folder / "codes.json").write_text(json.dumps(codes))
+    for record in records.read_all(folder / "councils"):
+        release = f"/opt/nghitruong-releases/{record.version}"
+        records.save(folder / "councils", replace(record, release=release))
+    for log in folder.glob("councils/*/log"):
+        log.unlink()
+
+
 def anonymous(member):
     member.uid, member.gid, member.uname, member.gname = 0, 0, "", ""
     return member
@@ -110,6 +143,8 @@ def freeze(target):
             (data := Path(folder, write.__name__)).mkdir()
             write(data)
             pack(data, archive)
+        province(Path(folder, "province"))
+        archive.add(Path(folder, "province"), "province", filter=anonymous)
 
 
 if __name__ == "__main__":

@@ -1,11 +1,14 @@
 """Today's code opens what each released version wrote. README.md says how the archives are made."""
 
 import json
+import lzma
 import sqlite3
 import tarfile
 from collections import Counter
 from contextlib import closing, contextmanager
 from datetime import datetime
+from functools import cache
+from io import BytesIO
 from pathlib import Path
 
 import pytest
@@ -26,8 +29,12 @@ from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import a_hub, at
 from tests.office.publishing.council import portal_on
 
-FOLDERS = {"b858770": ("demo", "secret"), "80af6fd7": ("demo", "secret", "verifiable")}
-NOW = int(datetime.fromisoformat("2026-12-29T12:00+07:00").timestamp()) * SECOND  # just after both
+FOLDERS = {
+    "b858770": ("demo", "secret"),
+    "80af6fd7": ("demo", "secret", "verifiable"),
+    "0e26858e": ("demo", "secret", "verifiable"),
+}
+NOW = int(datetime.fromisoformat("2026-12-31T22:00+07:00").timestamp()) * SECOND  # just after all
 REWRITTEN = ("sqlite_", "search_fts", "live_version", "office_migration")  # hold no council data
 
 SESSION_PAGES = {
@@ -37,7 +44,6 @@ SESSION_PAGES = {
 }
 OFFICE_PAGES = {
     "/office/sessions/1/documents": "Về chủ trương đầu tư dự án Đường ven biển",
-    "/office/publishing/documents": "tài liệu cũ chờ kiểm tra",
     "/office/petitions": "KN-0033 · Đề nghị công khai danh sách hộ",
     "/office/tasks": "NV-0001 · Bố trí bác sĩ làm việc thường xuyên",
     "/office/feedback": "Tất cả 439",
@@ -49,6 +55,7 @@ OFFICE_PAGES = {
     "/office/opinions/2": "Nên họp Kỳ họp thứ 4 vào tuần nào?",
     "/office/search?q=cau+treo": "thôn 5 mục ván",
 }
+UNCHECKED_FILES = {"/office/publishing/documents": "tài liệu cũ chờ kiểm tra"}
 PORTAL_PAGES = {
     "/sessions/1": "Biểu quyết thông qua Ban kiểm phiếu",
     "/resolutions/11-2024-nq-hdnd": "Sửa đổi chính sách thu hút bác sĩ",
@@ -57,9 +64,13 @@ PORTAL_PAGES = {
 }
 
 
+@cache
+def archive_of(release):
+    return lzma.decompress(Path(__file__).with_name(f"{release}.tar.xz").read_bytes())
+
+
 def unpack(release, folder, into):
-    archive = Path(__file__).with_name(f"{release}.tar.xz")
-    with tarfile.open(archive) as packed:
+    with tarfile.open(fileobj=BytesIO(archive_of(release))) as packed:
         packed.extraction_filter = lambda member, _: member  # our own, and keys keep their modes
         packed.extractall(into, (it for it in packed if it.name.startswith(f"{folder}/")))
     return into / folder
@@ -115,7 +126,11 @@ def test_every_row_survives_and_verifies_as_it_did_then(release, folder, tmp_pat
 
 @pytest.mark.parametrize(
     ("release", "office_pages", "portal_pages"),
-    [("b858770", SESSION_PAGES, {}), ("80af6fd7", SESSION_PAGES | OFFICE_PAGES, PORTAL_PAGES)],
+    [
+        ("b858770", SESSION_PAGES, {}),
+        ("80af6fd7", SESSION_PAGES | OFFICE_PAGES | UNCHECKED_FILES, PORTAL_PAGES),
+        ("0e26858e", SESSION_PAGES | OFFICE_PAGES, PORTAL_PAGES),
+    ],
     ids=FOLDERS,
 )
 def test_pages_show_what_was_stored(release, office_pages, portal_pages, tmp_path, bundled):
@@ -130,6 +145,15 @@ def test_pages_show_what_was_stored(release, office_pages, portal_pages, tmp_pat
             assert_shown(client, office_pages)
         with portal_on(house.site.office, settings, NOW) as citizen:
             assert_shown(citizen, portal_pages)
+
+
+def test_a_released_snapshot_leads_to_the_state_that_its_journal_gives(tmp_path):
+    data = unpack("0e26858e", "demo", tmp_path)
+    with opened(data) as house:
+        with_snapshot = house.meetings[1].processor.meeting
+    (data / "snapshots/session-1").unlink()
+    with opened(data) as house:
+        assert house.meetings[1].processor.meeting == with_snapshot
 
 
 @pytest.mark.parametrize("release", FOLDERS)

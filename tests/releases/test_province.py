@@ -1,0 +1,59 @@
+"""Today's code serves a released province's folder, and restores its backups."""
+
+import io
+import json
+import sqlite3
+from contextlib import closing
+
+import pytest
+
+from nghitruong.__main__ import main
+from nghitruong.province import settings
+from nghitruong.province.council_tasks import prepare_council
+from nghitruong.province.province import Province
+from tests.releases.test_opening import unpack
+
+
+@pytest.fixture(scope="module")
+def folder(tmp_path_factory):
+    return unpack("0e26858e", "province", tmp_path_factory.mktemp("released"))
+
+
+def journal_of(data):
+    with closing(sqlite3.connect(data / "live.sqlite3")) as record:
+        return record.execute("SELECT meeting, digest FROM event ORDER BY 1, number").fetchall()
+
+
+def test_every_council_keeps_its_state_and_opens(folder):
+    councils = Province(settings.load(folder)).councils
+    records = [council.record for council in councils.values()]
+    assert [(it.name, it.organ_id, it.state, it.quota_mb) for it in records] == [
+        ("huong-giang", "H99.01", "active", 5120),
+        ("tan-phu", "H99.01.001", "active", 777),
+        ("uu-loc", "H99.01.002", "suspended", 5120),
+        ("phong-hai", "H99.01.003", "moved", 5120),
+    ]
+    assert len(councils["phong-hai"].record.token_digest) == 64
+    for council in councils.values():
+        assert prepare_council(council.load_settings()).title == council.record.title
+
+
+@pytest.mark.parametrize(
+    ("backup", "sheet", "sessions"),
+    [
+        pytest.param("backups/tan-phu/nghitruong-20261231T210241", "province", 1, id="packed"),
+        pytest.param("backups/tan-phu", "province", 2, id="newest"),
+        pytest.param("moves/phong-hai", "phong-hai", 0, id="moved"),
+    ],
+)
+def test_a_backup_restores_with_its_recovery_code(
+    folder, tmp_path, monkeypatch, backup, sheet, sessions
+):
+    code = json.loads((folder / "codes.json").read_bytes())[sheet]
+    monkeypatch.setattr("sys.stdin", io.StringIO(f"{code}\n"))
+    restored, original = tmp_path / "data", folder / "councils" / backup.split("/")[1] / "data"
+    assert main(["restore", str(folder / backup), "--keys", "--data", str(restored)]) == 0
+    assert len({session for session, _ in journal_of(restored)}) == sessions
+    assert journal_of(restored) == [row for row in journal_of(original) if row[0] <= sessions]
+    key = "keys/installation.key"
+    assert (restored / key).read_bytes() == (original / key).read_bytes()
