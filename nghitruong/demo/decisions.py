@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from importlib.resources import files
-
 import msgspec
 from msgspec import Struct
 
 from hub.meeting.kinds import ItemKind
 from hub.meeting.personnel.sheets import Excluded, LineTally, SheetMark
+from nghitruong.demo.texts import read_text
 
 POST = "p1"  # the one to which people are elected
 
@@ -120,6 +119,4 @@ class DemoDecisions(Struct, frozen=True):
 
 def load_decisions() -> DemoDecisions:
     """Return what the demonstration tells of the council's procedure."""
-    return msgspec.json.decode(
-        (files("nghitruong.demo") / "procedure.json").read_bytes(), type=DemoDecisions
-    )
+    return msgspec.json.decode(read_text("procedure.json"), type=DemoDecisions)

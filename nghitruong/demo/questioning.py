@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from datetime import timedelta
-from importlib.resources import files
 from typing import TYPE_CHECKING
 
 import msgspec
@@ -22,6 +21,7 @@ from hub.meeting.rules.day_count import day_of
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.state.question_state import InWriting
+from nghitruong.demo.texts import read_text
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -87,7 +87,7 @@ class Questioning:
     def __init__(self, do: Do, chair: str, clerk: str, secretary: str) -> None:
         self._do = do
         self._chair, self._clerk, self._secretary = chair, clerk, secretary
-        told = (files("nghitruong.demo") / "questions.json").read_bytes()
+        told = read_text("questions.json")
         self._told = msgspec.json.decode(told, type=Questions)
         self._meeting: Meeting
 

@@ -37,6 +37,7 @@ from nghitruong.demo import cast
 from nghitruong.demo.decisions import load_decisions
 from nghitruong.demo.procedure import Procedure
 from nghitruong.demo.questioning import Questioning
+from nghitruong.demo.texts import read_text
 from office.session.reading import read_session
 from office.session.reading.commands import plan_of
 
@@ -56,17 +57,13 @@ WEIGHTS = (88, 7, 5)  # how a hundred delegates choose: for, against, abstain
 
 def demonstration_plan() -> Plan:
     """Return the made-up council's session as its office prepared it."""
-    reading = read_session(_file("council.json"))
-    seats = msgspec.json.decode(_file("hall_plan.json"), type=SeatPlan)
+    reading = read_session(read_text("council.json").encode())
+    seats = msgspec.json.decode((files(__package__) / "hall_plan.json").read_bytes(), type=SeatPlan)
     plan = plan_of(reading.plan, seats=seats, mark=Mark.DEMONSTRATION)
     # A session file gives the sex of delegates only, and these two guests stand for election.
     sexes = {"KM01": Sex.MALE, "KM02": Sex.FEMALE}
     people = tuple(replace(person, sex=sexes.get(person.id, person.sex)) for person in plan.people)
     return replace(plan, people=people)
-
-
-def _file(name: str) -> bytes:
-    return (files("nghitruong.demo") / name).read_bytes()
 
 
 def shift_dates(plan: Plan, now: datetime) -> Plan:

@@ -3,10 +3,10 @@
 import tomllib
 from datetime import date, timedelta
 from functools import cache
-from pathlib import Path
 
 import msgspec
 
+from nghitruong.demo.texts import read_text
 from office.documents.rules import Kind
 
 
@@ -38,5 +38,5 @@ class Sample(msgspec.Struct, frozen=True, kw_only=True):
 @cache
 def samples() -> list[Sample]:
     """Return all of them, those of the item under way first."""
-    written = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
+    written = tomllib.loads(read_text("office/document_samples.toml"))
     return msgspec.convert(written["papers"], list[Sample])

@@ -22,11 +22,11 @@ TOPICS = [
 ]
 WEIGHTS = (12, 8, 4, 2, 1)
 REMARKS = {
-    30: "Chất vấn rác nông thôn để kỳ họp sau, khi đã có số liệu quý III.",
+    30: "Chất vấn rác nông thôn để kỳ họp sau, khi đã có số liệu cả quý.",
     40: "Nên mời cả Chủ tịch UBND xã có nhiều trụ sở bỏ trống.",
     67: "Trạm y tế thiếu thuốc là việc gấp, cử tri cả ba xã đều hỏi.",
 }
-WEEKS = ["Tuần cuối tháng 6", "Tuần đầu tháng 7", "Tuần thứ hai của tháng 7"]
+WEEKS = ["Tuần đầu", "Tuần thứ hai", "Tuần cuối"]
 
 
 def add_demo_forms(site: Site) -> None:
@@ -34,7 +34,9 @@ def add_demo_forms(site: Site) -> None:
     five = int(localtime(now).replace(hour=17, minute=0, second=0).timestamp()) * SECOND
     alike = {"about": "", "roster": to_builtins(roster), "sent_at": now - 9 * DAY}
     topics = {"question": "Kỳ họp thứ 4 nên chất vấn về việc gì?", "options": TOPICS, "most": 2}
-    weeks = {"question": "Nên họp Kỳ họp thứ 4 vào tuần nào?", "options": WEEKS, "most": 1}
+    month = localtime(now + 180 * DAY).month
+    options = [f"{week} của tháng {month}" for week in WEEKS]
+    weeks = {"question": "Nên họp Kỳ họp thứ 4 vào tuần nào?", "options": options, "most": 1}
     with change(site.office, ActingUser("VP01", ""), now) as tx:
         locked = tx.insert(forms, **alike, **topics, proposed=2, deadline=five - DAY)
         tx.insert(forms, **alike, **weeks, proposed=1, deadline=five + 7 * DAY)

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import tomllib
 from functools import partial
-from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from db.engine import write
 from hub.auth.audit import ActingUser
 from hub.meeting.base import SECOND
 from hub.meeting.people import Role
+from nghitruong.demo.texts import read_text
 from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.queue import queue_time
@@ -38,7 +38,7 @@ def add_demo_resolutions(site: Site) -> None:
 def _make(job: Job) -> None:
     account = account_of(job)
     follow(job.office, job.settings, account, job.now)
-    payload = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
+    payload = tomllib.loads(read_text("office/resolutions.toml"))
     acting_user = ActingUser(
         next(person.id for person in account.export.people if Role.SECRETARY in person.roles), ""
     )

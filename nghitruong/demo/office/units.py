@@ -9,6 +9,7 @@ from hub.clock import localtime
 from hub.meeting.state.meeting import Meeting
 from hub.web.users import Site
 from nghitruong.demo.office.roster import add_demo_roster
+from nghitruong.demo.texts import IN_OFFICE
 from office.kit.changes import change
 from office.kit.rights import Actor
 from office.units.appointments import DEPUTY, POST, appoint
@@ -24,7 +25,7 @@ COMMITTEES = ("Ban Pháp chế", "Ban Kinh tế - Ngân sách", "Ban Văn hóa -
 def add_demo_units(site: Site) -> None:
     now = site.now()
     today, posts = localtime(now).date(), {}
-    days = {"first_day": today - timedelta(days=240), "last_day": None}
+    days = {"first_day": today - IN_OFFICE, "last_day": None}
     accounts.enrol(site.auth, (OFFICIAL, ASSISTANT), ADMINISTRATOR, now)
     with change(site.office, ADMINISTRATOR, now) as tx:
         for kind, name, titles in _units(site.at_hand()):
@@ -35,7 +36,7 @@ def add_demo_units(site: Site) -> None:
         week = {"first_day": today, "last_day": today + timedelta(days=6)}
         for holder, person in (("VP02", "VP01"), (OFFICIAL.person, ASSISTANT.person)):
             appoint(tx, DEPUTY, {"post": posts[holder], "person": person, **week})
-        add_demo_roster(tx, site.at_hand(), today - timedelta(days=240))
+        add_demo_roster(tx, site.at_hand(), today - IN_OFFICE)
 
 
 def _units(meeting: Meeting) -> Iterator[tuple[str, str, dict[str, str]]]:

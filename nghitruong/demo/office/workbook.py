@@ -2,7 +2,8 @@
 
 import io
 import json
-from importlib.resources import files
+
+from nghitruong.demo.texts import read_text
 
 NAME = "ky-hop-thu-40-ban-nhap.xlsx"
 
@@ -12,7 +13,7 @@ def sample_xlsx() -> bytes:
     from openpyxl import Workbook  # workbooks load slowly
 
     book, saved = Workbook(write_only=True), io.BytesIO()
-    for name, rows in json.loads((files(__package__) / "workbook.json").read_bytes()).items():
+    for name, rows in json.loads(read_text("office/workbook.json")).items():
         sheet = book.create_sheet(name)
         for row in rows:
             sheet.append(row)
