@@ -19,11 +19,11 @@ package: ## build the Debian package in dist/
 	@.venv/bin/python -m scripts.package $(ARGS)
 
 test: ## run the quick tests, with real servers and a real browser; ARGS=office/guests runs one part, with its slow and long tests
-	@scripts/debian-packages
+	@scripts/debian-packages $(if $(ARGS),slow,quick)
 	@scripts/install dev
 	@scripts/test $(ARGS)
 
-test-all: ## run the quick and the slow tests, and check their coverage
+test-all: ## run the quick, slow and exhaustive tests, and check their coverage
 	@scripts/debian-packages
 	@scripts/install dev
 	@scripts/test --all $(ARGS)

@@ -27,7 +27,8 @@ from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.hub.meeting.sentences import CHAIR, CLERK, people, plan
-from tests.hub.served import a_hub, free_port
+from tests.hub.served import a_hub
+from tests.ports import free_port
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator

@@ -23,7 +23,8 @@ from bench.portal_live import published
 from bench.product import started
 from bench.rounds import BUSY_MOST, Invalid, Round, Unable, check, middle
 from hub.settings import Settings
-from tests.hub.served import START_SECONDS, a_hub, free_port
+from tests.hub.served import START_SECONDS, a_hub
+from tests.ports import free_port
 from tests.servers import children, wait_until
 
 if TYPE_CHECKING:

@@ -44,7 +44,8 @@ from office.kit.changes import change
 from office.kit.database.engine import open_office
 from office.kit.derived_columns import derived_values
 from office.kit.rights.tables import unit
-from tests.hub.served import a_hub, free_port
+from tests.hub.served import a_hub
+from tests.ports import free_port
 from tests.servers import children
 
 if TYPE_CHECKING:

@@ -24,7 +24,7 @@ import httpx
 
 from bench.pages import reached
 from bench.rounds import Unable
-from tests.hub.served import free_port
+from tests.ports import free_port
 from tests.servers import children
 
 if TYPE_CHECKING:

@@ -31,8 +31,9 @@ from office.feedback import switches
 from office.feedback.tables import photos
 from office.kit.changes import change
 from office.kit.database.engine import open_office
-from tests.hub.served import START_SECONDS, a_hub, free_port
+from tests.hub.served import START_SECONDS, a_hub
 from tests.portal.live.published import publish
+from tests.ports import free_port
 
 if TYPE_CHECKING:
     from collections.abc import Callable

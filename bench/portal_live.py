@@ -27,8 +27,9 @@ from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from office.kit.changes import change
 from office.kit.database.engine import open_office
 from tests.hub.meeting.sentences import CHAIR
-from tests.hub.served import a_hub, free_port
+from tests.hub.served import a_hub
 from tests.portal.live.published import publish
+from tests.ports import free_port
 
 if TYPE_CHECKING:
     from pathlib import Path

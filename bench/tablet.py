@@ -14,7 +14,8 @@ from bench.ballots import council, delegates, opened, opening
 from bench.slow_line import SlowLine
 from tests.browsing import WHOLE, started
 from tests.delegate_ui.conftest import RESTED
-from tests.hub.served import a_hub, free_port
+from tests.hub.served import a_hub
+from tests.ports import free_port
 
 if TYPE_CHECKING:
     from pathlib import Path

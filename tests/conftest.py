@@ -22,9 +22,9 @@ from tests.compiled import shared_templates, sharing_statements
 from tests.hub.forked import ForkedFunctionChild, ForkedHub, start_server
 from tests.hub.served import Hub, a_hub
 from tests.machine import require
-from tests.migrated import lay_out, replay_migrations
+from tests.migrated import lay_out, migrated_files, replay_migrations
 from tests.pace import Pace
-from tests.servers import ON_POSTGRES, Postgres, RedisServer, running
+from tests.servers import REPEATED_ON_POSTGRES, Postgres, RedisServer, running
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Generator, Iterator
@@ -34,7 +34,14 @@ if TYPE_CHECKING:
     from playwright.sync_api import Browser as SyncBrowser
     from sqlalchemy import Engine
 
-pytest_plugins = ["tests.machine", "tests.no_cover", "tests.page_loading", "tests.parallel"]
+pytest_plugins = [
+    "tests.machine",
+    "tests.no_cover",
+    "tests.page_loading",
+    "tests.parallel",
+    "tests.suites",
+    "tests.summary",
+]
 
 # Hubs of tests pass on no sound and no picture unless a test wants them to.
 os.environ["NO_PROGRESS"] = "1"  # or stderr would depend on the machine's speed
@@ -50,8 +57,6 @@ settings.register_profile(
     "repeatable", settings.get_profile("exploring"), derandomize=True, database=None
 )
 settings.load_profile("exploring" if "EXPLORE" in os.environ else "repeatable")
-
-BUSY = 4  # a test's time limit ends what hangs: a busy machine may take so many times as long
 
 
 def pytest_sessionstart(session: pytest.Session) -> None:
@@ -75,6 +80,11 @@ def pytest_collection() -> Generator[None, object, object]:
         gc.enable()
 
 
+def pytest_collection_finish(session: pytest.Session) -> None:
+    if session.config.option.workers > 1:
+        migrated_files()  # once, before the workers are forked
+
+
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Browser tests are not traced, and run on the loop on which the shared browser was started."""
     for item in items:
@@ -83,15 +93,6 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
             item.add_marker(pytest.mark.asyncio(loop_scope="session"), append=False)
         if "browser" in fixtures or "chromium" in fixtures:
             item.add_marker(pytest.mark.no_cover)
-        if not item.get_closest_marker("soak"):
-            _allow_for_a_busy_machine(item)
-
-
-def _allow_for_a_busy_machine(item: pytest.Item) -> None:
-    own = item.get_closest_marker("timeout")
-    usual = item.config.getoption("timeout")
-    usual = item.config.getini("timeout") if usual is None else usual
-    item.add_marker(pytest.mark.timeout(BUSY * float(own.args[0] if own else usual)), append=False)
 
 
 @pytest.fixture(params=["any_pace", pytest.param("timed", marks=pytest.mark.soak)])
@@ -161,7 +162,7 @@ def office_postgres(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Postgr
         yield server
 
 
-@pytest.fixture(params=["sqlite", ON_POSTGRES])
+@pytest.fixture(params=["sqlite", REPEATED_ON_POSTGRES])
 def office_url(request: pytest.FixtureRequest) -> Iterator[str]:
     """The `database_url` of `office_db`; empty for the file in `tmp_path`."""
     if request.param == "sqlite":

@@ -8,11 +8,14 @@ import os
 from collections import deque
 from contextlib import suppress
 from multiprocessing.connection import wait
+from time import monotonic
 
 import coverage
 
 STOP_SECONDS = 30
-SILENCE_SECONDS = 3600  # for a worker that hangs where a test's own time limit cannot end it
+NO_LIMIT_SECONDS = 24 * 3600
+GRACE_SECONDS = 15  # for a test to clean up after its time limit, before its worker is killed
+SILENCE_SECONDS = 280  # where no test's own limit applies
 
 
 def pytest_addoption(parser):
@@ -51,11 +54,12 @@ def group_by_file(items):
     for index, item in items.items():
         files.setdefault(item.path, []).append(index)
 
-    def time_limit(index):
-        mark = items[index].get_closest_marker("timeout")
-        return mark.args[0] if mark else 0
+    return sorted(files.values(), key=lambda indexes: -max(time_limit(items[at]) for at in indexes))
 
-    return sorted(files.values(), key=lambda indexes: -max(map(time_limit, indexes)))
+
+def time_limit(item):
+    mark = item.get_closest_marker("timeout")
+    return (mark.args[0] or NO_LIMIT_SECONDS) if mark else SILENCE_SECONDS
 
 
 def supervise(session, workers, files):
@@ -63,9 +67,13 @@ def supervise(session, workers, files):
     config = session.config
     running = {worker.connection: worker for worker in workers}
     while running:
-        ready = wait(running, SILENCE_SECONDS)
-        if not ready:
-            raise session.Failed(f"no result from {[one.test for one in running.values()]}")
+        first = min(running.values(), key=lambda worker: worker.deadline)
+        ready = wait(running, max(0, first.deadline - monotonic()))
+        if not ready:  # it hangs where the test's own time limit cannot end it
+            first.process.kill()
+            session.shouldfail = f"a worker hung in {first.test}"
+            del running[first.connection]
+            continue
         worker = running[ready[0]]
         match worker.receive():
             case "next", _:
@@ -73,8 +81,8 @@ def supervise(session, workers, files):
                 # and none of them should be left running alone when all else is done.
                 take = files.pop if workers.index(worker) % 4 else files.popleft
                 worker.connection.send(take() if files and not session.shouldfail else [])
-            case "started", test:
-                worker.test = test
+            case "started", (test, seconds):
+                worker.test, worker.deadline = test, monotonic() + seconds + GRACE_SECONDS
             case "report", data:
                 report = config.hook.pytest_report_from_serializable(config=config, data=data)
                 config.hook.pytest_runtest_logreport(report=report)
@@ -102,6 +110,7 @@ class Worker:
     def __init__(self, session):
         context = multiprocessing.get_context("fork")
         self.test = None
+        self.deadline = monotonic() + SILENCE_SECONDS
         self.connection, theirs = context.Pipe()
         with theirs:
             self.process = context.Process(target=Runner(session, theirs).run)
@@ -149,7 +158,7 @@ class Runner:
         item = next(items, None)
         while item and not self.session.shouldfail:
             following = next(items, None)  # pytest keeps the fixtures that it shares with this one
-            self.connection.send(("started", item.nodeid))
+            self.connection.send(("started", (item.nodeid, time_limit(item))))
             self.config.hook.pytest_runtest_protocol(item=item, nextitem=following)
             item = following
         if measuring := coverage.Coverage.current():

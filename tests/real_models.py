@@ -1,4 +1,4 @@
-"""Real models for slow tests, downloaded and converted by the product once per machine.
+"""Real models for exhaustive tests, downloaded and converted by the product once per machine.
 
 They are kept in `~/.cache/nghitruong-tests`. Without the Internet, their tests are skipped.
 """

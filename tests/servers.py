@@ -17,8 +17,8 @@ import pytest
 from redis import Redis
 from redis.exceptions import RedisError
 
-from tests.hub.served import free_port
 from tests.machine import require
+from tests.ports import free_port
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -30,6 +30,7 @@ AS_ROOT = os.geteuid() == 0
 OWNER = "postgres"  # PostgreSQL does not run as root
 # A test's second run, after the one on SQLite, passes the same lines of Python.
 ON_POSTGRES = pytest.param("postgres", marks=[pytest.mark.slow, pytest.mark.no_cover])
+REPEATED_ON_POSTGRES = pytest.param("postgres", marks=[*ON_POSTGRES.marks, pytest.mark.repeat])
 
 
 @contextmanager

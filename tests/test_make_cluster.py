@@ -14,9 +14,9 @@ import pytest
 
 from nghitruong.demo.screen import SocketScreen
 from tests.browsing import ROOT
-from tests.hub.served import free_port
 from tests.machine import require
 from tests.pace import PATIENCE
+from tests.ports import free_port
 from tests.servers import children, wait_until
 
 if TYPE_CHECKING:
@@ -34,7 +34,7 @@ class Started:
 
     def __init__(self, folder: Path) -> None:
         require("postgresql", "redis-server", "nginx")
-        self.port = free_port()
+        self.port = free_port(110)  # its hubs and servers take ports from 101 higher
         self.url = f"http://localhost:{self.port}"
         self._log = folder / "told"
         command = [sys.executable, str(ROOT / "scripts/cluster.py"), "--data", str(folder / "data")]

@@ -12,12 +12,14 @@ from tests.pace import PATIENCE
 
 pytestmark = pytest.mark.slow
 
+PLUGINS = ("-p", "tests.parallel", "-p", "tests.summary")
+
 
 def run_pytest(folder, **files):
     for name, source in files.items():
         (folder / f"test_{name}.py").write_text(source)
     return subprocess.run(
-        [sys.executable, "-m", "pytest", "-p", "tests.parallel", "--workers=2", "--basetemp=tmp"],
+        [sys.executable, "-m", "pytest", *PLUGINS, "--workers=2", "--basetemp=tmp"],
         cwd=folder,
         env={"PATH": os.defpath, "PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"},
         capture_output=True,
@@ -49,6 +51,27 @@ def test_a_worker_that_dies_fails_the_run_and_names_its_test(tmp_path):
     result = run_pytest(tmp_path, a="import os\ndef test_dies(): os._exit(0)", b="def test(): pass")
     assert result.returncode == 1
     assert "a worker died in test_a.py::test_dies" in result.stdout
+
+
+def test_a_worker_that_hangs_is_killed_and_names_its_test(tmp_path):
+    source = """
+import pytest, signal, tests.parallel
+tests.parallel.GRACE_SECONDS = 0
+@pytest.mark.timeout(0.1)
+def test_hangs(): signal.pause()
+"""
+    result = run_pytest(tmp_path, a=source, b="def test(): pass")
+    assert result.returncode == 1
+    assert "a worker hung in test_a.py::test_hangs" in result.stdout
+
+
+def test_a_quiet_run_shows_ten_lines_of_progress_and_ends_with_its_times(tmp_path):
+    (tmp_path / "pytest.ini").write_text("[pytest]\naddopts = -q")
+    source = "import pytest\n@pytest.mark.parametrize('n', range(205))\ndef test(n): assert n"
+    output = run_pytest(tmp_path, a=source).stdout
+    assert output.count("of 205 tests") == 10
+    assert re.search(r"time by folder.*\n.* s  \.\n.*slowest tests.*\n.* s  test_a.py::", output)
+    assert "1 failed, 204 passed" in output
 
 
 def test_a_file_that_cannot_be_imported_fails_the_run(tmp_path):

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from bench.load import Served, listening
 from bench.peers.installing import SERVERS, node, node_packages, python_of
 from bench.rounds import Unable
-from tests.hub.served import free_port
+from tests.ports import free_port
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

@@ -21,7 +21,7 @@ from bench.load import Screens, Served
 from bench.machine import processor_ns
 from bench.peers.installing import python_of
 from bench.rounds import Round, Unable
-from tests.hub.served import free_port
+from tests.ports import free_port
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import random
 import signal
 import socket
 import ssl
@@ -36,6 +35,7 @@ from tests.compiled import sharing_statements
 from tests.hub.meeting.sentences import ADMIN, plan
 from tests.migrated import lay_out
 from tests.pace import PATIENCE
+from tests.ports import free_port
 from tests.tracing import without_coverage
 
 if TYPE_CHECKING:
@@ -63,15 +63,6 @@ class PatientScreen(SocketScreen):
         self, true: Callable[[dict[str, Any]], bool], seconds: float = PATIENCE
     ) -> None:
         await super().until(true, seconds)
-
-
-def free_port() -> int:
-    """Return a port nobody listens on, of those no connection is given by chance meanwhile."""
-    while True:
-        port = random.randint(12_000, 32_000)
-        with socket.socket() as listening, suppress(OSError):
-            listening.bind(("127.0.0.1", port))
-            return port
 
 
 @contextmanager

@@ -26,7 +26,7 @@ from office.kit.database.engine import open_office
 from office.ml_models import store
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.meeting.sentences import CHAIR, CLERK
-from tests.hub.served import by_command, free_port
+from tests.hub.served import by_command
 from tests.media.clips.tones import BEGAN, Recording, tone
 from tests.media.devices import Tone
 from tests.media.through_hub import HybridScreen
@@ -36,6 +36,7 @@ from tests.office.record.recordings.recorded import HERE
 from tests.office.record.transcripts.conftest import model
 from tests.office.record.transcripts.reciting import SENTENCE, spoken
 from tests.pace import PATIENCE
+from tests.ports import free_port
 
 if TYPE_CHECKING:
     from collections.abc import Callable

@@ -22,10 +22,11 @@ from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.clocks import Clock, Sleeper
 from tests.hub.meeting.sentences import CHAIR, CLERK, plan
-from tests.hub.served import Hub, by_command, free_port
+from tests.hub.served import Hub, by_command
 from tests.machine import needs
 from tests.nghitruong.cli.running import running
 from tests.pace import PATIENCE
+from tests.ports import free_port
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator

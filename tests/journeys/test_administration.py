@@ -2,6 +2,8 @@
 
 from datetime import date
 
+import pytest
+
 from hub.auth import accounts
 from hub.auth.service import Door
 from hub.meeting.people import Role
@@ -14,6 +16,7 @@ from tests.office.kit.register.stock import stock
 from tests.office.maps.province import add_communes, collection, square
 
 
+@pytest.mark.slow
 async def test_accounts_a_clerk_is_added(backoffice, user):
     await user.open(backoffice.signed_in(ADMIN, Door.DESK), "/office/people")
     await user.fill("Họ và tên", "Hồ Thị Mai")
@@ -40,6 +43,7 @@ async def test_units_a_new_department_gets_its_head(backoffice, user):
     ]
 
 
+@pytest.mark.slow
 async def test_places_a_pasted_table_is_imported(backoffice, user):
     await user.open(backoffice.clerk, "/office/places/import")
     await user.fill(
@@ -56,6 +60,7 @@ async def test_places_a_pasted_table_is_imported(backoffice, user):
     ]
 
 
+@pytest.mark.slow
 async def test_deadlines_a_wrong_limit_is_pointed_out_and_a_right_one_applies(backoffice, user):
     await user.open(backoffice.clerk, "/office/deadlines/new?code=petition_local")
     await user.fill("Số ngày", "0")
@@ -66,6 +71,7 @@ async def test_deadlines_a_wrong_limit_is_pointed_out_and_a_right_one_applies(ba
     await user.sees("20 ngày làm việc QĐ 7 30/11/2026 Đang áp dụng")
 
 
+@pytest.mark.slow
 async def test_maps_uploaded_outlines_are_matched_to_communes(backoffice, street, user):
     add_communes(street, "Phúc Lĩnh", "Khe Sến")
     await user.open(backoffice.clerk, "/office/maps")
@@ -79,6 +85,7 @@ async def test_maps_uploaded_outlines_are_matched_to_communes(backoffice, street
     assert (outline.commune, outline.west, outline.south) == (2, 107.3, 16.4)
 
 
+@pytest.mark.slow
 async def test_guests_only_the_ticked_guest_is_marked_as_coming(backoffice, user):
     stock(backoffice, "Nguyễn Hải Yến", "Trần Văn Bình")
     await user.open(backoffice.clerk, "/office/guests")

@@ -75,6 +75,7 @@ async def test_petitions_one_is_answered_with_evidence_and_evaluated(backoffice,
     assert desk.read(petition, "state", "result") == ("evaluated", "resolved")
 
 
+@pytest.mark.slow
 async def test_letters_a_denunciation_is_registered_and_its_writer_hidden(backoffice, user):
     await user.open(backoffice.clerk, "/office/letters/new")
     await user.select("Loại đơn", "Tố cáo")
@@ -105,6 +106,7 @@ async def test_feedback_a_report_is_taken_at_the_counter(backoffice, street, use
     ]
 
 
+@pytest.mark.slow
 async def test_feedback_a_report_is_routed_and_answered_with_a_photo(backoffice, street, user):
     settled(street)
     case = street.reported()
@@ -128,6 +130,7 @@ async def test_feedback_a_report_is_routed_and_answered_with_a_photo(backoffice,
     assert backoffice.rows(photos, "answer") == [(1,)]
 
 
+@pytest.mark.slow
 async def test_tasks_an_instruction_is_given_reported_and_accepted(backoffice, street, user):
     due = street.today + timedelta(days=20)
     await user.open(backoffice.clerk, "/office/tasks/new")
@@ -150,6 +153,7 @@ async def test_tasks_an_instruction_is_given_reported_and_accepted(backoffice, s
     assert street.read(1, "status") == ("done",)
 
 
+@pytest.mark.slow
 async def test_supervision_a_delegate_takes_notes_on_a_visit(backoffice, user):
     travelling.add_supervision(backoffice.office, **{SON: "Cao Đình Quốc Sơn"})
     travelling.plan(backoffice.clerk, [SON])
@@ -165,6 +169,7 @@ async def test_supervision_a_delegate_takes_notes_on_a_visit(backoffice, user):
     await user.sees("Mái kho bị dột", "Đã gửi hết")
 
 
+@pytest.mark.slow
 async def test_ledger_a_petition_is_linked_to_a_question_and_its_promise(backoffice, user):
     hall.hold(backoffice.doors.engine)
     petition = raised(backoffice.office, "Đề nghị làm tiếp kè sông Trầm.")
@@ -177,6 +182,7 @@ async def test_ledger_a_petition_is_linked_to_a_question_and_its_promise(backoff
     assert [one.text for one in thread.promises] == ["Hoàn thành kè sông Trầm trước mùa lũ"]
 
 
+@pytest.mark.slow
 async def test_centre_a_comment_is_checked_and_a_figure_leads_to_its_cases(street, user):
     street.routed()
     street.routed()

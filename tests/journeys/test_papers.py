@@ -5,7 +5,6 @@ from datetime import date
 
 import pytest
 
-from hub.clock import machine_time
 from office.exchange.tables import inbox
 from office.incoming.tables import incoming
 from office.outgoing.tables import deliveries, outgoing
@@ -20,6 +19,7 @@ from tests.office.signing.conftest import authority, bureau, running_authority
 __all__ = ["authority", "bureau", "running_authority"]
 
 
+@pytest.mark.slow
 async def test_incoming_a_paper_is_numbered_and_assigned(backoffice, user):
     await user.open(backoffice.clerk, f"{IN}/new")
     await user.fill("Tác giả", "Sở Tài chính")
@@ -43,8 +43,8 @@ async def test_outgoing_a_paper_is_numbered_and_sent(backoffice, user):
     assert backoffice.rows(deliveries, "state", "sent_on") == [("sent", date(2026, 11, 30))] * 2
 
 
+@pytest.mark.slow
 async def test_registers_the_book_is_printed(backoffice, user):
-    backoffice.now = machine_time()  # the jobs go by this clock
     issue(backoffice.clerk, "giám sát")
     await user.open(backoffice.clerk, OUT)
     await user.follow("In sổ")
@@ -68,6 +68,7 @@ async def test_today_lists_waiting_work_and_the_search_finds_a_paper(backoffice,
     assert "kết quả giám sát" not in await user.page.inner_text("main")
 
 
+@pytest.mark.slow
 async def test_signing_the_chair_signs_with_a_certificate_file(bureau, authority, user):
     paper = bureau.submit(CHAIR)
     await user.open(bureau.chair, f"/office/signing/sign?paper={paper}")
@@ -86,6 +87,7 @@ def councils(tmp_path, office_db, bundled):
         yield both
 
 
+@pytest.mark.slow
 async def test_exchange_a_paper_is_sent_and_enters_the_other_councils_register(councils, user):
     sender, receiver = councils
     await user.open(sender.clerk, f"{OUT}/{sender.issue('về đê điều')}")

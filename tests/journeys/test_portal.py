@@ -2,6 +2,8 @@
 
 import csv
 
+import pytest
+
 from office.feedback import answers, dispatch
 from office.feedback.rules import Mark
 from office.feedback.tables import cases, photos
@@ -56,6 +58,7 @@ async def test_a_pothole_is_reported_looked_up_and_confirmed_as_mended(public, s
     assert street.mark(case["id"]) == Mark.CONFIRMED
 
 
+@pytest.mark.slow
 async def test_the_map_marks_a_report_nearby(public, street, user):
     upload(street, "tinh.pmtiles", archive())
     street.routed()
@@ -68,6 +71,7 @@ async def test_the_map_marks_a_report_nearby(public, street, user):
     await user.page.get_by_role("img", name="Hoàng Sa").wait_for()
 
 
+@pytest.mark.slow
 async def test_a_session_leads_to_the_result_of_a_vote_and_its_open_data(public, backoffice, user):
     published(backoffice)
     await user.open(public.guest(), "/sessions")
@@ -78,6 +82,7 @@ async def test_a_session_leads_to_the_result_of_a_vote_and_its_open_data(public,
     assert [it["choice"] for it in ballots].count("for") == 60
 
 
+@pytest.mark.slow
 async def test_a_delegate_is_found_by_name(public, backoffice, user):
     published(backoffice)
     await user.open(public.guest(), "/delegates")
@@ -86,6 +91,7 @@ async def test_a_delegate_is_found_by_name(public, backoffice, user):
     await user.sees(RESOLUTION, "Tán thành", within=".voted")
 
 
+@pytest.mark.slow
 async def test_the_search_on_the_home_page_finds_what_was_said(public, backoffice, user):
     published(backoffice)
     await user.open(public.guest(), "/")
@@ -93,6 +99,7 @@ async def test_the_search_on_the_home_page_finds_what_was_said(public, backoffic
     await user.sees(ASKED, "Nguyễn Văn A5")
 
 
+@pytest.mark.slow
 async def test_publishing_only_the_ticked_resolution_reaches_the_portal(public, street, user):
     issue(street, "a", "Về đê điều")
     issue(street, "b", "Về học phí")
@@ -106,6 +113,7 @@ async def test_publishing_only_the_ticked_resolution_reaches_the_portal(public, 
     await user.sees("01/NQ-HĐND", "Hoàn thành kè sông Trầm trước mùa lũ.")
 
 
+@pytest.mark.slow
 async def test_a_promise_is_found_by_who_made_it(public, backoffice, user):
     hall.hold(backoffice.doors.engine)
     follow(backoffice.office, backoffice.doors.settings)
@@ -118,6 +126,7 @@ async def test_a_promise_is_found_by_who_made_it(public, backoffice, user):
     await user.sees("Hoàn thành kè sông Trầm trước mùa lũ", "Hạn 30/06/2027")
 
 
+@pytest.mark.slow
 async def test_the_live_page_follows_the_sitting_and_catches_up_after_a_pause(
     public, chamber, user
 ):
@@ -131,6 +140,7 @@ async def test_the_live_page_follows_the_sitting_and_catches_up_after_a_pause(
     await user.sees("Học phí", "Cần 43/85, có 61.")
 
 
+@pytest.mark.slow
 async def test_the_broadcast_player_is_started_and_stopped(public, tmp_path, user):
     public.rebuilt(broadcast_at=str(tmp_path))
     shelf = Shelf(tmp_path / "broadcast")

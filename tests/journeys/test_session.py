@@ -23,6 +23,7 @@ from tests.office.session.importing.lists import LIST, PROGRAMME
 __all__ = ["intake", "voted"]
 
 
+@pytest.mark.slow
 async def test_preparation_a_session_is_imported_from_programme_and_roster(office, user):
     await user.open(office.opens(council()).visitor("C1"), "/office/import")
     await user.field("Chương trình, danh sách đại biểu").set_input_files(
@@ -42,6 +43,7 @@ async def test_preparation_a_session_is_imported_from_programme_and_roster(offic
     assert "Lương Bích Ngà" in [it.name for it in meeting.people.values()]
 
 
+@pytest.mark.slow
 async def test_convening_the_notice_reaches_a_members_page_and_is_answered(office, user):
     clerk = office.opens(council(day_ahead(25))).visitor("C1")
     await user.open(clerk, f"{ONE}/convening")
@@ -57,6 +59,7 @@ async def test_convening_the_notice_reaches_a_members_page_and_is_answered(offic
     assert "Đã chắc 1 " in clerk.text()
 
 
+@pytest.mark.slow
 async def test_opinions_a_form_is_sent_and_answered(office, papers, user):
     await user.open(office.opens(council(day_ahead(25))).visitor("C1"), "/office/opinions/new")
     await user.fill("Câu hỏi", "Chất vấn gì?")
@@ -98,6 +101,7 @@ async def test_documents_one_is_issued_to_a_single_group(office, papers, user):
     assert [on_tablet(office.visitor(who, Door.SEAT)) for who in ("A5", "A6")] == [[version], []]
 
 
+@pytest.mark.slow
 async def test_minutes_a_line_of_the_draft_is_corrected(office, user):
     await user.open(secretary_of(office, MORNING), MINUTES)
     await user.sees("Mức hỗ trợ", "Nguyễn Văn A5")
@@ -110,6 +114,7 @@ async def test_minutes_a_line_of_the_draft_is_corrected(office, user):
     await user.sees("Địa điểm: Số 2, Trầm Hương.", within="#draft")
 
 
+@pytest.mark.slow
 async def test_resolutions_adopted_amendments_enter_the_text(office, papers, voted, user):
     account = account_in(papers.settings, papers.office, 1, Part.WHOLE)
     follow(papers.office, papers.settings, account, office.hub.clock.now())

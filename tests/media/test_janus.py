@@ -15,12 +15,12 @@ from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
 from media.engine import Gone, Place, Publishing, Subscribing, Turned
 from media.frames import InForce
-from tests.hub.served import free_port
 from tests.machine import needs
 from tests.media.devices import MEETING, Device, Grey, Tone, World, a_world, until
 from tests.media.servers import a_janus, reachable
 from tests.media.test_process import A1, A82, OPEN, Hub, a_process, started
 from tests.pace import PATIENCE
+from tests.ports import free_port
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator
@@ -78,6 +78,7 @@ async def test_a_slot_goes_on_when_somebody_else_comes(world: World) -> None:
     await listener.hears(880)
 
 
+@pytest.mark.slow
 async def test_who_never_comes_or_does_not_answer_is_gone(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -6,7 +6,6 @@ import asyncio
 import os
 import re
 import signal
-import socket
 import stat
 import sys
 from contextlib import asynccontextmanager
@@ -24,6 +23,7 @@ from media.frames import InForce, Levels
 from media.orders import Passing
 from tests.media.devices import HALL, MEETING, Device, Tone, until
 from tests.pace import PATIENCE, Pace
+from tests.ports import free_port
 
 if TYPE_CHECKING:
     from asyncio.subprocess import Process
@@ -83,9 +83,7 @@ class Hub:
 @pytest.fixture
 def data(tmp_path: Path) -> Path:
     """A data folder whose settings name a free port on the loopback."""
-    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as free:
-        free.bind(("127.0.0.1", 0))
-        port = free.getsockname()[1]
+    port = free_port()
     settings = f'media_hosts = ["127.0.0.1"]\nmedia_port = {port}\n'
     (tmp_path / "settings.toml").write_text(settings, encoding="utf-8")
     return tmp_path

@@ -19,7 +19,6 @@ from hub.meeting.media.admission import Admit
 from hub.meeting.speaking.floor import GiveFloorTo
 from hub.settings import Settings
 from tests.delegate_ui.sitting import CHAIR, REMOTE
-from tests.hub.served import free_port
 from tests.machine import require
 from tests.media.at_home import (
     opens_microphone,
@@ -30,6 +29,7 @@ from tests.media.servers import reachable
 from tests.media.test_afar import LISTEN, MOVING, SIZES, Screens, entered, hears
 from tests.media.test_browsers import a_tone
 from tests.media.through_hub import a_hall
+from tests.ports import free_port
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Iterator

@@ -15,9 +15,10 @@ from hub.auth.audit import ActingUser
 from hub.web.users import prefixed_cookie_name
 from nghitruong.demo.afar.screen import MediaRejected, MediaScreen
 from tests.hub.forked import ForkedHub
-from tests.hub.served import DOORS, Hub, free_port
+from tests.hub.served import DOORS, Hub
 from tests.media.devices import Device, until
 from tests.pace import PATIENCE
+from tests.ports import free_port
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Iterator

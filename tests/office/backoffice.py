@@ -1,13 +1,16 @@
 """The office's real pages behind the real guard, in this process and without a session."""
 
+import time
 from datetime import date
 from functools import cached_property
 from pathlib import Path
+from types import SimpleNamespace
 
 from msgspec.structs import replace
-from sqlalchemy import Engine, Table, select
+from sqlalchemy import Engine, Table, event, select
 from starlette.applications import Starlette
 
+import hub.clock
 from hub.auth.service import Door
 from hub.web.guard import build_middleware
 from hub.web.routes import base_routes
@@ -21,8 +24,15 @@ from tests.hub.auth.hall import CLERK, THE_HUB
 from tests.hub.web.guests import House, log_server_error
 from tests.office.secretariat import Visitor
 
+_open: list["BackOffice"] = []
+_office_time = SimpleNamespace(
+    **vars(time) | {"time_ns": lambda: max(office.now for office in _open) * 1000}
+)
+
 
 class BackOffice(House):
+    """Pages, jobs and the database all read one clock, `now`, which moves only when told."""
+
     def __init__(self, folder: Path, office: Engine) -> None:
         super().__init__(folder, files_spare_mb=0)
         self.office.dispose()
@@ -34,6 +44,22 @@ class BackOffice(House):
         self.app = Starlette(routes=routes, middleware=build_middleware(self.site, upload_paths()))
         self.app.add_exception_handler(500, log_server_error)
         self.app.state.site = self.site
+        _open.append(self)
+        hub.clock.time = _office_time
+        event.listen(office, "before_cursor_execute", self._set_database_time, retval=True)
+
+    def close(self) -> None:
+        super().close()
+        _open.remove(self)
+        if not _open:
+            hub.clock.time = time
+
+    def _set_database_time(self, _connection, _cursor, statement, parameters, *_):
+        return statement.replace("clock_timestamp()", f"to_timestamp({self.now / 1e6})"), parameters
+
+    def go_to_today(self) -> None:
+        """For tests whose certificates, files or other processes are dated by the machine."""
+        self.now = time.time_ns() // 1000
 
     def guest(self) -> Visitor:
         self._guests.append(Visitor(self.origin))

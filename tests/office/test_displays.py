@@ -41,6 +41,7 @@ def test_no_room_is_asked_for_where_there_is_only_the_hall(office: Secretariat) 
     assert [one.room for one in pairing.displays(office.hub.doors)] == ["hall"]
 
 
+@pytest.mark.slow
 def test_room_that_the_session_lacks_is_refused(office: Secretariat) -> None:
     wall, technician = about_to_pair(office.opens())
     technician.fill_in(DISPLAYS, digits=digits_on(wall), name="Xã", room="gone")

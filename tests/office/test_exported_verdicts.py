@@ -14,6 +14,7 @@ from tests.office.tasks.workshop import Workshop
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_a_kept_promise_is_not_exported_as_overdue(backoffice, monkeypatch):
     settings = backoffice.doors.settings
     shop = Workshop(backoffice)

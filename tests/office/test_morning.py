@@ -32,6 +32,7 @@ def a_desk(office: Secretariat) -> Visitor:
     return machine
 
 
+@pytest.mark.slow
 def test_the_chair_is_told_the_way_and_the_last_line_follows(office: Secretariat) -> None:
     technician, machine = office.opens().visitor("T1"), office.stranger()
     assert "has no card and PIN" in technician.open(ONE).text
@@ -56,6 +57,7 @@ def test_the_chair_is_told_the_way_and_the_last_line_follows(office: Secretariat
     assert "on machine" not in technician.open(ONE).text
 
 
+@pytest.mark.slow
 def test_at_a_desk_a_pin_gives_each_their_place_and_no_more(office: Secretariat) -> None:
     office.opens(None, (CLERK, AddRoom(id="to1", name="Tổ 1", kind="group", presiding="A4")))
     machine = a_desk(office)
@@ -77,6 +79,7 @@ def test_the_way_leads_on_to_the_seat_where_staff_are_signed_in_too(office: Secr
     assert 'href="/tablet"' in machine.page
 
 
+@pytest.mark.slow
 def test_a_mark_that_no_machine_or_two_show_makes_no_desk(office: Secretariat) -> None:
     technician = office.opens().visitor("T1")
     for id in ("zzzzzz1", "zzzzzz2"):
@@ -122,6 +125,7 @@ def test_namesakes_are_told_apart_at_the_door_and_on_its_lists(office: Secretari
         assert "Lê Hùng (A03)" in admin.open(path).text
 
 
+@pytest.mark.slow
 def test_the_office_offers_the_sheet_of_all_declared_results(office: Secretariat) -> None:
     clerk = office.opens().visitor("C1")
     assert f'action="{ONE}/paper/results"' in clerk.open(f"{ONE}/paper").text

@@ -29,8 +29,8 @@ ROLES = {
     "O1": ["observer"],
     "R1": ["room_operator"],
 }
-# tests/hub/web/test_access.py puts every role before the guard, so two people do for a quick run.
-PEOPLE = [pytest.param(it, marks=() if it in ("C1", "A5") else pytest.mark.slow) for it in ROLES]
+# tests/hub/web/test_access.py puts every role before the guard, so one person is enough at first.
+PEOPLE = [pytest.param(it, marks=() if it == "A5" else pytest.mark.slow) for it in ROLES]
 
 
 def filled(path: str) -> str:

@@ -71,6 +71,7 @@ def test_it_is_found_by_whoever_handed_it_in_for_what_it_is_and_for_half_an_hour
     assert kept(hall) == 0
 
 
+@pytest.mark.slow
 def test_there_are_never_too_many(hall: Hall, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(parsed_uploads, "MAX_UPLOADS", 2)
     files, named = ParsedUploads("session", Reading), []

@@ -29,8 +29,8 @@ from nghitruong.demo.office.registry import add_demo_data
 from nghitruong.demo.questioning import Questioning
 from nghitruong.demo.story import demonstration_plan
 from office.exchange.simulator.bodies import DEMO_COUNCIL
-from tests.hub.served import free_port
 from tests.pace import PATIENCE
+from tests.ports import free_port
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator

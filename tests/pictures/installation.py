@@ -3,10 +3,10 @@
 from urllib.parse import urlsplit
 
 from hub.auth.service import Door
-from tests.hub.served import free_port
 from tests.nghitruong.cli.running import running
 from tests.pictures import eve
 from tests.pictures.council import ADMINISTRATOR, CLERK
+from tests.ports import free_port
 
 tell = eve.tell
 

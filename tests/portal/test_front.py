@@ -99,6 +99,7 @@ def test_the_cache_is_bounded():
     assert [bool(cache.get(it)) for it in (a, b, c)] == [True, False, True]
 
 
+@pytest.mark.slow
 def test_the_first_page_keeps_a_readers_choices_and_says_when_no_reports_are_taken(public):
     guest = public.guest()
     guest.open("/")

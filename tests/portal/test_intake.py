@@ -90,6 +90,7 @@ def test_a_proof_fits_one_key_and_one_difficulty():
     assert not is_valid_proof(key, proof.rpartition(".")[0], 17)
 
 
+@pytest.mark.both_databases
 def test_those_who_wait_share_a_commit_and_one_failure_harms_no_other(street):
     case, office = street.reported(), street.house.office
     together, writing, go, commits = GroupWriter(office), Event(), Event(), []

@@ -14,11 +14,12 @@ from nghitruong.cli.restore import lock_folder
 from portal.kit.limits import HOUR, RateLimits
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, plan
-from tests.hub.served import a_hub, free_port
+from tests.hub.served import a_hub
 from tests.nghitruong.cli.running import gone, is_running
 from tests.office.documents.papers import papers_in
 from tests.pace import PATIENCE
 from tests.portal.live.conftest import publish
+from tests.ports import free_port
 from tests.servers import children, wait_until
 
 pytestmark = [pytest.mark.usefixtures("bundled"), pytest.mark.timeout(120)]

@@ -50,6 +50,7 @@ def everything_of(data: Path) -> dict[str, list[tuple[object, ...]]]:
 
 
 @pytest.mark.no_cover
+@pytest.mark.slow
 def test_a_copy_of_a_served_record_is_all_of_it(hub: Hub, stick: Path) -> None:
     hub.prepare()
     hub.start()

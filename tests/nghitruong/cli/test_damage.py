@@ -14,10 +14,10 @@ from psycopg.errors import DiskFull, OutOfMemory
 from db.engine import LIVE_FILE
 from hub.record.failures import ReadFailure, classify_failure
 from nghitruong.app.storage import CHECKED_AT_ONCE
-from tests.hub.served import free_port
 from tests.nghitruong.cli.running import running, status_of
 from tests.nghitruong.cli.typed import asked, done, stopped, typed
 from tests.pace import PATIENCE
+from tests.ports import free_port
 from tests.servers import wait_until
 
 if TYPE_CHECKING:

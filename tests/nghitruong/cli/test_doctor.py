@@ -15,7 +15,8 @@ from nghitruong.app.application import Application
 from office.admin.health.monitor import HealthMonitor
 from office.documents.pipeline import parts
 from office.kit.database.engine import open_office
-from tests.hub.served import closed_port, free_port, plan
+from tests.hub.served import closed_port, plan
+from tests.ports import free_port
 
 
 @pytest.fixture

@@ -19,10 +19,11 @@ from nghitruong.rehearsal.notes import (
     notes_of_kind,
     read_notes,
 )
-from tests.hub.served import Hub, closed_port, free_port
+from tests.hub.served import Hub, closed_port
 from tests.nghitruong.cli.running import children_of, gone, running
 from tests.nghitruong.cli.typed import asked, done, stopped, typed
 from tests.office.secretariat import read_pdf
+from tests.ports import free_port
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING
 import pytest
 
 from tests.hub.forked import run_command
-from tests.hub.served import free_port
 from tests.nghitruong.cli.running import running, status_of
 from tests.nghitruong.cli.typed import ENVIRONMENT, stopped
+from tests.ports import free_port
 
 if TYPE_CHECKING:
     from pathlib import Path

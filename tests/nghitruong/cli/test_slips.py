@@ -16,11 +16,12 @@ import pytest
 from db import journal
 from hub.systemd import RESTART_SECONDS, STOPPED
 from tests.hub.forked import run_command
-from tests.hub.served import closed_port, free_port
+from tests.hub.served import closed_port
 from tests.machine import needs
 from tests.nghitruong.cli.running import running
 from tests.nghitruong.cli.typed import ENVIRONMENT, asked, command, stopped, typed
 from tests.pace import PATIENCE
+from tests.ports import free_port
 from tests.servers import AS_ROOT, Disk, wait_until
 
 if TYPE_CHECKING:

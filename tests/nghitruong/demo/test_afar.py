@@ -23,7 +23,6 @@ from nghitruong.demo.afar.reels import reels_of
 from nghitruong.demo.afar.screen import MediaScreen
 from nghitruong.demo.simulation import stop_recording
 from tests.delegate_ui.conftest import RESTED
-from tests.hub.served import free_port
 from tests.hub.web.guests import Guest
 from tests.media.devices import until
 from tests.media.machines import a_machine, allow_devices, glance
@@ -31,6 +30,7 @@ from tests.media.test_afar import entered, picture
 from tests.nghitruong.cli.running import running
 from tests.nghitruong.cli.test_demo import demo
 from tests.pace import PATIENCE, PATIENCE_MS
+from tests.ports import free_port
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

@@ -13,8 +13,9 @@ from nghitruong.demo.links import DemoLinks, DisplayLink
 from nghitruong.demo.web.pages import DemoPages, is_local
 from tests.browsing import faults_on
 from tests.chair_console.page import settled
-from tests.hub.served import PatientScreen, free_port
+from tests.hub.served import PatientScreen
 from tests.nghitruong.cli.running import running
+from tests.ports import free_port
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
 

@@ -14,8 +14,9 @@ from redis import Redis
 
 from hub.auth.service import Door
 from tests.hub.forked import ForkedHub
-from tests.hub.served import STOP_SECONDS, PatientScreen, free_port
+from tests.hub.served import STOP_SECONDS, PatientScreen
 from tests.pace import PATIENCE
+from tests.ports import free_port
 from tests.servers import wait_until
 
 if TYPE_CHECKING:

@@ -16,11 +16,12 @@ from hub.meeting.people import Party
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.session import OpenSitting
 from tests.hub.meeting.sentences import CHAIR
-from tests.hub.served import by_command, free_port
+from tests.hub.served import by_command
 from tests.media.devices import Tone
 from tests.media.through_hub import HybridScreen, media_process
 from tests.nghitruong.edge.edges import wall
 from tests.pace import PATIENCE
+from tests.ports import free_port
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator

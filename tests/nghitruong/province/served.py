@@ -25,8 +25,9 @@ from nghitruong.province.nginx import running_nginx
 from nghitruong.province.province import Province
 from nghitruong.province.records import State
 from office.kit.council.profile import CouncilLevel
-from tests.hub.served import Hub, PatientScreen, free_port
+from tests.hub.served import Hub, PatientScreen
 from tests.pace import PATIENCE
+from tests.ports import free_port
 from tests.servers import children, wait_until
 
 if TYPE_CHECKING:

@@ -11,9 +11,9 @@ import httpx
 import pytest
 
 from db.engine import OFFICE_FILE
-from tests.hub.served import free_port
 from tests.machine import needs
 from tests.pace import PATIENCE
+from tests.ports import free_port
 from tests.servers import wait_until
 
 pytestmark = [

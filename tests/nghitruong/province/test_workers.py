@@ -100,6 +100,7 @@ async def test_the_queue_and_the_time_in_a_slot_are_limited(server, monkeypatch)
     writer.close()
 
 
+@pytest.mark.both_databases
 async def test_heavy_jobs_wait_without_an_attempt_and_light_ones_do_not(server, office_db):
     loop, mailed, heard = asyncio.get_running_loop(), asyncio.Event(), []
 
@@ -123,6 +124,7 @@ async def test_heavy_jobs_wait_without_an_attempt_and_light_ones_do_not(server, 
     assert (states(office_db)["ocr"], len(heard)) == (("done", 1), 1)
 
 
+@pytest.mark.both_databases
 async def test_a_long_job_gives_way_to_another_council(server, office_db, monkeypatch):
     monkeypatch.setattr(slots, "TURN_SECONDS", 0)
     loop, began, served = asyncio.get_running_loop(), asyncio.Event(), []
@@ -143,6 +145,7 @@ async def test_a_long_job_gives_way_to_another_council(server, office_db, monkey
     assert states(office_db) == {"ocr": ("done", 1)}
 
 
+@pytest.mark.both_databases
 async def test_without_the_server_it_gives_up_and_the_job_waits(office_db, tmp_path, monkeypatch):
     monkeypatch.setattr(worker, "NO_SLOTS_SECONDS", 0)
     monkeypatch.setattr(worker, "RENEW_SECONDS", 0)

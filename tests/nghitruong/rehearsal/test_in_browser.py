@@ -14,9 +14,9 @@ from hub.meeting.registry import decode_event
 from hub.meeting.votes.ballots import BallotCast
 from nghitruong.rehearsal.notes import Phase, TabletShowed, Told, notes_of_kind, read_notes
 from tests.browsing import ROOT, pictured_now
-from tests.hub.served import free_port
 from tests.nghitruong.cli.running import running
 from tests.pace import PATIENCE_MS, Pace
+from tests.ports import free_port
 
 if TYPE_CHECKING:
     from pathlib import Path

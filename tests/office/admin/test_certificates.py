@@ -29,10 +29,10 @@ from office.admin import authorities
 from office.admin.server_certificate import Addresses, build_file
 from office.signing.pdf.certificates import trust_of
 from tests.hub.auth.hall import ADMIN, refused
-from tests.hub.served import free_port
 from tests.hub.web.guests import forms_of
 from tests.office.admin.test_settings import STALE, administrator
 from tests.pace import PATIENCE
+from tests.ports import free_port
 
 AUTHORITIES = "/office/admin/authorities"
 CERTIFICATE = "/office/admin/certificate"

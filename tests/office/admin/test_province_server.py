@@ -98,6 +98,7 @@ def test_the_page_shows_the_last_backup_and_the_guide_asks_only_for_the_sheet(ba
     assert "/srv/backups" not in page.text
 
 
+@pytest.mark.both_databases
 def test_health_raises_no_false_alarm_and_names_no_command(backoffice, monkeypatch):
     def bad():
         report = check_site(backoffice.site, "en", ["backup", "keys", "certificate", "ports"])

@@ -56,6 +56,7 @@ def effective(house, **changes):
     return store.with_stored(replace(house.doors.settings, **changes), rows(house))
 
 
+@pytest.mark.slow
 def test_a_late_form_waits_for_a_code_that_counts_once_and_for_one_browser(backoffice):
     backoffice.staff(ADMIN)
     admin = administrator(backoffice, MAIL)

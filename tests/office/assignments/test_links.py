@@ -41,6 +41,7 @@ def revoke_and_read_log(council, page: str, link: str) -> list[str]:
     return re.findall("<b>(.*?)</b>", log)[::-1]
 
 
+@pytest.mark.both_databases
 def test_a_case_is_answered_on_a_mailed_link(council):
     house = council.house
     council.feedback(5, said="Tôi là bà Hoa", at=(16.41234, 107.3), photos=(council.photo(),))

@@ -98,6 +98,7 @@ def test_feedback_is_not_reminded_while_its_clock_is_stopped(council):
     assert reminded_on(council, due - 3, due - 2, due - 1, due) == [due - 2, due]
 
 
+@pytest.mark.slow
 def test_an_address_gets_one_mail_for_all_kinds(council, smtp):
     council.petition(6, POWER)
     council.task(4, POWER)

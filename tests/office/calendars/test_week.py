@@ -24,6 +24,7 @@ def public_titles(backoffice) -> list[str]:
         return [line.title for week in weeks(connection, 2**62) for line in week.lines]
 
 
+@pytest.mark.both_databases
 def test_a_line_is_public_from_its_review_until_it_is_taken_back(backoffice) -> None:
     for title in ("Giao ban", "Tập huấn"):
         assert submit(backoffice, NEW, title=title, day="3/1/2090", starts="8h") == 303

@@ -264,6 +264,7 @@ def test_an_address_that_names_nothing_is_refused_in_words(backoffice):
     assert "Không có việc nào" in read(backoffice.clerk, f"{LIST}?page=99&print=1&klass=late")
 
 
+@pytest.mark.both_databases
 def test_figures_are_right_after_other_days_were_looked_at(street):
     """The cached counts outlive the cached shapes, and must still select from the same source."""
     street.routed()

@@ -65,6 +65,7 @@ def test_a_petition_enters_its_register_without_its_sender(citizen, house):
     assert f'href="{item}"' in clerk.open("/office/petitions/1").text
 
 
+@pytest.mark.slow
 def test_a_complaint_is_filed_only_once_its_signature_is_recorded(citizen, house):
     item = citizen.send("complaint", [("a.pdf", PDF)], kind="complaint", text="Đo thiếu", **WRITER)
     assert UNFILED in citizen.guest.text()
@@ -87,6 +88,7 @@ def test_a_complaint_is_filed_only_once_its_signature_is_recorded(citizen, house
     assert not [word for word in ("Xuyến", "Đo thiếu") if word in status]
 
 
+@pytest.mark.both_databases
 def test_a_denunciation_needs_a_permit_and_every_look_is_logged(citizen, house):
     item, clerk = denounce(citizen), house.clerk
     for path in (INBOX, item, f"{item}?way=petition", f"{item}?way=report"):

@@ -46,6 +46,7 @@ def events_in(mail) -> list[tuple[str, ...]]:
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_each_gets_their_own_notice_once(office_db, mailing, postbox, send, work):
     papers = Papers(office_db, mailing)
     papers.add(["Một"], item="5", title="Báo cáo riêng", to=["A2"])

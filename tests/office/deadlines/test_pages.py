@@ -14,6 +14,7 @@ from tests.office.secretariat import Secretariat
 LIMITS, CALENDAR, UNDO = (f"/office/deadlines{it}" for it in ("", "/calendar", "/undo?undo"))
 
 
+@pytest.mark.both_databases
 def test_a_rule_follows_the_last_and_can_be_taken_back(backoffice):
     clerk, new = backoffice.clerk, f"{LIMITS}/new"
     clerk.open(f"{new}?code=petition_local")

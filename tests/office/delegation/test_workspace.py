@@ -53,6 +53,7 @@ def test_every_shared_page_of_a_row_finds_the_rows_workspace() -> None:
     assert {path.partition("/{id}")[0] for path in shared_routes() if "/{id}" in path} == set(ROWS)
 
 
+@pytest.mark.both_databases
 def test_a_list_shows_one_body_and_remembers_which(house) -> None:
     for query, theirs in (("", False), ("?workspace=delegation", True), ("", True)):
         page = house.clerk.open(f"/office/petitions{query}").text
@@ -68,6 +69,7 @@ def test_without_a_delegation_nothing_names_it(backoffice) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_each_body_reads_only_its_own(house) -> None:
     member = house.signed_in("QH02", Door.DESK)
     (councillor,) = house.committee(HA)

@@ -8,7 +8,7 @@ from pathlib import Path
 from sqlalchemy import Engine, select
 
 from db.engine import OFFICE_FILE, write
-from hub.clock import localtime, machine_time
+from hub.clock import localtime
 from office.exchange.organs.forms import OrganForm
 from office.exchange.organs.slice import ORGANS
 from office.exchange.outbox import wake
@@ -39,7 +39,8 @@ class Council(BackOffice):
         if "exchange_protocol" in end:
             self._exchange["exchange_system_id"] = f"system.{code}"
         super().__init__(folder, office)
-        self.now, self.code = machine_time(), code
+        self.code = code
+        self.go_to_today()
         self.other = next(name for it, name in NAMES.items() if it != code)
         for it, name in NAMES.items():
             self.know(name=name, code=it, former_code=f"000.{it}")

@@ -49,6 +49,7 @@ def test_only_a_web_address_is_a_portal(raw):
     assert web_address("http://a.localhost:8000") == "http://a.localhost:8000"
 
 
+@pytest.mark.slow
 def test_one_press_addresses_a_paper_to_every_commune_even_a_new_one(province):
     upper, commune = province.open(PROVINCE), province.open(TAN_PHU)
     new = Agency(code="H5.003", name="Hội đồng nhân dân xã Mới", pcode="H5")
@@ -68,6 +69,7 @@ def test_one_press_addresses_a_paper_to_every_commune_even_a_new_one(province):
     assert upper.rows(organs, "code").count(("H5.001",)) == 1
 
 
+@pytest.mark.slow
 def test_on_a_provinces_server_other_bodies_are_left_to_another_way(province):
     upper = province.open(PROVINCE)
     paper = upper.issue("về ngân sách", b"", upper.other, TAN_PHU.name)

@@ -75,6 +75,7 @@ def kept_files(council) -> int:
         return len(connection.execute(files.select()).all())
 
 
+@pytest.mark.both_databases
 def test_a_question_is_registered_makes_a_task_is_followed_to_its_end_and_answered(both):
     us, them = both
     us.committee()
@@ -208,6 +209,7 @@ def test_one_press_reaches_a_group_and_statuses_run_only_forward(both):
 
 
 @on_sqlite
+@pytest.mark.slow
 def test_what_is_erased_annulled_or_about_a_citizens_letter_does_not_leave(both):
     us, them = both
     us.press(f"{OUT}/{us.send(us.issue('về an ninh'))}/secret")

@@ -21,6 +21,7 @@ def overdue(street) -> list[int]:
         return list(connection.scalars(select(cases.c.id).where(store.overdue(street.today))))
 
 
+@pytest.mark.both_databases
 def test_a_report_sent_twice_is_one_case_and_the_log_has_nothing_of_its_reporter(street):
     sent = {"key": "k" * 32, "said": "Nhà bà Lụa\0", "contact": Contact(phone="0905123456")}
     case = street.reported(**sent)

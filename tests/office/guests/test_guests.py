@@ -1,11 +1,14 @@
 """Guests are typed in or imported, and found by those whose guests they are."""
 
+import pytest
+
 from office.guests.tables import guests
 from tests.hub.auth.hall import SON
 
 NEW, IMPORT = "/office/guests/new", "/office/guests/import"
 
 
+@pytest.mark.both_databases
 def test_a_committee_finds_its_own_guests_and_the_office_all(backoffice):
     (member,), clerk = backoffice.committee(SON), backoffice.clerk
     for visitor, name in ((member, "Lê Văn Ân"), (clerk, "Lê Thị Hoa")):

@@ -23,6 +23,7 @@ Tên loại và trích yếu nội dung văn bản;Đơn vị hoặc người nh
 """
 
 
+@pytest.mark.both_databases
 def test_numbers_run_through_the_year_and_a_double_is_noticed(backoffice):
     clerk, same = backoffice.clerk, {"notation": "Số 5/BC-STC", "dated": "27/11/2026"}
     assert "Số đến 1" in read(clerk, clerk.follow(arrive(clerk, **same)))
@@ -64,6 +65,7 @@ def test_what_cannot_be_registered_is_said_at_its_field(backoffice, typed, said)
 
 
 @on_sqlite
+@pytest.mark.slow
 def test_a_clock_that_has_leapt_registers_nothing(backoffice):
     arrive(backoffice.clerk)
     clerk = clerk_on(backoffice, date(2036, 11, 30))
@@ -72,6 +74,8 @@ def test_a_clock_that_has_leapt_registers_nothing(backoffice):
     assert backoffice.rows(incoming, "id") == [(1,)]
 
 
+@pytest.mark.both_databases
+@pytest.mark.slow
 def test_the_chair_assigns_a_paper_and_its_assignee_reads_only_that(backoffice):
     (member,), clerk = backoffice.committee(SON), backoffice.clerk
     chair = backoffice.signed_in(HA, Door.DESK)

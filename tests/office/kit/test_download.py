@@ -22,6 +22,7 @@ def maker() -> tuple[int, int]:
     return int(stat[0]), int(stat[18])
 
 
+@pytest.mark.slow
 def test_the_child_is_kept_has_low_priority_and_is_replaced_when_killed(capfd):
     pid, nice = maker()
     assert pid != os.getpid()

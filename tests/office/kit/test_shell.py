@@ -41,6 +41,7 @@ def test_the_shell_marks_this_page_and_links_only_to_what_opens(house: House) ->
     assert [link for link in links if clerk.open(link).status_code != 200] == []
 
 
+@pytest.mark.slow
 def test_the_account_menu_changes_language_in_place_and_signs_out(house: House) -> None:
     admin, address = house.signed_in(ADMIN, Door.DESK), "/office/people?q=H%C3%A0&x=1"
     admin.open(address)

@@ -31,6 +31,7 @@ def done_for(shop, subject: str) -> int:
     return task
 
 
+@pytest.mark.both_databases
 def test_a_promise_is_reported_done_denied_by_voters_and_returned(shop):
     house, clerk = shop.house, shop.house.clerk
     hall.hold(house.doors.engine)
@@ -71,6 +72,7 @@ def only_whoever_assigned_it_returns_it(shop, task: int, page: str):
     assert shop.read(task, "status", "done_on") == ("done", shop.today)
 
 
+@pytest.mark.slow
 def test_a_petition_with_a_task_is_in_the_picture_and_first_when_denied(shop):
     office, clerk = shop.house.office, shop.house.clerk
     raised(office, "Trạm bơm hỏng.", confirmation="asked")
@@ -86,6 +88,7 @@ def test_a_petition_with_a_task_is_in_the_picture_and_first_when_denied(shop):
     assert ("Cầu treo" in clerk.text(), "Trạm bơm" in clerk.text()) == (True, False)
 
 
+@pytest.mark.slow
 def test_an_extension_hides_nothing_and_an_undo_needs_the_right_of_its_act(shop, monkeypatch):
     clerk, bridge = shop.house.clerk, raised(shop.house.office, "Cầu treo mục ván.")
     task = done_for(shop, f"petition:{bridge}")

@@ -46,6 +46,7 @@ def attach(clerk, name="Đơn Kiều Thị Xuyến.txt", content=SCAN):
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_a_letter_that_becomes_a_denunciation_leaves_nothing_behind(backoffice, caplog):
     caplog.set_level(logging.DEBUG, "office")
     clerk = backoffice.clerk
@@ -78,6 +79,7 @@ def assert_no_page_tells(clerk):
     assert not tells(read_pdf(clerk.browser.get(f"{PATH}/1/papers/1/pdf").content))
 
 
+@pytest.mark.both_databases
 def test_one_field_is_shown_to_a_permit_for_a_reason_and_recorded(backoffice):
     clerk = backoffice.clerk
     receive(clerk, "denunciation")
@@ -182,6 +184,7 @@ def test_another_key_opens_nothing_and_the_old_one_brings_it_back(backoffice):
     assert backoffice.rows(letters, "state") == [("received",)]
 
 
+@pytest.mark.both_databases
 def test_the_outgoing_register_takes_no_scan_of_a_letters_paper(backoffice):
     clerk, paper = backoffice.clerk, "/office/outgoing/1"
     receive(clerk, "denunciation")

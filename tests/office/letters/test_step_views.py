@@ -118,6 +118,7 @@ def test_what_cannot_be_registered_is_said_and_a_repeat_is_noticed(backoffice):
     assert backoffice.rows(letters, "earlier", "crowd")[2] == (1, "yes")
 
 
+@pytest.mark.both_databases
 def test_every_figure_opens_its_list_and_ordinary_writers_are_found(backoffice):
     add_demo_letters(backoffice.site)
     clerk = backoffice.clerk

@@ -20,6 +20,7 @@ from tests.office.registers.desk import fill
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_pages_papers_and_the_export_mask_a_stored_name(backoffice):
     clerk = backoffice.clerk
     receive(clerk, "denunciation", summary="Xuyen kể.")
@@ -67,6 +68,7 @@ def stored_earlier(backoffice, monkeypatch):
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("stored_earlier")
+@pytest.mark.both_databases
 def test_a_stored_name_leaves_search_history_forms_reception_and_the_slip(backoffice):
     clerk = backoffice.clerk
     pages = [f"{PATH}/1", f"{PATH}/1/edit", "/office/search?q=kể"]
@@ -98,6 +100,7 @@ def test_a_stored_name_leaves_search_history_forms_reception_and_the_slip(backof
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_a_text_is_masked_again_when_its_letter_becomes_a_denunciation(backoffice):
     receive(backoffice.clerk, summary="Nhà họ Kiều kể.")
     mask_names(backoffice)
@@ -108,6 +111,7 @@ def test_a_text_is_masked_again_when_its_letter_becomes_a_denunciation(backoffic
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_a_refused_form_repeats_no_part_of_the_name(backoffice):
     answer = receive(backoffice.clerk, "denunciation", summary="Nhà họ Kiều kể.", people="x")
     assert answer.status_code == 400

@@ -12,6 +12,7 @@ from office.maps.tables import sources, villages
 from tests.office.maps.province import add_communes, archive, collection, square, upload
 
 
+@pytest.mark.both_databases
 def test_outlines_and_a_map_are_uploaded_replaced_and_removed(street) -> None:
     home, other, zone, _ = add_communes(street, "Ưu Lộc", "Khe Sến", "Hoàng Sa", "Lộc Khê")
     upload(street, "cu.geojson", collection(square("Lộc Khê", 107)))

@@ -21,8 +21,8 @@ from hub.meeting.state.meeting import Item, Session, Sitting
 from office.kit.changes import change
 from office.members.addresses import keep_address
 from tests.hub.meeting.sentences import items, people, plan
-from tests.hub.served import free_port
 from tests.pace import PATIENCE
+from tests.ports import free_port
 
 BY = ActingUser("C1", "")
 SECRET = "Phương án phòng thủ"

@@ -94,7 +94,7 @@ def test_a_speech_model_is_installed_from_a_folder(tmp_path):
     assert (tmp_path / "source/model.safetensors").exists()
 
 
-@pytest.mark.slow
+@pytest.mark.exhaustive
 @pytest.mark.timeout(600)
 def test_the_real_encoder_knows_a_paraphrase(tmp_path):
     install_real_model(tmp_path, "similarity")

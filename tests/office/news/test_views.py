@@ -30,6 +30,7 @@ from tests.office.news.editing import (
 PATH = "/news/ky-hop-thu-ba-1"
 
 
+@pytest.mark.both_databases
 def test_only_what_a_colleague_approved_is_public(backoffice, public):
     clerk, lan, citizen = backoffice.clerk, colleague(backoffice), public.guest()
     path = write(clerk, body=WORD)

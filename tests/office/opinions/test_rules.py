@@ -48,6 +48,7 @@ def test_the_line_never_parts_equals(proposed, chosen, above, tied):
     assert (result.tied, len(result.silent), result.remarks) == (tied, 6 - len(given), [])
 
 
+@pytest.mark.both_databases
 def test_only_the_silent_are_reminded_and_only_until_the_deadline(office_db, postbox, work):
     give_addresses(office_db, "A1", "A2")
     sent = replace(FORM, sent_at=at("11-18T09:00"), deadline=at("11-27T17:00"))

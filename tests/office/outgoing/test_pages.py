@@ -33,6 +33,7 @@ from tests.office.secretariat import read_pdf
 TODAY = date(2026, 11, 30)
 
 
+@pytest.mark.both_databases
 def test_a_paper_is_numbered_at_issue_and_followed_to_its_recipients(backoffice):
     clerk, to = backoffice.clerk, "- Sở Y tế;\n- Sở Xây dựng;\n- Lưu: VT, KTNS."
     assert localtime(backoffice.now).date() == TODAY
@@ -135,6 +136,7 @@ def test_a_council_sets_its_code_and_the_numbers_to_go_on_from(backoffice):
 
 
 @on_sqlite
+@pytest.mark.slow
 def test_the_first_number_of_a_series_fixes_its_start(backoffice):
     clerk = backoffice.clerk
     issue(clerk, "V/v họp", "letter")
@@ -156,6 +158,7 @@ def test_an_entry_is_corrected_but_keeps_its_series_once_numbered(backoffice):
 
 
 @on_sqlite
+@pytest.mark.slow
 def test_a_year_far_ahead_is_opened_only_by_a_clerk(backoffice):
     issue(backoffice.clerk, "một")
     clerk = clerk_on(backoffice, date(2027, 3, 1))
@@ -171,6 +174,7 @@ def test_a_year_far_ahead_is_opened_only_by_a_clerk(backoffice):
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_only_the_number_is_shown_of_a_secret_item_and_of_a_strangers_session(backoffice):
     clerk = backoffice.clerk
     with on(backoffice.office, TODAY) as tx:
@@ -200,6 +204,7 @@ def _job(clerk) -> str:
 
 
 @on_sqlite
+@pytest.mark.slow
 def test_the_menu_counts_no_paper_that_the_clerk_cannot_open(backoffice):
     for session, counted in ((5, 0), (0, 1)):
         with on(backoffice.office, TODAY) as tx:

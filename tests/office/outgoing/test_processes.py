@@ -70,6 +70,7 @@ def go_on(process) -> None:
 
 
 @pytest.mark.no_cover
+@pytest.mark.both_databases
 def test_two_offices_at_once_leave_no_gap_and_no_double(tmp_path, office_db, office_url):
     with on(office_db) as tx:
         papers = [submitted(tx, str(it)) for it in range(2 * EACH)]
@@ -87,6 +88,7 @@ def test_two_offices_at_once_leave_no_gap_and_no_double(tmp_path, office_db, off
     assert sorted(row_of(office_db, it).number for it in papers) == list(range(1, 2 * EACH + 1))
 
 
+@pytest.mark.both_databases
 def test_a_kill_while_numbering_leaves_nothing_half_issued(tmp_path, office_db, office_url):
     with on(office_db) as tx:
         paper = submitted(tx, "a", recipients=("UBND tỉnh",))

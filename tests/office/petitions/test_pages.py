@@ -46,6 +46,7 @@ def _listed(visitor, address: str) -> list[int]:
     return [int(it) for it in re.findall(r'name="row" value="(\d+)"', visitor.page)]
 
 
+@pytest.mark.both_databases
 def test_each_figure_opens_exactly_its_petitions(backoffice, clerk) -> None:
     assert _listed(clerk, LIST) == [6, 5, 4, 3, 2, 1]
     assert "<b>cầu" not in clerk.page
@@ -84,6 +85,7 @@ def test_chosen_rows_go_to_triage_or_to_be_compared(clerk) -> None:
         assert said in clerk.refusal()
 
 
+@pytest.mark.slow
 def test_a_petition_tells_its_deadline_answers_and_kin(backoffice, clerk) -> None:
     told = {
         2: ("Tính từ ngày chuyển 05/10/2026: 30 ngày", "Quá hạn", "KN-0003 Đã gộp vào đây"),
@@ -103,6 +105,7 @@ def test_a_petition_tells_its_deadline_answers_and_kin(backoffice, clerk) -> Non
     assert member.open(f"{LIST}/1/edit").status_code == 403
 
 
+@pytest.mark.slow
 def test_a_correction_is_kept_in_the_history_and_can_be_undone(backoffice, clerk) -> None:
     clerk.open(edit := f"{LIST}/2/edit")
     assert clerk.fill_in(edit, received="31/11/2026").status_code == 400
@@ -137,6 +140,7 @@ def test_life_line_and_next_step(state, result, confirmation, passed, step) -> N
     assert getattr(step_of(row), "name", None) == step
 
 
+@pytest.mark.slow
 def test_triage_stays_among_the_chosen(backoffice, clerk) -> None:
     with change(backoffice.office, THE_HUB, backoffice.now) as tx:
         for _ in range(3):

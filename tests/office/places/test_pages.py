@@ -2,6 +2,8 @@
 
 from datetime import date
 
+import pytest
+
 from office.places.queries import gazetteer
 from office.places.rules import Commune, Gazetteer
 from office.places.tables import communes
@@ -15,6 +17,7 @@ Phường Thụy An;Tổ 1;1/7/2025;;
 """
 
 
+@pytest.mark.both_databases
 def test_a_successor_may_stand_further_down_in_the_file(backoffice):
     clerk = backoffice.clerk
     clerk.open(f"{PATH}/import")

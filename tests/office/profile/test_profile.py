@@ -36,6 +36,7 @@ def modules_on(backoffice):
     return NEEDS.keys() - load_profile(backoffice.office).modules_off
 
 
+@pytest.mark.both_databases
 def test_a_commune_gets_its_name_place_and_modules(backoffice):
     clerk = backoffice.clerk
     assert modules_on(backoffice) == set(NEEDS)
@@ -68,6 +69,7 @@ def test_an_unclear_name_is_refused(backoffice):
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_open_work_warns_and_is_hidden_but_kept(backoffice, street, public):
     clerk = backoffice.clerk
     citizen = public.guest()

@@ -15,6 +15,7 @@ from tests.office.publishing.published import ASKED, PLANTED, PROMISED, Planted,
 from tests.office.record.accounts import account_of
 
 
+@pytest.mark.both_databases
 def test_the_open_part_is_told_and_nothing_that_only_minutes_know(backoffice) -> None:
     it = published(backoffice)
     for word in (b"zzbenh", b"zzvanban", b"zzghichu", b"zzhuy", b"zznhanvien"):

@@ -37,6 +37,7 @@ def members(backoffice, kind, day):
         return [(one.person, *one.titles) for one in members_on(connection, body.id, day)]
 
 
+@pytest.mark.both_databases
 def test_a_second_list_names_its_changes_and_closes_the_leavers_account(backoffice, clerk):
     accounts.new_card(backoffice.doors, "DB004", THE_HUB, backoffice.now)
     first = serving(backoffice.office, "2021-01-01")

@@ -6,7 +6,6 @@ from re import findall
 from msgspec.structs import replace
 
 from hub.auth.service import Door
-from hub.clock import machine_time
 from hub.meeting.people import Role
 from office.kit.files.content import read_stored_file
 from tests.hub.auth.hall import HA, SON
@@ -21,7 +20,7 @@ SIGN, ISSUE = "/office/signing/sign", "/office/signing/issue"
 class Bureau:
     def __init__(self, backoffice, authority) -> None:
         self.house, self.authority, self.office = backoffice, authority, backoffice.office
-        backoffice.now = machine_time()
+        backoffice.go_to_today()
         backoffice.roles[SON] = frozenset({Role.SECRETARY})
         self.set(signing_roots_at=str(authority.roots), signing_seal_name=papers.COUNCIL)
         self.secretary, self.chair = (backoffice.signed_in(one, Door.DESK) for one in (SON, HA))

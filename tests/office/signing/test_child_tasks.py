@@ -96,6 +96,7 @@ def test_servers_are_asked_only_where_configured_and_then_must_agree(authority, 
         assert refusal_of(authority.key("chair"), online) == why
 
 
+@pytest.mark.slow
 def test_a_time_stamp_needs_a_trusted_root_too(authority, trusting, tmp_path):
     (tmp_path / "own.der").write_bytes(authority.certificate("homemade"))
     own = replace(trusting, signing_roots_at=str(tmp_path), signing_time_url=authority.time_url)

@@ -138,6 +138,7 @@ def test_the_certificate_must_be_fit(chair, authority, trusting):
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_repeated_uploads_sign_and_issue_once(bureau, chair, seal, tmp_path):
     paper = bureau.submit(CHAIR)
     attempt = Attempt(bureau, bureau.chair, SIGN)

@@ -58,6 +58,7 @@ def test_a_namesake_does_not_sign_with_the_other_ones_certificate(bureau, author
 
 
 @only_once
+@pytest.mark.slow
 def test_the_first_certificate_of_a_name_that_another_has_waits(bureau, tmp_path_factory):
     name = accounts.find(bureau.house.doors, SECRETARY.person).name
     with Authority(tmp_path_factory.mktemp("namesakes"), chair=name).serving() as issuer:

@@ -85,6 +85,7 @@ def test_a_later_signature_does_not_heal_a_change(authority, trusting):
     assert [(one.since, one.pages) for one in report.signatures] == [("pages", 1), ("nothing", 2)]
 
 
+@pytest.mark.slow
 def test_a_signature_in_a_new_place_is_pointed_out(once_signed, authority, trusting):
     clerk = Signer("new", "", SECRETARY.name)
     both = by_person(updated(once_signed, add_field), clerk, authority.key("secretary"), trusting)
@@ -92,6 +93,7 @@ def test_a_signature_in_a_new_place_is_pointed_out(once_signed, authority, trust
     assert (report.verdict, report.signatures[0].since) == (Verdict.VALID, Since.STAMPS)
 
 
+@pytest.mark.slow
 def test_a_later_time_stamp_changes_nothing(once_signed, authority, trusting):
     stamper = PdfTimeStamper(HTTPTimeStamper(authority.time_url, timeout=60))
     stamped = stamper.timestamp_pdf(IncrementalPdfFileWriter(BytesIO(once_signed)), "sha256")

@@ -153,6 +153,7 @@ def test_a_paper_is_returned_with_a_reason_by_whoever_has_it(bureau):
     assert (bureau.row(paper).state, notices(bureau)[-1]) == ("returned", ("S1", "returned"))
 
 
+@pytest.mark.both_databases
 def test_papers_of_other_sessions_and_state_secrets_stay_hidden(bureau, withdraw_slices):
     bureau.house.roles[HA] = frozenset({Role.PRESIDIUM})
     other = submitted(bureau.office, bureau.settings, SECRETARY, session=7)

@@ -30,6 +30,7 @@ def decide(clerk, action: str, **fields: str):
     return clerk.fill_in(f"{ONE}/{action}", **fields)
 
 
+@pytest.mark.both_databases
 def test_a_submission_is_erased_on_request_and_the_log_still_verifies(notes, street):
     house, guest, settings = street.house, notes.guest(), notes.portal.settings
     send_note(guest, {"a.pdf": PDF}, name="Lê Thị Hoa")
@@ -76,6 +77,7 @@ def test_a_submission_is_erased_on_request_and_the_log_still_verifies(notes, str
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_a_request_made_in_person_is_refused_with_a_reason(notes, street):
     clerk, guest = street.house.clerk, notes.guest()
     send_note(guest)
@@ -98,6 +100,7 @@ def test_a_request_made_in_person_is_refused_with_a_reason(notes, street):
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_a_reporter_needs_the_key_unless_a_clerk_enters_the_request(public, street):
     house, guest, key = street.house, public.guest(), secrets.token_hex(16)
     street.routed(key=key, contact=Contact(phone="0912345678"))
@@ -122,6 +125,7 @@ def test_a_reporter_needs_the_key_unless_a_clerk_enters_the_request(public, stre
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_content_is_erased_when_its_retention_has_ended(notes, street):
     house, guest = street.house, notes.guest()
     for _ in range(3):
@@ -139,6 +143,7 @@ def test_content_is_erased_when_its_retention_has_ended(notes, street):
     assert "đã được xóa ngày" in look_up(guest, code)
 
 
+@pytest.mark.both_databases
 def test_the_privacy_page_speaks_of_every_form(public):
     guest = public.guest()
     guest.open("/privacy")

@@ -65,6 +65,7 @@ def record(shop: Workshop, paper: str):
     )
 
 
+@pytest.mark.slow
 def test_a_notice_goes_through_the_register_and_makes_the_bodies_report(shop):
     house, clerk = shop.house, shop.house.clerk
     plan(shop)
@@ -112,6 +113,7 @@ def follow_the_notice(shop: Workshop) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_a_conclusion_becomes_tasks_and_is_followed_until_closed(shop):
     clerk = shop.house.clerk
     plan(shop)
@@ -153,6 +155,7 @@ def follow_the_conclusion(shop: Workshop) -> None:
     assert "Đang soạn" in said(clerk, ONE)
 
 
+@pytest.mark.both_databases
 def test_mistakes_are_named_and_undone_and_others_only_read(shop):
     house, clerk = shop.house, shop.house.clerk
     assert "chưa có cuộc giám sát nào" in said(clerk, PATH)

@@ -25,6 +25,7 @@ def work_of(shop, person: str) -> list[int]:
         return found(shop, assigned_to(actor(connection, person, shop.house.now)))
 
 
+@pytest.mark.both_databases
 def test_done_takes_evidence_and_somebody_elses_approval(shop):
     task = shop.give(helping=(shop.roads, shop.health))
     shop.judge(shop.report(task, body=shop.roads))

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 
 from hub.auth.audit import ActingUser
 from hub.auth.service import Door
-from hub.clock import localtime, machine_time
+from hub.clock import localtime
 from office.kit.changes import change
 from office.kit.derived_columns import derived_values
 from office.kit.files.attachments import attach
@@ -29,7 +29,6 @@ SAID = Origin(source="instruction", subject="", source_title="Giao ban tháng 3"
 
 class Workshop:
     def __init__(self, house: BackOffice) -> None:
-        house.now = machine_time()  # the jobs go by this clock
         self.house, self.today = house, localtime(house.now).date()
         self.health = self.found("Sở Y tế", SON)
         self.roads = self.found("Sở Xây dựng", ROADS_OFFICIAL)

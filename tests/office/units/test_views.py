@@ -120,6 +120,7 @@ def test_holder_and_head_name_a_colleague_who_cannot_pass_it_on(backoffice, admi
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_removing_is_undone_whole_and_a_unit_in_use_stays(backoffice, admin) -> None:
     send(admin, "/posts/1/deputies/new", person="khoi", last_day="9/12/2026")
     admin.open(f"{UNITS}/posts/1")

@@ -31,6 +31,7 @@ def test_a_message_is_listed_and_answered_by_the_office(public, street, backoffi
     assert "Đã chuyển xã." in look_up(voter, code)
 
 
+@pytest.mark.both_databases
 def test_a_page_of_the_queue_holds_whole_groups(street, backoffice):
     settings = backoffice.doors.settings
     seal = store.key_of(settings)

@@ -18,6 +18,7 @@ def titles(citizen, path):
     return fromstring(citizen.open(path).text).xpath("//ul[@class='stories']//a/text()")
 
 
+@pytest.mark.both_databases
 def test_an_article_is_listed_found_fed_and_previewed(backoffice, public):
     clerk, citizen, title = backoffice.clerk, public.guest(), 'Nước "sạch" <b>'
     assert "Chưa có tin nào" in citizen.open("/news").text

@@ -83,6 +83,7 @@ def test_beyond_the_pictures_a_visitor_gets_the_sound_alone(public, tmp_path):
     assert found == [200, 200, 404, 200]
 
 
+@pytest.mark.both_databases
 def test_it_is_off_until_a_hub_offers_it_and_ends_with_the_lease(public, tmp_path, monkeypatch):
     public.rebuilt(broadcast_at=str(tmp_path), broadcast_viewers=1)
     guest, shelf = public.guest().browser, Shelf(tmp_path / "broadcast")

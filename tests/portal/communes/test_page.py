@@ -29,6 +29,7 @@ def list_communes(house, folder) -> None:
     house.work()
 
 
+@pytest.mark.both_databases
 def test_the_page_appears_with_the_list_and_is_searched_without_accents(public, tmp_path):
     citizen = public.guest()
     assert 'href="/communes"' not in citizen.open("/").text

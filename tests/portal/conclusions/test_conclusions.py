@@ -74,6 +74,7 @@ def test_the_report_marks_a_task_whose_conclusion_was_replaced(shop):
     assert "Chưa hoàn thành, căn cứ" in said(shop.house.clerk, "/office/ledger/report")
 
 
+@pytest.mark.both_databases
 def test_a_conclusion_is_public_from_its_publication_to_its_annulment(shop):
     house = shop.house
     resolution = f"/resolutions/58-nq-hdnd-{shop.today.year}"

@@ -18,6 +18,7 @@ def offered(guest) -> list[str]:
     return re.findall(r'<li><a href="([^"]+)"><b>', guest.page)
 
 
+@pytest.mark.both_databases
 def test_nothing_is_taken_until_the_clerk_switches_it_on(public, house):
     citizen = Citizen(public)
     assert offered(citizen.guest) == ["/feedback"]

@@ -11,10 +11,10 @@ import pytest
 
 from bench.pages import reached
 from tests.browsing import faults
-from tests.hub.served import free_port
 from tests.machine import needs
 from tests.nghitruong.cli.running import running
 from tests.pace import PATIENCE
+from tests.ports import free_port
 from tests.servers import wait_until
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(600)]

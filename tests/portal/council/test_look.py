@@ -19,6 +19,7 @@ def save(clerk, path: str, **fields: str) -> None:
     clerk.follow(clerk.fill_in(path, **fields))
 
 
+@pytest.mark.both_databases
 def test_names_address_and_statement_are_shown_as_typed(public, backoffice) -> None:
     clerk, citizen = backoffice.clerk, public.guest()
     assert "chưa công bố lần kiểm tra" in citizen.open("/accessibility").text
@@ -73,6 +74,7 @@ def test_a_commune_has_shorter_menus_and_loses_no_page(public, backoffice) -> No
     assert "/office/centre" in found(clerk, "/office/centre", f"{areas}/a/@href")
 
 
+@pytest.mark.both_databases
 def test_the_first_page_leads_everywhere_and_has_a_link_preview(public) -> None:
     citizen = public.guest()
     ways = {"/contact", "/news", "/drafts", "/pages", "/subscribe", "/sent", "/privacy"}

@@ -38,6 +38,7 @@ def _client(browser, key: dict[str, str], year: int):
     return get
 
 
+@pytest.mark.both_databases
 def test_figures_and_their_cases_fit_the_description(public, street) -> None:
     done, _, _ = street.routed(), street.routed(), street.reported()
     street.answer(done)

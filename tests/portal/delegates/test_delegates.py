@@ -119,6 +119,7 @@ def check_its_cancelling(reader, meeting: int) -> None:
     assert "STATUS:CANCELLED" in reader.guest.open(f"{ASKER}.ics").text
 
 
+@pytest.mark.both_databases
 def test_a_day_of_reception_is_its_hosts_alone_and_passes(reader):
     street = reader.street
     tomorrow = street.today + timedelta(days=1)

@@ -1,11 +1,14 @@
 """From a citizen's comment to the drafter's answer, on both databases."""
 
+import pytest
+
 from office.consultations.tables import answers
 from tests.portal.drafts.test_comments import act
 from tests.portal.outcomes import read
 from tests.portal.sending import look_up, receipt_code, send_form
 
 
+@pytest.mark.both_databases
 def test_comments_appear_once_approved_and_share_one_answer(public, street, it):
     guest, clerk, form = public.guest(), street.house.clerk, f"{it.path}/1/comment"
     for path in ("/", "/drafts", "/search?q=tham dinh"):

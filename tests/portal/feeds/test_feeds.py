@@ -53,6 +53,7 @@ def test_a_moved_sitting_stays_the_same_event(public) -> None:
     assert [it.dtstart.value for it in events(public, "/feeds/sittings.ics")] == [date(2026, 12, 8)]
 
 
+@pytest.mark.both_databases
 def test_a_merged_commune_hears_of_its_successor_and_of_a_cancellation(public) -> None:
     street, new = public.street, commune(public, name="Phúc Lĩnh")
     old = commune(public, name="Phúc Hạ", last_day=date(2025, 6, 30), successor=new)

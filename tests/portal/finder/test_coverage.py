@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+import pytest
 from msgspec.structs import replace
 
 from office.calendars.tables import choices
@@ -16,6 +17,7 @@ from tests.office.publishing.published import published
 from tests.portal.finder.test_search import hits
 
 
+@pytest.mark.both_databases
 def test_past_meetings_and_reception_days_are_found(public, street) -> None:
     day = street.today - timedelta(days=40)
     past = Meeting(key="voters-1", kind="voters", title="Tiếp xúc cử tri", day=day, starts="08:00")
@@ -29,6 +31,7 @@ def test_past_meetings_and_reception_days_are_found(public, street) -> None:
     assert "hủy" in citizen.page.lower()
 
 
+@pytest.mark.both_databases
 def test_a_line_of_a_schedule_is_found_unless_it_was_taken_back(public, street) -> None:
     day = street.today
     with street.change() as tx:
@@ -43,6 +46,7 @@ def test_a_line_of_a_schedule_is_found_unless_it_was_taken_back(public, street) 
     assert hits(citizen, q="zzrut") == []
 
 
+@pytest.mark.both_databases
 def test_minutes_and_the_portals_own_pages_are_found(public, backoffice) -> None:
     published(backoffice)
     with public.street.change() as tx:

@@ -12,6 +12,8 @@ from portal.finder.index import MOST_OF_A_PART
 from tests.portal.finder.test_search import hits
 
 
+@pytest.mark.both_databases
+@pytest.mark.slow
 def test_a_report_is_found_while_it_is_public_and_only_by_passed_words(public, street) -> None:
     citizen, case = public.guest(), street.routed(said="Hố sâu zzriêng")
     page = [f"/feedback/{street.case(case)['code']}"]
@@ -33,6 +35,7 @@ def test_a_report_is_found_while_it_is_public_and_only_by_passed_words(public, s
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_of_very_many_reports_the_newest_are_shown_and_the_others_can_be_found(public, street):
     citizen, first = public.guest(), dict(street.case(street.routed()))
     del first["id"]

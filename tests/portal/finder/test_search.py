@@ -3,6 +3,7 @@
 from datetime import date
 from urllib.parse import urlencode
 
+import pytest
 from lxml import html
 
 from hub.meeting.base import SECOND
@@ -19,6 +20,7 @@ def hits(citizen, **query: object) -> list[str]:
     return html.fromstring(answer.text).xpath("//ol[@class='rs']//a/@href")
 
 
+@pytest.mark.both_databases
 def test_the_search_follows_what_is_public(public, backoffice) -> None:
     citizen = public.guest()
     published(backoffice, shows_at=backoffice.now + 60 * SECOND)
@@ -50,6 +52,7 @@ def test_a_term_begins_before_its_first_public_session() -> None:
     assert [_in_term(it, begun).term for it in raised] == ["earlier", session.term]
 
 
+@pytest.mark.both_databases
 def test_a_code_leads_to_the_look_up(public) -> None:
     answer = public.guest().browser.get("/search?q=7003614", follow_redirects=False)
     assert answer.headers["location"] == "/look-up?code=7003614"

@@ -18,6 +18,7 @@ def token(clerk) -> str:
     return fromstring(clerk.page).xpath("//input[@name='confirmed']/@value")[0]
 
 
+@pytest.mark.both_databases
 def test_a_search_cannot_tell_two_houses_of_one_cell_apart(office_db):
     days = dict.fromkeys(("received_on", "first_due", "due", "moved_on"), DAY)
     with change(office_db, CITIZEN, 0) as tx:
@@ -32,6 +33,7 @@ def test_a_search_cannot_tell_two_houses_of_one_cell_apart(office_db):
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_every_output_is_rounded_until_a_clerk_confirms_a_public_place(public, street):
     guest, case = public.guest(), street.routed(at=HOME, village="Số nhà 987, thôn Đông")
     street.do(store.amend, case, public_place=None)  # as the migration leaves it
@@ -48,6 +50,7 @@ def test_every_output_is_rounded_until_a_clerk_confirms_a_public_place(public, s
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_a_flagged_report_or_answer_is_published_only_once_confirmed(street):
     clerk, case = street.house.clerk, street.reported(said="nha ba tran thi lan do rac")
     assert "<mark>tran thi lan</mark>" in clerk.open(f"{PATH}/screen").text
@@ -62,6 +65,7 @@ def test_a_flagged_report_or_answer_is_published_only_once_confirmed(street):
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_publishing_an_answered_case_checks_and_edits_its_answer(public, street):
     case = street.routed()
     street.do(store.amend, case, public=False)

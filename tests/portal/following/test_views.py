@@ -5,6 +5,8 @@ import secrets
 from datetime import timedelta
 from functools import partial
 
+import pytest
+
 from hub.auth.service import MINUTE
 from nghitruong.demo.office.feedback_pictures import picture
 from office.feedback import answers, dispatch, store
@@ -76,6 +78,7 @@ def handle_with_private_words(street, case: int) -> None:
     street.answer(case)
 
 
+@pytest.mark.slow
 def test_no_public_byte_holds_a_private_word_or_an_uncovered_photo(public, street):
     """`ZZ` is never public, `YY` only while the case is."""
     bare, covered = street.photo(), picture("road", mended=True).getvalue()
@@ -127,6 +130,7 @@ def test_a_reply_starts_the_clock_again(public, street):
     assert "Chưa gửi được: Nhầm, số 5" in guest.text()
 
 
+@pytest.mark.slow
 def test_a_reporter_reopens_once_and_rates_once_though_each_form_is_sent_twice(public, street):
     case = street.routed(key=KEY)
     street.pass_days(40)
@@ -177,6 +181,7 @@ def test_only_the_first_reporter_decides_and_a_pasted_link_is_enough(public, str
     assert street.mark(case) == Mark.CONFIRMED
 
 
+@pytest.mark.both_databases
 def test_look_up_near_by_merged_and_preview(public, street):
     late, guest = street.routed(), public.guest()
     street.pass_days(25)

@@ -96,6 +96,7 @@ def test_nothing_of_a_closed_sitting_shows_then_or_later(chamber, stops):
 
 
 @pytest.mark.parametrize("how", ["secret", "left out"])
+@pytest.mark.slow
 def test_a_withheld_item_takes_its_parts_speaker_captions_and_votes_along(chamber, street, how):
     chamber.publish()
     chamber.declare("Của mục")

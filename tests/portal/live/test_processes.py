@@ -19,7 +19,6 @@ from office.kit.database.engine import open_office
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
-from tests.hub.served import free_port
 from tests.hub.test_captions import SPEAKING
 from tests.machine import needs
 from tests.nghitruong.cli.running import gone
@@ -28,6 +27,7 @@ from tests.portal.live.published import publish
 from tests.portal.live.test_in_browser import says
 from tests.portal.live.test_streams import following
 from tests.portal.test_process import LONG_ALONE, is_free, portal_of, served
+from tests.ports import free_port
 from tests.servers import wait_until
 
 pytestmark = [pytest.mark.usefixtures("bundled"), pytest.mark.long, pytest.mark.timeout(180)]

@@ -25,6 +25,7 @@ def following(client, url: str = "/live/page.json"):
         yield None if answer.status_code == 503 else events
 
 
+@pytest.mark.both_databases
 def test_the_whole_comes_first_then_changes_and_a_full_house_polls(chamber):
     def has_room() -> bool:
         with following(chamber.guest) as events:

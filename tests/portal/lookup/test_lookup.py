@@ -25,6 +25,7 @@ def leads(guest, code: str) -> str:
     return guest.browser.get("/look-up", params={"code": code}).headers["location"]
 
 
+@pytest.mark.slow
 def test_a_letter_opens_only_to_the_code_on_its_slip_and_tells_only_its_step(public, street):
     house, guest = street.house, public.guest()
     said = {"kind": "denunciation", "summary": "Nhận hối lộ", "received": street.today}
@@ -51,6 +52,7 @@ def test_codes_of_letters_cannot_be_tried_for_long(public):
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_a_petition_and_a_report_are_found_in_the_same_field(public, street):
     office, guest = street.house.office, public.guest()
     sent = {"state": "sent", "body": "Sở Y tế", "due": street.today - 4 * DAY}
@@ -78,6 +80,7 @@ def test_a_petition_and_a_report_are_found_in_the_same_field(public, street):
 
 
 @pytest.mark.parametrize("voters", [9, pytest.param(10, marks=pytest.mark.long)])
+@pytest.mark.both_databases
 def test_answered_is_not_solved_and_only_a_crowd_is_quoted(public, street, voters):
     guest, today = public.guest(), street.today
     with street.change() as tx:

@@ -63,6 +63,7 @@ def test_bulk_publishing_shows_every_text_and_holds_back_the_flagged(public, str
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_an_edit_reaches_every_output_and_withdraws_the_earlier_version(public, street, clerk):
     guest = public.guest()
     clerk.open(ONE)

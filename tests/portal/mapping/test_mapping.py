@@ -3,6 +3,8 @@
 import io
 import json
 
+import pytest
+
 from office.kit.files.content import storage_key
 from office.kit.files.store import FolderStore
 from portal.mapping.archive import copy_of
@@ -10,6 +12,7 @@ from portal.mapping.style import style_of
 from tests.office.maps.province import archive, upload
 
 
+@pytest.mark.both_databases
 def test_the_map_is_served_by_ranges_and_nothing_else_of_the_store(public, bundled) -> None:
     get, content = public.guest().browser.get, archive()
     assert get("/map/setup.json").status_code == 404

@@ -14,6 +14,7 @@ KEY = "k" * 32
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_a_reporter_agrees_hears_of_the_answer_and_stops(zalo, street, public):
     case = street.reported(key=KEY)
     with street.change() as tx:

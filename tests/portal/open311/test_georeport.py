@@ -106,6 +106,7 @@ def test_an_app_sends_within_its_limit_and_nothing_is_fetched(public, street, se
     assert [send(description=it).status_code for it in "ab"] == [201, 429]
 
 
+@pytest.mark.both_databases
 def test_errors_are_the_standards(public) -> None:
     app = public.guest().browser
     wrong = {"api_key": ("x", 403), "service_code": ("x", 404), "lat": ("nan", 400)}

@@ -34,6 +34,7 @@ def messy(session):
     return replace(session, votes=(election,), speeches=(speech,), **texts)
 
 
+@pytest.mark.both_databases
 def test_an_empty_installation_serves_every_file_of_its_catalogue(public) -> None:
     browser = public.guest().browser
     found = harvest(browser)
@@ -74,6 +75,7 @@ def test_all_formats_tell_the_same_session_and_nothing_internal(public) -> None:
     assert int(in_favour[1].get("value")) == counted["yes"]
 
 
+@pytest.mark.slow
 def test_a_vote_is_narrowed_to_one_group(public) -> None:
     session, browser = published(public.street.house), public.guest().browser
     vote = session.votes[1]

@@ -3,6 +3,8 @@
 import html
 import re
 
+import pytest
+
 from office.feedback import dispatch, identity, store
 from office.feedback.rules import Reason
 from office.feedback.tables import cases, photos, reporters
@@ -20,6 +22,7 @@ def weight(browser, page, *more: str) -> int:
     return sum(it.num_bytes_downloaded for it in (page, *files))
 
 
+@pytest.mark.both_databases
 def test_the_plain_form_keeps_what_was_typed_and_makes_one_case(public, street):
     home, browser = settled(street), public.guest().browser
     start, first = browser.get("/feedback"), browser.get(NEW)

@@ -16,6 +16,7 @@ from tests.office.ledger import hall
 from tests.portal.outcomes import give, publish, read
 
 
+@pytest.mark.both_databases
 def test_a_promise_is_followed_until_it_becomes_a_secret(public, street):
     house, guest = street.house, public.guest()
     held = hall.hold(house.doors.engine)

@@ -29,6 +29,7 @@ def test_typed_text_is_composed_and_loses_what_is_invisible():
     assert clean_text(typed) == "Đường\nhỏng\tnặng"
 
 
+@pytest.mark.both_databases
 def test_a_form_is_stored_once_with_sealed_and_clean_files(notes):
     guest, key, settings = notes.guest(), secrets.token_hex(16), notes.portal.settings
     sent = {"a.jpg": picture("road", mended=False).getvalue() + b"at home", "b.pdf": PDF}
@@ -83,6 +84,7 @@ def test_a_series_and_a_proof_get_wider_limits(notes):
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_a_double_click_makes_one_submission(notes):
     guests, key = [notes.guest() for _ in range(3)], secrets.token_hex(16)
     with ThreadPoolExecutor() as pool:

@@ -45,6 +45,7 @@ def assert_both_texts_show(guest) -> None:
     assert "Về đê điều" in read(guest, "/search?q=tet")
 
 
+@pytest.mark.both_databases
 def test_changed_words_are_marked_from_publication_until_the_amendment_is_void(public, street):
     guest, clerk = public.guest(), street.house.clerk
     issue(street, "a", "Về đê điều")
@@ -92,6 +93,7 @@ def test_an_amendment_that_is_forgotten_as_a_secret_takes_its_words_along(public
     assert house.rows(editions, "content") == [("",)]
 
 
+@pytest.mark.slow
 def test_an_entered_text_is_corrected_and_removed(street):
     clerk = street.house.clerk
     with street.change() as tx:

@@ -69,6 +69,7 @@ def units(official: Official) -> dict[str, str]:
     return {it.get("eId"): "|".join(filter(None, map(str.strip, it.itertext()))) for it in found}
 
 
+@pytest.mark.slow
 def test_an_act_has_its_title_chapters_articles_clauses_and_points() -> None:
     official = paper(parse_blocks(TEXT))
     found = units(official)
@@ -88,6 +89,7 @@ def test_an_act_has_its_title_chapters_articles_clauses_and_points() -> None:
     assert without_first["art_2__cl_1"] == found["art_2__cl_1"]
 
 
+@pytest.mark.slow
 def test_the_page_links_to_each_unit_under_its_id(public, street) -> None:
     issue(street, "a", "Về học phí")
     official, day = paper(parse_blocks(TEXT)), date(2025, 7, 15)

@@ -31,6 +31,7 @@ def issue(street, item: str, title: str, **more) -> int:
     return made
 
 
+@pytest.mark.both_databases
 def test_it_is_public_from_publication_to_annulment_and_never_if_closed(public, street):
     guest, paper = public.guest(), issue(street, "a", "Về <i>đê điều")
     issue(street, "b", "Kho đạn", closed=True)

@@ -64,6 +64,7 @@ def checked_links(guest) -> list[str]:
     return links
 
 
+@pytest.mark.both_databases
 def test_only_chosen_files_are_public_and_only_while_their_resolution_is(public, street):
     guest, clerk = public.guest(), street.house.clerk
     issue(street, "a", "Về đê điều")
@@ -90,6 +91,7 @@ def test_only_chosen_files_are_public_and_only_while_their_resolution_is(public,
         assert connection.scalars(proofs.select()).all() == [int(jpg)]
 
 
+@pytest.mark.slow
 def test_the_file_of_an_answer_is_public_only_by_a_tick(public, street):
     house, guest = street.house, public.guest()
     petition = raised(house.office, "Cầu yếu", state="sent", body="Sở Y tế")

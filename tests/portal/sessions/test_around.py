@@ -33,6 +33,7 @@ def test_a_vote_says_how_to_check_it(reader) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_the_search_is_narrowed_by_term(reader) -> None:
     reader.publish(term="XIX")
     for term, found in (("XIX", True), ("earlier", False)):

@@ -29,6 +29,7 @@ def test_links_lead_from_the_list_to_everything_until_it_is_withdrawn(reader):
     assert "Chưa có kỳ họp" in reader.read("/sessions")
 
 
+@pytest.mark.both_databases
 def test_documents_come_singly_and_packed_and_sound_in_ranges(reader):
     session, get = reader.session, reader.guest.browser.get
     paper, speech = session.documents[0], session.speeches[0]
@@ -73,6 +74,7 @@ def test_the_agenda_folds_around_the_item_under_way(reader):
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_question_answer_and_promise_are_one_row_and_are_found(reader):
     question = reader.session.questions[0]
     row = f"//*[@id='question-{question.id}']"
@@ -86,6 +88,7 @@ def test_question_answer_and_promise_are_one_row_and_are_found(reader):
     assert "văn bản. Hạn 28/12/2026. Lời hứa Không có lời hứa" in reader.read(question.path, row)
 
 
+@pytest.mark.slow
 def test_the_home_page_names_the_next_session_until_its_day_is_over(reader):
     day = reader.street.today + timedelta(days=3)
     reader.publish(starts="2020-07-14", ends="2020-07-16")

@@ -15,6 +15,7 @@ pytestmark = pytest.mark.slow
 NAMES = "//main//a[starts-with(@href, '/delegates/')]"
 
 
+@pytest.mark.both_databases
 def test_an_open_vote_names_everybody_under_their_choice(reader):
     vote = next(it for it in reader.session.votes if it.names)
     reader.read(vote.path)
@@ -26,6 +27,7 @@ def test_an_open_vote_names_everybody_under_their_choice(reader):
     assert f"{away} Vắng mặt" in reader.read(f"{vote.path}?place={away}", "//*[@class='pn you']")
 
 
+@pytest.mark.both_databases
 def test_other_votes_have_both_percentages_and_say_why_there_are_no_names(reader):
     secret = next(it for it in reader.session.votes if it.form is Form.SECRET)
     counts = dict(zip(CHOICES, (61, 9, 7, 3, 5), strict=True))
@@ -39,6 +41,7 @@ def test_other_votes_have_both_percentages_and_say_why_there_are_no_names(reader
         assert not reader.all(f"{NAMES} | //main//form")
 
 
+@pytest.mark.both_databases
 def test_elections_and_ratings_have_a_row_for_each_person(reader):
     blank = replace(reader.session.votes[0], counts={}, passed=None, names=None)
     for counts, outcome, row in (

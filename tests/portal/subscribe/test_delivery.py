@@ -12,9 +12,9 @@ from office.kit.zalo.tables import consents
 from office.subscriptions import delivery, jobs, mail, rules, store
 from office.subscriptions.planning import plan_digests
 from office.subscriptions.tables import digests, subscribers, subscriptions
-from tests.hub.served import free_port
 from tests.office.kit.notices.test_mail import ADDRESS
 from tests.portal.outcomes import read
+from tests.ports import free_port
 
 PHONE = "0912 345 678"
 
@@ -38,6 +38,7 @@ def follow_by_zalo(readers, zalo, phone=PHONE) -> str:
     return readers.confirm(readers.citizen.follow(readers.citizen.browser.get(zalo.link)))
 
 
+@pytest.mark.slow
 def test_zalo_is_confirmed_first_and_leads_to_a_page_with_the_digest(public, zalo, readers):
     citizen = readers.citizen
     link = follow_by_zalo(readers, zalo)

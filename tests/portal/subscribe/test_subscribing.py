@@ -21,6 +21,7 @@ def stored(readers) -> list[int]:
     return [len(readers.house.rows(table, "id")) for table in (subscribers, subscriptions, digests)]
 
 
+@pytest.mark.both_databases
 def test_a_citizen_confirms_gets_one_digest_a_day_and_stops_with_one_click(readers):
     citizen = readers.citizen
     readers.announce("Tin cũ")
@@ -166,6 +167,7 @@ def test_a_confirmation_takes_only_what_is_ticked_and_what_fits(readers, monkeyp
     assert readers.house.rows(subscriptions, "kind", "since") == [("words", 0), ("field", None)]
 
 
+@pytest.mark.slow
 def test_the_clerk_sees_counts_sends_now_and_erases_an_address(readers):
     readers.follow()
     readers.announce("Cắt nước")

@@ -36,6 +36,7 @@ def test_only_the_current_sheet_resets_and_only_an_administrator(office, hub, tm
     assert (link.person, link.purpose) == (ADMIN, links.Purpose.SET_UP)
 
 
+@pytest.mark.both_databases
 def test_the_sheet_opens_nothing_from_another_machine(backoffice, monkeypatch):
     monkeypatch.setattr("office.admin.backups.reset_views.LOOPBACK", ())
     code = recovery.create_code(backoffice.doors.settings.keys_dir)

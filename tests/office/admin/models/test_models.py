@@ -49,6 +49,7 @@ def installed(backoffice):
     return store.model_folder(backoffice.doors.settings, "similarity")
 
 
+@pytest.mark.both_databases
 def test_download_export_remove_and_upload(backoffice, admin, server, work):
     work()
     assert not server.sent

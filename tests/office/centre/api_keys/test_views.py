@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from hub.auth.service import Door
 from nghitruong.demo.office.centre import add_demo_keys
 from office.centre.api_keys import keys
@@ -11,6 +13,7 @@ from office.kit.database.tables import changed_rows
 from tests.hub.auth.hall import ADMIN
 
 
+@pytest.mark.both_databases
 def test_a_key_is_made_once_and_revoked(backoffice) -> None:
     def opens(purpose: str) -> bool:
         with backoffice.office.connect() as connection:

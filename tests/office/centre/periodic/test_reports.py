@@ -83,6 +83,7 @@ def signed_once(street, code: str) -> None:
     assert code in " ".join(read_pdf(clerk.open("/office/signing/1/pdf").content).split())
 
 
+@pytest.mark.both_databases
 def test_the_report_goes_once_on_its_day_also_if_the_mail_server_was_away(street):
     clerk, day = street.house.clerk, Period.around(street.today).days[1] + timedelta(days=5)
     clerk.open(PLAN)

@@ -67,6 +67,7 @@ def table(upper) -> dict[str, list[str]]:
     return {line[0]: line[1:5] for line in lines}
 
 
+@pytest.mark.slow
 def test_nothing_is_sent_without_consent_or_without_a_change(both):
     upper, commune = both
     next_day(commune)
@@ -82,6 +83,7 @@ def test_nothing_is_sent_without_consent_or_without_a_change(both):
     assert table(upper)["Xã Tân Phú"] == [UNSHARED, UNSHARED, "2", UNSHARED]
 
 
+@pytest.mark.both_databases
 def test_what_is_not_shared_is_not_zero_and_a_withdrawal_clears_all(both):
     upper, commune = both
     commune.issue("về ngân sách")
@@ -101,6 +103,7 @@ def test_what_is_not_shared_is_not_zero_and_a_withdrawal_clears_all(both):
     assert upper.rows(inbox, "raw") == [(None,)] * 3
 
 
+@pytest.mark.slow
 def test_totals_of_a_stranger_wait_for_the_clerk(both, monkeypatch):
     monkeypatch.setattr("office.exchange.packages.is_stamped", lambda *_: False)
     upper, commune = both

@@ -21,6 +21,7 @@ def link_to(page: str, words: str) -> str:
     return unescape(re.search(rf'href="([^"]+)">(?:<[^>]+>)*{words}', page)[1])
 
 
+@pytest.mark.both_databases
 def test_each_figure_opens_its_list(street) -> None:
     (home,) = add_communes(street, "Ưu Lộc")
     upload(street, "xa.geojson", collection(square("Ưu Lộc", 107)))

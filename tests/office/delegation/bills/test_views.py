@@ -9,6 +9,7 @@ BILL = "/office/bills/1"
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_comments_are_collected_summed_up_and_locked(house) -> None:
     member = house.signed_in("QH01", Door.DESK)
     clerk = house.clerk

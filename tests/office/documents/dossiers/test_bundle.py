@@ -75,6 +75,7 @@ def file_all_sorts(shelf: Papers) -> tuple[int, int]:
     return annex, draft
 
 
+@pytest.mark.both_databases
 def test_it_follows_the_agenda_leaves_out_what_it_must_and_keeps_its_names(shelf: Papers) -> None:
     annex, draft = file_all_sorts(shelf)
     archive = packed(shelf)

@@ -18,6 +18,7 @@ def shelf(office_db: Engine, tmp_path: Path) -> Papers:
 
 
 @pytest.mark.parametrize(("read", "passed"), [(2, 99), (99, 4), (99, 99)])
+@pytest.mark.both_databases
 def test_matches_on_both_sides_of_the_window_keep_their_order(
     shelf: Papers, monkeypatch: pytest.MonkeyPatch, read: int, passed: int
 ) -> None:

@@ -39,6 +39,7 @@ def found(shelf: Papers, typed: str, reader: Reader = DELEGATE, **filters: objec
         return [(one.version, one.page) for one in places]
 
 
+@pytest.mark.both_databases
 def test_the_words_as_typed_come_first_and_diacritics_are_optional(shelf: Papers) -> None:
     exact = shelf.add(["Mức thu học phí năm 2026", "Khác", "Miễn HỌC PHÍ cho đại biểu"])
     apart, alike = shelf.add(["Chi phí đi học"]), shelf.add(["Hốc phì nhiêu"])
@@ -51,6 +52,7 @@ def test_the_words_as_typed_come_first_and_diacritics_are_optional(shelf: Papers
         assert found(shelf, odd) == [], odd
 
 
+@pytest.mark.both_databases
 def test_a_number_as_on_paper_finds_its_document_before_those_that_cite_it(shelf: Papers) -> None:
     own = shelf.add(["Số: 1402/TTr-UBND"], number="1402/TTr-UBND")
     citing = shelf.add(["Trang đầu", "Xét Tờ trình số 1402/TTr-UBND"])
@@ -67,6 +69,7 @@ def test_the_paragraph_with_the_words_together_is_shown() -> None:
     assert passage(parse("1284"), page) == page
 
 
+@pytest.mark.both_databases
 def test_each_filter_narrows(shelf: Papers) -> None:
     facts = {"session": 2, "item": "44", "kind": Kind.ANNEX, "body": "Sở Tài chính"}
     wanted = shelf.add(["Bảng giá"], day=date(2026, 11, 12), **facts)
@@ -78,6 +81,7 @@ def test_each_filter_narrows(shelf: Papers) -> None:
     assert found(shelf, "bang gia", first_day=date(2026, 11, 13)) == [(other, 1)]
 
 
+@pytest.mark.both_databases
 def test_nothing_is_found_that_may_not_be_read_or_is_replaced_or_gone(shelf: Papers) -> None:
     shelf.add(["Đê sông Trầm"], issued=False)
     shelf.add(["Đê sông Trầm"], to=["A2"])
@@ -92,6 +96,7 @@ def test_nothing_is_found_that_may_not_be_read_or_is_replaced_or_gone(shelf: Pap
     assert found(shelf, "song tram") == []
 
 
+@pytest.mark.both_databases
 def test_the_newest_readable_pages_fill_the_list_however_many_are_withheld(
     shelf: Papers, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -105,6 +110,7 @@ def test_the_newest_readable_pages_fill_the_list_however_many_are_withheld(
     assert found(shelf, "đê", kind=Kind.ANNEX) == [(oldest, 1), (oldest, 2), (oldest, 3)]
 
 
+@pytest.mark.both_databases
 def test_a_search_leaves_the_planner_as_it_was_for_the_next_transaction(shelf: Papers) -> None:
     if shelf.office.dialect.name == "sqlite":
         pytest.skip("only PostgreSQL's planner is told anything")

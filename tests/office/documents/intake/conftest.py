@@ -12,7 +12,6 @@ from sqlalchemy import Engine
 from starlette.applications import Starlette
 
 from hub.app.operations import create_session
-from hub.clock import machine_time
 from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.session import PlanSession
@@ -41,7 +40,7 @@ class Intake(BackOffice):
         planned = PlanSession(plan=replace(agenda(), people=(*agenda().people, clerk)))
         create_session(app.engine, lambda ask: ask(CommandContext(HUB_ACTOR, self.now), planned))
         app.load()
-        self.now = machine_time()
+        self.go_to_today()
         self.site = replace(self.site, sessions=app.site.sessions)
         routes = [*base_routes(), *office_routes()]
         self.app = Starlette(routes=routes, middleware=build_middleware(self.site, upload_paths()))

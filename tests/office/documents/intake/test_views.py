@@ -142,6 +142,7 @@ def test_a_failed_file_says_why_and_a_password_opens_it(intake: Intake) -> None:
     assert "khóa" not in everything(intake)
 
 
+@pytest.mark.slow
 def test_an_upload_that_is_refused_stopped_or_broken_off_leaves_one_line(intake: Intake) -> None:
     refused = [("a.pdf", 0), ("a.pdf", 0), ("đ" * 200 + ".pdf", 2 << 30)]
     assert [intake.announce(*one).status_code for one in refused] == [400, 400, 413]

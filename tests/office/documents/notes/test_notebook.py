@@ -58,6 +58,7 @@ def test_a_tablet_gets_only_what_is_new_and_can_tell_a_deletion(
     assert [now["sum"]] == [one["revision"] for one in now["newer"]]
 
 
+@pytest.mark.both_databases
 def test_notes_outlast_a_withdrawal_and_go_with_a_state_secret(
     backoffice: BackOffice, papers: Papers, mine: Device
 ) -> None:

@@ -39,6 +39,7 @@ def _stored(mill: Mill) -> list[str]:
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_a_stamp_on_a_later_page_erases_all_of_the_file(any_mill: Mill, caplog):
     mill, content = any_mill, pdf_of(f"Kế hoạch {WORD}", "TỐI MẬT\n\nNội dung")
     _uploaded(mill, content)

@@ -30,6 +30,7 @@ from tests.pace import PATIENCE
 LAW = ("Chương I\nQUY ĐỊNH CHUNG\nĐiều 1. Phạm vi", "Điều 2. Mức hỗ trợ\nTheo số 12/TTr-\nubnd.")
 
 
+@pytest.mark.both_databases
 def test_a_pdf_becomes_pages_with_words_and_contents(any_mill: Mill):
     made = any_mill.made(pdf_of(*LAW))
     assert (made.state, made.pages, made.pdf, made.remarks) == ("ready", 2, made.source, [])

@@ -28,7 +28,11 @@ from tests.office.documents.pipeline.samples import (
     share_found,
 )
 
-pytestmark = [pytest.mark.timeout(180), needs("bubblewrap", "libreoffice", "tesseract")]
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.timeout(180),
+    needs("bubblewrap", "libreoffice", "tesseract"),
+]
 LOCKED = Path(__file__).with_name("locked")  # their password is "mật khẩu 1"
 TITLE = "Báo cáo của Ban Pháp chế tỉnh Nghệ An"
 SLIDE = f"""<?xml version="1.0" encoding="UTF-8"?>
@@ -63,7 +67,6 @@ def test_this_machine_has_every_part():
     assert missing_parts() == []
 
 
-@pytest.mark.slow
 def test_a_docx_is_converted_and_no_request_leaves_the_jail(mill: Mill):
     with socket.create_server(("127.0.0.1", 0)) as listener:
         made = mill.made(linking_to(f"http://127.0.0.1:{listener.getsockname()[1]}/a.png", TITLE))
@@ -99,7 +102,6 @@ def test_nothing_is_converted_where_the_jail_cannot_start(mill: Mill, tmp_path: 
     )
 
 
-@pytest.mark.slow
 def test_old_fonts_become_unicode_in_the_text_and_in_the_picture(mill: Mill):
     tcvn3 = [("Héi ®ång nh©n d©n tØnh quyÕt ®Þnh møc hç trî cho ng\xadêi d©n", ".VnTime")]
     vni = [("Ngha", "VNI-Times"), ("øn hoä daân ñöôïc hoã trôï veà nhaø ôû", "VNI-Times")]

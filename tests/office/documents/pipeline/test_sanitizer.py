@@ -22,6 +22,7 @@ from tests.office.documents.redaction.files import (
 pytestmark = pytest.mark.no_cover
 
 
+@pytest.mark.slow
 def test_nothing_hidden_is_in_the_text_or_the_pdf(mill):
     made = mill.made(original := hiding_everywhere())
     assert said(made) == [f"redaction.removed_{it}" for it in ("text", "attachments", "comments")]

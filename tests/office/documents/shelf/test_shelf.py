@@ -38,6 +38,7 @@ def test_a_delegate_reads_what_is_issued_and_it_counts_as_opened_once_they_say_s
     assert [document["versions"][0]["opened"] for document in shelf["documents"]] == [True, False]
 
 
+@pytest.mark.slow
 def test_the_tiles_of_a_map_go_to_its_readers_only(office: Secretariat, papers: Papers) -> None:
     own, theirs = papers.add(), papers.add(TEXT[:1], to=["A2"])
     papers.tile(own, 2)
@@ -52,6 +53,7 @@ def test_the_tiles_of_a_map_go_to_its_readers_only(office: Secretariat, papers: 
     assert (pack.count(b'name="2/tiles/'), b'name="3/picture"' in pack) == (6, False)
 
 
+@pytest.mark.slow
 def test_only_whoever_had_a_withdrawn_version_learns_why_and_which_one_stands(
     office: Secretariat, papers: Papers
 ) -> None:

@@ -355,6 +355,7 @@ def test_a_document_and_its_status_pass_the_simulator(tmp_path, protocol):
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_the_page_stores_plain_http_only_if_it_is_allowed(backoffice):
     path = "/office/admin/connections/exchange"
     admin = administrator(backoffice, path)

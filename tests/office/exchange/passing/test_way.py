@@ -76,6 +76,7 @@ def notices(council: councils.Level) -> list[str]:
     return [key for person, key in council.rows(notice, "person", "key") if person == CLERK]
 
 
+@pytest.mark.both_databases
 def test_it_arrives_with_its_origin_and_only_an_accepted_answer_comes_back(both):
     upper, commune = both
     assert upper.rows(petitions, "text", "place", "source", "reference", "state") == [
@@ -114,6 +115,7 @@ def test_personal_data_leaves_only_with_the_clerks_tick(province):
     assert commune.clerk.open(path).headers["location"] == f"{PATH}/{petition}"  # not twice
 
 
+@pytest.mark.slow
 def test_repeated_and_reordered_packages_change_nothing(province):
     commune, upper = province.open(TAN_PHU), province.open(PROVINCE)
     commune.pass_up(commune.add_petition())
@@ -129,6 +131,7 @@ def test_repeated_and_reordered_packages_change_nothing(province):
     assert "waiting" not in {state for (state,) in commune.rows(inbox, "state")}
 
 
+@pytest.mark.slow
 def test_a_corrected_answer_is_evaluated_anew_and_a_withdrawn_one_is_returned(both):
     upper, commune = both
     for text in ("Sẽ vá.", "Sẽ vá trong quý II."):
@@ -155,6 +158,7 @@ def test_a_corrected_answer_is_evaluated_anew_and_a_withdrawn_one_is_returned(bo
     assert notices(commune)[-1] == "passing.notice_withdrawn"
 
 
+@pytest.mark.slow
 def test_a_returned_petition_is_free_again_and_can_be_passed_anew(both):
     upper, commune = both
     upper.press(f"{PATH}/1/send-back", reason="Đường do xã quản lý")
@@ -168,6 +172,7 @@ def test_a_returned_petition_is_free_again_and_can_be_passed_anew(both):
     assert upper.rows(petitions, "state") == [("evaluated",), ("received",)]
 
 
+@pytest.mark.slow
 def test_a_merged_or_split_petition_gets_the_answers_of_what_it_became(both):
     upper, commune = both
     head = upper.add_petition("Cầu yếu.")
@@ -189,6 +194,7 @@ def test_a_joint_answer_is_as_far_as_its_slowest_part():
     assert (joint.body, joint.result, joint.result_due) == ("A; B", "planned", date(2027, 6, 30))
 
 
+@pytest.mark.slow
 def test_a_petition_that_becomes_a_letter_leaves_no_package(both):
     upper, commune = both
     with upper.change() as tx:
@@ -202,6 +208,7 @@ def test_a_petition_that_becomes_a_letter_leaves_no_package(both):
     assert commune.rows(outbox, "envelope") == [("",)]
 
 
+@pytest.mark.slow
 def test_any_other_petition_waits_for_the_clerk(province):
     upper, commune = province.open(PROVINCE), province.open(TAN_PHU)
     commune.pass_up(commune.add_petition())
@@ -266,6 +273,7 @@ def test_the_demonstration_reaches_the_province(province):
         ]
 
 
+@pytest.mark.slow
 def test_the_way_is_the_same_over_an_axis(province, axis):
     for agency in (PROVINCE, TAN_PHU):
         AxisEnd(axis.url, agency.code).register(agency)

@@ -32,6 +32,7 @@ def pass_photos(street) -> None:
         connection.execute(photos.update().values(covered=photos.c.file))
 
 
+@pytest.mark.both_databases
 def test_a_lead_finds_its_case_and_answers_once_from_the_place(street):
     street.routed(photos=(street.photo(),), said="Tôi là bà Hoa")
     lead, house = street.official(), street.house
@@ -99,6 +100,7 @@ def test_proof_is_asked_for_before_and_after_a_case_is_closed(street):
     assert street.notices(SON) == ["given", "returned", "proof"]
 
 
+@pytest.mark.slow
 def test_late_proof_counts_once_the_centre_accepts_it(street):
     street.answer(street.routed(), proof=False)
     street.do(feedback_answers.publish, 1)
@@ -117,6 +119,7 @@ def test_late_proof_counts_once_the_centre_accepts_it(street):
     assert street.case(1)["proven"]
 
 
+@pytest.mark.slow
 def test_nothing_typed_is_lost_when_the_case_goes_elsewhere(street):
     street.routed(), street.reported()
     street.do(dispatch.route, 2, street.roads)
@@ -140,6 +143,7 @@ def test_nothing_typed_is_lost_when_the_case_goes_elsewhere(street):
     assert "Ổ gà" not in lead.page
 
 
+@pytest.mark.slow
 def test_the_centre_enters_an_answer_with_the_day_of_its_paper(street):
     street.do(dispatch.route, street.reported(), street.roads)
     clerk, paper = street.house.clerk, street.today
@@ -199,6 +203,7 @@ def test_a_draft_keeps_what_fits_and_names_what_does_not(street):
     assert street.mark(1) == "reviewing"
 
 
+@pytest.mark.slow
 def test_a_reopened_case_is_answered_one_level_up_and_that_answer_comes_last(street):
     case, lead = street.routed(), street.official()
     lead.open(CASE)

@@ -162,6 +162,7 @@ def test_the_slip_reopens_and_confirms_but_not_through_the_lead(street, home):
     assert acts == [(HA, "reopen"), (CLERK, "confirm")]
 
 
+@pytest.mark.both_databases
 def test_only_the_centre_goes_by_a_phone_and_guessing_ends(street, home):
     street.answer(street.routed(contact=identity.Contact(phone="0912345678")))
     street.do(answers.publish, 1)

@@ -65,6 +65,7 @@ def sent(street, table=texts) -> list[tuple[int, str]]:
     return [(who, key) for who, key, at in street.house.rows(table, "link", "key", "sent_at") if at]
 
 
+@pytest.mark.both_databases
 def test_mail_waits_for_its_server_and_brings_a_link_that_opens_the_case(street, smtp):
     names = ("smtp_host", "smtp_port", "smtp_security", "smtp_from")
     case = street.routed(contact=Contact(email=ADDRESS), language="en")

@@ -67,6 +67,7 @@ def _faults(draft: Draft) -> set[tuple[int, str]]:
     return {(it.row, it.key.rpartition(".")[2]) for it in draft.problems if it.severity != "note"}
 
 
+@pytest.mark.both_databases
 def test_each_fault_is_named_with_its_row(read, street) -> None:
     content = as_xlsx(Trang=[it.split(";") for it in MESSY])
     draft, cases = read(content)

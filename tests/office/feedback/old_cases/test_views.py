@@ -1,5 +1,7 @@
 """Old cases come in once, unproven and not public, and an import can be taken back."""
 
+import pytest
+
 from nghitruong.demo.office.feedback_old_cases import add_demo_cases
 from office.feedback import identity
 from office.feedback.old_cases.importer import PATH
@@ -30,6 +32,7 @@ def _check_stored(street) -> None:
     assert "Hoa" not in logged
 
 
+@pytest.mark.both_databases
 def test_a_file_is_stored_once_and_taken_back(street) -> None:
     house, clerk = street.house, street.house.clerk
     clerk.open(IMPORT)

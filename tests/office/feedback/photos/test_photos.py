@@ -66,6 +66,7 @@ def test_covers_that_cannot_be_read_pass_no_photo(typed):
         boxes_in(typed, [])
 
 
+@pytest.mark.both_databases
 def test_the_lead_gets_a_photo_only_once_it_is_covered_and_passed(street):
     house = street.house
     street.routed(photos=(store_photo(house.office, house.doors.settings, shot(), house.now),))

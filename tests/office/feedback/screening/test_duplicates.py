@@ -1,10 +1,13 @@
 """Reports that say the same are shown to the clerk who screens."""
 
+import pytest
+
 from office.feedback import answers, store
 
 LAMP = "Đèn đường trước chợ bị hỏng."
 
 
+@pytest.mark.slow
 def test_an_answered_case_shows_its_answer_and_a_distant_one_is_another_case(street):
     old, far = street.routed(), street.routed()
     street.do(store.amend, old, text=LAMP)

@@ -42,6 +42,7 @@ def of(street, case: int, *columns: str) -> tuple:
     return tuple(street.case(case)[it] for it in columns)
 
 
+@pytest.mark.both_databases
 def test_reports_are_screened_one_after_the_other(street):
     clerk, main = street.house.clerk, street.routed()
     hole = street.reported(said="Hố <b>sâu. Lê Thị Hoa, 0987 654 321", contact=HOA, consents=False)
@@ -68,6 +69,7 @@ def test_reports_are_screened_one_after_the_other(street):
     assert of(street, hole, "reason", "remark") == ("out_of_scope", "Gọi điện lực.")
 
 
+@pytest.mark.slow
 def test_photos_follow_the_routing_and_the_preview_uses_up_no_form(street):
     clerk, case = street.house.clerk, street.reported(photos=(street.photo(),))
     street.reported(kind="power", at=(16.411, 107.3), said="Đèn tắt")

@@ -9,7 +9,6 @@ from msgspec.structs import force_setattr
 
 from db.engine import write
 from hub.auth.service import DAY, Door
-from hub.clock import machine_time
 from office.guests.tables import guests
 from office.kit.changes import change
 from office.kit.files import maintenance
@@ -24,7 +23,7 @@ FILE = f"{GUEST}/files/1"
 
 @pytest.fixture
 def clerk(backoffice):
-    backoffice.now = machine_time()  # the store dates its parts by the machine
+    backoffice.go_to_today()  # the store dates its parts by the machine
     add_guest(backoffice.clerk)
     return backoffice.clerk
 
@@ -40,6 +39,7 @@ def run(backoffice, kind):
     return backoffice.rows(jobs, "state")[-1][0]
 
 
+@pytest.mark.both_databases
 def test_an_upload_goes_on_where_it_stopped_and_is_attached_once(backoffice, clerk):
     content, half = PDF + os.urandom(3 << 20), 2 << 20
     address = announce(clerk, len(content), "a&b.docx").headers["location"]
@@ -91,6 +91,7 @@ def test_what_cannot_be_taken_is_refused_with_its_reason(backoffice, clerk):
     assert "hết chỗ" in announce(clerk, 3).text
 
 
+@pytest.mark.slow
 def test_files_uploads_and_jobs_of_others_do_not_exist(backoffice, clerk):
     (member,) = backoffice.committee(SON)
     add_guest(member)

@@ -70,6 +70,7 @@ def test_models_and_citizens_files_are_refused_each_in_their_words(tmp_path):
 
 
 @on_sqlite
+@pytest.mark.slow
 def test_uploads_are_refused_while_sign_ins_and_forms_go_on(backoffice, uncached):
     settings, clerk = backoffice.doors.settings, backoffice.clerk
     force_setattr(settings, "quota_mb", 100)

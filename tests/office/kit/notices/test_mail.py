@@ -26,7 +26,7 @@ from office.kit.notices.inbox import MAX_NOTICES, list_notices, mark_read
 from office.kit.notices.mail import MAIL, TRIAL, enqueue_trial
 from office.kit.notices.sender import Enclosure, send_mail
 from office.kit.notices.tables import mailbox
-from tests.hub.served import free_port
+from tests.ports import free_port
 
 ADDRESS = "lam@example.test"
 
@@ -87,6 +87,7 @@ def tell(office: Engine, time: str, title: str, person: str = "lam", due: date |
         notify(connection, person, "jobs.notice_done", at(time), link="/x", due=due, title=title)
 
 
+@pytest.mark.both_databases
 def test_one_digest_a_day_and_at_once_what_is_due_today(office_db, smtp, work) -> None:
     tell(office_db, "01 07:00", "đã đọc")
     tell(office_db, "01 09:00", "ngày mai", due=date(2026, 12, 2))

@@ -50,6 +50,7 @@ def cells(content: bytes) -> list[tuple]:
     return list(openpyxl.load_workbook(io.BytesIO(content), data_only=True).active.values)
 
 
+@pytest.mark.slow
 def test_good_rows_go_in_once_and_a_bad_one_waits_until_it_is_mended(backoffice):
     clerk = backoffice.clerk
     draft = hand_in(clerk, MESSY)
@@ -99,6 +100,7 @@ I;Các sở, ban, ngành;;;;;
 
 
 @on_sqlite
+@pytest.mark.slow
 def test_the_preview_says_what_will_be_stored_and_what_will_not(backoffice):
     stock(backoffice, "Võ Thị Cúc", {"name": "Võ Văn Dũng", "phone": "0912000999"})
     clerk = backoffice.clerk

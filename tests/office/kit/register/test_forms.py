@@ -115,6 +115,7 @@ def test_a_double_is_saved_only_after_it_was_shown(backoffice):
 
 
 @on_sqlite
+@pytest.mark.slow
 def test_errors_stand_in_place_and_a_suggestion_is_taken_without_saving(backoffice):
     clerk = backoffice.clerk
     clerk.open(NEW)
@@ -131,6 +132,7 @@ def test_errors_stand_in_place_and_a_suggestion_is_taken_without_saving(backoffi
     assert "<i>" not in clerk.page + clerk.open(LIST).text
 
 
+@pytest.mark.both_databases
 def test_a_form_sent_many_times_at_once_acts_once_and_with_another_name_again(backoffice):
     clerk = backoffice.clerk
     clerk.open(NEW)

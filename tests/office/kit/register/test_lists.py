@@ -23,6 +23,7 @@ from tests.office.kit.register.stock import (
 )
 
 
+@pytest.mark.both_databases
 def test_order_search_and_filters_are_vietnamese_on_both_databases(backoffice):
     names = ["Vũ An", "Lê Anh", "Bùi Ánh", "Lê Ân", "Y Bhăm Niê", "Lê Duy", "Đỗ Đạt", "Lê Đạt"]
     rows = [
@@ -61,6 +62,7 @@ def test_none_one_a_hundred_and_five_thousand_rows(backoffice):
     clerk.follow(clerk.fill_in(ACTS, act="guests.confirm", row=[str(it + 1) for it in range(200)]))
 
 
+@pytest.mark.slow
 def test_a_view_is_one_s_own_or_the_office_s(backoffice):
     stock(backoffice, "An", "Bình")
     clerk, colleague = backoffice.clerk, backoffice.signed_in(ADMIN, Door.DESK)
@@ -98,6 +100,7 @@ def test_an_act_on_all_pages_is_a_job_that_may_run_twice_and_is_undone(backoffic
     assert backoffice.rows(guests, "reply") == [("open",)] * 102
 
 
+@pytest.mark.slow
 def test_deleting_asks_again_if_the_rows_have_changed_and_can_be_undone(backoffice):
     stock(backoffice, "An")
     clerk = backoffice.clerk
@@ -112,6 +115,7 @@ def test_deleting_asks_again_if_the_rows_have_changed_and_can_be_undone(backoffi
 
 
 @on_sqlite
+@pytest.mark.slow
 def test_rows_of_others_are_left_alone_and_unseen_ones_are_not_told_of(backoffice):
     stock(backoffice, {"name": "Kín", "body": "Sở Kín"})
     son, ha = backoffice.committee(SON, HA)

@@ -54,6 +54,7 @@ POLICIES = st.builds(
 )
 
 
+@pytest.mark.both_databases
 def test_sql_selects_exactly_what_may_allows(office_db: Engine) -> None:
     table = Table("thing", MetaData(), Column("owner", Text), Column("unit", Integer))
     with office_db.begin() as connection:

@@ -41,6 +41,7 @@ def test_people_sessions_and_pages_are_found_narrowed_and_paged(office: Secretar
     assert "<em>" not in clerk.page
 
 
+@pytest.mark.slow
 def test_items_of_all_sessions_are_found_by_their_own_staff_only(office: Secretariat) -> None:
     earlier = plan(
         session=Session(name="Kỳ họp thứ 2", starts="2019-07-08", ends="2019-07-09"),

@@ -31,6 +31,7 @@ def test_the_child_gives_way_to_the_hall() -> None:
     assert read_in_child(os.nice, 0) == min(19, os.nice(0) + 10)
 
 
+@pytest.mark.slow
 def test_a_refusal_is_passed_on_with_its_values() -> None:
     with pytest.raises(Unreadable, match="file_too_big") as refused:
         read_in_child(open_file, bytes(limits.FILE_LIMIT + 1))

@@ -75,6 +75,7 @@ def tell(house, *links, due=date.min):
             )
 
 
+@pytest.mark.both_databases
 def test_a_clerk_agrees_gets_only_a_link_and_stops_from_it(backoffice, zalo):
     assert 'data-state="working"' in zalo.admin.page
     tell(backoffice, "/office")

@@ -71,6 +71,7 @@ def finish_task(shop: Workshop, subject: str, month: int) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_the_report_covers_what_was_not_settled_before_the_last_questioning(backoffice):
     shop = Workshop(backoffice)
     assert "Chưa có gì để báo cáo" in backoffice.clerk.open("/office/ledger/report").text

@@ -183,6 +183,7 @@ def hear_again(clerk: Visitor) -> int:
     return clerk.browser.post(f"{VISITS}/1/hearing", data=sent).status_code
 
 
+@pytest.mark.both_databases
 def test_online_needs_consent_and_a_denouncers_recording_a_reason(backoffice, clerk):
     assert arrive(clerk, **LUC, kind="denunciation", hour="trưa") == 400
     assert "Lực" not in clerk.page

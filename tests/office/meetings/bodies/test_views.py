@@ -20,6 +20,7 @@ from tests.servers import wait_until
 pytestmark = pytest.mark.slow
 
 
+@pytest.mark.both_databases
 def test_rules_are_checked_and_saved(backoffice: BackOffice) -> None:
     backoffice.committee()
     path = "/office/bodies/committee/1"

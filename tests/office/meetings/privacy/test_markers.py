@@ -227,6 +227,7 @@ def test_a_meeting_has_only_the_listed_pages(page: str, planned: bool, instant: 
     ("session", "owner", "allowed"),
     [(None, "", True), (1, "", True), (2, "", False), (2, CLERK, True)],
 )
+@pytest.mark.both_databases
 def test_a_policy_gives_a_hidden_meetings_row_only_to_its_owner(
     office_db: Engine, session: int | None, owner: str, allowed: bool
 ) -> None:

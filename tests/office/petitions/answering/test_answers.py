@@ -18,6 +18,7 @@ from tests.office.petitions.sending.desk import ROADS
 HOME = "/office/answers"
 
 
+@pytest.mark.both_databases
 def test_a_body_sees_only_what_was_sent_to_it(desk) -> None:
     own, other = desk.add("=1+1 bác sĩ"), desk.add("Sửa cầu treo.", ROADS)
     unsent, official = desk.add("Chưa chuyển bác sĩ."), desk.official()
@@ -142,6 +143,7 @@ def test_an_early_answer_that_is_returned_keeps_its_deadline(desk) -> None:
     assert desk.read(own, "state", "due_again") == ("returned", due)
 
 
+@pytest.mark.slow
 def test_the_office_enters_a_paper_under_its_own_date(desk) -> None:
     sent, day = desk.today - timedelta(days=5), desk.today - timedelta(days=2)
     own = desk.add("Sửa cầu.", ROADS, state="sent", sent_on=sent, due=day)

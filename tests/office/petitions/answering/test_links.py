@@ -127,6 +127,7 @@ def test_an_annulment_is_mailed_without_a_link(desk, smtp) -> None:
     assert said.strip().endswith("Hương Giang")
 
 
+@pytest.mark.both_databases
 def test_each_reminder_comes_once_and_none_without_a_letter(desk) -> None:
     first, second = desk.add("Hết thuốc."), desk.add("Thiếu bác sĩ.")
     desk.send(first, second)

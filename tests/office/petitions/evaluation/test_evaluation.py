@@ -40,6 +40,7 @@ def lands(visitor, answer):
     return path.partition("?")[0]
 
 
+@pytest.mark.both_databases
 def test_the_evaluator_chooses_the_result_and_can_take_it_back(province):
     first, second = province.petition(), province.petition(answered_on=province.today + 3 * DAY)
     member, soon = province.visitor("ban"), province.today + 20 * DAY

@@ -1,5 +1,7 @@
 """The fields of a new installation, and a council's changes to them."""
 
+import pytest
+
 from office.kit.changes import change
 from office.kit.rights.tables import unit
 from office.petitions.directory import Directory
@@ -10,6 +12,7 @@ from tests.office.petitions.triage.test_suggestions import add_unit
 PATH = "/office/fields"
 
 
+@pytest.mark.both_databases
 def test_the_usual_fields_are_the_councils_to_change(backoffice):
     clerk = backoffice.clerk
     for _ in range(2):

@@ -28,6 +28,7 @@ def _rows(lately: date) -> tuple:
     )
 
 
+@pytest.mark.both_databases
 def test_a_file_is_previewed_stored_once_and_taken_back(backoffice) -> None:
     clerk, today = backoffice.clerk, localtime(backoffice.now).date()
     rows = _rows(today - timedelta(days=50))
@@ -57,6 +58,7 @@ def _import(file: Path, data: Path, *more: str) -> int:
     return main(["petitions", "import", str(file), "--data", str(data), *more])
 
 
+@pytest.mark.slow
 def test_the_shell_names_faulty_rows_and_files(tmp_path: Path, capsys) -> None:
     file, data = tmp_path / "kn.csv", tmp_path / "new" / "data"
     assert _import(file, data) == 2

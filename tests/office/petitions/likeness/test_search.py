@@ -44,6 +44,7 @@ def commune(tx, name, **more):
     return tx.insert(communes, **row, **derived_values(communes, row), **more)
 
 
+@pytest.mark.both_databases
 def test_a_petition_is_found_under_its_old_commune_among_many(office_db):
     with change(office_db, THE_HUB, 0) as tx:
         now, far = commune(tx, "Ưu Lộc"), commune(tx, "Khe Sến")
@@ -63,6 +64,7 @@ def test_a_petition_is_found_under_its_old_commune_among_many(office_db):
     assert not found(office_db, "% _ \0", now)
 
 
+@pytest.mark.both_databases
 def test_the_sweep_follows_older_arrivals_and_corrections(office_db):
     later = raised(office_db, BRIDGE)
     assert swept(office_db) == swept(office_db) == set()
@@ -73,6 +75,7 @@ def test_the_sweep_follows_older_arrivals_and_corrections(office_db):
     assert swept(office_db) == set()
 
 
+@pytest.mark.both_databases
 def test_a_merged_petition_leaves_its_pairs_to_its_head(office_db):
     old, head, like = (raised(office_db, text) for text in (BRIDGE, "Ván gãy.", BRIDGE))
     assert swept(office_db) == {(like, old)}
@@ -82,6 +85,7 @@ def test_a_merged_petition_leaves_its_pairs_to_its_head(office_db):
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_the_flagged_pairs_of_the_shared_set_are_found(office_db):
     wanted = set(map(frozenset, json.loads(real("petitions.expected.json"))["near_duplicates"]))
     with change(office_db, THE_HUB, 0) as tx:

@@ -37,7 +37,7 @@ def with_model(tmp_path, office_url, monkeypatch):
     process.MODEL_PROCESS.close()
 
 
-@pytest.mark.slow
+@pytest.mark.exhaustive
 @pytest.mark.timeout(600)
 def test_the_real_model_finds_other_wording_and_follows_changes(office_db, with_model):
     def found(text, place="Ưu Lộc"):

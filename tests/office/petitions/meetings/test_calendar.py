@@ -50,6 +50,7 @@ def test_a_wrong_meeting_is_told_why_and_a_right_one_can_be_undone(backoffice, c
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_the_week_shows_groups_communes_and_what_is_missing(backoffice, clerk):
     reader = official(backoffice, SON, "Tổ 1", "group")
     plan(clerk, hour="8h30")
@@ -101,6 +102,7 @@ def test_a_commune_confirms_its_own_meeting_and_again_when_it_is_moved(backoffic
     assert backoffice.rows(notice, "person", "key") == told
 
 
+@pytest.mark.slow
 def test_a_commune_declines_until_the_meeting_is_moved(backoffice, clerk):
     host = official(backoffice, SON, "UBND xã Ưu Lộc")
     plan(clerk, day="ngày mai")

@@ -28,6 +28,7 @@ def send(clerk):
     return post
 
 
+@pytest.mark.both_databases
 def test_a_line_is_saved_once_and_a_late_copy_changes_nothing(backoffice, clerk, send):
     first = send("aa", 5, BRIDGE)
     assert send("aa", 5, BRIDGE) == first
@@ -47,6 +48,7 @@ def test_a_line_is_saved_once_and_a_late_copy_changes_nothing(backoffice, clerk,
     assert [one["revision"] for one in clerk.open(f"{TYPING}/lines").json()["lines"]] == [8]
 
 
+@pytest.mark.slow
 def test_a_twin_is_named_and_merged_only_when_the_typist_says_so(backoffice, clerk, send):
     send("aa", 1, BRIDGE)
     assert send("", 1, BRIDGE, "hint")["twin"]["code"] == "KN-0001"
@@ -66,6 +68,7 @@ def test_a_twin_is_named_and_merged_only_when_the_typist_says_so(backoffice, cle
 
 
 @on_sqlite
+@pytest.mark.slow
 def test_a_meeting_is_typed_without_scripts_and_becomes_minutes(backoffice, clerk):
     plan(clerk, voters="64", delegates="Lý Thành Đôn")
     for text in ("Một <b>", "Hai", "Ba", "Tố giác"):
@@ -116,6 +119,7 @@ def test_the_counter_reads_place_and_day_as_people_write_them(backoffice, clerk)
 
 
 @on_sqlite
+@pytest.mark.slow
 def test_a_line_that_names_a_voter_or_denounces_is_warned_of(send):
     warned = {
         "Tôi tố cáo chủ tịch xã.": "tố cáo",

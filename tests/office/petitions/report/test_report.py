@@ -51,6 +51,7 @@ def province(backoffice):
     return it
 
 
+@pytest.mark.both_databases
 def test_rows_add_up_and_a_commune_takes_in_its_forerunners(province):
     with province.house.office.connect() as connection:
         figures = Figures(connection, ROUND, province.today, "vi")

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from sqlalchemy import select
 
 from hub.auth.service import Door
-from hub.clock import localtime, machine_time
+from hub.clock import localtime
 from office.kit.changes import change
 from office.kit.derived_columns import derived_values
 from office.kit.rights.tables import post, unit
@@ -23,7 +23,6 @@ HEALTH, ROADS = "Sở Y tế", "Sở Xây dựng"
 
 class Desk:
     def __init__(self, house: BackOffice) -> None:
-        house.now = machine_time()  # the jobs go by this clock
         self.house, self.clerk, self.today = house, house.clerk, localtime(house.now).date()
         with self.change() as tx:
             row = {"kind": "department", "name": HEALTH, "first_day": None}

@@ -30,6 +30,7 @@ def words_of(desk, paper: int) -> str:
     return " ".join(document.element.body.xpath(".//w:t/text()"))
 
 
+@pytest.mark.both_databases
 def test_a_letter_has_the_offices_words_and_the_ticked_petitions(desk) -> None:
     clerk, first, _ = desk.clerk, desk.add("Thiếu <b>bác sĩ</b>."), desk.add("Hết thuốc.")
     desk.add("Cũng thiếu bác sĩ.", state="merged", merged_into=first, place="xã Khe Sến")

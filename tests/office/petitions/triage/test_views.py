@@ -43,6 +43,7 @@ def given(backoffice, *texts, **more):
     return backoffice.clerk
 
 
+@pytest.mark.slow
 def test_the_guess_is_accepted_once_taken_back_and_never_sent(backoffice):
     with change(backoffice.office, THE_HUB, backoffice.now) as tx:
         committee = add_unit(tx, "committee", "Ban Văn hoá - Xã hội")
@@ -90,6 +91,7 @@ def test_a_duplicate_and_its_body_are_shown_before_the_job_has_run(backoffice):
     assert "Đã giao Ban Cầu đường" in clerk.text()
 
 
+@pytest.mark.both_databases
 def test_nothing_is_decided_that_the_clerk_has_not_seen(backoffice):
     clerk = given(backoffice, ADDRESSED)
     clerk.open(FIRST)
@@ -190,6 +192,7 @@ def test_a_denunciation_leaves_no_word_with_the_petitions(backoffice, tmp_path):
         assert "Thị Quyên".encode() not in file.read_bytes()
 
 
+@pytest.mark.slow
 def test_a_denunciation_waits_until_its_files_are_taken_off(backoffice):
     clerk, path = given(backoffice, "Tố cáo cán bộ thôn."), "/office/petitions/1/letter"
     digest = save_file(backoffice.office, backoffice.doors.settings, BytesIO(b"%PDF-1.4"), 0)

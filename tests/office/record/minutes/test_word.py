@@ -78,6 +78,7 @@ def take(office_db, account, content):
     return taken_back(office_db, account, returned_in(content).blocks)
 
 
+@pytest.mark.both_databases
 def test_what_was_added_goes_out_again_and_comes_back_the_same(office_db, account):
     back = returned_in(enriched(handed_out(office_db, account)))
     assert (back.lost, taken_back(office_db, account, back.blocks)) == (["colours"], 4)

@@ -1,5 +1,6 @@
 """A signature in the office's database ends the time for annulling and repeating."""
 
+import pytest
 from sqlalchemy import create_engine
 
 from hub.meeting.base import UserError
@@ -30,6 +31,7 @@ def add_paper(office, subject, state):
         tx.update(outgoing, operations.enter(tx, values, "S1"), state=state)
 
 
+@pytest.mark.both_databases
 def test_only_the_result_that_a_signed_resolution_rests_on_is_final(office_db):
     hall = Council()
     first = hall.listed()

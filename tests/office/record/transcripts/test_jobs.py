@@ -125,7 +125,7 @@ socket.socket().connect(own.getsockname())"""
     assert done.stderr.endswith(b"PermissionError: speech recognition uses no network\n")
 
 
-@pytest.mark.slow
+@pytest.mark.exhaustive
 @pytest.mark.timeout(900)
 def test_a_real_model_writes_the_speech_and_not_the_applause(tmp_path: Path) -> None:
     install_real_model(tmp_path, "speech")

@@ -181,6 +181,7 @@ def _job(office: Secretariat, engine: Engine) -> Job:
     return Job(id=0, owner=None, done=0, now=0, progress=lambda *_: None, **given)
 
 
+@pytest.mark.both_databases
 def test_a_mark_on_an_item_above_erases_and_bars_a_text(office_db: Engine) -> None:
     alike = {"sitting": "B1", "speaker": "A", "kind": "", "began": localtime(0), "seconds": 1}
     below = Speech(session=1, id="7", item="2a", under=("2", "2a"), **alike)

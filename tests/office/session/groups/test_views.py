@@ -124,6 +124,7 @@ def test_during_the_session_the_page_says_how_far_each_group_is(office: Secretar
     assert office.meeting().rooms["to2"].secretary == "A12"
 
 
+@pytest.mark.slow
 def test_a_closed_session_is_only_shown(office: Secretariat) -> None:
     ended = [(CHAIR, CloseSitting(sitting="B1")), (CHAIR, CloseSession())]
     office.opens(planned(), *discussed(), *ended)

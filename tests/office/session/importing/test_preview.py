@@ -106,6 +106,7 @@ def test_what_a_colleague_stored_meanwhile_is_not_doubled_nor_replaced_unseen(
     assert office.meeting(2).people["DB002"].name == "Lương Bích Ngà"
 
 
+@pytest.mark.slow
 def test_a_session_that_has_begun_is_stored_again_only_on_request(office: Secretariat) -> None:
     clerk = office.opens(None, (CHAIR, OpenSitting(sitting="B1"))).visitor("C1")
     page = Preview(clerk, session_file(session={"name": plan().session.name}).decode())

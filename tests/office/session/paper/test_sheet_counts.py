@@ -141,6 +141,7 @@ def test_figures_that_can_not_be_are_refused_with_the_place_and_kept_in_the_form
     assert office.meeting().votes[vote].sheet_entries == {}
 
 
+@pytest.mark.slow
 def test_the_committee_is_recorded_at_the_page(office: Secretariat) -> None:
     clerk = office.opens(None, *chosen()).visitor("C1")
     clerk.open(COUNTS)
@@ -196,6 +197,7 @@ def test_nothing_is_told_before_the_count_stands(office: Secretariat) -> None:
     assert "Ballots issued: …" in " ".join(said.split())
 
 
+@pytest.mark.slow
 def test_the_open_count_stands_above_those_that_are_over(office: Secretariat) -> None:
     later = PrepareVote(title="Đang chờ số liệu", form=Form.HANDS)
     office.opens(
@@ -210,6 +212,7 @@ def test_the_open_count_stands_above_those_that_are_over(office: Secretariat) ->
     assert clerk.text().index(later.title) < clerk.text().index(RATED)
 
 
+@pytest.mark.slow
 def test_the_page_opens_while_a_ballot_is_only_prepared(office: Secretariat) -> None:
     clerk = office.opens(None, *rated()[:-1]).visitor("C1")
     clerk.open(COUNTS)

@@ -67,6 +67,7 @@ def printed(office: Secretariat, person: str, sheet: str, query: str = "") -> st
     return " ".join(read_pdf(answer.content, "-layout").split())
 
 
+@pytest.mark.slow
 def test_roll_call_is_ticked_as_recorded_and_empty_where_it_is_not(office: Secretariat) -> None:
     clerk = office.opens(None, *sitting()).visitor("C1")
     clerk.open(f"{PAPER}/roll")

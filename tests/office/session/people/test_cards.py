@@ -123,6 +123,7 @@ def test_the_whole_council_is_printed_at_once_five_on_a_sheet(office: Secretaria
 
 
 @needs("pdffonts")
+@pytest.mark.slow
 def test_vietnamese_is_whole_and_in_letters_of_the_papers_own() -> None:
     names = ["Lữ Ỷ Ẵm", "Đỗ Thị Ngọc Uyển", "Võ Hữu Nghĩa", "Y Krốt Ktŭ", LONGEST]
     pdf = cards_pdf([printed(n, name=name) for n, name in enumerate(names)], PRINTING)

@@ -67,6 +67,7 @@ def test_somebody_added_at_the_desk_has_one_too(office: Secretariat) -> None:
     _until_known(office, "K8")
 
 
+@pytest.mark.slow
 def test_whom_a_power_cut_left_without_account_gets_it_at_the_next_start(
     office: Secretariat,
 ) -> None:

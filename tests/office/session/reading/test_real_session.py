@@ -86,6 +86,7 @@ def test_hours_roles_and_parallel_items_are_understood(from_xlsx: Reading) -> No
     assert [roles.count(role) for role in DelegateRole] == [1, 2, 2, 75]
 
 
+@pytest.mark.slow
 def test_the_session_comes_back_from_our_own_workbook_as_it_was(from_json: Reading) -> None:
     again = read_session(template_xlsx(from_json.plan))
     assert said(again) == []

@@ -31,6 +31,7 @@ def test_people_are_seated_and_change_places(office: Secretariat) -> None:
     assert "A01 A6: Nguyễn Văn A6" in clerk.page
 
 
+@pytest.mark.slow
 def test_a_form_from_before_anothers_change_is_refused(office: Secretariat) -> None:
     first, second = office.opens(plan(seats=SMALL)).visitor("C1"), office.visitor("C2")
     first.open(f"{PAGE}?seat=A01")
@@ -40,6 +41,7 @@ def test_a_form_from_before_anothers_change_is_refused(office: Secretariat) -> N
     assert office.meeting().people["A5"].seat == "A01"
 
 
+@pytest.mark.slow
 def test_a_form_sent_twice_seats_once(office: Secretariat) -> None:
     clerk = office.opens(plan(seats=SMALL)).visitor("C1")
     clerk.open(f"{PAGE}?seat=A01")

@@ -82,6 +82,7 @@ def test_a_value_out_of_range_changes_nothing_and_is_told_beside_its_field(
     assert office.meeting().number == 1
 
 
+@pytest.mark.slow
 def test_saved_unchanged_they_are_reviewed(office: Secretariat) -> None:
     clerk = office.opens().visitor("C1")
     clerk.open("/office/prepare")
@@ -110,6 +111,7 @@ def test_once_open_a_reason_is_needed_and_what_binds_is_the_chairs(office: Secre
     assert not office.meeting().settings.quorum_needed
 
 
+@pytest.mark.slow
 def test_a_rule_of_the_councils_own_is_added_and_dropped(office: Secretariat) -> None:
     clerk = office.opens().visitor("C1")
     clerk.open(PAGE)

@@ -5,6 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
+import pytest
+
 from hub.meeting.rules.rule_book import ChangeRules
 from hub.meeting.state.vote_state import Rule
 from tests.hub.meeting.sentences import CHAIR, CLERK
@@ -35,6 +37,7 @@ def test_outcome_of_each_kind_with_law_and_shares(office: Secretariat) -> None:
     assert "submits dismissal" in typed(clerk, TRUST)
 
 
+@pytest.mark.slow
 def test_what_cannot_be_stands_beside_its_field_and_nothing_typed_is_lost(
     office: Secretariat,
 ) -> None:
@@ -47,6 +50,7 @@ def test_what_cannot_be_stands_beside_its_field_and_nothing_typed_is_lost(
         assert f'value="{value}"' in clerk.page
 
 
+@pytest.mark.slow
 def test_it_begins_with_the_figures_of_this_moment_and_the_council_s_rules(
     office: Secretariat,
 ) -> None:
@@ -57,6 +61,7 @@ def test_it_begins_with_the_figures_of_this_moment_and_the_council_s_rules(
         assert part in said, part
 
 
+@pytest.mark.slow
 def test_whoever_presides_is_led_to_the_session_at_hand(office: Secretariat) -> None:
     chair = office.opens().visitor(CHAIR)
     assert chair.follow(chair.open("/office/what-if")) == PAGE
@@ -67,6 +72,7 @@ def test_delegates_tablet_gives_no_such_page(office: Secretariat) -> None:
     assert delegate.open(PAGE).status_code == 403
 
 
+@pytest.mark.slow
 def test_without_a_session_the_law_is_tried(office: Secretariat) -> None:
     office.hub.start()
     admin = office.visitor("admin")

@@ -55,6 +55,7 @@ def test_one_confirmation_signs_all_and_three_seal_them(phone, bureau, service, 
     others_accept(tmp_path / "last.pdf", bureau.authority, 4)
 
 
+@pytest.mark.both_databases
 def test_each_bad_paper_is_refused_alone(phone, bureau, service):
     early, late, wrong, missing, good = (bureau.submit(CHAIR) for _ in range(5))
     bureau.chair.open(SIGN)

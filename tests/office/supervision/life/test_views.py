@@ -70,6 +70,7 @@ def file(shop, kind, number, to=None):
         operations.issue(tx, version)
 
 
+@pytest.mark.both_databases
 def test_older_resolutions_change_each_other_on_their_day(shop):
     clerk, new = shop.house.clerk, f"{LIFE}/new"
     old = send(clerk, new, title="Phí <i>", notation="số 9/2021/nq-hdnd", day="13/8/2021")

@@ -105,6 +105,7 @@ def test_those_who_go_and_the_host_hear_of_each_change_once(house):
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_each_sending_counts_once_and_a_late_copy_changes_nothing(house, monkeypatch):
     plan(house.clerk, [SON])
     phone = Phone(house)
@@ -146,6 +147,7 @@ def test_a_form_without_scripts_and_the_papers_of_those_who_go(house):
     assert press(member, act="cancelled") == 400
 
 
+@pytest.mark.both_databases
 def test_the_office_sees_who_holds_notes_and_nobody_sends_another_persons(house):
     plan(house.clerk, [SON])
     phone, other = Phone(house), Phone(house, ADMIN)

@@ -51,6 +51,7 @@ def return_one(shop, task: int) -> None:
     assert "người khác xử lý" in clerk.refusal()
 
 
+@pytest.mark.both_databases
 def test_a_report_is_returned_accepted_once_and_that_is_undone(shop):
     clerk, task = shop.house.clerk, shop.give(amount=19, amount_of="trạm")
     return_one(shop, task)
@@ -95,6 +96,7 @@ def test_a_referred_request_is_the_standing_committees_to_decide(shop):
     assert shop.notices(CLERK)[-1] == "extension_granted"
 
 
+@pytest.mark.slow
 def test_a_refusal_is_not_undone_once_the_body_has_asked_again(shop):
     clerk, task = shop.house.clerk, shop.give()
     ask_for(shop, 70)
@@ -107,6 +109,7 @@ def test_a_refusal_is_not_undone_once_the_body_has_asked_again(shop):
     assert shop.read(task, "due") == (shop.today + 60 * DAY,)
 
 
+@pytest.mark.slow
 def test_a_slip_in_the_deadline_is_corrected_until_more_time_is_asked_for(shop):
     clerk, task, right = shop.house.clerk, shop.give(helping=(shop.roads,)), shop.today + 3 * DAY
     assert fill(clerk, "redate", due=f"{shop.today - DAY:%d/%m/%Y}", remark="Gõ nhầm.") == 400

@@ -69,6 +69,7 @@ def test_a_mail_server_that_is_away_loses_nothing(shop, smtp):
     assert stranger.open(link).status_code == 400
 
 
+@pytest.mark.slow
 def test_a_link_ends_when_the_task_changes_hands_but_takes_what_was_typed(shop, smtp):
     task, stranger = shop.give(lead=POWER), shop.house.guest()
     smtp.start()

@@ -24,6 +24,7 @@ def tabs(visitor) -> list[int]:
     return [int(it) for it in re.findall(r"\?view=\w+[^>]*>[^<]*<b>(\d+)", visitor.page)]
 
 
+@pytest.mark.slow
 def test_a_report_is_drafted_sent_once_and_taken_back(shop):
     task, official = shop.give(amount=2150, amount_of="m"), shop.official()
     official.open(path := f"/office/work/{task}")
@@ -56,6 +57,7 @@ def test_an_unfit_file_costs_neither_the_others_nor_the_words(shop):
     assert official.open(f"{path}/files/1").content == PDF
 
 
+@pytest.mark.slow
 def test_a_returned_report_is_mended_with_its_files(shop):
     task, official = shop.give(amount=2150), shop.official()
     path, said = f"/office/work/{task}", {"text": "Xong.", "claim": "done"}
@@ -71,6 +73,7 @@ def test_a_returned_report_is_mended_with_its_files(shop):
     assert official.open(f"{path}/files/2").content == PDF
 
 
+@pytest.mark.both_databases
 def test_more_time_is_asked_once_and_only_by_the_lead(shop):
     task, helped = shop.give(), shop.give(lead=shop.roads, helping=(shop.health,))
     official, later = shop.official(), shop.today + 50 * DAY
@@ -158,6 +161,7 @@ def test_nor_is_typing_lost_to_a_withdrawal_or_a_change_of_helpers(shop):
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_an_outside_body_has_four_areas_and_finds_only_its_own(shop):
     shop.report(shop.give("Nạo vét kênh Zeta", lead=shop.roads), body=shop.roads, text="Zeta")
     for days in range(5):

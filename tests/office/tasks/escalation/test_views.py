@@ -50,6 +50,7 @@ def issue(shop, paper):
         papers.issue_scan(tx, paper, row.pdf)
 
 
+@pytest.mark.both_databases
 def test_a_reworded_paper_is_a_step_from_its_issue_until_its_annulment(shop):
     task, clerk, official = late(shop), shop.house.clerk, shop.official()
     clerk.open(wording := f"{LIST}/wording")
@@ -97,6 +98,7 @@ def then_it_is_issued_and_annulled(shop, task, clerk, official):
     assert official.open(sent).status_code != 200
 
 
+@pytest.mark.slow
 def test_a_paper_is_withdrawn_and_papers_from_elsewhere_climb_to_the_council(shop):
     task, clerk = late(shop), shop.house.clerk
     with shop.change() as tx:

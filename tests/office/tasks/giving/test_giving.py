@@ -59,6 +59,7 @@ def give(clerk, address):
     return clerk.follow(clerk.fill_in(address))
 
 
+@pytest.mark.both_databases
 def test_an_instruction_is_split_given_once_and_the_rest_is_kept(shop):
     clerk = shop.house.clerk
     address = instruct(clerk)

@@ -2,6 +2,8 @@
 
 from datetime import date
 
+import pytest
+
 from db.engine import write
 from office.documents.rules import Kind
 from office.record.life.tables import stages
@@ -12,6 +14,7 @@ from tests.office.supervision.life.test_views import file, recorded
 KPI = "/office/kpi"
 
 
+@pytest.mark.both_databases
 def test_the_record_and_the_office_tell_the_four_measures(shop):
     clerk, held = shop.house.clerk, {"id": 1, "number": 1, "secrets": "", "name": "Kỳ 9"}
     held |= {"day": date(2025, 7, 9), "closed": True, "counts": dict.fromkeys(OF_SESSIONS, (0, 0))}

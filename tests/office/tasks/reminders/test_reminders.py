@@ -52,6 +52,7 @@ def next_of(shop: Workshop, task: int, day: int) -> int | None:
     return found and (found - shop.today).days
 
 
+@pytest.mark.slow
 def test_each_step_comes_once_through_extension_reassignment_and_downtime(shop: Workshop) -> None:
     task = shop.give(days=20)
     assert next_of(shop, task, 0) == 5
@@ -148,6 +149,7 @@ def test_by_hand_each_body_is_reminded_once_a_day(shop: Workshop) -> None:
     assert shop.notices(SON).count("by_hand") == 1
 
 
+@pytest.mark.both_databases
 def test_a_body_with_links_only_gets_one_mail_even_if_the_server_is_away(shop: Workshop) -> None:
     power = Body("Công ty Điện lực")
     with shop.change() as tx:

@@ -45,6 +45,7 @@ def test_new_words_are_matched_only_if_they_are_alike():
     assert closest("xây 45 căn nhà", ["mua thuốc"]) is None
 
 
+@pytest.mark.both_databases
 def test_a_returned_paper_suspends_its_task_until_it_is_kept(shop):
     clerk = shop.house.clerk
     give_all(shop, sources.incoming_paper(shop))

@@ -61,6 +61,7 @@ def eight(shop):
     return shop
 
 
+@pytest.mark.both_databases
 def test_a_link_lists_exactly_its_tasks(eight):
     clerk, today = eight.house.clerk, eight.today
     for filters, wanted in [
@@ -155,6 +156,7 @@ def test_a_week_that_cannot_be_read_is_this_one(typed):
 
 
 @pytest.mark.slow
+@pytest.mark.both_databases
 def test_today_and_search_lead_whoever_assigned_and_their_deputy(eight):
     house, clerk = eight.house, eight.house.clerk
     eight.give(days=-1)

@@ -21,6 +21,7 @@ WORDS = spread(["ủy", "bang", "và", "ủy", "bang"], 0, 5)
 CORRECTION = Correction("ủy bang", "UBND")
 
 
+@pytest.mark.both_databases
 def test_other_speeches_are_spared_and_a_secret_leaves_no_copy(office_db: Engine) -> None:
     alike = {"sitting": "B1", "speaker": "A", "kind": "", "began": localtime(0), "seconds": 5}
     batch = Batch("key", "C1", 1, ["7", "8"])
