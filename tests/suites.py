@@ -6,7 +6,6 @@ import pytest
 
 BUSY = 4  # a time limit ends what hangs, and a busy machine may take so many times as long
 LONGEST_IN_CI = 280  # seconds; with the workers' grace, under five minutes
-RULES = re.compile(r"tests/(hub/meeting/|media/stream/|office/[^:]*rules\.py)")
 BOTH_DATABASES = re.compile(r"tests/office/kit/(database|jobs|search|live)/")
 WHOLE_FILE = re.compile(r"^pytestmark = \[?\s*pytest\.mark\.(slow|long|soak)\b", re.MULTILINE)
 
@@ -19,8 +18,6 @@ def pytest_ignore_collect(collection_path, config):
     source = collection_path.read_text()
     if (mark := WHOLE_FILE.search(source)) and f"not {mark[1]}" in wanted:
         return True
-    if "rules" in wanted and not (RULES.search(str(collection_path)) or "mark.rules" in source):
-        return True
     return None
 
 
@@ -28,8 +25,6 @@ def pytest_ignore_collect(collection_path, config):
 def pytest_collection_modifyitems(items):
     for item in items:
         marks = {mark.name for mark in item.iter_markers()}
-        if RULES.match(item.nodeid):
-            item.add_marker("rules")
         if item.nodeid.startswith("tests/bench/") or is_plain_repeat(item, marks):
             item.add_marker("exhaustive")
             marks.add("exhaustive")

@@ -41,7 +41,13 @@ if TYPE_CHECKING:
     from nghitruong.demo.screen import SocketScreen
 
 LONGEST = 1800  # seconds
-pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(LONGEST)]
+# Alone, because beside other tests the installation and the sitting exceed CI's limit.
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.alone,
+    pytest.mark.no_cover,
+    pytest.mark.timeout(LONGEST),
+]
 
 CHAIR, SPEAKER, SPEAKERS_NUMBER, SPEAKERS_NAME = "HG001", "HG067", "67", "Hồ Văn Nhấp"
 # A small council: test_whole_sitting.py has the 85, and this runs once for each Python.

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 _forking = multiprocessing.get_context("forkserver")
-_forking.set_forkserver_preload(["tests.hub.warmed"])
+_forking.set_forkserver_preload(["tests.rule_coverage", "tests.hub.warmed"])
 _server = forkserver._forkserver
 
 

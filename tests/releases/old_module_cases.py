@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from office.guests.tables import guests
 from tests.office.guests.test_guests import test_a_list_with_an_office_s_own_headings_is_imported
 from tests.portal.conftest import backoffice, public, street
@@ -12,6 +14,11 @@ __all__ = [
     "street",
     "test_a_list_with_an_office_s_own_headings_is_imported",
 ]
+
+
+@pytest.fixture(scope="module", autouse=True)
+def forked_readers():
+    """Start the reader as the product does: a fork server would first compile the whole copy."""
 
 
 def test_an_office_module_renders_writes_notifies_and_runs_a_job(backoffice):

@@ -18,7 +18,7 @@ from office.roster.queries import bodies_on, roster_on
 from office.session.membership.plans import plan_of_meeting, with_roster
 from tests.hub.served import at
 from tests.office.forms import filled
-from tests.releases.test_opening import FOLDERS, NOW, opened, unpack
+from tests.releases.test_opening import NOW, opened, unpack
 
 PATH = "/office/roster/proposal"
 
@@ -29,7 +29,7 @@ def rows(engine, table):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("release", FOLDERS)
+@pytest.mark.parametrize("release", ["b858770", "80af6fd7"])  # later ones keep a roster
 def test_the_confirmed_roster_gives_the_sessions_own_list(release, tmp_path, bundled):
     data = unpack(release, "demo", tmp_path)
     today = localtime(NOW).date()
