@@ -40,7 +40,7 @@ SEARCHES = (
     "/office/tasks?page=300",
 )
 STARTS = {
-    "VP01": ("/office", *SEARCHES),
+    "VP01": ("/office", "/office/kpi", *SEARCHES),
     "HG017": ("/office",),
     "syt.lam": ("/office", "/office/counts"),
 }

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bench import documents, documents_search, office, rounds
+from bench import documents, documents_made, documents_search, office, rounds
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120), pytest.mark.usefixtures("bundled")]
 
@@ -11,6 +11,9 @@ pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120), pytest.mark.usefix
 def test_every_figure_that_has_a_bar_is_measured(tmp_path, monkeypatch):
     for name, value in {"READERS": 20, "PAGES": 60, "ARCHIVE": 30, "ROUNDS": 5, "WARM": 0}.items():
         monkeypatch.setattr(documents, name, value)
+    few = documents_made.sentences()[:300]  # so that each of them is in so small an archive
+    for module in (documents_made, documents_search):
+        monkeypatch.setattr(module, "sentences", lambda: few)
     monkeypatch.setattr(office, "SCREENS", 90)
     monkeypatch.setattr(documents_search, "ROUNDS", 2)
     monkeypatch.setattr(rounds, "FLOOR_MOST", 1e9)

@@ -51,7 +51,7 @@ def is_free(port: int) -> bool:
 
 def prepare_announced_sitting(hub):
     hub.prepare(None, (CHAIR, OpenSitting(sitting=plan().sittings[0].id)))
-    with papers_in(hub.data) as papers, papers.change() as tx:
+    with papers_in(hub.data, hub.doors.settings.database_url) as papers, papers.change() as tx:
         publish(tx, 0, ())
 
 

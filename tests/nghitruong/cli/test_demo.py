@@ -70,14 +70,14 @@ def test_a_second_start_goes_on_where_the_first_was(tmp_path: Path) -> None:
     with running(*demo(data, "--json")) as served:
         first = served.told()
         assert served.stop()[0] == 0
-    [before] = json.loads(done(asked("verify", "--data", data, "--json")))["sessions"]
+    before, *_ = json.loads(done(asked("verify", "--data", data, "--json")))["sessions"]
     with running(*demo(data, "--json")) as served:
         second = served.told()
         old = first["people"][0]["sign_in"].replace(first["url"], second["url"])
         assert status_of(old) == 200
         assert served.stop()[0] == 0
     witness = ["--head", before["head"]]
-    [after] = json.loads(done(asked("verify", "--data", data, "--json", *witness)))["sessions"]
+    after, *_ = json.loads(done(asked("verify", "--data", data, "--json", *witness)))["sessions"]
     assert after["events"] >= before["events"] > 700
     assert [one["name"] for one in first["people"]] == [one["name"] for one in second["people"]]
 

@@ -33,7 +33,7 @@ from tests.nghitruong.cli.typed import asked, done, stopped
 pytestmark = pytest.mark.slow
 
 HOA = ActingUser("hoa", "127.0.0.1")
-SCAN = Random(1).randbytes(600_000)
+SCAN = Random(1).randbytes(2_000_000)  # larger than a dump of the empty tables
 UNIT = {
     "kind": "commune",
     "name_order": "",

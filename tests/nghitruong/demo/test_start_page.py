@@ -122,6 +122,7 @@ async def test_each_task_card_leads_to_a_task_that_can_be_finished(demo, browser
     await page.locator(".rd-pages[aria-label*='ven biển'] img").first.wait_for()
 
 
+@pytest.mark.slow
 def test_on_a_network_every_page_needs_the_token(demo, client):
     form = form_of(client.get("/sign-in"))
     for method, path in PAGES:

@@ -135,10 +135,10 @@ class Papers:
 
 
 @contextmanager
-def papers_in(data: Path) -> Iterator[Papers]:
+def papers_in(data: Path, database_url: str = "") -> Iterator[Papers]:
     """Open the office in a hub's data folder."""
-    office = open_office(data)
+    office = open_office(data, database_url)
     try:
-        yield Papers(office, Settings(data_dir=data))
+        yield Papers(office, Settings(data_dir=data, database_url=database_url))
     finally:
         office.dispose()

@@ -63,7 +63,8 @@ def test_the_hour_is_the_halls_whatever_zone_the_machine_has(council: Council) -
     hour = int(datetime.fromisoformat(f"{day}T00:30+07:00").timestamp()) * SECOND
     for now, shown in ((hour - 1, False), (hour, True)):
         with portal_on(papers.office, papers.settings, now) as citizen:
-            for path in (SESSION, "/feeds/sittings.ics", "/data/votes.json", "/search?q=ky hop"):
+            assert citizen.get(SESSION).status_code == (200 if shown else 404)
+            for path in ("/feeds/sittings.ics", "/data/votes.json", "/search?q=ky hop"):
                 assert (SESSION in citizen.get(path).text) == shown, path
 
 

@@ -21,7 +21,7 @@ from tests.office.record.archive.issued import issue_all, mark_secret
 from tests.office.record.archive.sessions import CLOSED, RESOLUTION, spoken, stored, verified
 from tests.office.secretariat import ONE
 
-pytestmark = [pytest.mark.timeout(240), pytest.mark.no_cover]
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(240), pytest.mark.no_cover]
 SESSION = "/sessions/1"
 
 

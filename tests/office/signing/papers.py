@@ -1,6 +1,7 @@
 """A short paper, and the ways to submit and sign it."""
 
 from functools import cache
+from itertools import count
 
 from sqlalchemy import Engine
 
@@ -20,6 +21,7 @@ COUNCIL = "Hội đồng nhân dân tỉnh"
 SECRETARY = Signer("secretary", "THƯ KÝ", "Trần Thị Thư", "S1")
 CHAIR = Signer("chair", "CHỦ TỌA", "Nguyễn Văn A1", "A1")
 TEXT = "Chủ tọa tuyên bố bế mạc Kỳ họp thứ 31; biên bản được 79/85 đại biểu biểu quyết thông qua."
+SUBJECTS = count(1000)
 
 
 @cache
@@ -32,7 +34,11 @@ def unsigned(*signers: Signer) -> bytes:
 def submitted(office: Engine, settings: Settings, *signers: Signer, **changes: object) -> int:
     by, now = ActingUser("S1", ""), machine_time()
     pdf = Signing(office, settings, by, now).keep(unsigned(*signers))
-    about = {"subject": f"minutes:{now}", "series": "minutes", "title": "Biên bản Kỳ họp thứ 31"}
+    about = {
+        "subject": f"minutes:{next(SUBJECTS)}",
+        "series": "minutes",
+        "title": "Biên bản Kỳ họp thứ 31",
+    }
     about |= {"place": "Nghệ An", "link": "/office", "session": 1, "head": "9f31c04e" * 8}
     with change(office, by, now) as tx:
         return submit(tx, Submission(**about | changes, pdf=pdf, signers=signers), "S1")

@@ -118,7 +118,7 @@ def test_interrupted_beside_a_hub_and_asked_again_it_ends_with_each_file_once(
     delegate = office.opens(agenda()).visitor("A5", Door.SEAT)
     with started(office.hub.data, folder) as process:
         assert "no state secrets" in process.stderr.readline()
-        assert "Taken in 1 of 3" in process.stderr.readline()
+        assert "Imported 1 of 3" in process.stderr.readline()
         process.send_signal(signal.SIGINT)
         process.communicate(timeout=PATIENCE)
     _, files, _ = imported(office.hub.data, folder, "--review")

@@ -13,6 +13,7 @@ from tests.office.tasks.review.sources import decide, give_all, marks
 pytestmark = pytest.mark.slow
 
 __all__ = ["smtp"]
+PAST_THE_DEADLINE = 60 * 86_400
 CHOICES = pytest.mark.parametrize(
     ("choice", "expected"),
     [
@@ -54,6 +55,7 @@ def test_the_signer_of_a_repeal_is_told_of_the_open_tasks(shop):
 
 @CHOICES
 def test_a_merge_asks_before_it_writes(shop, choice, expected):
+    shop.house.later(PAST_THE_DEADLINE)
     clerk = shop.house.clerk
     path = "/office/petitions/2/compare/1"
     sources.petition(shop)
@@ -70,6 +72,7 @@ def test_a_merge_asks_before_it_writes(shop, choice, expected):
 
 @CHOICES
 def test_a_split_names_the_tasks_in_its_form(shop, choice, expected):
+    shop.house.later(PAST_THE_DEADLINE)
     clerk = shop.house.clerk
     path = "/office/petitions/1/split"
     give_all(shop, sources.petition(shop))
