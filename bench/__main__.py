@@ -35,6 +35,8 @@ BENCHES = {
         "suggestions",
         "memory",
         "tablet",
+        "hall",
+        "pauses",
         "ocr",
         "search_pg",
         "province",
@@ -52,7 +54,9 @@ def main(arguments: list[str]) -> int:
     parser.add_argument("name", choices=BENCHES)
     parser.add_argument("peers", nargs="*", metavar="PEER", help=" ".join(PEERS))
     parser.add_argument("--quick", action="store_true", help="fewer rounds, coarser figures")
-    parser.add_argument("--python", help="for memory: the interpreter of another installation")
+    parser.add_argument(
+        "--python", help="for memory, hall and pauses: the interpreter of another installation"
+    )
     speech = parser.add_argument_group("speech FOLDER", argument_default=argparse.SUPPRESS)
     speech.add_argument("--model", type=Path, help="a data folder with a model, or a model's own")
     speech.add_argument("--half", choices=("held-out", "tuning", "both"), help="default: held-out")

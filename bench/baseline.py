@@ -23,7 +23,7 @@ CHECKOUTS = ROOT / "artefacts" / "baselines"
 INSTALL_SECONDS = 1800
 RUN_SECONDS = 4 * 3600
 # These use only the product's commands and pages, so they can measure a commit that lacks them.
-EXTERNAL = {"memory"}
+EXTERNAL = {"memory", "hall", "pauses"}
 # For these an earlier commit fills its own data, but our crawler finds and times the pages.
 CRAWLED = {"petitions", "tasks"}
 CRAWLER = "bench/pages.py"

@@ -40,6 +40,9 @@ class ScreenConnection(Protocol):
     def pipe(self) -> FrameTransport:
         """Where to write frames. Discards them once the connection is lost."""
 
+    def probe(self) -> None:
+        """Send a ping. The pong updates `last_seen`."""
+
     def disconnect(self, code: int) -> None:
         """Close from the hub's side."""
 

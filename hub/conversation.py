@@ -282,13 +282,17 @@ class Conversation:
             self._send_refusal(command_id, UserError("bad_command"))
 
     def on_pause(self) -> None:
-        """Pause a screen that does not read, and drop it after `SLOW_SECONDS`."""
+        """Pause a screen that does not read, and drop it once it stalls for `SLOW_SECONDS`."""
         self._fanout.pause(self.screen)
         loop = asyncio.get_running_loop()
         self._cancel_slow_timer()
-        self._slow_timer = loop.call_later(SLOW_SECONDS, self._on_slow_timeout)
+        buffered = self.connection.buffered_bytes()
+        self._slow_timer = loop.call_later(SLOW_SECONDS, self._on_slow_timeout, buffered)
 
-    def _on_slow_timeout(self) -> None:
+    def _on_slow_timeout(self, buffered_before: int) -> None:
+        if self.connection.buffered_bytes() < buffered_before:  # its line is only slow
+            self.on_pause()
+            return
         self._record_disconnect("slow")
         self.connection.abort()
 
@@ -314,6 +318,7 @@ class Conversation:
 
 async def serve_socket(websocket: WebSocket, conversation: Conversation, build: str) -> None:
     """Serve an accepted socket until it closes. Valid text frames bypass this loop."""
+    conversation.screen.compresses = websocket.query_params.get("compress") == "deflate"
     conversation.begin(build)
     try:
         while (await websocket.receive())["type"] != "websocket.disconnect":

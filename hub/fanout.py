@@ -12,6 +12,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from hub import wire
+from hub.compression import compressed_snapshot
 from hub.meeting import views
 from hub.meeting.merge import diff
 from hub.meeting.own_views import own_part
@@ -66,6 +67,7 @@ class Fanout:
 
     def register(self, screen: Screen) -> None:
         """Add a screen and send it a snapshot of the committed state, without yielding."""
+        self._flush()  # to the others: this screen must get no patch before its snapshot
         screen.connection.on_lost = partial(self.unregister, screen)
         self._screens[screen.key] = screen
         self._group_of(screen).screens[screen.key] = screen
@@ -115,11 +117,13 @@ class Fanout:
         screen.missed = False
         group = self._group_of(screen)
         group.invalidate()
-        parts = group.texts()
-        screen.own = parts[OWN_PART] = self._own_part(screen)
-        screen.own_number = self._meeting.number
-        text = wire.encode_snapshot(self._meeting.number, parts)
-        screen.connection.pipe.write(wire.frame(text))
+        screen.own = self._own_part(screen)
+        screen.own_number = number = self._meeting.number
+        if screen.compresses:
+            screen.write_each(compressed_snapshot(number, group.texts(), screen.own))
+        else:
+            text = wire.encode_snapshot(number, {**group.texts(), OWN_PART: screen.own})
+            screen.connection.pipe.write(wire.frame(text))
 
     def publish(self, meeting: Meeting, events: Sequence[Event], committed_at: float = 0.0) -> None:
         """Send the changes caused by `events`. Paced events wait for the next update."""

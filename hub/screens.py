@@ -15,7 +15,7 @@ from hub.meeting.merge import diff
 from hub.meeting.own_views import EMPTY_PART
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Hashable
+    from collections.abc import Callable, Hashable, Iterable
 
     from msgspec import Raw
 
@@ -32,6 +32,7 @@ class Screen:
         "address",
         "at_hub",
         "close_reason",
+        "compresses",
         "connection",
         "current_viewer",
         "dismiss",
@@ -71,10 +72,16 @@ class Screen:
         self.own_number = 0
         self.live = True  # False while paused; only the fan-out changes it
         self.missed = False  # an update was skipped while paused
+        self.compresses = False  # it asked for compressed snapshots
         self.address = ""
         self.at_hub = False  # on the hub's own machine
         self.health: wire.Signal | None = None  # its latest health report
         self.close_reason = ""  # why the hub closed it
+
+    def write_each(self, frames: Iterable[bytes]) -> None:
+        """One write each, because TLS delivers nothing of a write's record until all has come."""
+        for frame in frames:
+            self.connection.pipe.write(frame)
 
 
 class ScreenSet:

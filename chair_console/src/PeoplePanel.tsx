@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
+import { fetchPatiently } from "../../hub/client/patience.ts";
 import { find, sorted } from "../../hub/client/names.ts";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
@@ -93,7 +94,7 @@ function PersonRow({ desk, f, person }: { desk: Desk; f: Facts; person: PersonSh
 /** Whose card has these digits, or who has this number; only the doors know. */
 async function whose(digits: string): Promise<string | undefined> {
   try {
-    const answer = await fetch("/card", { method: "POST", body: new URLSearchParams({ digits }) });
+    const answer = await fetchPatiently("/card", { method: "POST", body: new URLSearchParams({ digits }) });
     return answer.ok ? ((await answer.json()) as { person?: string }).person : undefined;
   } catch {
     return undefined;

@@ -23,6 +23,7 @@ import { itemOf } from "../../hub/client/series.ts";
 import { matterOf } from "../../hub/client/matter.ts";
 import { type Facts, delegatesOf, isHere, nameOf, numberOf } from "./facts.ts";
 import { Interrupted } from "./Interrupted.tsx";
+import { cutOff } from "./lists.ts";
 import { fillsMiddle, takesFigures, whoSees } from "./middle.ts";
 import { OwnBallot } from "./OwnBallot.tsx";
 import { QuorumLost } from "./QuorumLost.tsx";
@@ -134,13 +135,17 @@ function Open(props: VoteProps): JSX.Element {
   const { desk, vote } = props;
   if (byPeople(vote)) return <Counted {...props}><p class="sub">{say(`desk.counting_${vote.form === "hands" ? "hands" : "paper"}`)}</p></Counted>;
   const live = vote.form === "named" && vote.visibility === "live" && vote.tally !== undefined;
+  const away = cutOff(props.f).length;
   return (
     <div class="now">
       <Clock {...props} />
       <div>
         <div class={live ? "pressed small" : "pressed"}>
           <div class="fg"><b>{vote.pressed}</b><b class="of">/{issuedIn(vote)}</b></div>
-          <div class="sub">{say(vote.verifiable ? "desk.box.holders_of_ballots" : "desk.delegates_present", { count: issuedIn(vote) })}<br /><b>{say(vote.form === "secret" ? "desk.have_cast" : "desk.have_pressed", { count: vote.pressed })}</b></div>
+          <div class="sub">
+            {say(vote.verifiable ? "desk.box.holders_of_ballots" : "desk.delegates_present", { count: issuedIn(vote) })}<br /><b>{say(vote.form === "secret" ? "desk.have_cast" : "desk.have_pressed", { count: vote.pressed })}</b>
+            {away > 0 && <div class="loss" role="alert">{say("desk.cut_off_count", { count: away })}</div>}
+          </div>
           {live && <Extend desk={desk} vote={vote} />}
         </div>
         {live && vote.tally

@@ -1,6 +1,7 @@
 /** Who stands at this desk to enter figures, and what they have typed; whoever is signed in stays so. */
 
 import { signal } from "@preact/signals";
+import { fetchPatiently } from "../../hub/client/patience.ts";
 import { newId } from "../../hub/client/ids.ts";
 import type { VotePart } from "../../hub/client/protocol.ts";
 import type { Typed } from "./counting.ts";
@@ -45,20 +46,14 @@ export function countsPage(): string {
 
 export interface Refusal { readonly reason: string; readonly text: string }
 
-const PATIENCE_MS = 20_000;
-
 async function post<Answer extends object>(vote: VotePart, what: string, fields: Typed): Promise<Answer | Refusal> {
   const place = `${countsPage()}/${vote.id}`;
-  const waiting = new AbortController();
-  const timer = setTimeout(() => waiting.abort(), PATIENCE_MS);
   try {
-    const { token } = await (await fetch(`${place}/counter`, { signal: waiting.signal })).json() as { token: string };
+    const { token } = await (await fetchPatiently(`${place}/counter`)).json() as { token: string };
     const body = new URLSearchParams({ ...fields, token });
-    return await (await fetch(`${place}/${what}`, { method: "POST", body, signal: waiting.signal })).json() as Answer | Refusal;
+    return await (await fetchPatiently(`${place}/${what}`, { method: "POST", body })).json() as Answer | Refusal;
   } catch {
     return { reason: "unanswered", text: say("desk.unanswered") };
-  } finally {
-    clearTimeout(timer);
   }
 }
 

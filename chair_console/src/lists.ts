@@ -149,12 +149,23 @@ function handsMissing(f: Facts, { afar, hands, stage }: VotePart): Group[] {
   return groups.filter((group) => group.rows.length > 0);
 }
 
+/** Who is present and cut off from an open vote, less those known to have voted. */
+export function cutOff(f: Facts): readonly string[] {
+  const { vote } = f;
+  if (vote?.stage !== "open" || !AT_DEVICES.has(vote.form)) return [];
+  const roll = vote.roll ?? delegatesOf(f).map(({ id }) => id);
+  return roll.filter((person) => person in f.lost && isHere(f, person) && vote.voted?.[person] === undefined);
+}
+
 function open(f: Facts): List {
   const { vote } = f;
   if (vote?.halt?.missing) return { groups: [departed(f), ...corrections(f)] };
   if (vote?.form === "paper") return counting(f, vote);
   if (vote?.form === "hands") return { groups: [...handsMissing(f, vote), absent(f)] };
-  if (vote?.voted === undefined || vote.roll === undefined) return { groups: [...corrections(f), absent(f)], foot: ["desk.secret_note"] };
+  if (vote?.voted === undefined || vote.roll === undefined) {
+    const away = waitingFor(f, cutOff(f), ["desk.cut_off"], ["desk.ballot_open"]);
+    return { groups: [...corrections(f), ...filled([away]), absent(f)], foot: ["desk.secret_note"] };
+  }
   const { voted } = vote;
   const not = vote.roll.filter((person) => voted[person] === undefined && !boxOf(f.box, vote)?.unissued.includes(person));
   const running = vote.stage === "open";

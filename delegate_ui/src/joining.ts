@@ -5,7 +5,7 @@ import type { Live } from "../../hub/client/live.ts";
 import { Devices } from "../../hub/client/media/devices.ts";
 import { type Receiver, createReceiver } from "../../hub/client/media/receiver.ts";
 import { type Sender, createSender } from "../../hub/client/media/sender.ts";
-import { type Sparing, createSparing } from "../../hub/client/media/sparing.ts";
+import { type Sparing, ballotHeldUp, createSparing } from "../../hub/client/media/sparing.ts";
 import type { Capture } from "../../hub/client/protocol.ts";
 import { passing } from "../../hub/client/storage.ts";
 import { OwnMicrophone, operates } from "./own-microphone.ts";
@@ -73,7 +73,7 @@ export class Joining {
     this.receiver = createReceiver(live.media);
     // A remote room's own devices send for the room; what somebody is comes with the first snapshot.
     this.sender = createSender(live.media, () => operates(live));
-    this.sparing = createSparing(this.sender, this.receiver);
+    this.sparing = createSparing(this.sender, this.receiver, ballotHeldUp(live));
     this.own = new OwnMicrophone(live, computed(() => (this.place.value === "returning" ? undefined : this.sends.value)));
     this.ready = this.own.ready;
     effect(() => { if (operates(live) && this.devices.sound.peek() === "person") this.devices.serveRoom("room"); });

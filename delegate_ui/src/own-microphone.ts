@@ -1,6 +1,7 @@
 /** When the voice leaves this machine. A home is private: the chair's call only lets its owner open the microphone. */
 
 import { type ReadonlySignal, computed, effect, signal, untracked } from "@preact/signals";
+import { patience } from "../../hub/client/patience.ts";
 import type { Live } from "../../hub/client/live.ts";
 import { PATIENCE_MS } from "../../hub/client/media/wire.ts";
 import { passing } from "../../hub/client/storage.ts";
@@ -65,7 +66,7 @@ export class OwnMicrophone {
     if (!isCall(turn)) return "closed";
     const kept = (["open", "muted"] as const).find((one) => passing.get(KEPT) === `${one} ${turn}`);
     if (kept !== undefined || room) return kept ?? "open";
-    if (turn === ASIDE && (this.turn === ASKING || performance.now() - this.askedAt < PATIENCE_MS)) return "open";
+    if (turn === ASIDE && (this.turn === ASKING || performance.now() - this.askedAt < patience(PATIENCE_MS))) return "open";
     // Whoever is heard already is not interrupted by getting the floor.
     return this.position.peek() === "open" && (this.turn === ASIDE || turn === ASIDE) ? "open" : "closed";
   }

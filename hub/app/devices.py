@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 GRACE = 3 * SECOND  # allows for a page reload
 FORGET_AFTER = 3600 * SECOND
-QUIET = 30 * SECOND  # the hub pings every twenty seconds, and a screen every ten
+QUIET = 30 * SECOND  # the hub pings every twenty seconds, and a screen every twelve
 WEAK_PERCENT = 20
 FAR_MS = 300
 EMPTY_SIGNAL = Signal()

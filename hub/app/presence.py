@@ -25,6 +25,7 @@ if TYPE_CHECKING:
 UPDATE_SECONDS = 0.5
 PUBLISH_SECONDS = 2.0
 EXPIRY_SECONDS = 5.0
+ANSWER_SECONDS = 3.0  # for a ping, beyond the round trip that the tablet has reported
 MONITORING_VIEWERS = frozenset({ViewerKind.DESK, ViewerKind.CLERK, ViewerKind.TECHNICIAN})
 
 Screens = dict[str, ScreenShape]
@@ -51,12 +52,37 @@ class Presence:
         self._others: dict[str, PresenceReport] = {}
         self._lost: dict[str, int] = {}
         self._changed = False
+        self._pinged: dict[str, tuple[float, int]] = {}  # when, by the loop's and the hub's clock
+        self._silent: dict[str, int] = {}  # screens that owe a pong, and since when
 
     async def run(self) -> None:
         """Publish changes to screens and other hubs until cancelled."""
         while True:
             await asyncio.sleep(UPDATE_SECONDS)
+            self._find_silent()
             self._publish_changes(time.monotonic())
+
+    def ping_tablets(self, now: int) -> None:
+        """A tablet that leaves the Wi-Fi closes no socket. Only a ping without a pong shows it."""
+        sent = asyncio.get_running_loop().time()
+        for screen in self._fanout.screens:
+            if screen.kind == "tablet" and screen.key not in self._pinged:
+                self._pinged[screen.key] = sent, now
+                screen.connection.probe()
+
+    def _find_silent(self) -> None:
+        now = asyncio.get_running_loop().time()
+        pinged, self._pinged, silent = self._pinged, {}, {}
+        for screen in self._fanout.screens if pinged else ():
+            sent, since = pinged.get(screen.key, (0.0, 0))
+            if screen.connection.last_seen >= sent:
+                continue
+            self._pinged[screen.key] = sent, since
+            trip_ms = (screen.health and screen.health.trip) or 0
+            if now - sent > ANSWER_SECONDS + trip_ms / 1000:
+                silent[screen.key] = since
+        self._changed = self._changed or silent != self._silent
+        self._silent = silent
 
     def frame(self) -> bytes:
         """Encode the presence frame."""
@@ -65,6 +91,10 @@ class Presence:
             screens |= report.screens
         connected = {screen.person for screen in self._fanout.screens if screen.kind == "tablet"}
         lost = {person: since for person, since in self._lost.items() if person not in connected}
+        silent = {it.person: it.since for it in screens.values() if it.link == "lost"}
+        screens = {key: it for key, it in screens.items() if it.link != "lost"}
+        answering = {it.person for it in screens.values() if it.kind == "tablet"}
+        lost |= {person: since for person, since in silent.items() if person not in answering}
         return wire.frame(wire.encode(wire.Presence(screens=screens, lost=lost)))
 
     def set_lost(self, lost: dict[str, int]) -> None:
@@ -107,7 +137,10 @@ class Presence:
         return bool(silent)
 
     def _local_screens(self) -> Screens:
-        return {screen.key: _shape(screen) for screen in self._fanout.screens}
+        return {
+            screen.key: _shape(screen, self._silent.get(screen.key))
+            for screen in self._fanout.screens
+        }
 
 
 def decode_presence(body: bytes) -> tuple[int, Screens]:
@@ -115,7 +148,9 @@ def decode_presence(body: bytes) -> tuple[int, Screens]:
     return _decode(body)
 
 
-def _shape(screen: Screen) -> ScreenShape:
+def _shape(screen: Screen, silent_since: int | None) -> ScreenShape:
+    if silent_since is not None:
+        return ScreenShape(person=screen.person, kind=screen.kind, link="lost", since=silent_since)
     return ScreenShape(
         person=screen.person,
         kind=screen.kind,

@@ -1,6 +1,7 @@
 /** What this screen asks of the meeting, and what became of it: recorded, refused, or nobody knows. */
 
 import { type ReadonlySignal, signal } from "@preact/signals";
+import { patience } from "./patience.ts";
 import { newId } from "./ids.ts";
 import type { Ask, Command, Recorded, Refusal, RefusalReason } from "./protocol.ts";
 
@@ -49,7 +50,7 @@ export function createAsks(send: (frame: Ask) => boolean, fresh: (command: Comma
       const frame: Ask = { say: "ask", id, command };
       if (!fresh(command) || !send(frame)) return Promise.resolve(STALE);
       return new Promise((resolve) => {
-        const timer = setTimeout(() => settle(frame.id, { is: "unknown" }), patienceMs);
+        const timer = setTimeout(() => settle(frame.id, { is: "unknown" }), patience(patienceMs));
         waiting.set(frame.id, { frame, settle: resolve, timer });
         pending.value = waiting.size;
       });

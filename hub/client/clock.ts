@@ -14,6 +14,9 @@ const DRIFT = 100e-6;
 /** Corrections backwards up to here are waited out; more means the hub's clock itself was set. */
 const WAIT_OUT_MS = 1000;
 const TICK_MS = 200;
+const RESTING_TICK_MS = 1000;
+/** A timer may fire a little early, and would then be set again for the rest. */
+const PAST_TICK_MS = 2;
 /** Samples that miss each other by no more than this still agree. */
 const SLACK_MS = 5;
 /** No word is on its way for longer: the line would have been given up. */
@@ -58,7 +61,7 @@ export function onwards(last: number, next: number): number {
 }
 
 export interface Clock {
-  /** The hub's time, in microseconds, ticking five times a second. */
+  /** The hub's time, in microseconds, ticking five times a second, or once while the screen rests. */
   readonly now: ReadonlySignal<number>;
   /** The hub's time just now, in microseconds. */
   hubNow(): number;
@@ -70,7 +73,7 @@ export interface Clock {
   stop(): void;
 }
 
-export function createClock(screen: () => number = () => performance.now()): Clock {
+export function createClock(screen: () => number = () => performance.now(), rests = (): boolean => false): Clock {
   let held: Sample | undefined;
   // Until the hub has said a word the device's clock is better than nothing.
   let offset = Date.now() - screen();
@@ -93,7 +96,8 @@ export function createClock(screen: () => number = () => performance.now()): Clo
   // On the hub's own fifths of a second: screens side by side change their figures together.
   const tick = (): void => {
     now.value = hubNow();
-    timer = setTimeout(tick, TICK_MS - (hubMs() % TICK_MS));
+    const step = rests() ? RESTING_TICK_MS : TICK_MS;
+    timer = setTimeout(tick, step - (hubMs() % step) + PAST_TICK_MS);
   };
   tick();
   return {

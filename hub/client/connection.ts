@@ -1,7 +1,9 @@
 /** The socket of this screen: opens it, listens for silence, and opens it again when it is gone. */
 
 import { type ReadonlySignal, signal } from "@preact/signals";
-import { type Link, endOf, levelOf, pause } from "./link.ts";
+import { createDecoder, encodeFrame } from "./frames.ts";
+import { LATE_MS, type Link, STALE_MS, endOf, levelOf, pause } from "./link.ts";
+import { fetchPatiently, noteTrip, patience } from "./patience.ts";
 import type { Beat, FromHub, FromScreen } from "./protocol.ts";
 
 export interface Wiring {
@@ -21,8 +23,13 @@ const LOOK_MS = 250;
 const SLEPT_MS = 1500;
 /** Long enough for a lost SYN to be sent twice again, short enough to be back in three seconds. */
 const OPENING_MS = 4000;
-const PROBE_MS = 2000;
-/** A hub that is there answers within this, even from afar. */
+/** TCP, TLS and the request. */
+const OPENING_TRIPS = 3;
+/** TCP repeats a lost SYN ever more rarely, so fresh probes are sent beside the one that may only be slow. */
+const PROBE_EVERY_MS = 2500;
+const PROBE_MS = 5000;
+/** After a silence, so many sockets are opened without a probe: a hall's probes cost as much as its snapshots. */
+const DIRECT_ATTEMPTS = 3;
 const PROVING_MS = 700;
 
 export class Connection {
@@ -34,42 +41,46 @@ export class Connection {
   private socket: WebSocket | undefined;
   private heardMs = performance.now();
   private heardAt: number | undefined;
-  private lookedMs = performance.now();
+  private directAttempts = 0;
+  private probing: AbortController | undefined;
   private gone: string | undefined;
   private retry: ReturnType<typeof setTimeout> | undefined;
   private opening: ReturnType<typeof setTimeout> | undefined;
   private proving: ReturnType<typeof setTimeout> | undefined;
-  private readonly watch: ReturnType<typeof setInterval>;
+  private watch: ReturnType<typeof setTimeout> | undefined;
 
   constructor(wiring: Wiring) {
     this.wiring = wiring;
     this.link = this.state;
-    this.watch = setInterval(() => this.look(), LOOK_MS);
+    this.lookIn(LOOK_MS);
+    noteTrip(pageTrip());
     addEventListener("online", this.prove);
     network()?.addEventListener("change", this.prove);
-    document.addEventListener("visibilitychange", this.hurry);
+    document.addEventListener("visibilitychange", this.prove);
     this.connect();
   }
 
   /** Sends a frame if there is a socket to send it through. */
   send(frame: FromScreen): boolean {
     if (this.socket?.readyState !== WebSocket.OPEN) return false;
-    this.socket.send(JSON.stringify(frame));
+    this.socket.send(encodeFrame(frame));
     return true;
   }
 
   /** Everything is shown: from now on the link counts as open. */
   opened(): void {
     clearTimeout(this.opening);
+    this.directAttempts = 0;
     this.set({ open: true, attempt: 0 });
   }
 
   stop(): void {
-    clearInterval(this.watch);
+    clearTimeout(this.watch);
+    this.probing?.abort();
     clearTimeout(this.retry);
     removeEventListener("online", this.prove);
     network()?.removeEventListener("change", this.prove);
-    document.removeEventListener("visibilitychange", this.hurry);
+    document.removeEventListener("visibilitychange", this.prove);
     this.leave();
   }
 
@@ -77,8 +88,22 @@ export class Connection {
     this.gone = undefined;
     const socket = new WebSocket(this.wiring.url);
     this.socket = socket;
-    this.opening = setTimeout(() => this.abandon(socket), OPENING_MS);
-    socket.onmessage = ({ data }) => this.hear(data);
+    const began = performance.now();
+    const decode = createDecoder();
+    this.awaitProgress(socket);
+    socket.binaryType = "arraybuffer";
+    socket.onopen = () => {
+      noteTrip((performance.now() - began) / OPENING_TRIPS);
+      this.awaitProgress(socket);
+    };
+    socket.onmessage = ({ data }) => {
+      this.heardMs = performance.now();
+      this.lookIn(LATE_MS);
+      const frame = decode(data);
+      const isProgress = frame === undefined || frame.say === "welcome"; // beats bring no snapshot nearer
+      if (isProgress && !this.state.value.open) this.awaitProgress(socket);
+      if (frame !== undefined) this.hear(frame);
+    };
     socket.onclose = ({ code, reason }) => {
       if (reason !== "session_deleted" || this.wiring.deleted === undefined) return this.closed(socket, code);
       this.stop();
@@ -86,10 +111,19 @@ export class Connection {
     };
   }
 
-  private hear(text: unknown): void {
-    this.heardMs = performance.now();
+  /** An attempt is given up only when it stalls, and one after a probe is then given longer. */
+  private awaitProgress(socket: WebSocket): void {
+    const ms = patience(OPENING_MS);
+    clearTimeout(this.opening);
+    this.opening = setTimeout(() => {
+      if (this.directAttempts === 0) noteTrip(ms / OPENING_TRIPS);
+      this.abandon(socket);
+    }, ms);
+  }
+
+  private hear(frame: FromHub): void {
     if (!this.state.value.unreachable) this.heardAt = this.wiring.hubNow();
-    const frame = JSON.parse(String(text)) as FromHub;
+    if (frame.say === "pong") noteTrip(this.heardMs - frame.sent);
     if (frame.say === "gone") this.gone = frame.reason;
     this.wiring.heard(frame);
     if (frame.say === "beat") this.beat(frame);
@@ -114,6 +148,7 @@ export class Connection {
     const socket = this.socket;
     this.socket = undefined;
     if (socket === undefined) return;
+    socket.onopen = null;
     socket.onmessage = null;
     socket.onclose = null;
     socket.close();
@@ -125,6 +160,7 @@ export class Connection {
     this.socket = undefined;
     const ended = endOf(this.gone, code);
     this.set({ open: false, ended, heardAt: this.heardAt });
+    this.lookIn(LOOK_MS);
     this.wiring.lost();
     if (ended === undefined) this.wait(this.gone === "busy");
   }
@@ -142,7 +178,14 @@ export class Connection {
    */
   private async tryAgain(): Promise<void> {
     this.retry = undefined;
-    const ready = await isReady(this.wiring.healthUrl);
+    if (this.directAttempts > 0) {
+      this.directAttempts -= 1;
+      return this.connect();
+    }
+    this.probing = new AbortController();
+    const { signal } = this.probing;
+    const ready = await isReady(this.wiring.healthUrl, signal);
+    if (signal.aborted) return;
     if (this.socket !== undefined || this.retry !== undefined || this.state.value.ended !== undefined) return;
     if (ready) this.connect();
     else this.wait(false);
@@ -165,7 +208,7 @@ export class Connection {
     this.proving = setTimeout(() => {
       this.proving = undefined;
       if (this.socket === socket && this.heardMs < asked) this.replace(socket);
-    }, PROVING_MS);
+    }, patience(PROVING_MS));
   };
 
   /** Opens a new socket at once: asking over HTTP first could be asking through a connection that is as dead. */
@@ -176,18 +219,27 @@ export class Connection {
     this.connect();
   }
 
-  private look(): void {
+  /** Every message puts the next look off, so a good link wakes no timer. */
+  private lookIn(ms: number): void {
+    const due = performance.now() + ms;
+    clearTimeout(this.watch);
+    this.watch = setTimeout(() => this.look(due), ms);
+  }
+
+  private look(due: number): void {
     const now = performance.now();
-    const slept = now - this.lookedMs > SLEPT_MS;
-    this.lookedMs = now;
-    if (slept) return this.prove();
+    this.lookIn(LOOK_MS);
+    if (now - due > SLEPT_MS) return this.prove();
     const silenceMs = now - this.heardMs;
     const level = levelOf(silenceMs);
     // Told only while something is wrong: what goes well redraws nothing.
     if (level === "live" && this.state.value.open) this.set({ level, silence: 0 });
     else this.set({ level, silence: Math.floor(silenceMs / 1000), heardAt: this.heardAt });
     // Half-open: the socket looks well, but nobody has spoken through it for too long.
-    if (this.state.value.open && this.state.value.level === "stale" && this.socket) this.abandon(this.socket);
+    if (this.state.value.open && silenceMs >= patience(STALE_MS) && this.socket) {
+      this.directAttempts = DIRECT_ATTEMPTS;
+      this.abandon(this.socket);
+    }
   }
 
   private set(change: Partial<Link>): void {
@@ -204,16 +256,33 @@ function network(): EventTarget | undefined {
   return (navigator as { readonly connection?: EventTarget }).connection;
 }
 
+/** How long the hub took to answer for this page: all that is known of the line before the first socket. */
+function pageTrip(): number {
+  const [page] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
+  return page === undefined ? 0 : Math.max(0, page.responseStart - page.requestStart);
+}
+
 /** Whether the hub answers; a page that is loaded anew asks first, so that no error page takes its place. */
-export async function isReady(url: string): Promise<boolean> {
-  const patience = new AbortController();
-  const timer = setTimeout(() => patience.abort(), PROBE_MS);
-  try {
-    const answer = await fetch(url, { cache: "no-store", signal: patience.signal });
-    return answer.ok;
-  } catch {
-    return false;
-  } finally {
-    clearTimeout(timer);
-  }
+export async function isReady(url: string, stop?: AbortSignal): Promise<boolean> {
+  const done = new AbortController();
+  stop?.addEventListener("abort", () => done.abort());
+  const probe = async (signal: AbortSignal): Promise<boolean> => {
+    const began = performance.now();
+    const { ok } = await fetchPatiently(url, { cache: "no-store", signal });
+    // Only upwards: a quick answer must not undo what a stalled socket has shown.
+    noteTrip(Math.max(patience(0, 1), (performance.now() - began) / OPENING_TRIPS));
+    return ok;
+  };
+  let timer: ReturnType<typeof setInterval> | undefined;
+  const ready = await new Promise<boolean>((resolve) => {
+    probe(done.signal).then(resolve, () => resolve(false));
+    timer = setInterval(() => {
+      const brief = new AbortController();
+      setTimeout(() => brief.abort(), PROBE_MS);
+      probe(brief.signal).then(resolve, () => undefined);
+    }, PROBE_EVERY_MS);
+  });
+  clearInterval(timer);
+  done.abort();
+  return ready;
 }

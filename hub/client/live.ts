@@ -63,10 +63,9 @@ export interface Live {
 }
 
 const PINGS_MS = [0, 150, 400, 1000];
-const PING_EVERY_MS = 10_000;
 /** How this screen fares is told a little less often than the hub takes it. */
 const SIGNAL_FIRST_MS = 1200;
-const SIGNAL_EVERY_MS = 12_000;
+const REPORT_EVERY_MS = 12_000;
 const LONGEST_TRIP_MS = 60_000;
 
 /** What the page says of itself: which session it belongs to, which screen it is, and its build. */
@@ -90,15 +89,17 @@ export function addressOf(options: Options, page: { readonly protocol: string; r
 }
 
 export function startLive(options: Options = pageOptions()): Live {
-  const clock = past === undefined ? createClock() : standingClock();
   const store = createStore();
+  // A tablet runs on its battery, and shows fractions of a second only of its own time.
+  const rests = (): boolean => options.screen === "tablet" && store.parts.vote.peek()?.stage !== "open" && !store.parts.own.peek()?.speaking;
+  const clock = past === undefined ? createClock(undefined, rests) : standingClock();
   const welcome = signal<Welcome | undefined>(undefined);
   const served = signal<string | undefined>(undefined);
   let refreshing = false;
   let pings: ReturnType<typeof setTimeout>[] = [];
 
   const connection = new (past === undefined ? Connection : PastConnection)({
-    url: addressOf(options, location),
+    url: `${addressOf(options, location)}&compress=deflate`,
     healthUrl: "/healthz",
     hubNow: clock.hubNow,
     heard: (frame) => heard(frame),
@@ -134,9 +135,8 @@ export function startLive(options: Options = pageOptions()): Live {
     stopPings();
     pings = [
       ...PINGS_MS.map((ms) => setTimeout(ping, ms)),
-      setInterval(ping, PING_EVERY_MS),
       setTimeout(signalHealth, SIGNAL_FIRST_MS),
-      setInterval(signalHealth, SIGNAL_EVERY_MS),
+      setInterval(() => { ping(); signalHealth(); }, REPORT_EVERY_MS),
     ];
   };
 

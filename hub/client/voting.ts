@@ -59,10 +59,21 @@ export function createVoting(
   let room = "hall";
   let kept: string | undefined;
   const ballot = signal(shown(state));
+  let timer: ReturnType<typeof setInterval> | undefined;
+  /** Time matters only while a press or a view waits. */
+  const tickWhileWaiting = (): void => {
+    if (unsettled(state) || state.held !== undefined) {
+      timer ??= setInterval(() => happens({ is: "tick" }), TICK_MS);
+    } else {
+      clearInterval(timer);
+      timer = undefined;
+    }
+  };
   const happens = (happening: Happening): void => {
     const [next, sending] = step(state, happening, clock());
     if (next === state) return;
     state = next;
+    tickWhileWaiting();
     // Before it is sent: if the page is gone the next moment, the next page knows of it.
     if (toKeep(state) !== kept) memory.set(key, (kept = toKeep(state)));
     const now = shown(state);
@@ -71,7 +82,6 @@ export function createVoting(
       happens({ is: "lost" });
     }
   };
-  const timer = setInterval(() => happens({ is: "tick" }), TICK_MS);
   return {
     ballot,
     press: (choice) => happens({ is: "press", choice, id: newId() }),

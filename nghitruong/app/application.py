@@ -55,6 +55,7 @@ from nghitruong.app.signed_results import refuse_signed
 from nghitruong.app.snapshot_saver import SnapshotSaver
 from nghitruong.app.storage import open_storage
 from nghitruong.app.store_health import StoreHealth
+from nghitruong.app.vote_priority import VotePriority
 from nghitruong.app.vote_texts import VoteTextMonitor
 from nghitruong.app.worker_process import WorkerProcess
 from office.kit.council.store import last_profile
@@ -117,6 +118,7 @@ class Application:
         # Clear until a server has imported the office: two threads that import can deadlock.
         self.office_importable = asyncio.Event()
         self.office_importable.set()
+        self.vote_priority = VotePriority()
         self.snapshots: SnapshotSaver | None = None
         if not self.record.shared:
             store = SnapshotStore(settings.data_dir, self.engine, self.doors.key)
@@ -359,7 +361,7 @@ class Application:
         else:
             processor.load(self.snapshots.load(number) if self.snapshots else EMPTY_CHECKPOINT)
         processor.on_commit(partial(self._on_events, number))
-        live = LiveMeeting(processor, self.bus, self.box)
+        live = LiveMeeting(processor, self.bus, self.box, self.vote_priority)
         processor.on_unblock(partial(self.copies.unblock, live.copying))
         return live
 

@@ -59,7 +59,7 @@ class ASGIApplication:
             await self.pages_loaded()
         else:
             self._screen_requests += 1
-        await self._starlette(scope, receive, send)
+        await self._app.vote_priority.serve(self._starlette, scope, receive, send)
 
     async def pages_loaded(self) -> None:
         """Load the pages, or wait for the load in progress."""

@@ -32,18 +32,24 @@ if TYPE_CHECKING:
     from hub.meeting.base import Command, Event
     from hub.meeting.deadlines import Due
     from hub.meeting.state.meeting import Meeting
+    from hub.meeting.state.vote_state import Vote
     from hub.processor import MeetingProcessor
+    from nghitruong.app.vote_priority import VotePriority
 
 BEAT_SECONDS = 2.0
 LEFT_OPEN = 60 * SECOND  # a running hub would have closed the vote by then
+AT_HAND = (VoteStage.PREPARED, VoteStage.OPEN)
 DESERTED_SECONDS = 15 * 60
 
 
 class LiveMeeting:
     """A meeting that is being served; `run` is owned by the application."""
 
-    def __init__(self, processor: MeetingProcessor, bus: Bus, box: SecretBox) -> None:
+    def __init__(
+        self, processor: MeetingProcessor, bus: Bus, box: SecretBox, priority: VotePriority
+    ) -> None:
         self.processor = processor
+        self._priority = priority
         self.fanout = Fanout(processor.meeting, processor.metrics, processor.is_committing)
         self.presence = Presence(processor.number, self.fanout, bus)
         self.following = PointerRelay(processor, bus)
@@ -101,6 +107,7 @@ class LiveMeeting:
                 tasks.create_task(self.hybrid.hearing.run(), name="hearing")
 
     def _on_committed(self, meeting: Meeting, events: Sequence[Event]) -> None:
+        self._priority.set_voting(self.processor.number, self._is_voting())
         self.captions.on_commit(meeting)
         self._disconnect_outdated(meeting)
         self.fanout.publish(meeting, events, self.processor.ready_at)
@@ -192,11 +199,28 @@ class LiveMeeting:
             await asyncio.sleep(BEAT_SECONDS)
 
     async def _run_heartbeat(self) -> None:
-        while True:
-            self.send_heartbeat()
-            if self.hybrid is not None:
-                self.hybrid.lobby.publish()
-            await asyncio.sleep(BEAT_SECONDS)
+        try:
+            while True:
+                self.send_heartbeat()
+                self._priority.set_voting(self.processor.number, self._is_voting())
+                if any(vote.stage in AT_HAND for vote in self._current_votes()):
+                    self.presence.ping_tablets(self.processor.clock.now())
+                if self.hybrid is not None:
+                    self.hybrid.lobby.publish()
+                await asyncio.sleep(BEAT_SECONDS)
+        finally:
+            self._priority.set_voting(self.processor.number, False)
+
+    def _current_votes(self) -> list[Vote]:
+        meeting = self.processor.meeting
+        return [meeting.votes[room.vote] for room in meeting.rooms.values() if room.vote]
+
+    def _is_voting(self) -> bool:
+        """Whether a vote's clock runs. One on paper, or interrupted, may stay open for days."""
+        return any(
+            vote.stage is VoteStage.OPEN and vote.closes_at and vote.interrupted_at is None
+            for vote in self._current_votes()
+        )
 
     def send_heartbeat(self) -> None:
         """Send every screen the time, and whether commands can be recorded."""

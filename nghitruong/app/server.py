@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import gc
 import logging
 import os
 import sys
@@ -86,6 +87,7 @@ class Server(uvicorn.Server):
         if self.started:
             if self.load_pages:
                 await self.load_pages()
+                gc.freeze()  # the office's modules stay, so no collection need visit them
             monitor = self._reachable.run(self.config.ssl, self._moved)
             self._tasks = [asyncio.create_task(monitor, name="reachable")]
             self._tasks += [asyncio.create_task(work()) for work in self.background_tasks]

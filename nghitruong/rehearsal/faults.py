@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import ContinueVote
 from nghitruong.rehearsal.crowd import tablets_on
-from nghitruong.rehearsal.notes import Strike, Struck
+from nghitruong.rehearsal.notes import Strike, Struck, TabletsReturned
 from nghitruong.rehearsal.sitting import TABLETS_PRESS_WITHIN
 
 if TYPE_CHECKING:
@@ -71,20 +71,28 @@ async def _kill(hall: Hall, hub: HubProcess, hearing: list[Delegate], vote: str)
         delegate.here.clear()
     await hub.kill()
     await hub.start()
-    await _note(hall, Strike.KILLED, everybody, began)
-    await hall.chair_sees("vote", "interrupted_at")
-    await hall.chair.ask(ContinueVote(vote=vote))
-    await _await_tablets_back(hall, tablets)
+    async with asyncio.TaskGroup() as tasks:
+        tasks.create_task(_await_tablets_back(hall, tablets))
+        await _note(hall, Strike.KILLED, everybody, began)
+        await hall.chair_sees("vote", "interrupted_at")
+        await hall.chair.ask(ContinueVote(vote=vote))
+    if tablets:
+        await asyncio.sleep(TABLETS_PRESS_WITHIN)
 
 
 async def _await_tablets_back(hall: Hall, tablets: set[str]) -> None:
-    """Give real tablets time to come back and vote, but not longer than a simulated one has."""
+    """Time the real tablets, which all reconnect at once as the hub returns."""
     if not tablets:
         return
-    until = time.monotonic() + BACK_SECONDS
-    while not tablets <= set(tablets_on(hall.clerk)) and time.monotonic() < until:
+    began, back = time.monotonic(), dict[str, float]()
+    while len(back) < len(tablets) and time.monotonic() < began + BACK_SECONDS:
         await hall.clerk.screen.change(LOOK_SECONDS)
-    await asyncio.sleep(TABLETS_PRESS_WITHIN)
+        for tablet in tablets.intersection(
+            tablets_on(hall.clerk) if hall.clerk.here.is_set() else ()
+        ):
+            back.setdefault(tablet, round(time.monotonic() - began, 3))
+    at = hall.notebook.since(began)
+    hall.notebook.write(TabletsReturned(at=at, tablets=len(tablets), seconds=tuple(back.values())))
 
 
 async def _wake(hall: Hall, deaf: list[Delegate]) -> None:

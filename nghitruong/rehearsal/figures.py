@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from enum import StrEnum
 from itertools import pairwise
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Literal
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -22,6 +22,7 @@ from nghitruong.rehearsal.notes import (
     TabletSeated,
     TabletSeen,
     TabletShowed,
+    TabletsReturned,
     Told,
     notes_of_kind,
 )
@@ -35,6 +36,7 @@ LIMIT_MS = 1000.0  # what happens is on the last screen within a second
 SLOW_TRIP_MS = 300.0
 SLOW_SHOWN_MS = 2000.0
 BACK_SECONDS = 15.0  # who is back so soon after the hub was killed was not lost by the network
+MOST_BACK_SECONDS, ALL_BACK_SECONDS = 5.0, 10.0  # for 95 of 100 real tablets, and for the last
 ROOM = 2  # a hall is ready when it would bear twice its delegates
 OWN_LAG = 0.5  # from this share of a wait on it was this machine's simulation that was late
 
@@ -111,6 +113,21 @@ class Figures(Struct, frozen=True, kw_only=True):
     capacity: int
     more: bool  # the most that was tried was borne: the capacity is at least this
     reasons: tuple[Reason, ...]
+    returned: TabletsReturned | None = None
+
+    @property
+    def wifi(self) -> Literal["good", "few", "weak", "untried"]:
+        """Whether the Wi-Fi is good enough. With `few` tablets, that says little of a full hall."""
+        if self.returned is None:
+            return "untried"
+        seconds = self.returned.seconds
+        if (
+            len(seconds) < self.returned.tablets
+            or share(seconds, 95) > MOST_BACK_SECONDS
+            or max(seconds) > ALL_BACK_SECONDS
+        ):
+            return "weak"
+        return "good" if len(seconds) >= self.began.delegates else "few"
 
     @property
     def verdict(self) -> Verdict:
@@ -140,6 +157,7 @@ def figures(notes: Sequence[Note]) -> Figures:
         capacity=max(borne, default=0),
         more=bool(steps) and steps[-1].borne,
         reasons=(),
+        returned=next(iter(notes_of_kind(TabletsReturned, notes)), None),
     )
     return replace(result, reasons=tuple(_reasons(result)))
 
@@ -282,6 +300,8 @@ def _of_the_load(result: Figures) -> Iterator[Reason]:
 
 
 def _of_the_tablets(result: Figures) -> Iterator[Reason]:
+    if result.wifi == "weak":
+        yield Reason(key="wifi", grave=True)
     weak = sum(bool(tablet.weak) for tablet in result.tablets)
     if weak:
         yield Reason(key="weak", grave=False, values={"count": weak, "of": len(result.tablets)})

@@ -127,6 +127,13 @@ class TabletShowed(Note, frozen=True):
     trip: float
 
 
+class TabletsReturned(Note, frozen=True):
+    """All `tablets` reconnected at once. Those that did were back after these seconds."""
+
+    tablets: int
+    seconds: tuple[float, ...]
+
+
 class Proven(Note, frozen=True):
     """The record was proven: its events, acknowledged ballots that are not in it, what is wrong."""
 
@@ -153,6 +160,7 @@ AnyNote = (
     | TabletSeen
     | TabletSeated
     | TabletShowed
+    | TabletsReturned
     | Proven
     | Ended
 )

@@ -103,6 +103,9 @@ class _Words:
             yield self._say(f"reason_{reason.key}", **reason.values)
         if not self._found.reasons:
             yield self._say("reason_none")
+        if (returned := self._found.returned) and self._found.wifi != "weak":
+            seconds = self._number(max(returned.seconds))
+            yield self._say(f"wifi_{self._found.wifi}", count=returned.tablets, seconds=seconds)
 
     def _facts(self) -> Iterator[tuple[str, str]]:
         figures, say = self._found, self._say
@@ -140,6 +143,10 @@ class _Words:
     def _strikes(self) -> Table:
         heads = tuple(self._say(f"head_{key}") for key in ("strike", "back", "after"))
         rows = tuple(map(self._strike, self._found.strikes))
+        if returned := self._found.returned:
+            after = self._say("seconds", seconds=self._number(max(returned.seconds, default=0)))
+            back = f"{len(returned.seconds)}/{returned.tablets}"
+            rows += ((self._say("strike_tablets"), back, after if returned.seconds else "–"),)
         content = "" if rows else self._say("no_strikes")
         return Table(title=self._say("strikes_title"), heads=heads, rows=rows, said=content)
 

@@ -22,6 +22,12 @@ test("not pressed: those on the roll who have not, by given name", () => {
   assert.deepEqual(names(group?.rows), ["Lý Minh Đạt", "Đinh Công Khánh", "Phạm Hữu Phong"]);
 });
 
+test("in a secret vote whoever is present and cut off is named", () => {
+  const f = moment({ vote: vote("open", { form: "secret" }), lost: { A4: NINE, A5: NINE } });
+  const [group] = listOf(f, "open")?.groups ?? [];
+  assert.deepEqual([group?.title[0], names(group?.rows)], ["desk.cut_off", ["Đinh Công Khánh"]]);
+});
+
 test("in a secret vote nobody is named to whom the hub names nobody", () => {
   const secret = listOf(moment({ vote: vote("open", { form: "secret", roll: ["A1", "A2"] }) }), "open");
   assert.deepEqual(secret?.groups.map(({ title }) => title[0]), ["words.absent"]);

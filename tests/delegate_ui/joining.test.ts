@@ -27,7 +27,7 @@ type Parts = Partial<Record<"session" | "own" | "floor" | "attendance", unknown>
 async function page(machine: Machine, first: Parts = {}) {
   const said: FromScreen[] = [];
   const parts = { session: signal<unknown>(), own: signal<unknown>(), floor: signal<unknown>(), attendance: signal<unknown>() };
-  const live = { parts, link: signal({}), media: createMediaWire((frame) => said.push(frame) > 0) };
+  const live = { parts: { ...parts, vote: signal() }, ballot: signal({}), link: signal({}), media: createMediaWire((frame) => said.push(frame) > 0) };
   const joining = createJoining(live as unknown as Live);
   const hub = (changes: Parts) => {
     batch(() => { for (const [name, value] of Object.entries(changes)) parts[name as keyof Parts].value = value; });

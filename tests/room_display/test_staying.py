@@ -133,6 +133,9 @@ class Upgrading:
         hub = socket.connect_to_server()
 
         def heard(message: str | bytes) -> None:
+            if isinstance(message, bytes):
+                socket.send(message)
+                return
             frame = json.loads(message)
             if self.done and frame["say"] == "welcome":
                 frame["build"] = "new"

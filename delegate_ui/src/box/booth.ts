@@ -1,6 +1,7 @@
 /** Joins the voter and the keeper with this page: its storage, its network, and the panel that is open. */
 
 import { computed, effect, signal, untracked } from "@preact/signals";
+import { fetchPatiently } from "../../../hub/client/patience.ts";
 import { lasting } from "../../../hub/client/storage.ts";
 import { isReading } from "../documents/showing.ts";
 import { covers } from "../page.ts";
@@ -14,18 +15,12 @@ import { Voter } from "./voter.ts";
 export interface Booth { readonly device: Device; readonly voter: Voter; readonly keeper: Keeper }
 export interface BoothProps { tablet: Tablet; booth: Booth }
 
-const FETCH_MS = 30_000;
-
 async function listAt(path: string): Promise<readonly string[] | undefined> {
-  const ending = new AbortController();
-  const timer = setTimeout(() => ending.abort(), FETCH_MS);
   try {
-    const list: unknown = await (await fetch(path, { signal: ending.signal })).json();
+    const list: unknown = await (await fetchPatiently(path)).json();
     return Array.isArray(list) ? list.map(String) : undefined;
   } catch {
     return undefined;
-  } finally {
-    clearTimeout(timer);
   }
 }
 

@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { fetchPatiently } from "../../../hub/client/patience.ts";
 import { DeviceMenu } from "../../../hub/client/media/DeviceMenu.tsx";
 import { Dialog } from "../../../hub/client/parts/Dialog.tsx";
 import { Key } from "../../../hub/client/parts/Key.tsx";
@@ -80,7 +81,7 @@ function GuestLink({ call }: Props): JSX.Element {
   useEffect(() => {
     const request = new AbortController();
     setLink("");
-    fetch(`/call/${call.session}/link`, { signal: request.signal, redirect: "error" })
+    fetchPatiently(`/call/${call.session}/link`, { signal: request.signal, redirect: "error" })
       .then((answer) => (answer.status === 200 ? answer.text() : ""))
       .then(setLink, () => undefined); // asked again when the socket is back
     return () => request.abort();

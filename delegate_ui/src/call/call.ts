@@ -7,7 +7,7 @@ import { Devices } from "../../../hub/client/media/devices.ts";
 import { type Receiver, createReceiver } from "../../../hub/client/media/receiver.ts";
 import { type Sender, createSender } from "../../../hub/client/media/sender.ts";
 import { askForScreen } from "../../../hub/client/media/sharing.ts";
-import { type Sparing, createSparing } from "../../../hub/client/media/sparing.ts";
+import { type Sparing, ballotHeldUp, createSparing } from "../../../hub/client/media/sparing.ts";
 import { turned } from "../../../hub/client/media/words.ts";
 import type { Command } from "../../../hub/client/protocol.ts";
 import { passing, setting } from "../../../hub/client/storage.ts";
@@ -57,7 +57,7 @@ export class Call {
     this.attend = attend;
     this.sender = createSender(live.media, () => false, FACE);
     this.receiver = createReceiver(live.media);
-    this.sparing = createSparing(this.sender, this.receiver);
+    this.sparing = createSparing(this.sender, this.receiver, ballotHeldUp(live));
     this.driveMedia();
     this.followHub();
     this.rejoinAfterReload();

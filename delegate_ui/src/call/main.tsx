@@ -2,6 +2,7 @@
 
 import { effect } from "@preact/signals";
 import { render } from "preact";
+import { fetchPatiently } from "../../../hub/client/patience.ts";
 import { unlockSound } from "../../../hub/client/alarm.ts";
 import "../../../hub/client/fonts.css";
 import { pageOptions, startLive } from "../../../hub/client/live.ts";
@@ -21,9 +22,7 @@ const root = document.getElementById("screen") ?? document.body;
 
 /** A waiting guest has no socket, and learns only that the wait is over. */
 async function poll(): Promise<void> {
-  const request = new AbortController();
-  setTimeout(() => request.abort(), 5 * POLL_MS);
-  const now = await fetch("?state", { signal: request.signal }).then((answer) => (answer.ok ? answer.text() : state)).catch(() => state);
+  const now = await fetchPatiently("?state").then((answer) => (answer.ok ? answer.text() : state)).catch(() => state);
   if (now === state) setTimeout(() => void poll(), POLL_MS);
   else location.reload();
 }

@@ -1,6 +1,7 @@
 /** Search. The hub searches an item or the session; the device searches one document, and all while the hub is away. */
 
 import { type ReadonlySignal, type Signal, computed, effect, signal } from "@preact/signals";
+import { patience } from "../../../hub/client/patience.ts";
 import { fetched } from "../../../hub/client/documents/shelf.ts";
 import { type Snippet, runsOf, snippetOf, tokensOf } from "./matching.ts";
 import { newest } from "./naming.ts";
@@ -126,7 +127,7 @@ async function onDevice(source: RecentSource, sizes: readonly Size[], typed: rea
 
 function wordsOn(source: RecentSource, version: number, page: number): Promise<string[] | undefined> {
   return new Promise((resolve) => {
-    const timer = setTimeout(resolve, PAGE_PATIENCE_MS, undefined);
+    const timer = setTimeout(resolve, patience(PAGE_PATIENCE_MS), undefined);
     void source.words(version, page).then((found) => resolve(found.flat().map(([text]) => text)), () => resolve(undefined)).finally(() => clearTimeout(timer));
   });
 }

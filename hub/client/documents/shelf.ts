@@ -1,5 +1,7 @@
 // The documents that this person may read, as /shelf gives them.
 
+import { fetchPatiently } from "../patience.ts";
+
 /** Places on a page are counted in this many parts of its width and of its height. */
 export const GRID = 4096;
 
@@ -100,8 +102,6 @@ export class Gone extends Error {
   }
 }
 
-const PATIENCE_MS = 20_000;
-
 /** Names the screen's session, because a person may be in several. */
 function inSession(path: string): string {
   const session = typeof document === "undefined" ? undefined : document.body?.dataset.served;
@@ -110,10 +110,7 @@ function inSession(path: string): string {
 
 /** Asks the hub; a screen whose sign-in has ended is redirected, which counts as `Gone`. */
 export async function fetched(path: string, init: RequestInit = {}): Promise<Response> {
-  const waiting = new AbortController();
-  // Not cleared on an answer: its body may stall as well.
-  setTimeout(() => waiting.abort(), PATIENCE_MS);
-  const answer = await fetch(inSession(path), { redirect: "manual", signal: waiting.signal, ...init });
+  const answer = await fetchPatiently(inSession(path), { redirect: "manual", ...init });
   if (answer.type === "opaqueredirect" || answer.status === 403) throw new Gone(path);
   if (answer.status === 404) throw new Gone(path, await answer.json().then((told) => told.withdrawal, () => undefined));
   if (!answer.ok) throw new Error(`${path}: ${answer.status}`);

@@ -62,8 +62,13 @@ function watched(film: HTMLVideoElement | null, tell: (shown: boolean) => void):
     shown = now;
     tell(now);
   };
+  // Firefox and WebKit before 2026 count no frames of a live stream, but call back for them.
+  let presented = 0;
+  let callback: number | undefined;
   const look = (): void => {
-    const now = film.getVideoPlaybackQuality().totalVideoFrames;
+    callback ??= film.requestVideoFrameCallback?.(() => { presented += 1; callback = undefined; });
+    const painted = (film as { mozPaintedFrames?: number }).mozPaintedFrames ?? 0; // Firefox before 132
+    const now = film.getVideoPlaybackQuality().totalVideoFrames + presented + painted;
     if (now !== frames) since = performance.now();
     if (now > frames && frames >= 0) say(true);
     frames = now;
@@ -72,6 +77,7 @@ function watched(film: HTMLVideoElement | null, tell: (shown: boolean) => void):
   const timer = setInterval(look, 250);
   return () => {
     clearInterval(timer);
+    if (callback !== undefined) film.cancelVideoFrameCallback(callback);
     say(false);
   };
 }

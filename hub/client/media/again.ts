@@ -1,6 +1,7 @@
 /** When a way to the media process is to be made anew: the network changed, or nothing comes through. */
 
 import type { Signal } from "@preact/signals";
+import { patience } from "../patience.ts";
 
 /** How long a way may be interrupted before another one is looked for: a dropped packet is no change of network. */
 export const GRACE_MS = 1_000;
@@ -31,7 +32,7 @@ export class Mending {
   }
 
   /** The way is interrupted: it may come back by itself. */
-  interrupted(afterMs: number = GRACE_MS): void {
+  interrupted(afterMs: number = patience(GRACE_MS, 2)): void {
     this.timer ??= setTimeout(() => void this.run(), afterMs);
   }
 

@@ -1,5 +1,7 @@
 /** Whether anything still comes on a way: twice a second at least a word does, so that silence means the way is gone. */
 
+import { patience } from "../patience.ts";
+
 export const LOOK_MS = 250;
 export const SILENT_MS = 1_100;
 const TRIES = 2;
@@ -27,7 +29,7 @@ export class Pulse {
     if (come !== this.come || slept) {
       this.come = come;
       this.since = now;
-    } else if (now - this.since >= SILENT_MS * (this.times + 1)) {
+    } else if (now - this.since >= patience(SILENT_MS, 2) * (this.times + 1)) {
       this.since = now;
       this.times += 1;
       this.silent(this.times);
@@ -52,7 +54,10 @@ export function feel(pc: RTCPeerConnection, silent: (hopeless: boolean) => void)
   const timer = setInterval(() => {
     const state = stateOf(pc);
     connecting = state === "connecting" ? connecting + LOOK_MS : 0;
-    if (connecting === CONNECTING_MS) silent(true);
+    if (connecting >= patience(CONNECTING_MS, 6)) {
+      connecting = -Infinity; // said once
+      silent(true);
+    }
     if (state === "closed") clearInterval(timer);
     else if (state !== "new" && state !== "connecting") void count(pc).then((come) => pulse.felt(come, performance.now()));
   }, LOOK_MS);

@@ -1,6 +1,7 @@
 /** What a screen and the hub say to each other about sound and picture. */
 
 import { type ReadonlySignal, computed, signal } from "@preact/signals";
+import { patience } from "../patience.ts";
 import { newId } from "../ids.ts";
 import type { Answer, InLobby, Audibility, Caption, Lobby, FromHub, FromScreen, Levels, Link, Parted, Publish, SeenShape, Slots, Staged, Subscribe } from "../protocol.ts";
 
@@ -100,7 +101,7 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
     ask(question) {
       const id = newId();
       return new Promise((settle, fail) => {
-        const timer = setTimeout(() => take(id)?.fail(new Turned("unanswered")), PATIENCE_MS);
+        const timer = setTimeout(() => take(id)?.fail(new Turned("unanswered")), patience(PATIENCE_MS));
         waiting.set(id, { settle, fail, timer });
         if (!send({ ...question, id } as FromScreen)) take(id)?.fail(new Turned("stale"));
       });

@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { fetchPatiently } from "../patience.ts";
 import { text } from "../catalogue.ts";
 import { language } from "../theme.ts";
 import { Key } from "./Key.tsx";
@@ -14,14 +15,11 @@ interface Place { readonly page: string; readonly anchor: string; readonly quest
 type Loaded = { readonly html: string } | "loading" | "failed";
 
 async function load({ page, question = "" }: Place, spoken: string, stop: AbortController): Promise<Loaded> {
-  const late = setTimeout(() => stop.abort(), WAIT_MS);
   try {
-    const answer = await fetch(`${PAGES}${page}?part=${spoken}&q=${encodeURIComponent(question)}`, { signal: stop.signal });
+    const answer = await fetchPatiently(`${PAGES}${page}?part=${spoken}&q=${encodeURIComponent(question)}`, { signal: stop.signal }, WAIT_MS);
     return answer.ok ? { html: await answer.text() } : "failed";
   } catch {
     return "failed";
-  } finally {
-    clearTimeout(late);
   }
 }
 

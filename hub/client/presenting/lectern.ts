@@ -1,6 +1,7 @@
 /** What a presenter can do, on the desk and on a tablet, and why it was not done. */
 
 import { type ReadonlySignal, signal } from "@preact/signals";
+import { fetchPatiently } from "../patience.ts";
 import type { Outcome } from "../asks.ts";
 import { type Shelf, fetched } from "../documents/shelf.ts";
 import type { Live } from "../live.ts";
@@ -26,13 +27,9 @@ export interface Lectern extends Presented {
   uncover(): Promise<boolean>;
 }
 
-const PATIENCE_MS = 15_000;
-
 /** Returns why the hub did not begin, if it did not. */
 async function begin(path: string, fields: Record<string, string>): Promise<string | undefined> {
-  const waiting = new AbortController();
-  setTimeout(() => waiting.abort(), PATIENCE_MS);
-  const answer = await fetch(path, { method: "POST", body: new URLSearchParams(fields), redirect: "error", signal: waiting.signal });
+  const answer = await fetchPatiently(path, { method: "POST", body: new URLSearchParams(fields), redirect: "error" });
   if (answer.status === 404) return say("present.not_for_all");
   return answer.ok ? undefined : ((await answer.json()) as { refused: string }).refused;
 }

@@ -43,8 +43,11 @@ def is_voting(meeting: Meeting) -> bool:
     return any(vote.stage is VoteStage.OPEN for vote in meeting.votes.values())
 
 
+def is_sitting(meeting: Meeting) -> bool:
+    return any(sitting.stage is Stage.OPEN for sitting in meeting.sittings.values())
+
+
 def next_turn(last: float, now: float, size: int, meeting: Meeting) -> float:
     """Return when a tablet that got `size` bytes may ask again, behind the `last` turn given."""
-    sits = any(sitting.stage is Stage.OPEN for sitting in meeting.sittings.values())
-    takes = max(size / (SITTING_RATE if sits else QUIET_RATE), 1 / MOST_PACKS)
+    takes = max(size / (SITTING_RATE if is_sitting(meeting) else QUIET_RATE), 1 / MOST_PACKS)
     return min(max(last, now) + takes, now + LONGEST_PAUSE)

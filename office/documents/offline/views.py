@@ -33,20 +33,40 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
 
 PACK = 4  # pages: about half a megabyte
+AT_ONCE = 6
+PLACE_SECONDS, SLOWEST_RATE = 2.0, 80_000  # bytes a second; a slower tablet loses its place
 
 
 class Turns:
-    """Spreads the tablets' requests over time, without refusing any or holding a thread."""
+    """Spreads the tablets' requests over time, without holding a thread.
+
+    In a sitting only a few download at once. Many would fill the access point's queue, however
+    fast it is, and the opening of a vote would be lost in it.
+    """
 
     def __init__(self) -> None:
         self._last = 0.0
+        self._downloading: dict[str, float] = {}  # until when each person keeps their place
         self._lock = Lock()
 
-    def pause_after(self, size: int, meeting: Meeting) -> float:
+    def admit(self, person: str, now: float) -> bool:
+        with self._lock:
+            others = {
+                who: until
+                for who, until in self._downloading.items()
+                if until > now and who != person
+            }
+            if len(others) >= AT_ONCE:
+                return False
+            self._downloading = others | {person: now + PLACE_SECONDS}
+            return True
+
+    def pause_after(self, person: str, size: int, meeting: Meeting, now: float) -> float:
         """Return the seconds that a tablet must wait before its next pack."""
         with self._lock:
-            now = time.monotonic()
             self._last = rules.next_turn(self._last, now, size, meeting)
+            if person in self._downloading:
+                self._downloading[person] = now + PLACE_SECONDS + size / SLOWEST_RATE
             return self._last - now
 
 
@@ -74,6 +94,9 @@ def pack(request: PageRequest) -> Response:
     meeting, reader = _meeting(request), reader_of(request)
     if rules.is_voting(meeting) or rules.is_voting(request.site.at_hand()):
         return Response(status_code=503)
+    person = request.session.person
+    if rules.is_sitting(meeting) and not _TURNS.admit(person, time.monotonic()):
+        return Response(status_code=503)
     with request.site.office.connect() as connection:
         row = version_for(connection, request.path["version"], readable(reader))
         wanted = select(*pages.c["number", "picture", "thumbnail", "paragraphs"]).where(
@@ -87,7 +110,8 @@ def pack(request: PageRequest) -> Response:
     if not rows or row.session != reader.session or not rules.may_keep(row.offline, meeting):
         raise UserError("doors.no_page")
     answer = _as_form(_parts(request, rows, tiles))
-    answer.headers["x-pause"] = f"{_TURNS.pause_after(len(answer.body), meeting):.3f}"
+    pause = _TURNS.pause_after(person, len(answer.body), meeting, time.monotonic())
+    answer.headers["x-pause"] = f"{pause:.3f}"
     return answer
 
 

@@ -55,7 +55,7 @@ WAITING = "live.parts.floor.value?.waiting"
 
 def test_the_snapshot_is_shown_and_patches_follow(page: Page, hub: ScriptedHub) -> None:
     talk = live(page, hub)
-    assert talk.path == "/live?room=hall&screen=tablet&session=1"
+    assert talk.path == "/live?room=hall&screen=tablet&session=1&compress=deflate"
     assert value(page, WAITING) == 1
     talk.patch("floor", 3, 11, {"waiting": 2})
     until(page, f"{WAITING} === 2")

@@ -15,9 +15,11 @@ from nghitruong.rehearsal.notes import (
     Struck,
     TabletSeated,
     TabletSeen,
+    TabletsReturned,
     Told,
     read_notes,
 )
+from nghitruong.rehearsal.report import report
 from tests.nghitruong.rehearsal.told import (
     KILLED_AT,
     STRIKES,
@@ -178,3 +180,21 @@ def test_notes_are_read_back_as_they_were_written(tmp_path: Path) -> None:
     book.close()
     assert read_notes(tmp_path / "notes.jsonl") == notes == book.notes
     assert book.since(7.25) == 2.25
+
+
+@pytest.mark.parametrize(
+    ("tablets", "seconds", "wifi"),
+    [
+        (20, (5.0,) * 19 + (10.0,), "good"),
+        (3, (1.0,) * 3, "few"),
+        (20, (1.0,) * 18 + (5.1,) * 2, "weak"),
+        (20, (1.0,) * 19 + (10.1,), "weak"),
+        (20, (1.0,) * 19, "weak"),
+        (20, (), "weak"),
+    ],
+)
+def test_the_wifi_is_judged_by_how_soon_real_tablets_return(tablets, seconds, wifi):
+    found = figures(whole(*tablet(1), TabletsReturned(at=9, tablets=tablets, seconds=seconds)))
+    assert (found.wifi, found.verdict is Verdict.NOT_READY) == (wifi, wifi == "weak")
+    said = " ".join(report(found, "en").reasons)
+    assert f"The Wi-Fi is {'not ' * (wifi == 'weak')}good enough" in said

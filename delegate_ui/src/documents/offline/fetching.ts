@@ -10,7 +10,7 @@ import type { Vault } from "./vault.ts";
 const SPREAD_MS = 2000;
 const AGAIN_MS = 5000;
 const FULL_AGAIN_MS = 300_000;
-const PACK_PATIENCE_MS = 120_000;
+const RECHECK_MS = 30_000;
 /** Of the browser's quota; the rest is left for notes. */
 const MOST_USED = 0.9;
 
@@ -61,10 +61,9 @@ export function fetchMissing(vault: Vault, wanted: readonly ShelvedVersion[]): (
   const step = (): void => {
     const version = line.find((one) => !isWhole(vault.names.peek(), one));
     // A record may turn out to be damaged later.
-    if (version === undefined) return inTurn(AGAIN_MS);
+    if (version === undefined) return inTurn(RECHECK_MS);
     request = new AbortController();
-    timer = setTimeout(() => request.abort(), PACK_PATIENCE_MS);
-    fetchPack(vault, version, request.signal).finally(() => clearTimeout(timer)).then(() => { full.value = false; inTurn(0); }, (error) => failed(version, error));
+    fetchPack(vault, version, request.signal).then(() => { full.value = false; inTurn(0); }, (error) => failed(version, error));
   };
   inTurn(Math.random() * SPREAD_MS);
   return () => { stopped = true; clearTimeout(timer); request.abort(); };

@@ -1,0 +1,232 @@
+"""Voting on crowded Wi-Fi and on weak lines, over TLS, with the tablets' own client code.
+
+The network is simulated (`bench/access_point.py`). A wait that is given up counts as `GIVE_UP`.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import os
+import random
+import sys
+from asyncio.subprocess import PIPE
+from collections import Counter, defaultdict
+from contextlib import asynccontextmanager, closing, suppress
+from pathlib import Path
+from time import monotonic
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import text
+
+from bench.access_point import NETWORK, AccessPoint, Line
+from bench.demo_session import CHAIR, CLERK, cookies_of, desk_of, launcher, open_vote
+from bench.machine import ROOT
+from bench.rounds import Unable
+from hub.app.operations import create_session, enrol
+from hub.auth.certificates import authority_file
+from hub.auth.service import Door
+from hub.clock import localtime
+from hub.meeting.kinds import AttendanceKind
+from hub.meeting.sitting.attendance import RecordAttendance
+from nghitruong.demo.story import Story, demonstration_plan, shift_dates
+from nghitruong.rehearsal.figures import share
+from office.kit.database.engine import open_office
+from tests.hub.served import a_hub
+from tests.office.documents.papers import Papers
+
+if TYPE_CHECKING:
+    from collections.abc import AsyncIterator
+
+    from nghitruong.demo.screen import SocketScreen
+    from tests.hub.served import Hub
+
+GOOD = Line(100_000_000, 0.002)
+CROWDED = Line(10_000_000, 0.1, loss=0.02)
+NARROW, FAR = Line(64_000, 0.3), Line(1_000_000, 3.0)
+AWAY_SECONDS, DOWNLOAD_SECONDS, GIVE_UP = 10, 8, 30.0
+PAGES, PAGE_BYTES = 160, 125_000
+BARS = {
+    "back_p95_s": 5, "back_last_s": 10, "lost": 0, "doubled": 0,
+    "confirmed_p95_s": 1, "narrow_s": 6, "far_drops": 0,
+}  # fmt: skip
+
+
+def measure(folder: Path, *, quick: bool, python: str = sys.executable) -> dict[str, object]:
+    launch = launcher(python, "--host", "0.0.0.0")
+    with (
+        closing(AccessPoint(GOOD)) as wifi,
+        a_hub(folder / "data", launch, NGHITRUONG_TLS="true") as hub,
+    ):
+        origins = [hub.url, *(f"https://{NETWORK}.{host}:{hub.port}" for host in range(2, 200))]
+        hub.environment["NGHITRUONG_ORIGINS"] = ",".join(origins)
+        now = hub.clock.now()
+        story = Story(shift_dates(demonstration_plan(), localtime(now)), now)
+        meeting = create_session(hub.engine, story.tell).meeting
+        enrol(hub.doors, meeting, now)
+        people = [person.id for person in meeting.people.values() if person.mandate]
+        papers = LargePapers(open_office(hub.data), hub.doors.settings)
+        paper = papers.add([f"Trang {number}" for number in range(PAGES)])
+        papers.office.dispose()
+        hall = Hall(hub.start(), wifi, Path(python).parents[2])
+        return {**asyncio.run(hall.measure(people, paper, 15 if quick else 120)), "bars": BARS}
+
+
+class LargePapers(Papers):
+    def _page(self, number: int, text: str) -> dict[str, object]:
+        picture = self._keep(random.Random(number).randbytes(PAGE_BYTES))
+        return super()._page(number, text) | {"picture": picture}
+
+
+class Tablets:
+    """The process of `hall_tablets.ts`, and what each of its tablets shows."""
+
+    def __init__(self, process: asyncio.subprocess.Process) -> None:
+        self.drops = 0
+        self._process = process
+        self._states: dict[str, dict[str, Any]] = defaultdict(dict)
+        self._changed: dict[str, asyncio.Event] = defaultdict(asyncio.Event)
+
+    def order(self, do: str, **values: object) -> None:
+        assert self._process.stdin
+        self._process.stdin.write(json.dumps({"do": do, **values}).encode() + b"\n")
+
+    async def read(self) -> None:
+        assert self._process.stdout
+        async for line in self._process.stdout:
+            state = json.loads(line)
+            person = state["person"]
+            self.drops += bool(self._states[person].get("fresh") and not state["fresh"])
+            self._states[person] = state
+            self._changed[person].set()
+
+    async def seconds_until(self, person: str, **wanted: object) -> float:
+        began = monotonic()
+        with suppress(TimeoutError):
+            async with asyncio.timeout(GIVE_UP):
+                while not wanted.items() <= self._states[person].items():
+                    self._changed[person].clear()
+                    await self._changed[person].wait()
+        return round(min(GIVE_UP, monotonic() - began), 2)
+
+    async def vote(self, person: str, vote: str) -> tuple[float, float]:
+        """Press as soon as possible. Return the wait for that, and then for the confirmation."""
+        ready = await self.seconds_until(person, fresh=True, vote=vote)
+        if ready == GIVE_UP:
+            return GIVE_UP, GIVE_UP
+        self.order("press", person=person)
+        return ready, await self.seconds_until(person, vote=vote, recorded=True)
+
+
+class Hall:
+    def __init__(self, hub: Hub, wifi: AccessPoint, checkout: Path) -> None:
+        self._hub = hub
+        self._wifi = wifi
+        self._checkout = checkout
+        self._counts = Counter(lost=0, doubled=0)
+
+    async def measure(self, people: list[str], paper: int, stay: float) -> dict[str, float]:
+        async with desk_of(self._hub, CLERK) as clerk:
+            marks = clerk.parts["attendance"]["people"]
+            absent = tuple(one for one in people if marks[one]["kind"].startswith("absent"))
+            await clerk.ask(
+                RecordAttendance(sitting="B5", people=absent, kind=AttendanceKind.PRESENT)
+            )
+        async with desk_of(self._hub, CHAIR) as chair:
+            async with self._tablets(people, GOOD) as tablets:
+                if GIVE_UP in await asyncio.gather(
+                    *(tablets.seconds_until(one, fresh=True) for one in people)
+                ):
+                    raise Unable("The tablets did not connect on a good line.")
+                self._wifi.line = CROWDED
+                figures = await self._outage(chair, tablets, people)
+                figures |= await self._download(chair, tablets, people, paper)
+            async with open_vote(chair) as vote:
+                figures |= await self._weak_lines(vote, people[1], people[2], stay)
+        return {**figures, **self._counts}
+
+    async def _weak_lines(self, vote: str, one: str, other: str, stay: float) -> dict[str, float]:
+        print("One tablet on a narrow line, and one far away", file=sys.stderr)
+        async with self._tablets([one], NARROW) as tablets:
+            narrow, _ = await tablets.vote(one, vote)
+        async with self._tablets([other], FAR) as tablets:
+            far, _ = await tablets.vote(other, vote)
+            if far == GIVE_UP:
+                return {"narrow_s": narrow, "far_s": far}
+            await asyncio.sleep(stay)
+            return {"narrow_s": narrow, "far_s": far, "far_drops": tablets.drops}
+
+    async def _outage(
+        self, chair: SocketScreen, tablets: Tablets, people: list[str]
+    ) -> dict[str, float]:
+        """A third press as the access point goes, a third while it is away, and all afterwards."""
+        print("The access point goes away", file=sys.stderr)
+        async with open_vote(chair) as vote:
+            await asyncio.gather(*(tablets.seconds_until(one, vote=vote) for one in people))
+            for person in people[::3]:
+                tablets.order("press", person=person)
+            await asyncio.sleep(CROWDED.round_trip / 2)
+            self._wifi.away = True
+            for person in people[1::3]:
+                tablets.order("press", person=person)
+            await asyncio.sleep(AWAY_SECONDS)
+            self._wifi.away, before, shown = False, self._wifi.carried_bytes, len(chair.lost)
+            waits = await asyncio.gather(*(tablets.vote(one, vote) for one in people))
+        self._count_ballots(vote, people)
+        back = [ready for ready, _ in waits]
+        return {
+            "back_p95_s": share(back, 95),
+            "back_last_s": max(back),
+            "back_mb": round((self._wifi.carried_bytes - before) / 1e6, 1),
+            "shown_cut_off": shown,
+        }
+
+    async def _download(
+        self, chair: SocketScreen, tablets: Tablets, people: list[str], paper: int
+    ) -> dict[str, float]:
+        print("All tablets fetch a paper", file=sys.stderr)
+        before = self._wifi.carried_bytes
+        tablets.order("fetch", version={"id": paper, "pages": PAGES})
+        await asyncio.sleep(DOWNLOAD_SECONDS)
+        carried = self._wifi.carried_bytes - before
+        async with open_vote(chair) as vote:
+            waits = await asyncio.gather(*(tablets.vote(one, vote) for one in people))
+        self._count_ballots(vote, people)
+        return {
+            "download_mbit": round(carried * 8 / 1e6 / DOWNLOAD_SECONDS, 1),
+            "vote_seen_p95_s": share([ready for ready, _ in waits], 95),
+            "confirmed_p95_s": share([confirmed for _, confirmed in waits], 95),
+        }
+
+    def _count_ballots(self, vote: str, people: list[str]) -> None:
+        query = text("SELECT actor FROM event WHERE name = 'BallotCast' AND number > :vote")
+        with self._hub.engine.connect() as connection:
+            voters = connection.scalars(query, {"vote": int(vote)}).all()
+        self._counts["lost"] += len(set(people) - set(voters))
+        self._counts["doubled"] += len(voters) - len(set(voters))
+
+    @asynccontextmanager
+    async def _tablets(self, people: list[str], line: Line) -> AsyncIterator[Tablets]:
+        hub, self._wifi.line = self._hub, GOOD
+        trust = {"NODE_EXTRA_CA_CERTS": str(authority_file(hub.data / "keys"))}
+        command = (ROOT / "scripts/node", ROOT / "bench/hall_tablets.ts", self._checkout)
+        process = await asyncio.create_subprocess_exec(
+            *command, stdin=PIPE, stdout=PIPE, env=os.environ | trust
+        )
+        tablets = Tablets(process)
+        reading = asyncio.create_task(tablets.read())
+        try:
+            await asyncio.sleep(3)  # what was still under way to earlier tablets leaves the line
+            self._wifi.line = line
+            for host, person in enumerate(people, 2):
+                cookie = "=".join(cookies_of(hub, person, Door.SEAT).popitem())
+                pages, socket = (f"{NETWORK}.{it}:{hub.port}" for it in (host, host + 100))
+                tablets.order(
+                    "join",
+                    seat={"person": person, "cookie": cookie, "pages": pages, "socket": socket},
+                )
+            yield tablets
+        finally:
+            self._wifi.line = GOOD
+            process.kill()
+            await asyncio.wait_for(asyncio.gather(process.wait(), reading), GIVE_UP)

@@ -1,0 +1,60 @@
+"""While a vote is open, keep the office's pages from pausing the event loop.
+
+They share its interpreter. A full garbage collection would stop it for as long as it takes to visit
+all that they have cached, and each busy thread makes it wait longer for the interpreter's lock.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import gc
+import sys
+from contextlib import ExitStack, suppress
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from starlette.types import ASGIApp, Message, Receive, Scope, Send
+
+YOUNG_COLLECTIONS_ONLY = (5_000, 1, 2**30)
+SWITCH_SECONDS = 0.0005
+PAGES_AT_ONCE = 2
+TURN_SECONDS = 10.0  # after which a page is served without a turn
+
+
+class VotePriority:
+    def __init__(self) -> None:
+        self._voting: set[int] = set()
+        self._usual_settings = ExitStack()
+        self._turns = asyncio.Semaphore(PAGES_AT_ONCE)
+
+    def set_voting(self, session: int, is_open: bool) -> None:
+        if is_open and not self._voting:
+            self._usual_settings.callback(gc.set_threshold, *gc.get_threshold())
+            self._usual_settings.callback(sys.setswitchinterval, sys.getswitchinterval())
+            gc.set_threshold(*YOUNG_COLLECTIONS_ONLY)
+            sys.setswitchinterval(SWITCH_SECONDS)
+        if is_open:
+            self._voting.add(session)
+        else:
+            self._voting.discard(session)
+        if not self._voting:
+            self._usual_settings.close()
+
+    async def serve(self, app: ASGIApp, scope: Scope, receive: Receive, send: Send) -> None:
+        """Make the office's pages in turns during a vote. Sending one takes no turn."""
+        if not (
+            self._voting and scope.get("method") == "GET" and scope["path"].startswith("/office")
+        ):
+            await app(scope, receive, send)
+            return
+        with ExitStack() as turn:
+            with suppress(TimeoutError):
+                async with asyncio.timeout(TURN_SECONDS):
+                    await self._turns.acquire()
+                    turn.callback(self._turns.release)
+
+            async def end_turn_and_send(message: Message) -> None:
+                turn.close()
+                await send(message)
+
+            await app(scope, receive, end_turn_and_send)

@@ -1,0 +1,127 @@
+// The connection and its waits on a slow line, with a scripted socket and clock.
+import assert from "node:assert/strict";
+import { type TestContext, test } from "node:test";
+import { setImmediate as settled } from "node:timers/promises";
+import { deflateRawSync } from "node:zlib";
+import { signal } from "@preact/signals";
+import { Connection, isReady } from "../../../hub/client/connection.ts";
+import { encodeFrame } from "../../../hub/client/frames.ts";
+import { ballotHeldUp } from "../../../hub/client/media/sparing.ts";
+import { fetchPatiently, noteTrip, patience } from "../../../hub/client/patience.ts";
+import { keepAwake } from "../../../hub/client/wake.ts";
+import { stubGlobals } from "./globals.ts";
+
+/** Returns what lets time pass. */
+function scriptedTime(t: TestContext): (ms: number) => Promise<void> {
+  t.mock.timers.enable({ apis: ["setTimeout", "setInterval", "Date"] });
+  t.mock.method(performance, "now", () => Date.now());
+  t.after(() => {
+    while (patience(0) > 0) noteTrip(0);
+  });
+  return async (ms) => {
+    for (let passed = 0; passed < ms; passed += 100) {
+      t.mock.timers.tick(100);
+      await settled();
+    }
+  };
+}
+
+function connected(t: TestContext) {
+  const sockets: Socket[] = [];
+  class Socket {
+    onmessage: ((message: { data: unknown }) => void) | null = null;
+    closed = false;
+    constructor() { sockets.push(this); }
+    close() { this.closed = true; }
+  }
+  const nothing = () => undefined;
+  stubGlobals(t, { WebSocket: Socket, document: new EventTarget(), addEventListener: nothing, removeEventListener: nothing, fetch: async () => new Response("") });
+  const frames: unknown[] = [];
+  const connection = new Connection({ url: "", healthUrl: "", hubNow: () => 0, lost: nothing, heard: (frame) => frames.push(frame) });
+  return { connection, sockets, frames };
+}
+
+test("a snapshot that keeps coming is waited for, however long it takes", async (t) => {
+  const pass = scriptedTime(t);
+  const { connection, sockets, frames } = connected(t);
+  const snapshot = { say: "snapshot", number: 3, parts: { session: { name: "Kỳ họp" } } };
+  for (const byte of deflateRawSync(JSON.stringify(snapshot))) {
+    await pass(3000);
+    sockets[0]?.onmessage?.({ data: Uint8Array.of(byte).buffer });
+  }
+  sockets[0]?.onmessage?.({ data: new ArrayBuffer(0) });
+  connection.stop();
+  assert.deepEqual([sockets.length, frames], [1, [snapshot]]);
+});
+
+test("an attempt that stalls is given up, and the next is given longer", async (t) => {
+  const pass = scriptedTime(t);
+  const { connection, sockets } = connected(t);
+  await pass(13_000);
+  assert.deepEqual(sockets.map(({ closed }) => closed), [true, false]);
+  connection.stop();
+});
+
+for (const [name, delays, within] of [["slow", [9000], 9200], ["lost", [1e6, 100], 2800]] as const) {
+  test(`the hub is found although the first probe is ${name}`, async (t) => {
+    const pass = scriptedTime(t);
+    let count = 0;
+    const fetch = (_: string, { signal }: RequestInit) => new Promise((resolve, reject) => {
+      setTimeout(() => resolve(new Response("")), delays[count++] ?? 9000);
+      signal?.addEventListener("abort", reject);
+    });
+    stubGlobals(t, { fetch });
+    const ready = isReady("");
+    await pass(within);
+    assert.equal(await Promise.race([ready, "waiting"]), true);
+  });
+}
+
+test("a download ends when it stalls, and not while it trickles", async (t) => {
+  const pass = scriptedTime(t);
+  let body: ReadableStreamDefaultController | undefined;
+  const fetch = async (_: string, { signal }: RequestInit) => {
+    signal?.addEventListener("abort", () => body?.error(new Error("stalled")));
+    return new Response(new ReadableStream({ start: (controller) => void (body = controller) }));
+  };
+  stubGlobals(t, { fetch });
+  const trickling = fetchPatiently("");
+  for (const letter of "trang") {
+    await pass(15_000);
+    body?.enqueue(Buffer.from(letter));
+  }
+  body?.close();
+  assert.equal(await (await trickling).text(), "trang");
+  await Promise.all([assert.rejects(fetchPatiently(""), /stalled/u), pass(20_100)]);
+});
+
+test("a secret ballot has the same length whatever its choice", () => {
+  const choices = ["for", "against", "abstain"] as const;
+  const texts = choices.map((choice) => encodeFrame({ say: "ask", id: "1", command: { do: "DropSecretBallot", vote: "7", choice } }));
+  assert.equal(new Set(texts.map(({ length }) => length)).size, 1);
+  assert.deepEqual(texts.map((text) => JSON.parse(text).command.choice), choices);
+});
+
+test("video rests from when a ballot is overdue until it is recorded", () => {
+  const ballot = signal({ phase: "not_chosen" });
+  const parts = { vote: signal({ stage: "open" }), own: signal({ entitled: true }) };
+  const heldUp = ballotHeldUp({ parts, ballot, link: signal({ level: "live" }) } as never);
+  const seen = ["sending", "not_recorded", "sending", "recorded", "not_recorded", "changed"].map((phase) => {
+    ballot.value = { phase };
+    return heldUp.value;
+  });
+  assert.deepEqual(seen, [false, true, true, false, true, false]);
+});
+
+test("a wake lock that was refused is asked for at each touch until it is held", async (t) => {
+  const document = Object.assign(new EventTarget(), { visibilityState: "visible" });
+  let asked = 0;
+  const request = async () => (++asked < 3 ? Promise.reject(new Error("no touch")) : { released: false });
+  stubGlobals(t, { document, navigator: { wakeLock: { request } } });
+  keepAwake();
+  for (let touch = 0; touch < 5; touch++) {
+    await settled();
+    document.dispatchEvent(new Event("pointerup"));
+  }
+  assert.equal(asked, 3);
+});

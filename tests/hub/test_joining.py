@@ -1,0 +1,79 @@
+"""Whenever a screen joins a hub or an edge, its snapshot comes first, compressed if it asks."""
+
+import json
+import random
+import zlib
+from collections import Counter
+
+from hub import wire
+from hub.compression import PIECE_BYTES, compressed_snapshot
+from hub.screens import Screen
+from nghitruong.edge.mirror import texts_in
+from tests.hub.meeting.anybody import Crowd
+from tests.hub.test_everything import LOOKERS, Glass, live_through
+from tests.nghitruong.edge.test_any_sitting import EdgeHouse
+
+
+def inflated(frames):
+    *pieces, last = texts_in(b"".join(frames))
+    assert last == b""
+    assert max(map(len, pieces)) <= PIECE_BYTES
+    return zlib.decompress(b"".join(pieces), -zlib.MAX_WBITS)
+
+
+class Newcomer(Glass):
+    pieces = ()
+
+    def write(self, data):
+        if data.startswith(b"\x82"):
+            self.pieces += (data,)
+            if data != b"\x82\x00":
+                return
+            data, self.pieces = wire.frame(inflated(self.pieces)), ()
+        assert self.parts or json.loads(next(texts_in(data)))["say"] == "snapshot"
+        super().write(data)
+
+
+class BusyDoor(EdgeHouse):
+    """Screens are replaced by new ones, above all while a paced update is waiting."""
+
+    def __init__(self, chance):
+        super().__init__(chance)
+        self.chance = chance
+        self.joins_before_an_update = 0
+
+    def happened(self, actor, at, events):
+        super().happened(actor, at, events)
+        is_waiting = all(event.paced for event in events)
+        if is_waiting or self.chance.random() < 0.2:
+            self.joins_before_an_update += is_waiting
+            at_edge, index = self.chance.choice(self.wires), self.chance.randrange(len(LOOKERS))
+            at_edge.screen = self.replace(at_edge.screen, at_edge.mirror)
+            self.screens[index] = self.replace(self.screens[index], self.audience)
+
+    def replace(self, old, publisher):
+        new = Screen(f"{old.key}+", old.person, old.kind, old.viewer, old.room, Newcomer(), 0)
+        new.compresses = self.chance.random() < 0.5
+        publisher.register(new)
+        publisher.unregister(old)
+        return new
+
+
+async def test_screens_that_join_at_random_moments_miss_nothing():
+    joins = 0
+    for seed in range(2):
+        house = BusyDoor(chance := random.Random(seed))
+        live_through(house, Crowd(chance, Counter()), chance)
+        joins += house.joins_before_an_update
+    assert joins > 5
+
+
+def test_a_snapshots_size_does_not_depend_on_what_the_own_part_says():
+    shared = {"vote": {"tally": {"against": 3}}}
+    owns = [
+        {"choice": "against", "note": "a" * 70_000},
+        {"choice": "abstain", "note": "xy" * 35_000},
+    ]
+    snapshots = [compressed_snapshot(7, shared, own) for own in owns]
+    assert [*map(len, snapshots[0])] == [*map(len, snapshots[1])]
+    assert inflated(snapshots[0]) == wire.encode_snapshot(7, shared | {"own": owns[0]})
