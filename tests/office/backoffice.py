@@ -50,7 +50,12 @@ class BackOffice(House):
 
     def close(self) -> None:
         super().close()
-        _open.remove(self)
+        self._release_clock()
+
+    def _release_clock(self) -> None:
+        if self in _open:
+            _open.remove(self)
+            event.remove(self.office, "before_cursor_execute", self._set_database_time)
         if not _open:
             hub.clock.time = time
 
@@ -60,6 +65,7 @@ class BackOffice(House):
     def go_to_today(self) -> None:
         """For tests whose certificates, files or other processes are dated by the machine."""
         self.now = time.time_ns() // 1000
+        self._release_clock()  # its jobs must keep up with those processes
 
     def guest(self) -> Visitor:
         self._guests.append(Visitor(self.origin))
