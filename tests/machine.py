@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 PATH = f"{os.environ.get('PATH', os.defpath)}:/usr/sbin:/sbin"
 PROBE_SECONDS = 60
 FILES_SHOWN = 3
+SLOWER_MARKS = {"slow", "exhaustive", "long", "soak"}
 
 
 class Need(NamedTuple):
@@ -141,6 +142,12 @@ NEEDS = {
     "VALIDATORS": _variable("VALIDATORS", "a folder of validators"),
     **{name: _program(name) for name in _PROGRAMS.split()},
 }
+# What `scripts/debian-packages quick` brings. Any other need makes a test `slow`.
+QUICK_NEEDS = {
+    "chromium", "redis-server", "postgresql", "openssl", "noto fonts", "liberation fonts",
+    "pdffonts", "pdfsig", "pdftoppm", "pdftotext", "terminal", "address",
+}  # fmt: skip
+_refused: set[str] = set()  # to the running test
 
 
 @cache
@@ -152,6 +159,8 @@ def has(name: str) -> bool:
 def require(*names: str) -> None:
     """Skip the running test, or fail it in CI, unless the machine has all of these."""
     for name in names:
+        if name in _refused:
+            pytest.fail(f"`make test` does not install {name}: mark the test slow", pytrace=False)
         if has(name):
             continue
         reason = f"needs {NEEDS[name].description}"
@@ -173,6 +182,10 @@ def pytest_configure() -> None:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_setup(item: pytest.Item) -> None:
+    _refused.clear()
+    is_quick = not {mark.name for mark in item.iter_markers()} & SLOWER_MARKS
+    if is_quick and item.nodeid.startswith("tests/"):
+        _refused.update(name for name in NEEDS.keys() - QUICK_NEEDS if not NEEDS[name].optional)
     for mark in item.iter_markers("skipif"):
         require(*mark.kwargs.get("needs", ()))
 

@@ -65,6 +65,11 @@ def test_a_probe_runs_once_and_not_at_collection(monkeypatch):
     assert (machine.has("counted"), machine.has("counted"), calls) == (False, False, [1])
 
 
+def test_a_quick_test_may_not_need_what_make_test_does_not_install():
+    with pytest.raises(pytest.fail.Exception, match="mark the test slow"):
+        machine.require("tesseract")
+
+
 def test_a_misspelt_need_is_an_error():
     with pytest.raises(ValueError, match="muonts"):
         machine.needs("muonts")

@@ -47,6 +47,7 @@ def wired(place: Place, adapter: str, address: str, *, cable: bool = True) -> No
         )  # the kernel notes it late
 
 
+@pytest.mark.slow
 def test_links_lead_where_a_cable_is_in_and_the_gateway_lies() -> None:
     with places(1) as (office,), office.inside():
         origins = Origins((), "0.0.0.0", "https", 443)
@@ -66,6 +67,7 @@ def test_links_lead_where_a_cable_is_in_and_the_gateway_lies() -> None:
         assert origins.all[0] == "https://192.168.10.2", "better than a name nobody knows"
 
 
+@pytest.mark.slow
 def test_an_address_of_no_network_is_answered_and_comes_last() -> None:
     with places(1) as (office,), office.inside():
         wired(office, "first", "169.254.7.7/16")

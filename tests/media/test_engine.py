@@ -75,6 +75,7 @@ async def test_after_a_cut_is_confirmed_not_one_packet_more_comes(world: World) 
     await listener.hears(440)
 
 
+@pytest.mark.slow
 async def test_an_outdated_order_changes_nothing(world: World) -> None:
     speaker = await world.speaker("A82")
     await world.order(("A82", VOICE), listening="A1")

@@ -143,6 +143,7 @@ async def test_a_track_may_come_later_but_not_in_anothers_place(world: World) ->
     await listener.hears(440)
 
 
+@pytest.mark.slow
 async def test_a_track_not_declared_is_refused_by_janus_too(world: World) -> None:
     device = world.device(Party(person="A82"))
     offer = await device.offer([Tone(440), Tone(880)])
@@ -196,6 +197,7 @@ async def test_a_cut_that_janus_does_not_confirm_is_not_called_one(
             await until(lambda: world.engine.levels(MEETING)[A82] < 60)
 
 
+@pytest.mark.slow
 async def test_without_us_janus_ends_everything_by_itself(
     janus: Server, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -110,6 +110,7 @@ def test_an_installation_without_relays_hands_out_nothing() -> None:
     assert (given.urls, given.username) == (("turn:192.0.2.1",), "4600:person/A1")
 
 
+@pytest.mark.slow
 async def test_credentials_open_the_relay_until_they_expire(relay: int) -> None:
     desk = TurnCredentials((), SECRET, MINUTES)
     given = desk.give(WHOM, time.time())

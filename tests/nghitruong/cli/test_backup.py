@@ -102,6 +102,7 @@ def test_it_is_told_how_old_the_newest_is(folder: Path, stick: Path) -> None:
     assert (old.returncode, "2 days and 3 hours old" in old.stdout) == (1, True)
 
 
+@pytest.mark.slow
 def test_a_full_stick_keeps_the_good_copy_and_nothing_half(
     folder: Path, small_stick: tuple[Path, Disk]
 ) -> None:

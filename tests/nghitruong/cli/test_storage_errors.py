@@ -120,6 +120,7 @@ def test_a_database_that_is_no_record_or_shut(postgres: Postgres, tmp_path: Path
     assert (shut.returncode, "role that owns its tables" in shut.stderr) == (5, True)
 
 
+@pytest.mark.slow
 def test_a_full_disk_says_nothing_against_the_record(folder: Path, tmp_path: Path) -> None:
     (tmp_path / "small").mkdir()
     disk = Disk(tmp_path / "small", 2)
@@ -143,6 +144,7 @@ def within_reach(folder: Path) -> Iterator[Path]:
 
 
 @needs("root")
+@pytest.mark.slow
 def test_who_may_not_read_is_told_whose_it_is_and_the_cure(within_reach: Path) -> None:
     folder = within_reach
     folder.chmod(0o755)

@@ -56,6 +56,7 @@ def _typed(*placed: tuple[float, float, str]) -> bytes:
     return bytes(made.output())
 
 
+@pytest.mark.slow
 def test_lines_make_paragraphs_and_cells_stay_apart():
     page = _page(
         _typed(
@@ -85,6 +86,7 @@ def test_accented_letters_that_were_written_last_return_to_their_words():
     assert [word.text for word in line] == ["TỈNH", "NGHỆ", "AN"]
 
 
+@pytest.mark.slow
 def test_a_table_does_not_go_on_with_its_caption():
     caption = "Bảng 1. Mức hỗ trợ cho các hộ dân bị thiệt hại do bão, lũ trong cả năm vừa qua"
     page = _page(_typed((70, 100, caption), (70, 118, "STT"), (200, 118, "Nội dung")))
@@ -92,6 +94,7 @@ def test_a_table_does_not_go_on_with_its_caption():
 
 
 @pytest.mark.parametrize("turn", [90, 180, 270])
+@pytest.mark.slow
 def test_words_keep_their_places_on_a_turned_and_cropped_page(turn):
     made = blank_pdf()
     made.add_page()
@@ -132,6 +135,7 @@ def test_bookmarks_are_the_contents():
     ]
 
 
+@pytest.mark.slow
 def test_a_blank_page_is_no_scan():
     page = _page(pdf_of(""))
     assert (page.scanned, page.paragraphs) == (False, [])
@@ -178,6 +182,7 @@ def test_photographs_become_upright_pages_on_white():
     assert [_bound(saved(wide, format)) for format in ("GIF", "WEBP")] == [[(True, 1)]] * 2
 
 
+@pytest.mark.slow
 def test_too_many_pixels_or_pages_are_refused(monkeypatch):
     monkeypatch.setattr(photos, "MOST_PIXELS", 99)
     monkeypatch.setattr(pdf, "MOST_PAGES", 1)

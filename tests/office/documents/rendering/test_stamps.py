@@ -173,6 +173,7 @@ def test_a_stamp_that_was_added_as_an_annotation_is_found():
     assert _is_stamped(b"%PDF-1.4\n" + body + b"trailer<</Root 1 0 R>>\n%%EOF")
 
 
+@pytest.mark.slow
 def test_a_stamp_as_a_slanted_watermark_is_found():
     made = blank_pdf()
     made.add_page()

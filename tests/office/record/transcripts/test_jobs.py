@@ -78,6 +78,7 @@ def test_words_are_timed_and_a_bad_clip_stops_no_other(office: Secretariat, mode
     assert clip_of(office.hub.doors.settings, 1, "B1", "../1") is None
 
 
+@pytest.mark.slow
 def test_closed_and_secret_speeches_are_passed_over(office: Secretariat, model: Path) -> None:
     later = doors(closed=False), (CHAIR, StartItem(item="3")), *SPEAKS
     _, secret = ids = sitting(office, doors(closed=True), *SPEAKS, *later)

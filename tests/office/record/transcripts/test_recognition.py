@@ -30,6 +30,7 @@ def test_noise_is_no_speech() -> None:
     assert [name for name, sound in sounds.items() if find_speech(sound, 14)] == []
 
 
+@pytest.mark.slow
 def test_a_quiet_voice_is_found_after_applause() -> None:
     voice = spoken_samples()
     sound = np.concatenate([voice, noises(5, seed=1)["applause"], voice / 30])
@@ -38,6 +39,7 @@ def test_a_quiet_voice_is_found_after_applause() -> None:
     assert abs(second.start - (len(sound) - len(voice))) < RATE
 
 
+@pytest.mark.slow
 def test_speech_without_pauses_is_cut_and_nothing_is_lost() -> None:
     [whole], parts = (find_speech(spoken_samples(), longest) for longest in (14, 1))
     assert all(part.seconds <= 1 for part in parts)

@@ -53,6 +53,7 @@ def written(office: Secretariat) -> tuple[str, str]:
     return first.id, second.id
 
 
+@pytest.mark.slow
 def test_a_text_is_found_and_marked_until_it_is_confirmed(office: Secretariat) -> None:
     first, _ = written(office)
     office.hub.start()
