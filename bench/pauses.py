@@ -37,6 +37,7 @@ if TYPE_CHECKING:
 
 CLERKS, PAGES = 20, 700
 PING_SECONDS, WAIT_SECONDS = 0.011, 600  # the hub takes a hundred frames a second from a screen
+BRIEF = httpx.Limits(keepalive_expiry=1)  # or a stalled hub closes a connection as it is reused
 BARS = {"longest_ms": 50}
 
 
@@ -81,7 +82,9 @@ def _open_pages(url: str, cookie: str) -> dict[str, float]:
     found, opened, kinds = {"/office"}, set[str](), Counter[str]()
     began = perf_counter()
     with (
-        httpx.Client(base_url=url, headers={"cookie": cookie}, timeout=WAIT_SECONDS) as client,
+        httpx.Client(
+            base_url=url, headers={"cookie": cookie}, timeout=WAIT_SECONDS, limits=BRIEF
+        ) as client,
         ThreadPoolExecutor(CLERKS) as clerks,
     ):
         while len(opened) < PAGES:

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-YOUNG_COLLECTIONS_ONLY = (5_000, 1, 2**30)
+YOUNG_COLLECTIONS_ONLY = (1_000, 1, 2**30)  # and small ones: at 5,000 they take up to 50 ms
 SWITCH_SECONDS = 0.0005
 PAGES_AT_ONCE = 2
 TURN_SECONDS = 10.0  # after which a page is served without a turn
