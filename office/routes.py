@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 
 from starlette.exceptions import HTTPException
 from starlette.routing import Mount, Route, WebSocketRoute
-from starlette.staticfiles import StaticFiles
 
 from hub.web.access import ANYBODY, AccessTable, precedence
 from hub.web.requests import get_endpoint, post_endpoint
+from hub.web.static_files import CachedFiles
 from office.delegation.routing import allowed_at, serve_in_workspace
 from office.kit.confirm import confirm_dependents
 from office.kit.council.modules import routes_off
@@ -49,17 +49,13 @@ def upload_paths() -> tuple[str, ...]:
 
 def office_routes() -> list[BaseRoute]:
     """Return the routes; they need `app.state.site`, and `guard.protection` before them."""
-    return list(_routes())
+    return [Mount("/static/office", CachedFiles(directory=STATIC)), *_routes()]
 
 
 @cache  # there are more path patterns than `re` caches
 def _routes() -> tuple[BaseRoute, ...]:
     sockets = [WebSocketRoute(page.path, page.socket) for page in pages() if page.socket]
-    return (
-        Mount("/static/office", StaticFiles(directory=STATIC)),
-        *build_routes(pages()),
-        *sockets,
-    )
+    return (*build_routes(pages()), *sockets)
 
 
 def build_routes(office_pages: Iterable[Page]) -> list[Route]:

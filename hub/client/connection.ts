@@ -3,7 +3,7 @@
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { createDecoder, encodeFrame } from "./frames.ts";
 import { LATE_MS, type Link, STALE_MS, endOf, levelOf, pause } from "./link.ts";
-import { fetchPatiently, noteTrip, patience } from "./patience.ts";
+import { fetchPatiently, noteTrip, pageTrip, patience } from "./patience.ts";
 import type { Beat, FromHub, FromScreen } from "./protocol.ts";
 
 export interface Wiring {
@@ -254,12 +254,6 @@ export class Connection {
 /** What tells of another network, where a browser does. */
 function network(): EventTarget | undefined {
   return (navigator as { readonly connection?: EventTarget }).connection;
-}
-
-/** How long the hub took to answer for this page: all that is known of the line before the first socket. */
-function pageTrip(): number {
-  const [page] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
-  return page === undefined ? 0 : Math.max(0, page.responseStart - page.requestStart);
 }
 
 /** Whether the hub answers; a page that is loaded anew asks first, so that no error page takes its place. */

@@ -10,6 +10,12 @@ export function noteTrip(ms: number): void {
   tripMs = Math.min(LONGEST_TRIP_MS, Math.max(ms, (tripMs + ms) / 2));
 }
 
+/** How long the hub took to answer for this page: all that is known of the line at first. */
+export function pageTrip(): number {
+  const [page] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
+  return page === undefined ? 0 : Math.max(0, page.responseStart - page.requestStart);
+}
+
 /** How long to wait for something that takes `baseMs` at most on a fast line, and `trips` round trips. */
 export function patience(baseMs: number, trips = 4): number {
   return baseMs + trips * tripMs;

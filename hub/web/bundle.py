@@ -2,30 +2,21 @@
 
 from __future__ import annotations
 
-import asyncio
-import gzip
 import json
-import re
-from functools import cached_property, lru_cache
 from html import escape
 from importlib.resources import files
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from starlette.concurrency import run_in_threadpool
-from starlette.datastructures import Headers
-from starlette.responses import FileResponse, HTMLResponse, Response
-from starlette.staticfiles import StaticFiles
+from starlette.responses import HTMLResponse, Response
 
 from hub.catalogue import text
 from hub.web.rendering import static_url
+from hub.web.static_files import CachedFiles
 
 if TYPE_CHECKING:
     from starlette.types import Scope
-
-CACHE_FOREVER = "public, max-age=31536000, immutable"
-_ACCEPTS_GZIP = re.compile(r"gzip(?!\s*;\s*q=0(?!\.\d*[1-9]))")
 
 
 class Bundle(Struct, frozen=True):
@@ -53,40 +44,16 @@ def entry_bundle(screen: str, entry: str) -> Bundle:
     return Bundle(load_bundle(screen).build, script.name, style.name)
 
 
-class BundleFiles(StaticFiles):
+class BundleFiles(CachedFiles):
     """Serves a bundle. File names contain a content hash, so they can be cached for ever."""
 
-    @cached_property
-    def _compressing(self) -> asyncio.Lock:
-        return asyncio.Lock()
-
-    def file_response(self, *args: object, **kwargs: object) -> Response:
-        """Add the cache header."""
-        response = super().file_response(*args, **kwargs)  # type: ignore[arg-type]
-        response.headers["Cache-Control"] = CACHE_FOREVER
-        return response
+    def is_versioned(self, file: Path, query: str) -> bool:
+        return True
 
     async def get_response(self, path: str, scope: Scope) -> Response:
-        """Serve a file, except for manifests and source maps. Scripts and styles are compressed."""
-        if path.endswith((".json", ".map")) and path != "licences.txt":
-            path = "not-there"
-        response = await super().get_response(path, scope)
-        if not (path.endswith((".js", ".css")) and isinstance(response, FileResponse)):
-            return response
-        response.headers["Vary"] = "Accept-Encoding"
-        asked = Headers(scope=scope)
-        if "range" in asked or not _ACCEPTS_GZIP.search(asked.get("accept-encoding", "")):
-            return response
-        etag = response.headers["etag"]
-        async with self._compressing:  # a whole hall asks at once
-            content = await run_in_threadpool(_compressed, str(response.path), etag)
-        kept = {name: response.headers[name] for name in ("cache-control", "content-type", "vary")}
-        return Response(content, headers=kept | {"content-encoding": "gzip", "etag": f"W/{etag}"})
-
-
-@lru_cache(maxsize=32)
-def _compressed(file: str, _version: str) -> bytes:
-    return gzip.compress(Path(file).read_bytes(), 6, mtime=0)
+        """Serve a file, except for manifests and source maps."""
+        is_hidden = path.endswith((".json", ".map"))
+        return await super().get_response("not-there" if is_hidden else path, scope)
 
 
 # Browser translation replaces text nodes, which would freeze the clock, the ballot and the result.

@@ -2,7 +2,6 @@
 
 import sys
 from functools import cache, partial
-from hashlib import sha256
 from pathlib import Path
 from typing import NamedTuple
 from urllib.parse import urlsplit
@@ -16,6 +15,7 @@ from hub.meeting.base import UserError
 from hub.meeting.rules.grounds import BEHIND
 from hub.meeting.rules.rule_table import cited
 from hub.meeting.state.meeting import Meeting
+from hub.web.static_files import content_hash
 from hub.web.users import Site, User, csrf_token, page_exists
 from hub.web.whitespace import ExplicitWhitespace
 
@@ -134,15 +134,11 @@ def format_timestamp(at: int) -> str:
     return f"{local:%H:%M:%S} {local:%d/%m/%Y}"
 
 
+@cache
 def static_url(name: str) -> str:
     """Return a static file's URL with a content hash, so that browsers can cache it."""
-    return f"/static/doors/{name}?{_content_hash(name)}"
-
-
-@cache
-def _content_hash(name: str) -> str:
     paths = (folder / name for folder in (STATIC, STYLE) if (folder / name).exists())
-    return sha256(next(paths).read_bytes()).hexdigest()[:12]
+    return f"/static/doors/{name}?{content_hash(next(paths))}"
 
 
 @cache

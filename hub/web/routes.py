@@ -1,7 +1,6 @@
 """The routes of the hub's own pages and their static files."""
 
 from starlette.routing import BaseRoute, Mount, Route
-from starlette.staticfiles import StaticFiles
 
 from hub.web import (
     account,
@@ -17,6 +16,7 @@ from hub.web import (
     verifier,
 )
 from hub.web.rendering import STATIC, STYLE
+from hub.web.static_files import CachedFiles
 
 PAGES: list[Route] = [
     *sign_in.ROUTES,
@@ -43,7 +43,7 @@ def base_routes() -> list[BaseRoute]:
     return [*files, *PAGES]
 
 
-class BaseStaticFiles(StaticFiles):
+class BaseStaticFiles(CachedFiles):
     """Serves these pages' styles and scripts, and the design tokens shared with the screens."""
 
     def __init__(self) -> None:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from datetime import datetime
 from functools import cache, partial
-from hashlib import sha256
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -13,6 +12,7 @@ from starlette.responses import HTMLResponse
 
 from hub.catalogue import is_offered, text
 from hub.web.rendering import create_environment, render_to_string, with_cookies
+from hub.web.static_files import content_hash
 from office.kit.council.profile import current_profile, module_on
 from office.kit.council.workspace import (
     current_workspace,
@@ -80,14 +80,10 @@ def format_percent(hundredths: int, language: str = "vi") -> str:
     return f"{hundredths // 100}{separator}{hundredths % 100:02}\u00a0%"
 
 
+@cache
 def static_url(name: str) -> str:
     """Return a static file's URL with a content hash, so that browsers can cache it."""
-    return f"/static/office/{name}?{_content_hash(name)}"
-
-
-@cache
-def _content_hash(name: str) -> str:
-    return sha256((STATIC / name).read_bytes()).hexdigest()[:12]
+    return f"/static/office/{name}?{content_hash(STATIC / name)}"
 
 
 @cache

@@ -1,6 +1,8 @@
 // Checks a field when it is left, and keeps a form on the page while it can't be sent.
 // The server does all checking; without this script it does so when the form is sent.
 
+import { fetchPatiently } from "./bundle/fetching.js";
+
 const form = document.querySelector("form[data-checked]");
 const address = form.getAttribute("action");
 const RETRY_MS = 3000;
@@ -10,9 +12,7 @@ let retry;
 
 /** Returns the answer's status, where it leads, and this form in it if it is there. */
 async function load(body) {
-  const patience = new AbortController();
-  setTimeout(() => patience.abort(), 8000);
-  const answer = await fetch(address, { method: body ? "POST" : "GET", body, signal: patience.signal });
+  const answer = await fetchPatiently(address, { method: body ? "POST" : "GET", body }, 8000);
   const page = new DOMParser().parseFromString(await answer.text(), "text/html");
   return { status: answer.status, next: answer.redirected && answer.url, fresh: page.querySelector("form[data-checked]") };
 }

@@ -1,5 +1,7 @@
 // The intake page: files from drops and choosers, the declaration, the keys, and keeping current.
 
+import { fetchPatiently } from "./bundle/fetching.js";
+
 const EVERY = 1500;
 const PATIENCE = 15_000;
 const widget = document.querySelector(".upload");
@@ -67,7 +69,7 @@ function setUpChoosing() {
 
 async function load(address, options = {}) {
   try {
-    const answer = await fetch(address, { ...options, signal: AbortSignal.timeout(PATIENCE) });
+    const answer = await fetchPatiently(address, options, PATIENCE);
     const page = new DOMParser().parseFromString(await answer.text(), "text/html");
     return page.getElementById("intake-pile") && { page, address: answer.redirected || !options.body ? answer.url : location.href };
   } catch {

@@ -1,5 +1,7 @@
 // Keeps each [data-live] part current while a job in it is busy, and sends its forms in place.
 
+import { fetchPatiently } from "./bundle/fetching.js";
+
 const EVERY = 1500;
 const PATIENCE = 15_000;
 
@@ -14,7 +16,7 @@ function replace(part, fresh) {
 /** The part as the server has it now; nothing if it answers with anything else, or not at all. */
 async function fetchPart(id, address, options) {
   try {
-    const answer = await fetch(address, { ...options, signal: AbortSignal.timeout(PATIENCE) });
+    const answer = await fetchPatiently(address, options, PATIENCE);
     return new DOMParser().parseFromString(await answer.text(), "text/html").getElementById(id);
   } catch {
     return null;

@@ -2,7 +2,7 @@
 // last two drawings is touched, so whatever people and other scripts have done to the page stays.
 (() => {
   const meta = document.querySelector('meta[name="changes"]');
-  const PATIENCE = 15_000;
+  const PATIENCE = 60_000; // for a whole page on a slow line
   const LONGEST_PAUSE = 30_000;
   const TICKS = '[name="row"], [name="all"], [data-page], [data-unfold]';
 

@@ -1,5 +1,7 @@
 // Chooses lines without leaving the page, and lets the draft grow. What is being typed is never replaced.
 
+import { fetchPatiently } from "./bundle/fetching.js";
+
 // Each new draft costs the hall's machine a reading of the whole journal.
 const EVERY = 15_000;
 const PATIENCE = 60_000;
@@ -16,7 +18,7 @@ let choices = 0;
 
 async function fetched(address) {
   try {
-    const answer = await fetch(address, { signal: AbortSignal.timeout(PATIENCE), redirect: "error" });
+    const answer = await fetchPatiently(address, { redirect: "error" }, PATIENCE);
     part("unreachable").hidden = answer.status === 200;
     return answer.status === 200 ? await answer.text() : null;
   } catch {

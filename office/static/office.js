@@ -52,7 +52,7 @@ function sendOnce() {
 function followCards() {
   const form = document.querySelector("[data-issues]");
   const look = async () => {
-    const asked = await fetch(form.dataset.issues, { signal: AbortSignal.timeout(5000) });
+    const asked = await fetch(form.dataset.issues, { signal: AbortSignal.timeout(30_000) });
     const fresh = new DOMParser().parseFromString(await asked.text(), "text/html");
     for (const cell of fresh.querySelectorAll("[data-has]")) {
       form.querySelector(`[data-has="${CSS.escape(cell.dataset.has)}"]`)?.replaceWith(cell);
@@ -68,7 +68,7 @@ function watchMaking() {
   const place = document.querySelector("[data-making]");
   if (place === null) return;
   const look = async () => {
-    const asked = await fetch(place.dataset.making, { signal: AbortSignal.timeout(5000) });
+    const asked = await fetch(place.dataset.making, { signal: AbortSignal.timeout(30_000) });
     const told = asked.ok ? await asked.json() : {};
     if (told.over) location.reload();
     const bar = place.querySelector("progress");

@@ -1,5 +1,7 @@
 // Steps through the past without loading the page anew, and hands each moment to the screen in the frame.
 
+import { fetchPatiently } from "./bundle/fetching.js";
+
 const byId = (id) => document.getElementById(id);
 const frame = document.querySelector(".glass iframe");
 const [form, slider, said] = ["seek", "slider", "said"].map(byId);
@@ -44,10 +46,9 @@ function swap(html) {
 }
 
 async function bring(address) {
-  const patience = new AbortController();
-  const timers = [setTimeout(() => patience.abort(), PATIENCE_MS), setTimeout(() => { said.textContent = said.dataset.waiting; }, SLOW_MS)];
+  const slow = setTimeout(() => { said.textContent = said.dataset.waiting; }, SLOW_MS);
   try {
-    const answer = await fetch(address.replace("?", "/step?"), { redirect: "error", signal: patience.signal });
+    const answer = await fetchPatiently(address.replace("?", "/step?"), { redirect: "error" }, PATIENCE_MS);
     if (!answer.ok) throw new Error(answer.statusText);
     swap(await answer.text());
     said.textContent = "";
@@ -55,7 +56,7 @@ async function bring(address) {
     stop();
     said.textContent = said.dataset.failed;
   } finally {
-    timers.forEach(clearTimeout);
+    clearTimeout(slow);
   }
 }
 

@@ -1,5 +1,7 @@
 // The copy of a typing page that opens without a network. It holds no petition, no note and no token.
 
+import { fetchPatiently } from "./bundle/fetching.js";
+
 const SCOPE = location.pathname.replace(/[^/]*$/, "");
 const { copies = "typing", alone } = document.getElementById("typing").dataset;
 const RULED = alone === undefined ? SCOPE : location.pathname; // a page may share its folder with others
@@ -7,13 +9,13 @@ const PREFIX = `nghitruong.${copies}.`;
 const NAME = PREFIX + location.pathname.slice(SCOPE.length);
 const COUNT = `${location.pathname}/count`;
 // No tag names these, and a browser may keep its list of loaded files from the page.
-const MODULES = ["copy", "outbox", "store", "view"].map((name) => new URL(`typing-${name}.js`, import.meta.url).href);
+const MODULES = ["typing-copy", "typing-outbox", "typing-store", "typing-view", "bundle/fetching"].map((name) => new URL(`${name}.js`, import.meta.url).href);
 const PATIENCE_MS = 30_000;
 // Browsers allow a service worker only over HTTPS and on localhost.
 const possible = "serviceWorker" in navigator && "caches" in window;
 
 async function fetched(address) {
-  const answer = await fetch(address, { cache: "no-store", redirect: "error", signal: AbortSignal.timeout(PATIENCE_MS) });
+  const answer = await fetchPatiently(address, { cache: "no-store", redirect: "error" }, PATIENCE_MS);
   if (!answer.ok) throw new Error(answer.statusText);
   return answer;
 }

@@ -1,4 +1,5 @@
 // The lines of one meeting or field visit: those the hub has, and those that wait here until it says that it has them.
+import { fetchPatiently } from "./bundle/fetching.js";
 import { everything, forget, write } from "./typing-store.js";
 
 const PATIENCE_MS = 15_000;
@@ -80,8 +81,7 @@ export class Outbox {
   /** Resolves to the hub's JSON; rejects with the `link` where the hub was not reached. */
   async ask(what, fields) {
     const { address, body, patience } = this.packed(what, fields && { ...fields, token: this.token });
-    const options = { method: body ? "POST" : "GET", body, redirect: "manual", signal: AbortSignal.timeout(patience) };
-    const answer = await fetch(address, options);
+    const answer = await fetchPatiently(address, { method: body ? "POST" : "GET", body, redirect: "manual" }, patience);
     if (answer.status < 500 && answer.headers.get("content-type") === "application/json") return answer.json();
     throw answer.type === "opaqueredirect" || [400, 403].includes(answer.status) ? "signed_out" : "away";
   }

@@ -1,5 +1,7 @@
 // Keeps the command centre's wall current, says when it has lost touch, and returns to it from a list.
 
+import { fetchPatiently } from "./bundle/fetching.js";
+
 const BEAT = 15_000; // the sitting and passing deadlines wake no socket, and silence must be noticed
 const SOON = 2000; // the hub takes figures no oftener
 const RETRY = 5500; // while the hub is away, or puts off counting
@@ -50,10 +52,8 @@ function draw(page) {
 /** Fetches, never navigates: a browser's page of error would stay on the wall for good. */
 async function look(address = location.href) {
   [busy, askedAt, changed] = [true, Date.now(), false];
-  const patience = new AbortController();
-  setTimeout(() => patience.abort(), PATIENCE);
   try {
-    const answer = await fetch(address, { signal: patience.signal });
+    const answer = await fetchPatiently(address, {}, PATIENCE);
     const page = new DOMParser().parseFromString(await answer.text(), "text/html");
     const isWall = page.getElementById("board");
     const signedOut = !isWall && (answer.redirected || answer.status === 403);

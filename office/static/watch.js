@@ -1,5 +1,6 @@
 // The technician's page: asks for the figures every second, and says itself when they are old.
 
+import { fetchPatiently } from "./bundle/fetching.js";
 import { extent, line, scaleFor, strokes } from "./watch-plot.js";
 import { show, watchTouches } from "./watch-table.js";
 
@@ -227,7 +228,7 @@ function look() {
 async function ask() {
   try {
     const after = Math.max(0, Math.round(newest - OVERLAP_US));
-    const answer = await fetch(`/watch/now?after=${after}`, { signal: AbortSignal.timeout(PATIENCE_MS) });
+    const answer = await fetchPatiently(`/watch/now?after=${after}`, {}, PATIENCE_MS);
     out = answer.redirected || answer.status === 403;
     if (out) return warn(words.signed_out);
     if (answer.ok) {

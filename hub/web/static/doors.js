@@ -45,7 +45,7 @@ function wait() {
   if (place === null) return;
   const ask = async () => {
     try {
-      const answer = await fetch(place.dataset.wait, { signal: AbortSignal.timeout(5000) });
+      const answer = await fetch(place.dataset.wait, { signal: AbortSignal.timeout(15_000) });
       if (answer.status === 200) location.reload();
     } catch {
       // The hub is away: the code stays on the wall and is asked about again.

@@ -3,7 +3,8 @@
 import pytest
 from starlette.testclient import TestClient
 
-from hub.web.bundle import CACHE_FOREVER, BundleFiles
+from hub.web.bundle import BundleFiles
+from hub.web.static_files import CACHE_FOREVER
 
 SCRIPT = "console.log('Tán thành');" * 100
 
