@@ -90,7 +90,8 @@ def wrong(said: ConsoleMessage) -> bool:
 
 
 def signed_in(context: BrowserContext, office: Secretariat, person: str, *look: str) -> Page:
-    cookies = office.hub.cookies(person, Door.DESK, f"{person}-browser")
+    # A second sign-in on one device would end the first, under the pages that are open.
+    cookies = office.hub.cookies(person, Door.DESK, f"{person}-browser-{len(context.pages)}")
     size, theme, language = look or LOOKS[0]
     cookies |= {"nt-theme": theme, "nt-language": language}
     url = office.hub.url

@@ -53,7 +53,10 @@ def prepare_resolutions(secretary: Visitor) -> None:
     source = f"{council.page_of(FEES)}/source"
     secretary.open(source)
     secretary.hand_in(f"{source}?from=file", "học phí.docx", real(DRAFT), reason="Bản trình")
-    wait_until(lambda: council.stages(secretary)[FEES] == READY, 5 * PATIENCE)
+    # The draft takes effect in July 2025, before today's vote.
+    wait_until(lambda: "20/07/2025" in secretary.open(council.page_of(FEES)).text, 5 * PATIENCE)
+    assert not council.act(secretary, FEES, "confirm", reason="Áp dụng cho cả năm học")
+    assert council.stages(secretary)[FEES] == READY
     assert council.submit(secretary, FEES) == text("vi", "resolutions.stage_signing")
 
 

@@ -42,8 +42,7 @@ def test_every_screen_is_fit_to_be_seen(page, backoffice, look):
         page.goto(path)
         look_at(page, "-".join(("registers", name, *look)))
     page.goto(f"{OUT}/{paper}")
-    page.click("main .fold summary")
-    press(page, "[action$=number] .key")
+    press(page, ".gold[form=ink]")
     scan = {"name": "scan.pdf", "mimeType": "application/pdf", "buffer": pdf_of("Biên bản")}
     page.set_input_files("input[type=file]", scan)
     page.wait_for_selector("#attachments [data-busy]")
