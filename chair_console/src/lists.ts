@@ -149,12 +149,12 @@ function handsMissing(f: Facts, { afar, hands, stage }: VotePart): Group[] {
   return groups.filter((group) => group.rows.length > 0);
 }
 
-/** Who is present and cut off from an open vote, less those known to have voted. */
+/** Who is present and cut off from an open vote. Whoever has voted may be trying to change the ballot. */
 export function cutOff(f: Facts): readonly string[] {
   const { vote } = f;
   if (vote?.stage !== "open" || !AT_DEVICES.has(vote.form)) return [];
   const roll = vote.roll ?? delegatesOf(f).map(({ id }) => id);
-  return roll.filter((person) => person in f.lost && isHere(f, person) && vote.voted?.[person] === undefined);
+  return roll.filter((person) => person in f.lost && isHere(f, person));
 }
 
 function open(f: Facts): List {
@@ -172,7 +172,8 @@ function open(f: Facts): List {
   const still = vote.interrupted_at === undefined ? "desk.ballot_open" : "desk.ballot_halted";
   const foot: Phrase = vote.form === "secret" ? ["desk.secret_note"] : [running ? "desk.named_note" : "words.revealed_after"];
   const title: Phrase = running ? ["desk.not_pressed"] : ["words.silent"];
-  return { groups: [...corrections(f), waitingFor(f, not, title, [running ? still : "desk.ballot_closed"])], foot };
+  const away = waitingFor(f, cutOff(f).filter((person) => voted[person] !== undefined), ["desk.cut_off_voted"], [still]);
+  return { groups: [...corrections(f), waitingFor(f, not, title, [running ? still : "desk.ballot_closed"]), ...filled([away])], foot };
 }
 
 const keyHolders = (f: Facts): Group => ({ title: ["desk.box.keys"], rows: holders(f) });

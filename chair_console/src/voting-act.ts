@@ -14,6 +14,7 @@ import { boardMissing, choosingBoard } from "./committee.ts";
 import { type Counter, counterAt } from "./counter.ts";
 import { awaited, untyped } from "./counting.ts";
 import { type Facts, SECOND, nameOf } from "./facts.ts";
+import { cutOff } from "./lists.ts";
 import { whoSees } from "./middle.ts";
 import type { Phase } from "./phase.ts";
 import type { Phrase } from "./words.ts";
@@ -87,9 +88,10 @@ function closing(f: Facts, vote: VotePart): NextAct {
   if (left <= 0) {
     return { mode: "now", act: `close:${vote.id}:all`, icon: "lock", label: ["desk.close_vote"], reason: ["desk.all_pressed"], small: DUE, bold: ["desk.all_pressed_short"], does };
   }
+  const away = cutOff(f).length;
   return {
     mode: "allowed", act: `close:${vote.id}`, label: ["words.close_early"], does,
-    reason: ["desk.left_people_seconds", { count: left, seconds }], small: NOT_DUE, bold: ["words.closes_itself"],
+    reason: ["desk.left_people_seconds", { count: left, seconds }], small: away > 0 ? ["desk.cut_off_count", { count: away }] : NOT_DUE, bold: ["words.closes_itself"],
   };
 }
 

@@ -70,20 +70,30 @@ async def _kill(hall: Hall, hub: HubProcess, hearing: list[Delegate], vote: str)
     for delegate in everybody:
         delegate.here.clear()
     await hub.kill()
-    await hub.start()
-    async with asyncio.TaskGroup() as tasks:
-        tasks.create_task(_await_tablets_back(hall, tablets))
+    # The hub takes screens before it says that it is ready, so the watch starts first.
+    watch = asyncio.create_task(_await_tablets_back(hall, tablets, everybody))
+    try:
+        await hub.start()
         await _note(hall, Strike.KILLED, everybody, began)
         await hall.chair_sees("vote", "interrupted_at")
         await hall.chair.ask(ContinueVote(vote=vote))
+        await asyncio.wait_for(watch, 2 * BACK_SECONDS)
+    finally:
+        watch.cancel()
     if tablets:
         await asyncio.sleep(TABLETS_PRESS_WITHIN)
 
 
-async def _await_tablets_back(hall: Hall, tablets: set[str]) -> None:
-    """Time the real tablets, which all reconnect at once as the hub returns."""
+async def _await_tablets_back(hall: Hall, tablets: set[str], simulated: list[Delegate]) -> None:
+    """Time the real tablets, from the moment at which the first simulated screen is back."""
     if not tablets:
         return
+    returns = [asyncio.create_task(delegate.here.wait()) for delegate in simulated]
+    try:
+        await asyncio.wait(returns, return_when=asyncio.FIRST_COMPLETED)
+    finally:
+        for waiting in returns:
+            waiting.cancel()
     began, back = time.monotonic(), dict[str, float]()
     while len(back) < len(tablets) and time.monotonic() < began + BACK_SECONDS:
         await hall.clerk.screen.change(LOOK_SECONDS)

@@ -22,6 +22,12 @@ test("not pressed: those on the roll who have not, by given name", () => {
   assert.deepEqual(names(group?.rows), ["Lý Minh Đạt", "Đinh Công Khánh", "Phạm Hữu Phong"]);
 });
 
+test("whoever has voted and is then cut off is named apart", () => {
+  const f = moment({ vote: vote("open", { roll: ["A1", "A4"], voted: { A4: 1 } }), lost: { A4: NINE } });
+  const groups = listOf(f, "open")?.groups ?? [];
+  assert.deepEqual(groups.map(({ title, rows }) => [title[0], names(rows)]), [["desk.not_pressed", ["Lý Minh Đạt"]], ["desk.cut_off_voted", ["Đinh Công Khánh"]]]);
+});
+
 test("in a secret vote whoever is present and cut off is named", () => {
   const f = moment({ vote: vote("open", { form: "secret" }), lost: { A4: NINE, A5: NINE } });
   const [group] = listOf(f, "open")?.groups ?? [];

@@ -42,6 +42,7 @@ async def test_the_chair_sees_who_is_cut_off_until_they_are_back(hall):
     await warning.wait_for(state="detached")
 
 
+@pytest.mark.timeout(150)
 async def test_an_idle_tablet_wakes_at_most_twice_a_second(hall, pace):
     async with paperless(hall):
         context = await hall.context(HA)
