@@ -46,6 +46,7 @@ export function PersonsForm({ desk }: { desk: Desk }): JSX.Element {
 }
 
 const RELIEFS = ["relieve", "remove"] as const;
+const OPEN: readonly Taking[] = ["named", "hands"];
 const NAMED = /^(?:miễn|bãi) nhiệm (?:chức (?:vụ|danh) )?(.+?),? đối với (.+)$/iu;
 
 export function ReliefForm({ desk, ...known }: { desk: Desk; name?: string; post?: string; item?: string | undefined }): JSX.Element {
@@ -53,7 +54,10 @@ export function ReliefForm({ desk, ...known }: { desk: Desk; name?: string; post
   const named = NAMED.exec(itemOf(desk.facts.value, item)?.title ?? "");
   const [at, change] = useFields(() => ({ how: RELIEFS[titleOf(desk).startsWith("bai nhiem") ? 1 : 0], name: known.name ?? named?.[2] ?? "", post: known.post ?? named?.[1] ?? "" }));
   const title = say("desk.relief_title", { how: say(`desk.relief_${at.how}`), name: at.name.trim() || "…", post: at.post.trim() || "…" });
-  const [taking, take] = useState<Taking>("paper");
+  // Model working regulations, Art. 16: only a removal is decided in secret.
+  const [secretly, takeSecretly] = useState<Taking>("paper");
+  const [openly, takeOpenly] = useState<Taking>("named");
+  const taking = at.how === "remove" ? secretly : openly;
   const preparing = desk.facts.value.desk?.preparing;
   const time = preparing && isTimed(taking) ? { seconds: secondsFor(taking, preparing.seconds) } : {};
   const submit = (): Promise<boolean> => desk.ask({ do: "PrepareVote", title, ...formOf(taking), ...time, ...(item === undefined ? {} : { item }) });
@@ -64,7 +68,8 @@ export function ReliefForm({ desk, ...known }: { desk: Desk; name?: string; post
       </fieldset>
       <Text word={say("desk.relief_name")} value={at.name} required onText={(name) => change({ name })} />
       <Text word={sayBallot("ballots.election.post")} value={at.post} required onText={(post) => change({ post })} />
-      {preparing?.verifiable && <Takings f={desk.facts.value} chosen={taking} choose={take} onPersons />}
+      {at.how === "relieve" && <Takings f={desk.facts.value} chosen={taking} choose={takeOpenly} among={OPEN} />}
+      {at.how === "remove" && preparing?.verifiable && <Takings f={desk.facts.value} chosen={taking} choose={takeSecretly} onPersons />}
     </FormFrame>
   );
 }

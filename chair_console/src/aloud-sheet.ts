@@ -3,7 +3,7 @@
 import { percent } from "../../hub/client/format.ts";
 import type { PeoplePart, SheetLineShape, SheetResultShape, SheetShape } from "../../hub/client/protocol.ts";
 import { groupsOf } from "../../hub/client/sheet-groups.ts";
-import { markWord, outcomeWord, sayBallot } from "../../hub/client/sheet-words.ts";
+import { limitBase, markWord, outcomeWord, sayBallot } from "../../hub/client/sheet-words.ts";
 import { language } from "../../hub/client/theme.ts";
 import { say } from "./words.ts";
 
@@ -67,11 +67,12 @@ const FOLLOWS = ["may_resign_else_confidence_vote", "may_resign_else_dismissal",
 
 function consequences(council: string, sheet: SheetShape, result: SheetResultShape): string[] {
   const mark = sheet.kind === "confidence_rating" ? "low" : "no_confidence";
+  const { base, total } = limitBase(result);
   const told = result.lines.flatMap(({ outcome = "none", counts }, row) => {
     if (outcome === "none") return [];
     const known = FOLLOWS.find((one) => one === outcome);
     const follows = known ? say(`desk.aloud_follows.${known}`, { council }) : uncapped(outcomeWord(outcome));
-    return [say("desk.aloud_consequence", { name: sheet.lines[row]?.name ?? "", count: counts[mark] ?? 0, total: result.total, mark: uncapped(markWord(mark)), follows })];
+    return [say(base === "total" ? "desk.aloud_consequence" : "desk.aloud_consequence_returned", { name: sheet.lines[row]?.name ?? "", count: counts[mark] ?? 0, total, mark: uncapped(markWord(mark)), follows })];
   });
   return told.length > 0 ? told : [say("desk.aloud_no_consequence")];
 }

@@ -73,7 +73,8 @@ function resultAloud(f: Shown, vote: VotePart): Aloud | undefined {
 
 /** The share is of whatever the rule counts on; a rule is named unless it is the usual one and was met. */
 function figures(council: string, vote: VotePart, tally: TallyShape, passed: boolean): string {
-  const { base, id } = vote.rule;
+  const { id } = vote.rule;
+  const base = vote.rule.base === "returned" ? "total" : vote.rule.base; // only confidence sheets count ballots
   const [bar] = bars(countsOf(vote, tally), language.value);
   const share = { total: bar?.ofAll, present: bar?.ofPresent, remaining: percent(tally.in_favour, vote.base, language.value) }[base] ?? "";
   const counted = say(`desk.aloud_of.${base}`, { count: tally.in_favour, share, council });

@@ -24,7 +24,7 @@ export function askedFor({ count }: VotePart): readonly string[] {
 }
 
 export function untyped(vote: VotePart, typed: Typed): readonly string[] {
-  return askedFor(vote).filter((name) => !typed[name]);
+  return askedFor(vote).filter((name) => !typed[name] && !name.startsWith("line_invalid-"));
 }
 
 /** What is handed in: of hands, those of the hall. */

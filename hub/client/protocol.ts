@@ -7,8 +7,12 @@ export type Amiss = "behind" | "slow" | "fast";
 /** How somebody attends a sitting. */
 export type AttendanceKind = "present" | "late" | "online" | "left_early" | "absent_excused" | "absent_unexcused" | "behalf";
 
-/** What a threshold is a share of: all delegates, those present, or those still in office. */
-export type Base = "total" | "present" | "remaining";
+/**
+ * What a threshold is a share of: all delegates, those present, or those still in office.
+ *
+ * The consequences of a confidence ballot are counted on the ballots `returned`.
+ */
+export type Base = "total" | "present" | "remaining" | "returned";
 
 /** A kind of body. All but `team`, a supervision team, are also kinds of unit. */
 export type BodyKind = "standing" | "committee" | "group" | "team" | "office" | "delegation";
@@ -1120,13 +1124,20 @@ export interface LineResultShape {
   readonly outcome?: string;
 }
 
-/** A threshold: how many of all delegates trigger a consequence, and under which rule. */
+/**
+ * A threshold: how many trigger a consequence, and under which rule.
+ *
+ * It is a share of all delegates, unless `base` names the ballots returned. Then it would be
+ * `needed_with_unissued` if those who got no ballot had returned one.
+ */
 export interface LimitShape {
   readonly id: string;
   readonly needed: number;
   readonly citation: string;
   readonly effective_from?: string;
   readonly cited?: string;
+  readonly base?: Base;
+  readonly needed_with_unissued?: number;
 }
 
 /**
@@ -2685,8 +2696,8 @@ export interface EnterCorrection {
  * Enter one's own count; paper that two people have entered alike stands at once.
  *
  * `figures` are named as the fields of EnterHands, EnterPaper or EnterSheets, those of a sheet's
- * lines as `high-0` or `line_invalid-0`. Whoever has entered paper before may leave figures out:
- * they stay as that person entered them. `hall_only` is that of EnterHands.
+ * lines as `high-0` or `line_invalid-0`, which is optional. Whoever has entered paper before may
+ * leave figures out: they stay as that person entered them. `hall_only` is that of EnterHands.
  */
 export interface EnterFigures {
   readonly do: "EnterFigures";
@@ -5016,8 +5027,8 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
 
 /** The rules behind refusals, and since when; empty: the council's own. */
 export const GROUNDS = {
-  quorum_needed: "2025-06-16",
-  secret_electronic: "2025-06-16",
+  quorum_needed: "",
+  secret_electronic: "2025-09-26",
   secret_verifiable: "2025-06-16",
   hands_confirmed_by_second: "2025-06-16",
   speak_only_present: "2025-09-26",
@@ -5030,8 +5041,8 @@ export const GROUNDS = {
   amendments_waiting: "",
   voting_in_person: "2025-06-16",
   voters_roll: "2025-06-16",
-  secret_ballot: "2025-06-16",
-  ballots_agree: "2025-06-16",
+  secret_ballot: "2025-09-26",
+  ballots_agree: "2025-09-26",
   committee_needed: "2025-06-16",
   counting_committee: "2025-06-16",
   counted_twice: "",
@@ -5047,7 +5058,7 @@ export const GROUNDS = {
   closed_sitting: "2025-06-16",
   presiding: "2025-06-16",
   sitting_under_way: "2025-06-16",
-  session_record: "2025-06-16",
+  session_record: "2025-09-26",
   in_the_hall: "2025-09-26",
   speaking_order: "2025-09-26",
   debate: "2025-09-26",

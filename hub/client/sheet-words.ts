@@ -3,7 +3,7 @@
 import enBallots from "../catalogue/en/ballots.json" with { type: "json" };
 import viBallots from "../catalogue/vi/ballots.json" with { type: "json" };
 import { catalogue } from "./catalogue.ts";
-import type { SheetMark, SheetPartShape, SheetShape } from "./protocol.ts";
+import type { SheetMark, SheetPartShape, SheetResultShape, SheetShape } from "./protocol.ts";
 
 export const sayBallot = catalogue(viBallots, enBallots);
 export type BallotWord = keyof typeof viBallots;
@@ -32,7 +32,12 @@ export function outcomeWord(outcome: string): string {
   return known(key) ? sayBallot(key) : outcome;
 }
 
-/** The same in a few words, for tables. */
+/** What the thresholds of a result are shares of, and how many those are. */
+export function limitBase({ limits, returned, total }: SheetResultShape): { base: "returned" | "total"; total: number } {
+  return limits?.[0]?.base === "returned" ? { base: "returned", total: returned } : { base: "total", total };
+}
+
+/** What follows in a few words, for tables. */
 export function outcomeShort(outcome: string): string {
   const key = `ballots.outcome_short.${outcome}`;
   return known(key) ? sayBallot(key) : outcome;

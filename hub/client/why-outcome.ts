@@ -1,6 +1,7 @@
 /** Why a vote that is over came out as it did: the rule, the number it asks for, and where it is laid down. */
 
 import type { PastVoteShape, SheetResultShape, SheetShape } from "./protocol.ts";
+import { limitBase } from "./sheet-words.ts";
 import { type Explained, cited, dayOf, explainFailed, ruleName, ruleText } from "./why.ts";
 
 /** Undefined for a vote without a result: it was annulled, and says its own reason. */
@@ -12,13 +13,14 @@ export function explainOutcome({ rule, result, tally, sheet, sheet_result }: Pic
   return { ...failed, fact: ruleText("rules.why.vote_passed", { rule: ruleName(rule), needed: result.needed, base: result.base, got: tally.in_favour }) };
 }
 
-/** What makes somebody elected, or what follows from low ratings: always counted on all delegates. */
-export function explainSheet({ kind }: SheetShape, { limits, total }: SheetResultShape): Explained | undefined {
-  const [first, second] = limits ?? [];
+/** What makes somebody elected, or what follows from low confidence. */
+export function explainSheet({ kind }: SheetShape, result: SheetResultShape): Explained | undefined {
+  const [first, second] = result.limits ?? [];
   if (first === undefined) return undefined;
+  const { base, total } = limitBase(result);
   const values = { total, first: first.needed, second: second?.needed ?? first.needed };
   return {
-    fact: ruleText(`rules.why.sheet_${kind}`, values),
+    fact: ruleText(kind === "election" || base === "total" ? `rules.why.sheet_${kind}` : `rules.why.returned_${kind}`, values),
     ...(kind === "election" ? { rule: ruleText("rules.why.election_no_majority") } : {}),
     citation: cited(first),
     ...(first.effective_from === undefined || first.effective_from === "" ? {} : { since: dayOf(first.effective_from) }),

@@ -162,11 +162,15 @@ class Visibility(StrEnum):
 
 
 class Base(StrEnum):
-    """What a threshold is a share of: all delegates, those present, or those still in office."""
+    """What a threshold is a share of: all delegates, those present, or those still in office.
+
+    The consequences of a confidence ballot are counted on the ballots `returned`.
+    """
 
     TOTAL = "total"
     PRESENT = "present"
     REMAINING = "remaining"
+    RETURNED = "returned"
 
 
 class SubjectKind(StrEnum):

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from db.engine import LIVE_FILE
 from hub.catalogue import catalogue, text
+from hub.meeting.kinds import Base
 from hub.meeting.rules.rule_table import rule_table
 from hub.meeting.state.meeting import Meeting
 from hub.record.folder import sessions, verify_session
@@ -102,7 +103,7 @@ def _told(rules: tuple[Rule, ...], language: str) -> list[str]:
     ]
 
 
-_BASE = {name: f"rules.base.{name}" for name in ("total", "present", "remaining")}
+_BASE = {name: f"rules.base.{name}" for name in Base}
 
 
 def share(rule: Rule) -> str:

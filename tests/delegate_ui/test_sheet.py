@@ -130,7 +130,7 @@ async def test_a_ballot_that_is_not_valid_is_sent_only_after_it_was_said(hall: H
     await mark(tablet, 0, "Tín nhiệm")  # taken back
     await mark(tablet, 1, "Tín nhiệm")
     await tablet.key("Xem lại phiếu").click()
-    await tablet.page.get_by_text("2 chỗ chưa đúng: cả phiếu sẽ không hợp lệ.").wait_for()
+    await tablet.page.get_by_text("2 chỗ chưa đúng: những dòng đó không được tính.").wait_for()
     assert await tablet.page.locator(".cover .edge .gold").count() == 0
     await tablet.key("Vẫn gửi phiếu này").click()
     dialog = tablet.page.get_by_role("dialog")

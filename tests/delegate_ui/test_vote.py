@@ -194,7 +194,7 @@ async def test_why_a_ballot_is_not_taken_is_told_inside_the_vote(
     await why.click()
     told = tablet.page.locator(".cover .told")
     await told.get_by_text("Phiếu kín không gắn với người bỏ phiếu").wait_for()
-    await told.get_by_text("Căn cứ: Luật Tổ chức chính quyền địa phương").wait_for()
+    await told.get_by_text("Căn cứ: Quy chế làm việc của Hội đồng nhân dân").wait_for()
     await looked_over(tablet, f"vote-why-{size[0]}")
     # The three choices stay where they are, as large as they were.
     assert await tablet.page.evaluate(PLACES) == before

@@ -14,11 +14,11 @@ function wordOf(taking: Taking, onPersons: boolean): string {
   return onPersons && (taking === "paper" || taking === "secret") ? sayBallot(`ballots.form.${taking}`) : say(`desk.form_short.${taking}`);
 }
 
-export function Takings({ f, chosen, choose, onPersons = false }: { f: Facts; chosen: Taking; choose: (taking: Taking) => void; onPersons?: boolean }): JSX.Element {
+export function Takings({ f, chosen, choose, onPersons = false, among = onPersons ? SECRET : ANY }: { f: Facts; chosen: Taking; choose: (taking: Taking) => void; onPersons?: boolean; among?: readonly Taking[] }): JSX.Element {
   return (
     <fieldset class="picks">
       <legend>{onPersons ? sayBallot("ballots.form.how") : say("desk.how_taken")}</legend>
-      {offered(f, onPersons ? SECRET : ANY).map((one) => (
+      {offered(f, among).map((one) => (
         <label class="pick" key={one}>
           <input type="radio" name="form" checked={chosen === one} onChange={() => choose(one)} /><span>{wordOf(one, onPersons)}</span>
         </label>

@@ -3,7 +3,7 @@
 import type { JSX } from "preact";
 import { share } from "../figures.ts";
 import type { LineResultShape, SheetLineShape, SheetResultShape, SheetShape } from "../protocol.ts";
-import { isLost, markWord, outcomeShort, outcomeWord, sayBallot } from "../sheet-words.ts";
+import { isLost, markWord, outcomeShort, outcomeWord, limitBase, sayBallot } from "../sheet-words.ts";
 import { language } from "../theme.ts";
 import { SheetMark, markColour } from "./SheetMark.tsx";
 
@@ -37,7 +37,7 @@ export function SheetTable({ sheet, result, provisional }: SheetTableProps): JSX
       </table>
       <p class="bases">
         {sayBallot("ballots.shares_of", { base: sayBallot(`ballots.base.${sheet.base}`), of: result.of })}
-        {" · "}{sayBallot("ballots.follows_total", { total: result.total })}
+        {" · "}{sayBallot(`ballots.follows_${limitBase(result).base}`, { total: limitBase(result).total })}
       </p>
     </div>
   );

@@ -22,7 +22,15 @@ from hub.meeting.agenda.progress import (
     failed_programme,
     progress,
 )
-from hub.meeting.agenda.purposes import CONCLUDING, EXPLAINING, RELIEF, Purpose, plain, says
+from hub.meeting.agenda.purposes import (
+    CONCLUDING,
+    EXPLAINING,
+    RELIEF,
+    REMOVAL,
+    Purpose,
+    plain,
+    says,
+)
 from hub.meeting.agenda.repeat_votes import after_annulment, on_reopened, programme_again
 from hub.meeting.agenda.steps import Place, Step
 from hub.meeting.base import HALL, HUB_ACTOR, CommandContext, UserError
@@ -176,7 +184,9 @@ def on_election(at: Place) -> Iterator[Step]:
 
 def on_persons(at: Place) -> Iterator[Step]:
     """Once there is a board the desk asks on whom, unless a sheet has only waited for the board."""
-    yield from _board_first(at)
+    is_open_vote = _relief_due(at) and not says(REMOVAL, at.item.title)
+    if not is_open_vote:
+        yield from _board_first(at)
     for vote in _votes(at):
         if vote.sheet and not vote.election and put_by(at.meeting, vote):
             yield Step(StepKind.SECRET_VOTE, at.item.id, prepared_again(vote))

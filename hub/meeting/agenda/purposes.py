@@ -45,6 +45,7 @@ BALLOT_RULES = re.compile(rf"^(bieu quyet )?{_ADOPT} (the le|quy che)")
 ELECTING = re.compile(r"\b(bau|ung cu)\b(?!$)")  # "do HĐND bầu" ends the title of a rating
 CONFIDENCE = re.compile(r"\bphieu tin nhiem")
 RELIEF = re.compile(r"\b(mien nhiem|bai nhiem|cho thoi)\b")
+REMOVAL = re.compile(r"\bbai nhiem\b")  # the only kind of relief that is decided in secret
 RESOLUTION = re.compile(r"\bnghi quyet\b")
 SEVERAL = re.compile(r"\b(cac|\d+)( to trinh( va)?)?( du thao)? $")
 TOLD = re.compile(

@@ -6,10 +6,12 @@ from enum import StrEnum
 from typing import TYPE_CHECKING
 
 from hub.meeting.base import Event, Stamp
-from hub.meeting.kinds import VoteStage
+from hub.meeting.kinds import Base, VoteStage
 from hub.meeting.personnel.consequences import (
     Limits,
     confidence_vote_consequence,
+    is_on_all_delegates,
+    limits_by_law,
     rating_consequence,
 )
 from hub.meeting.personnel.election_results import elected
@@ -21,7 +23,7 @@ from hub.meeting.votes.votes import frozen_of, sheet_of, tally_of_sheet, with_vo
 if TYPE_CHECKING:
     from hub.meeting.personnel.sheets import Sheet, SheetLine
     from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
+    from hub.meeting.state.vote_state import Rule, Vote
 
 
 class Standing(StrEnum):
@@ -46,18 +48,37 @@ def base_of(vote: Vote) -> int:
     return figures[sheet_of(vote).base]
 
 
+def limit_base(vote: Vote, rule: Rule) -> int:
+    """Return the number that a threshold of this counted sheet is a share of."""
+    return tally_of_sheet(vote).returned if rule.base is Base.RETURNED else frozen_of(vote).base
+
+
 def outcomes(vote: Vote) -> tuple[str, ...]:
     """Return what follows for every person, in the order of the sheet."""
-    sheet, tally, total = sheet_of(vote), tally_of_sheet(vote), frozen_of(vote).total
-    counts = [line.counts for line in tally.lines]
-    if sheet.kind is SheetKind.ELECTION:
-        return _elected(vote, [count[SheetMark.CHOSEN] for count in counts])
-    limits = Limits(may_resign=vote.limits[0], dismissal=vote.limits[1])
-    if sheet.kind is SheetKind.CONFIDENCE_RATING:
+    if sheet_of(vote).kind is SheetKind.ELECTION:
+        lines = tally_of_sheet(vote).lines
+        return _elected(vote, [line.counts[SheetMark.CHOSEN] for line in lines])
+    return _consequences(vote, Limits.of(vote.limits))
+
+
+def misjudged(vote: Vote) -> list[tuple[SheetLine, str]]:
+    """Return whose declared result followed the repealed rule and differs by law, and how."""
+    if vote.sheet_result is None or not is_on_all_delegates(vote.limits):
+        return []
+    sheet = sheet_of(vote)
+    lawful = _consequences(vote, limits_by_law(sheet.kind))
+    results = zip(sheet.lines, vote.sheet_result.outcomes, lawful, strict=True)
+    return [(line, right) for line, declared, right in results if declared != right]
+
+
+def _consequences(vote: Vote, limits: Limits) -> tuple[str, ...]:
+    counts = [line.counts for line in tally_of_sheet(vote).lines]
+    base = limit_base(vote, limits.dismissal)
+    if sheet_of(vote).kind is SheetKind.CONFIDENCE_RATING:
         lows = [count[SheetMark.LOW] for count in counts]
-        return tuple(rating_consequence(low, total, limits).value for low in lows)
+        return tuple(rating_consequence(low, base, limits).value for low in lows)
     against = [count[SheetMark.NO_CONFIDENCE] for count in counts]
-    return tuple(confidence_vote_consequence(value, total, limits).value for value in against)
+    return tuple(confidence_vote_consequence(value, base, limits).value for value in against)
 
 
 def as_told(vote: Vote, recorded: tuple[str, ...]) -> tuple[str, ...]:

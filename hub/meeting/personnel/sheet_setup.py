@@ -8,11 +8,10 @@ from hub.meeting.base import Command, CommandContext, Event, UserError
 from hub.meeting.conditions import MAX_TITLE_LENGTH, require_text
 from hub.meeting.kinds import Form, Visibility
 from hub.meeting.people import Role
-from hub.meeting.personnel.consequences import confidence_vote_limits, rating_limits
+from hub.meeting.personnel.consequences import under_the_law
 from hub.meeting.personnel.sheets import (
     MOST_LINES,
     Excluded,
-    InvalidScope,
     PercentBase,
     Sheet,
     SheetKind,
@@ -26,7 +25,6 @@ from hub.meeting.votes.vote_start import LEAST_SECONDS, MOST_SECONDS, VotePrepar
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from hub.meeting.personnel.consequences import Limits
     from hub.meeting.state.meeting import Meeting
     from hub.meeting.state.vote_state import Rule
 
@@ -83,7 +81,7 @@ class PrepareRating(SheetQuestion, frozen=True):
 
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
         sheet = _sheet(meeting, SheetKind.CONFIDENCE_RATING, self.persons, self.excluded)
-        return [self.put(meeting, sheet, _rules(rating_limits(meeting))).checked(meeting)]
+        return [self.put(meeting, *under_the_law(meeting, sheet)).checked(meeting)]
 
 
 class PrepareConfidenceVote(SheetQuestion, frozen=True):
@@ -94,11 +92,7 @@ class PrepareConfidenceVote(SheetQuestion, frozen=True):
 
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
         sheet = _sheet(meeting, SheetKind.CONFIDENCE_VOTE, self.persons, self.excluded)
-        return [self.put(meeting, sheet, _rules(confidence_vote_limits(meeting))).checked(meeting)]
-
-
-def _rules(limits: Limits) -> tuple[Rule, ...]:
-    return (limits.may_resign, limits.dismissal)
+        return [self.put(meeting, *under_the_law(meeting, sheet)).checked(meeting)]
 
 
 def _sheet(
@@ -112,7 +106,6 @@ def _sheet(
         kind=kind,
         lines=tuple(checked_line(meeting, line) for line in persons),
         excluded=tuple(_excluded(entry) for entry in excluded),
-        invalid_scope=InvalidScope(meeting.settings.sheet_invalid_scope),
         base=PercentBase(meeting.settings.sheet_percent_base),
     )
     refuse_twice((*sheet.lines, *sheet.excluded))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from hub.meeting.kinds import Base
 from hub.meeting.personnel.sheets import PercentBase, SheetKind, SheetMark, SheetStyle
 from hub.meeting.shape import Shape
 
@@ -59,13 +60,19 @@ class CommitteeShape(Shape, frozen=True):
 
 
 class LimitShape(Shape, frozen=True):
-    """A threshold: how many of all delegates trigger a consequence, and under which rule."""
+    """A threshold: how many trigger a consequence, and under which rule.
+
+    It is a share of all delegates, unless `base` names the ballots returned. Then it would be
+    `needed_with_unissued` if those who got no ballot had returned one.
+    """
 
     id: str
     needed: int
     citation: str
     effective_from: str | None = None
     cited: str | None = None  # as in RuleShape
+    base: Base | None = None
+    needed_with_unissued: int | None = None
 
 
 class LineResultShape(Shape, frozen=True):

@@ -6,10 +6,10 @@ from collections import Counter
 from itertools import takewhile
 from typing import TYPE_CHECKING
 
-from hub.meeting.kinds import VoteStage
+from hub.meeting.kinds import Base, VoteStage
 from hub.meeting.personnel import sheet_shapes as shapes
 from hub.meeting.personnel.sheet_counts import Difference, differences
-from hub.meeting.personnel.sheet_results import as_told, base_of, outcomes
+from hub.meeting.personnel.sheet_results import as_told, base_of, limit_base, outcomes
 from hub.meeting.personnel.sheets import LETTERS, MARKS, InvalidScope, LineTally
 from hub.meeting.rules.citations import citation_pattern
 from hub.meeting.rules.thresholds import needed, percent
@@ -88,14 +88,19 @@ def sheet_result(vote: Vote) -> shapes.SheetResultShape | None:
             _line(line, base, outcome) for line, outcome in zip(tally.lines, followed, strict=True)
         ),
         digest=vote.sheet_result.digest if vote.sheet_result else None,
-        limits=tuple(_limit(rule, frozen_of(vote).base) for rule in vote.limits or (vote.rule,)),
+        limits=tuple(_limit(vote, rule) for rule in vote.limits or (vote.rule,)),
     )
 
 
-def _limit(rule: Rule, total: int) -> shapes.LimitShape:
+def _limit(vote: Vote, rule: Rule) -> shapes.LimitShape:
+    base, is_of_ballots = limit_base(vote, rule), rule.base is Base.RETURNED
     return shapes.LimitShape(
         id=rule.id,
-        needed=needed(rule, total),
+        needed=needed(rule, base),
+        base=rule.base if is_of_ballots else None,
+        needed_with_unissued=needed(rule, base + vote.unissued)
+        if is_of_ballots and vote.unissued
+        else None,
         citation=rule.citation,
         cited=citation_pattern(rule.citation),
         effective_from=rule.effective_from or None,

@@ -18,8 +18,8 @@ _OWN = ""  # laid down by the council alone, whenever it did
 # ground: since when
 GROUNDS: dict[str, str] = {
     # settings, by their keys
-    "quorum_needed": _LOCAL_GOVERNMENT_2025,
-    "secret_electronic": _LOCAL_GOVERNMENT_2025,
+    "quorum_needed": _OWN,
+    "secret_electronic": _MODEL_REGULATIONS_2025,
     "secret_verifiable": _LOCAL_GOVERNMENT_2025,
     "hands_confirmed_by_second": _LOCAL_GOVERNMENT_2025,
     "speak_only_present": _MODEL_REGULATIONS_2025,
@@ -33,8 +33,8 @@ GROUNDS: dict[str, str] = {
     # the law and the working regulations
     "voting_in_person": _LOCAL_GOVERNMENT_2025,
     "voters_roll": _LOCAL_GOVERNMENT_2025,
-    "secret_ballot": _LOCAL_GOVERNMENT_2025,
-    "ballots_agree": _LOCAL_GOVERNMENT_2025,
+    "secret_ballot": _MODEL_REGULATIONS_2025,
+    "ballots_agree": _MODEL_REGULATIONS_2025,
     "committee_needed": _LOCAL_GOVERNMENT_2025,
     "counting_committee": _LOCAL_GOVERNMENT_2025,
     "counted_twice": _OWN,
@@ -50,7 +50,7 @@ GROUNDS: dict[str, str] = {
     "closed_sitting": _LOCAL_GOVERNMENT_2025,
     "presiding": _LOCAL_GOVERNMENT_2025,
     "sitting_under_way": _LOCAL_GOVERNMENT_2025,
-    "session_record": _LOCAL_GOVERNMENT_2025,
+    "session_record": _MODEL_REGULATIONS_2025,
     "in_the_hall": _MODEL_REGULATIONS_2025,
     "speaking_order": _MODEL_REGULATIONS_2025,
     "debate": _MODEL_REGULATIONS_2025,

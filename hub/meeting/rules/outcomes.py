@@ -73,6 +73,11 @@ class BallotFigures(Struct, frozen=True, kw_only=True):
     returned: int | None = None
     valid: int | None = None
 
+    @property
+    def decisive(self) -> int:
+        """What consequences are counted on: the ballots returned, or all delegates if unknown."""
+        return self.total if self.returned is None else self.returned
+
 
 class PersonOutcome(Struct, frozen=True, kw_only=True):
     """One person's shares of the chosen base, and what follows."""
@@ -105,7 +110,7 @@ def rating_outcome(
 ) -> PersonOutcome:
     """Return one person's rating; `counts` go by `high`, `confidence` and `low`."""
     whole = _paper_base(base, papers, counts)
-    follows = rating_consequence(counts["low"], papers.total, limits)
+    follows = rating_consequence(counts["low"], papers.decisive, limits)
     return PersonOutcome(
         shares=shares(counts, whole), base=whole, consequence=follows, limits=limits
     )
@@ -116,7 +121,7 @@ def confidence_vote_outcome(
 ) -> PersonOutcome:
     """Return one person's confidence vote; `counts` go by `confidence` and `no_confidence`."""
     whole = _paper_base(base, papers, counts)
-    follows = confidence_vote_consequence(counts["no_confidence"], papers.total, limits)
+    follows = confidence_vote_consequence(counts["no_confidence"], papers.decisive, limits)
     return PersonOutcome(
         shares=shares(counts, whole), base=whole, consequence=follows, limits=limits
     )

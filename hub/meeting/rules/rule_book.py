@@ -10,7 +10,7 @@ from hub.meeting.base import Command, CommandContext, Event, Stamp, UserError
 from hub.meeting.conditions import has_begun, refuse_closed_session, refuse_open_vote, require_text
 from hub.meeting.kinds import Base
 from hub.meeting.people import Role
-from hub.meeting.rules.thresholds import CONSEQUENCES, RULES
+from hub.meeting.rules.thresholds import OF_CONSEQUENCES, RULES
 from hub.meeting.state.vote_state import Rule
 
 if TYPE_CHECKING:
@@ -18,7 +18,6 @@ if TYPE_CHECKING:
 
     from hub.meeting.state.meeting import Meeting
 
-OF_CONSEQUENCES = frozenset(rule.id for rule in CONSEQUENCES)
 OF_THE_LAW = frozenset(rule.id for rule in RULES) | OF_CONSEQUENCES
 
 
@@ -47,7 +46,7 @@ def refuse_wrong_rules(rules: tuple[Rule, ...]) -> None:
     """Raise UserError for a rule without name or citation, one never to be met, or one put twice.
 
     A rule that takes the place of one of the law's keeps its name; what follows from a rating or
-    a confidence vote is counted on all delegates.
+    a confidence vote is counted on the ballots returned, and nothing else is.
     """
     for rule in rules:
         named = rule.name.strip() or rule.id in OF_THE_LAW
@@ -56,7 +55,8 @@ def refuse_wrong_rules(rules: tuple[Rule, ...]) -> None:
         beyond = rule.numerator >= rule.denominator
         if beyond and not (rule.at_least and rule.numerator == rule.denominator):
             raise UserError("rule_never_met")
-        if rule.id in OF_CONSEQUENCES and rule.base is not Base.TOTAL:
+        is_of_ballots = rule.base is Base.RETURNED
+        if rule.base is not Base.TOTAL and is_of_ballots != (rule.id in OF_CONSEQUENCES):
             raise UserError("rule_on_total_only")
     versions = {(rule.id, rule.effective_from) for rule in rules}
     if len(versions) < len(rules):

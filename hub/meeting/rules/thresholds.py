@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from msgspec.structs import replace
+
 from hub.meeting.base import UserError
 from hub.meeting.kinds import Base
 from hub.meeting.state.vote_state import Rule
@@ -15,9 +17,8 @@ if TYPE_CHECKING:
 
 _LAW_2015 = ("77/2015/QH13", "2016-01-01")
 _LAW_2025 = ("72/2025/QH15", "2025-06-16")
-_SHRUNK_COUNCIL = ("65/2025/QH15", "2025-03-01")
+_LAW_OF_MARCH_2025 = ("65/2025/QH15", "2025-03-01")
 _RATINGS_2023 = ("96/2023/QH15", "2023-07-01")
-_CONFIDENCE_VOTES = ("87/2015/QH13; 96/2023/QH15", "2023-07-01")
 
 
 def _law(name: str, share: str, law: tuple[str, str], *, base: Base = Base.TOTAL) -> Rule:
@@ -39,29 +40,28 @@ MAJORITY_OF_TOTAL = _law("majority_of_total", ">1/2", _LAW_2025)
 TWO_THIRDS_OF_TOTAL = _law("two_thirds_of_total", ">=2/3", _LAW_2025)
 ONE_THIRD_OF_TOTAL = _law("one_third_of_total", ">=1/3", _LAW_2025)
 MORE_THAN_TWO_THIRDS_OF_REMAINING = _law(
-    "more_than_two_thirds_of_remaining", ">2/3", _SHRUNK_COUNCIL, base=Base.REMAINING
+    "more_than_two_thirds_of_remaining", ">2/3", _LAW_2025, base=Base.REMAINING
 )
 RULES = (
     MAJORITY_OF_TOTAL,
     TWO_THIRDS_OF_TOTAL,
     MORE_THAN_TWO_THIRDS_OF_REMAINING,
     ONE_THIRD_OF_TOTAL,
+    _law("more_than_two_thirds_of_remaining", ">2/3", _LAW_OF_MARCH_2025, base=Base.REMAINING),
     _law("majority_of_total", ">1/2", _LAW_2015),
     _law("two_thirds_of_total", ">=2/3", _LAW_2015),
     _law("one_third_of_total", ">=1/3", _LAW_2015),
 )
-# What follows from a confidence rating or a confidence vote; no vote is opened under these.
-RATING_MAY_RESIGN = _law("rating_may_resign", ">1/2", _RATINGS_2023)
-RATING_DISMISSAL = _law("rating_dismissal", ">=2/3", _RATINGS_2023)
-CONFIDENCE_VOTE_MAY_RESIGN = _law("confidence_vote_may_resign", ">1/2", _CONFIDENCE_VOTES)
-CONFIDENCE_VOTE_DISMISSAL = _law("confidence_vote_dismissal", ">=2/3", _CONFIDENCE_VOTES)
-CONSEQUENCES = (
-    RATING_MAY_RESIGN,
-    RATING_DISMISSAL,
-    CONFIDENCE_VOTE_MAY_RESIGN,
-    CONFIDENCE_VOTE_DISMISSAL,
+# What follows from a confidence rating (Art. 12) or a confidence vote (Art. 17), of the ballots
+# returned (Art. 19(3)). No vote is opened under these.
+RATING_MAY_RESIGN = _law("rating_may_resign", ">1/2", _RATINGS_2023, base=Base.RETURNED)
+RATING_DISMISSAL = _law("rating_dismissal", ">=2/3", _RATINGS_2023, base=Base.RETURNED)
+CONFIDENCE_VOTE_DISMISSAL = _law(
+    "confidence_vote_dismissal", ">1/2", _RATINGS_2023, base=Base.RETURNED
 )
-_OF_CONSEQUENCES = frozenset(rule.id for rule in CONSEQUENCES)
+CONSEQUENCES = (RATING_MAY_RESIGN, RATING_DISMISSAL, CONFIDENCE_VOTE_DISMISSAL)
+# Stored sessions may hold a version of the last, which the law no longer has.
+OF_CONSEQUENCES = frozenset((*(rule.id for rule in CONSEQUENCES), "confidence_vote_may_resign"))
 
 
 def needed(rule: Rule, base: int) -> int:
@@ -86,7 +86,7 @@ def percent(part: int, whole: int) -> int:
 def rules_of(meeting: Meeting) -> tuple[Rule, ...]:
     """Return the rules a vote of this session may be decided by, one of each id."""
     ids = dict.fromkeys(rule.id for rule in (*meeting.rules, *RULES))
-    result = (in_force(meeting, value) for value in ids if value not in _OF_CONSEQUENCES)
+    result = (in_force(meeting, value) for value in ids if value not in OF_CONSEQUENCES)
     return tuple(rule for rule in result if rule)
 
 
@@ -99,7 +99,13 @@ def consequence_rules_of(meeting: Meeting) -> tuple[Rule, ...]:
 def in_force(meeting: Meeting, name: str) -> Rule | None:
     """Return the version of a rule in force when the session begins, the council's own first."""
     day = meeting.session.starts[:10]
-    return newest(meeting.rules, name, day) or newest((*RULES, *CONSEQUENCES), name, day)
+    rule = newest(meeting.rules, name, day) or newest((*RULES, *CONSEQUENCES), name, day)
+    return rule and as_counted(rule)
+
+
+def as_counted(rule: Rule) -> Rule:
+    """Consequences count ballots, even where a council's own version names all delegates."""
+    return replace(rule, base=Base.RETURNED) if rule.id in OF_CONSEQUENCES else rule
 
 
 def rule_named(meeting: Meeting, name: str) -> Rule:

@@ -30,6 +30,11 @@ def names_of(vote: Vote) -> tuple[str, ...]:
     return (*PAPERS, *(f"{what}-{row}" for row in range(len(sheet.lines)) for what in columns))
 
 
+def optional_figures(vote: Vote) -> dict[str, int]:
+    """Return the figures that may be left out: most lines have no invalid mark."""
+    return {name: 0 for name in names_of(vote) if name.startswith("line_invalid-")}
+
+
 def sheet_tally(vote: Vote, figures: Mapping[str, int]) -> SheetTally:
     """Return the count of sheets that these figures make."""
     sheet = sheet_of(vote)

@@ -15,7 +15,7 @@ from hub.meeting.personnel.sheet_counts import (
 )
 from hub.meeting.state.vote_state import Counted
 from hub.meeting.votes.committee import is_person
-from hub.meeting.votes.count_figures import entries_of, names_of, sheet_tally
+from hub.meeting.votes.count_figures import entries_of, names_of, optional_figures, sheet_tally
 from hub.meeting.votes.hands import (
     BEFORE_DECLARING,
     SECOND_PERSON,
@@ -72,8 +72,8 @@ class EnterFigures(Command, frozen=True):
     """Enter one's own count; paper that two people have entered alike stands at once.
 
     `figures` are named as the fields of EnterHands, EnterPaper or EnterSheets, those of a sheet's
-    lines as `high-0` or `line_invalid-0`. Whoever has entered paper before may leave figures out:
-    they stay as that person entered them. `hall_only` is that of EnterHands.
+    lines as `high-0` or `line_invalid-0`, which is optional. Whoever has entered paper before may
+    leave figures out: they stay as that person entered them. `hall_only` is that of EnterHands.
     """
 
     allowed: ClassVar = SECOND_PERSON
@@ -84,7 +84,7 @@ class EnterFigures(Command, frozen=True):
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
         vote = counted_by(meeting, self.vote, self.room, context.actor)
         others = entries_of(vote)
-        figures = others.pop(context.actor, {}) | self.figures
+        figures = optional_figures(vote) | others.pop(context.actor, {}) | self.figures
         if set(figures) != set(names_of(vote)):
             raise UserError("figures_incomplete")
         if vote.form is Form.HANDS:

@@ -10,6 +10,7 @@ from hub.meeting.base import HALL, SECOND, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import require_open_sitting, require_text
 from hub.meeting.kinds import Base, Form, SubjectKind, Visibility, VoteStage
 from hub.meeting.people import Role
+from hub.meeting.personnel.consequences import is_on_all_delegates, under_the_law
 from hub.meeting.personnel.election_results import put_on_ballot, refuse_superseded
 from hub.meeting.personnel.sheets import Committee, Sheet
 from hub.meeting.rules.thresholds import needed, rule_named
@@ -178,11 +179,14 @@ class RepeatVote(Command, frozen=True):
 
 
 def put_again(meeting: Meeting, old: Vote) -> VotePrepared:
-    """Return a personnel ballot put again: the same sheet, decided by the same rules."""
+    """Return a personnel ballot put again: the same sheet and rules, unless they are repealed."""
     if old.election is not None and old.stage is VoteStage.DECLARED:
         raise UserError("election_next_round")
     refuse_question(meeting, old.room, old.item, old.id)
     refuse_secret(meeting, old.form, old.sheet, verifiable=old.verifiable)
+    sheet, limits = old.sheet, old.limits
+    if sheet and is_on_all_delegates(limits):
+        sheet, limits = under_the_law(meeting, sheet)
     return VotePrepared(
         room=old.room,
         title=old.title,
@@ -193,8 +197,8 @@ def put_again(meeting: Meeting, old: Vote) -> VotePrepared:
         visibility=old.visibility,
         names_shown=old.names_shown,
         repeats=old.id,
-        sheet=old.sheet,
-        limits=old.limits,
+        sheet=sheet,
+        limits=limits,
         election=old.election,
         verifiable=old.verifiable,
     )

@@ -191,8 +191,9 @@ class Vote:
         self.stage, self.recounted = "declared", not self.verifiable
 
     def follows(self, against: int, step: str) -> str:
-        may_resign, dismissal = (against >= needed(rule, self.total) for rule in self.limits)
-        return "dismissal" if dismissal else f"may_resign_else_{step}" if may_resign else "none"
+        bases = {"total": self.total, "returned": self.tally["returned"]}
+        met = [0 < against >= needed(rule, bases[rule["base"]]) for rule in self.limits]
+        return "dismissal" if met[-1] else f"may_resign_else_{step}" if met[0] else "none"
 
     def standing(self, votes: list[int], line: int) -> str:
         """Say how a candidate ends: the most votes take a post's seats, a tie may go by age."""

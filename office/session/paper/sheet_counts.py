@@ -12,7 +12,7 @@ from hub.meeting.personnel.sheet_counts import PAPERS, ConfirmSheets, EnterSheet
 from hub.meeting.personnel.sheets import MARKS, InvalidScope
 from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.votes.committee import ChooseCommittee
-from hub.meeting.votes.count_figures import entries_of, names_of, sheet_tally
+from hub.meeting.votes.count_figures import entries_of, names_of, optional_figures, sheet_tally
 from hub.meeting.votes.hands import OFFICE, SECOND_PERSON
 from hub.meeting.votes.votes import sheet_of
 from office.kit.rendering import render
@@ -72,7 +72,9 @@ def committee(request: PageRequest) -> Response:
 
 
 def _entry(vote: Vote, form: Mapping[str, str]) -> EnterSheets:
-    tally = sheet_tally(vote, {name: parse_count(form, name) for name in names_of(vote)})
+    optional = optional_figures(vote)
+    names = [name for name in names_of(vote) if form.get(name, "").strip() or name not in optional]
+    tally = sheet_tally(vote, {name: parse_count(form, name) for name in names})
     return EnterSheets(vote=vote.id, room=vote.room, **asdict(tally))
 
 

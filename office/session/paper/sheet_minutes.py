@@ -6,11 +6,12 @@ from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.meeting.kinds import Form, VoteStage
+from hub.meeting.personnel.consequences import is_on_all_delegates
 from hub.meeting.personnel.sheet_results import Standing, as_told, base_of, outcomes
 from hub.meeting.personnel.sheets import MARKS, SheetKind
 from hub.meeting.rules.thresholds import percent
 from hub.meeting.sitting.namesakes import told_apart
-from hub.meeting.votes.votes import sheet_of
+from hub.meeting.votes.votes import frozen_of, sheet_of
 from hub.web.rendering import format_timestamp
 from office.kit.rendering import format_percent as written
 from office.official.document import DOTS, Paragraph, Signer, Style, Table, fact_lines, hand_signers
@@ -118,7 +119,13 @@ class Record:
         if self.tally is None:
             return DOTS
         count = next(n for key, n in self.tally.lines[row].counts.items() if key == mark)
-        return f"{count} ({written(percent(count, base_of(self.vote)), self.language)})"
+        bases = [base_of(self.vote), *([frozen_of(self.vote).total] if self._of_ballots() else [])]
+        shares = (written(percent(count, base), self.language) for base in bases)
+        return f"{count} ({'; '.join(shares)})"
+
+    def _of_ballots(self) -> bool:
+        """Whether the law counts ballots. The model regulations' form adds the share of all."""
+        return bool(self.vote.limits) and not is_on_all_delegates(self.vote.limits)
 
     def _bases(self) -> tuple[Paragraph, ...]:
         if self.tally is None or self.vote.frozen is None:
@@ -126,7 +133,11 @@ class Record:
         base = text(self.language, f"ballots.base.{self.sheet.base}")
         shares = text(self.language, "ballots.shares_of", base=base, of=base_of(self.vote))
         total = self.vote.frozen.total
-        follows = text(self.language, "ballots.follows_total", total=total)
+        if self._of_ballots():
+            shares += "; " + text(self.language, "paper.second_share", total=total)
+            follows = text(self.language, "ballots.follows_returned", total=self.tally.returned)
+        else:
+            follows = text(self.language, "ballots.follows_total", total=total)
         return (Paragraph(f"{shares}. {follows}."),)
 
     def _conclusions(self, number: str) -> tuple[Block, ...]:

@@ -2,7 +2,7 @@
 
 from office.kit.roles import ORGANIZERS, ORGANIZERS_AND_CHAIR, VOTE_COUNT_ROLES
 from office.kit.slice import SESSION, Area, Entry, Page, Slice
-from office.session.paper import counts, desk_counts, sheet_counts, today, views
+from office.session.paper import counts, desk_counts, misjudged, sheet_counts, today, views
 
 SLICE = Slice(
     manual="preparing",
@@ -48,4 +48,6 @@ SLICE = Slice(
         Entry(Area.MINUTES, "office.way_counts", f"{SESSION}/counts", after_opening=True),
     ],
     today=today.today,
+    checklist=misjudged.checklist,
+    jobs=[misjudged.CHECK],
 )

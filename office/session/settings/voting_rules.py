@@ -11,7 +11,9 @@ from hub.meeting.kinds import Base
 from hub.meeting.rules.rule_book import OF_THE_LAW
 from hub.meeting.rules.thresholds import (
     CONSEQUENCES,
+    OF_CONSEQUENCES,
     RULES,
+    as_counted,
     consequence_rules_of,
     needed,
     rules_of,
@@ -45,10 +47,12 @@ def rule_lines(meeting: Meeting) -> tuple[RuleLine, ...]:
     total = total_delegates(meeting)
     return tuple(
         RuleLine(
-            rule,
+            as_counted(rule),
             rule in meeting.rules,
-            rule in in_force,
-            None if rule.base is Base.PRESENT else needed(rule, total),
+            as_counted(rule) in in_force,
+            None
+            if rule.base is Base.PRESENT or rule.id in OF_CONSEQUENCES
+            else needed(rule, total),
         )
         for rule in (*meeting.rules, *laws)
     )

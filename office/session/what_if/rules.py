@@ -79,6 +79,7 @@ class Trial(Struct, frozen=True, kw_only=True):
     base_name: str = ""
     rules: tuple[Rule, ...]
     consequence: Consequence | None = None
+    returned: int | None = None
 
 
 class RequiredCount(Struct, frozen=True):
@@ -201,32 +202,31 @@ def _person(meeting: Meeting, kind: str, base: PercentBase, figures: Shares, giv
         trusted = {"confidence": counts["trust"], "no_confidence": counts["no_confidence"]}
         limits = confidence_vote_limits(meeting)
         outcome = confidence_vote_outcome(base, papers, trusted, limits)
-    return _person_trial(kind, base, papers.total, counts, outcome)
+    return _person_trial(kind, base, papers, counts, outcome)
 
 
 def _person_trial(
-    kind: str, base: PercentBase, total: int, counts: Shares, outcome: PersonOutcome
+    kind: str, base: PercentBase, papers: BallotFigures, counts: Shares, outcome: PersonOutcome
 ) -> Trial:
     other = shares(counts, outcome.base) if base is not PercentBase.TOTAL else None
-    decisive = COUNTED[kind][-1]
+    total, marks = papers.total, _limit_marks(outcome.limits, papers.decisive)
     return Trial(
         kind=kind,
         total=total,
-        bars=_bars(counts, total, other, {decisive: _limit_marks(outcome.limits, total)}),
+        bars=_bars(counts, total, other, {COUNTED[kind][-1]: marks}),
         other=base if other else "",
         other_base=outcome.base,
         base=outcome.base,
         base_name=base,
-        rules=(outcome.limits.may_resign, outcome.limits.dismissal),
+        rules=outcome.limits.rules,
         consequence=outcome.consequence,
+        returned=papers.returned,
     )
 
 
-def _limit_marks(limits: Limits, total: int) -> tuple[Mark, ...]:
-    return (
-        Mark("may_resign", needed(limits.may_resign, total)),
-        Mark("dismissal", needed(limits.dismissal, total)),
-    )
+def _limit_marks(limits: Limits, ballots: int) -> tuple[Mark, ...]:
+    named = {"may_resign": limits.may_resign, "dismissal": limits.dismissal}
+    return tuple(Mark(name, needed(rule, ballots)) for name, rule in named.items() if rule)
 
 
 def _bars(

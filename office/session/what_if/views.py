@@ -85,7 +85,7 @@ def _first(meeting: Meeting) -> dict[str, str]:
     return {
         "kind": "vote",
         "rule": "majority_of_total",
-        "base": "total",
+        "base": "returned",
         "total": str(_total(meeting)),
         "present": str(present) if present else "",
     }

@@ -47,3 +47,10 @@ test("what was annulled has no outcome to explain", () => {
   assert.equal(explainOutcome(annulled), undefined);
   assert.equal(explainOutcome(sheet("election")), undefined);
 });
+
+test("a threshold of the ballots returned is explained on them", () => {
+  const vote = sheet("confidence_vote");
+  const limits = [{ id: "x", needed: 41, citation: "96/2023/QH15", base: "returned" }] as const;
+  assert.ok(vote.sheet_result);
+  assert.match(explainOutcome({ ...vote, sheet_result: { ...vote.sheet_result, limits } })?.fact ?? "", /41 of the 80 ballots returned/u);
+});

@@ -14,8 +14,8 @@ test("a refusal is said with its numbers, its rule and its law", () => {
   const why = explain({ reason: "no_quorum", values: { present: 50, total: 85, needed: 57 } }, undefined);
   assert.match(why?.fact ?? "", /50 of 85/u);
   assert.match(why?.rule ?? "", /two thirds/u);
-  assert.match(why?.citation ?? "", /72\/2025\/QH15/u);
-  assert.equal(why?.since, "16/06/2025");
+  assert.match(why?.citation ?? "", /own working regulations/u);
+  assert.equal(why?.since, undefined);
 });
 
 test("a law's ground that is no setting has its citation too", () => {

@@ -1,6 +1,7 @@
 """What an earlier version wrote is still read, is still sealed, and still means the same."""
 
 import json
+import re
 from pathlib import Path
 from typing import Any
 
@@ -29,6 +30,8 @@ CORRECTED = {
     ("v2-000", "agenda.rest: 0 has become 2141000000"),
     ("v3-000", "agenda.rest: 0 has become 4500000000"),
 }
+# In every journal: a repealed law was cited for the same threshold.
+RECITED = re.compile(r"65/2025/QH15 has become .*72/2025/QH15$|2025-03-01 has become 2025-06-16$")
 
 
 def missing(then: Any, now: Any, place: str = "") -> list[str]:
@@ -86,6 +89,7 @@ def test_whoever_looks_sees_what_was_seen_then(path: Path) -> None:
         past["order"] = [key for key in past["order"] if key not in private]
     for key, then in lines_of(path.with_suffix(".seen.jsonl")):
         faults = missing(then, json.loads(json.dumps(now[key])), key)
+        faults = [one for one in faults if not RECITED.search(one)]
         assert [one for one in faults if (path.stem, one.split(" ", 1)[1]) not in CORRECTED] == []
 
 

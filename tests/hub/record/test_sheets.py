@@ -30,7 +30,7 @@ from tests.hub.record.records import PRESENT, Recorded, saying, written
 if TYPE_CHECKING:
     from db import journal
 
-SHEETS = ("hcl", "hhh", "llc", "l-h", *["hcc"] * 60)
+SHEETS = ("hcl", "hhh", "llc", "---", *["hcc"] * 60)
 
 
 class Rated(Recorded):

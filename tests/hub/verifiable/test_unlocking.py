@@ -108,7 +108,7 @@ def test_a_rating_is_counted_as_the_sealed_box_counts_it(hub):
     rating = PrepareRating(title="Tín nhiệm", form=Form.SECRET, verifiable=True, persons=persons)
     council = Council(hub).sealed().enrolled(PRESENT[:78]).opened(rating)
     council.cast(["hc", "hl", "invalid"], PRESENT[:75]).closed().counted([HEAD]).counted([LAST])
-    tally, sealed = council.vote.sheet_tally, counted(council.vote.sheet, ["hc", "hl", "h-"] * 25)
+    tally, sealed = council.vote.sheet_tally, counted(council.vote.sheet, ["hc", "hl", "--"] * 25)
     assert (tally.issued, tally.returned, tally.valid, tally.invalid, tally.lines) == (
         78,
         75,

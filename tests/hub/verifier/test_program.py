@@ -3,6 +3,7 @@
 import json
 import re
 from base64 import b64encode
+from contextlib import nullcontext
 from functools import reduce
 from operator import getitem
 from pathlib import Path
@@ -13,6 +14,7 @@ import pytest
 
 from hub.catalogue import text
 from hub.meeting.verifiable.hashes import box_digest, grouped
+from tests.hub.meeting.personnel.ratings import prepared_under_repealed_rule
 from tests.hub.served import a_hub
 from tests.hub.verifiable.council import MEMBERS, PRESENT, Council
 from tests.hub.verifier import votes
@@ -222,7 +224,7 @@ SHEETS = {
     ("confidence", "line"): ("0 100 010", "0 010 001", "    3  No confidence"),
     ("confidence", "ballot"): ("0 10 01", "0 01 01", "    5  No confidence"),
 }
-ALWAYS = {("election", "line"), ("rating", "ballot")}
+ALWAYS = {("election", "line"), ("rating", "ballot"), ("rating", "line")}
 LOOSENED = {
     "more allowed": ("manifest.rows.0.allowed", lambda it: [*it, it[-1] + 1], "bad_rows"),
     "no weight": ("manifest.rows.1.weights.0", 0, "bad_rows"),
@@ -241,7 +243,9 @@ LOOSENED = {
 def test_each_kind_of_sheet_is_recounted(hub, run, kind, scope):
     council = Council(hub, sheet_invalid_scope=scope).sealed().enrolled()
     questions = {"rating": votes.RATING, "confidence": votes.CONFIDENCE}
-    council.opened(questions.get(kind) or votes.an_election(council))
+    # Only in stored confidence ballots does a wrong line spoil the whole.
+    with prepared_under_repealed_rule() if scope == "ballot" else nullcontext():
+        council.opened(questions.get(kind) or votes.an_election(council))
     first, second, line = SHEETS[kind, scope]
     marked = zip(SOME, [first] * 3 + [second] * 2, strict=False)
     council.ask_all((who, votes.drop(council, ballot_of(council, who, it))) for who, it in marked)

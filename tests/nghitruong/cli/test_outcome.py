@@ -52,7 +52,7 @@ def test_each_kind_comes_back_with_its_outcome(file: Path) -> None:
     }
     assert trust == TRUST | {
         "percent": {"confidence": "42.55", "no_confidence": "51.06"},
-        "consequence": "may_resign_else_dismissal",
+        "consequence": "dismissal",
     }
 
 
@@ -124,17 +124,17 @@ def test_what_follows_a_rating_and_a_vote_of_confidence_exactly_on_the_bounds(fi
     for row in outcome(file, *rows):
         low, total = row["low" if "low" in row else "no_confidence"], row["total"]
         milder = {"confidence_rating": "may_resign_else_confidence_vote",
-                  "confidence_vote": "may_resign_else_dismissal"}[row["kind"]]  # fmt: skip
+                  "confidence_vote": "dismissal"}[row["kind"]]  # fmt: skip
         follows = "dismissal" if 3 * low >= 2 * total else milder if 2 * low > total else "none"
         assert row["consequence"] == follows, row
 
 
-@pytest.mark.parametrize("base", ["issued", "returned", "valid"])
-def test_ratings_on_ballots_follow_all_delegates_all_the_same(file: Path, base: str) -> None:
-    papers = {"issued": 46, "returned": 46, "valid": 46}
-    [rating] = outcome(file, RATING | papers | {"base": base, "low": 23})
-    assert rating["percent"]["low"] == "50.00"
-    assert rating["consequence"] == "none"  # 23 of 47
+@pytest.mark.parametrize("base", ["total", "issued", "returned", "valid"])
+def test_consequences_count_the_ballots_returned_on_any_base(file: Path, base: str) -> None:
+    papers = {"base": base, "total": 50, "issued": 46, "returned": 45, "valid": 44}
+    rows = [RATING | papers | {"high": 0, "low": low} for low in (22, 24, 30)]
+    follows = [row["consequence"] for row in outcome(file, *rows)]
+    assert follows == ["none", "may_resign_else_confidence_vote", "dismissal"]
 
 
 @pytest.mark.parametrize(

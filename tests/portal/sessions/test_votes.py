@@ -46,7 +46,7 @@ def test_elections_and_ratings_have_a_row_for_each_person(reader):
     blank = replace(reader.session.votes[0], counts={}, passed=None, names=None)
     for counts, outcome, row in (
         ({"chosen": 68, "not_chosen": 17}, "elected", "68 (80,00 %) 17 (20,00 %) Trúng cử"),
-        ({"high": 0, "confidence": 17, "low": 68}, "dismissal", "68 (80,00 %) Từ hai phần ba"),
+        ({"high": 0, "confidence": 17, "low": 68}, "dismissal", "68 (80,00 %) Thuộc trường hợp"),
     ):
         one = Candidate(name="Lê Văn An", posts="Chủ tịch", counts=counts, outcome=outcome)
         reader.publish(votes=(replace(blank, candidates=(one,)),))

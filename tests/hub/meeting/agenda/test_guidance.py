@@ -162,6 +162,21 @@ def test_persons_are_voted_on_in_secret_after_the_counting_board_is_chosen() -> 
     assert next_step(world.meeting, HALL) == Step(StepKind.NAME_PERSONS, "1")
 
 
+@pytest.mark.parametrize(
+    ("title", "first"),
+    [
+        ("Miễn nhiệm Ủy viên UBND", StepKind.RELIEF),
+        ("Cho thôi giữ chức vụ Trưởng Ban", StepKind.RELIEF),
+        ("Bãi nhiệm Ủy viên UBND", StepKind.COUNTING_BOARD),
+    ],
+)
+def test_only_a_removal_needs_a_counting_board(title, first):
+    world = Guided(ItemKind.PERSONNEL)
+    items = {**world.meeting.items, "1": replace(world.meeting.items["1"], title=title)}
+    world.meeting = replace(world.meeting, items=items)
+    assert world.step() is first
+
+
 def test_the_programme_is_adopted_at_the_opening() -> None:
     world = Guided(ItemKind.OPENING)
     assert world.step() is StepKind.ADOPT_AGENDA

@@ -3,9 +3,14 @@
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Self
+from unittest.mock import patch
+
+from msgspec.structs import replace
 
 from hub.meeting.base import HUB_ACTOR
-from hub.meeting.kinds import Form
+from hub.meeting.kinds import Base, Form
+from hub.meeting.personnel import sheet_setup
+from hub.meeting.personnel.consequences import RATING
 from hub.meeting.personnel.sheet_ballots import DropSheet, RecordSheets
 from hub.meeting.personnel.sheet_setup import PrepareConfidenceVote, PrepareRating
 from hub.meeting.personnel.sheets import LineTally, SheetLine, SheetMark, counted
@@ -21,6 +26,12 @@ RATED = "Lấy phiếu tín nhiệm đối với người giữ chức vụ do H
 HIGH, CONFIDENCE, LOW = SheetMark.HIGH, SheetMark.CONFIDENCE, SheetMark.LOW
 NO_CONFIDENCE = SheetMark.NO_CONFIDENCE
 CHOSEN, NOT_CHOSEN = SheetMark.CHOSEN, SheetMark.NOT_CHOSEN
+REPEALED = tuple(replace(rule, base=Base.TOTAL) for rule in RATING.rules)
+
+
+def prepared_under_repealed_rule():
+    """Prepare confidence ballots as releases up to 0e26858e did."""
+    return patch.object(sheet_setup, "under_the_law", lambda _, sheet: (sheet, REPEALED))
 
 
 def office_holders(count: int = 30) -> tuple[SheetLine, ...]:

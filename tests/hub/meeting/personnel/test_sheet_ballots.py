@@ -47,25 +47,27 @@ def test_thirty_persons_are_rated_on_one_sheet_and_eighty_ballots_are_counted() 
     rated.opened_box()
     tally = rated.vote.sheet_tally
     assert tally is not None
-    assert (tally.issued, tally.returned, tally.valid, tally.invalid) == (80, 71, 70, 1)
-    assert tally.lines[0] == rating(50, 0, 20)
-    assert tally.lines[29] == rating(0, 0, 70)
+    assert (tally.issued, tally.returned, tally.valid, tally.invalid) == (80, 71, 71, 0)
+    # Resolution 96/2023, Art. 18(3): the blank line is invalid for that person alone.
+    assert tally.lines[0] == rating(51, 0, 20)
+    assert tally.lines[29] == rating(0, 0, 70, invalid=1)
     rated.declared()
-    # 85 delegates: more than half is 43, two thirds are 57.
+    # 71 ballots: more than half is 36, two thirds are 48.
     assert rated.vote.sheet_result is not None
     assert rated.vote.sheet_result.outcomes == ("none",) * 20 + ("dismissal",) * 10
 
 
+# Art. 12 and 19(3), of 70 ballots: more than half is 36, and two thirds are 46.7.
 LOWS = [
-    (42, "none"),
-    (43, "may_resign_else_confidence_vote"),
-    (56, "may_resign_else_confidence_vote"),
-    (57, "dismissal"),
+    (35, "none"),
+    (36, "may_resign_else_confidence_vote"),
+    (46, "may_resign_else_confidence_vote"),
+    (47, "dismissal"),
 ]
 
 
 @pytest.mark.parametrize(("low", "follows"), LOWS)
-def test_what_follows_is_counted_on_all_delegates(low: int, follows: str) -> None:
+def test_what_follows_is_counted_on_the_ballots_returned(low: int, follows: str) -> None:
     rated = ready().rated(1)
     rated.gave(*((who, "l") for who in PRESENT_80[:low]))
     rated.gave(*((who, "h") for who in PRESENT_80[low:70]))
@@ -85,7 +87,7 @@ def test_a_confidence_vote_has_two_choices_and_its_own_consequence() -> None:
     assert tally is not None
     assert result is not None
     assert tally.lines == (LineTally(counts={CONFIDENCE: 37, NO_CONFIDENCE: 43}),)
-    assert result.outcomes == ("may_resign_else_dismissal",)
+    assert result.outcomes == ("dismissal",)  # Art. 17 has one threshold
 
 
 def test_a_ballot_in_the_box_says_in_the_record_only_who_gave_it() -> None:
@@ -247,7 +249,4 @@ def test_what_was_settled_when_it_was_prepared_holds_for_it() -> None:
 def test_a_confidence_vote_is_prepared_with_its_own_limits() -> None:
     asked = PrepareConfidenceVote(title="Bỏ phiếu tín nhiệm", persons=office_holders(1))
     vote = ready().asked(asked).vote
-    assert [rule.id for rule in vote.limits] == [
-        "confidence_vote_may_resign",
-        "confidence_vote_dismissal",
-    ]
+    assert [rule.id for rule in vote.limits] == ["confidence_vote_dismissal"]

@@ -140,15 +140,16 @@ def test_consequences_are_counted_as_the_law_reads(total: int, data: st.DataObje
     count = data.draw(st.integers(0, total))
     dismissal, half = 3 * count >= 2 * total, 2 * count > total
     rating, confidence = rating_consequence(count, total), confidence_vote_consequence(count, total)
-    assert (rating is Consequence.DISMISSAL) is (confidence is Consequence.DISMISSAL) is dismissal
+    assert (rating is Consequence.DISMISSAL) is dismissal
     milder = half and not dismissal
     assert (rating is Consequence.MAY_RESIGN_ELSE_CONFIDENCE_VOTE) is milder
-    assert (confidence is Consequence.MAY_RESIGN_ELSE_DISMISSAL) is milder
+    assert confidence is (Consequence.DISMISSAL if half else Consequence.NONE)
 
 
 @pytest.mark.parametrize(
     ("low", "total", "follows"),
     [
+        (0, 0, Consequence.NONE),
         (23, 47, Consequence.NONE),
         (24, 47, Consequence.MAY_RESIGN_ELSE_CONFIDENCE_VOTE),
         (31, 47, Consequence.MAY_RESIGN_ELSE_CONFIDENCE_VOTE),
@@ -162,7 +163,7 @@ def test_ratings_at_the_edge(low: int, total: int, follows: Consequence) -> None
     assert rating_consequence(low, total) is follows
 
 
-def test_rating_on_each_base_and_its_consequence_on_all_delegates() -> None:
+def test_rating_on_each_base_and_its_consequence_on_the_ballots_returned() -> None:
     papers = BallotFigures(total=84, present=50, issued=48, returned=46, valid=45)
     counts = {"high": 1, "confidence": 2, "low": 42}
     found = {base: rating_outcome(base, papers, counts) for base in PercentBase}
@@ -172,7 +173,7 @@ def test_rating_on_each_base_and_its_consequence_on_all_delegates() -> None:
         PercentBase.RETURNED: 9130,
         PercentBase.VALID: 9333,
     }
-    assert {one.consequence for one in found.values()} == {Consequence.NONE}
+    assert {one.consequence for one in found.values()} == {Consequence.DISMISSAL}  # 42 of 46
     assert found[PercentBase.VALID].base == 45
 
 

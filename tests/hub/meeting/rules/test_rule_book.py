@@ -57,6 +57,7 @@ def test_a_prepared_vote_keeps_its_rule_and_an_open_one_keeps_all_as_they_are() 
         ((replace(OWN, numerator=4, at_least=False),), "rule_never_met"),
         ((OWN, OWN), "rule_twice"),
         ((replace(RATING_DISMISSAL, base=Base.PRESENT),), "rule_on_total_only"),
+        ((replace(OWN, base=Base.RETURNED),), "rule_on_total_only"),
     ],
 )
 def test_what_makes_no_sense_is_refused(rules: tuple[Rule, ...], reason: str) -> None:

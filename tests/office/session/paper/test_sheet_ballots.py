@@ -87,14 +87,14 @@ def test_persons_take_the_room_they_need(persons: int, copies: int, sheets: int)
     assert paper.choices == ()
 
 
-def test_how_a_wrong_line_counts_is_said_as_the_council_has_settled() -> None:
-    world = Personnel(sheet_invalid_scope="line").here(PRESENT_80)
+def test_a_confidence_ballot_says_that_a_wrong_line_voids_only_itself() -> None:
+    world = Personnel().here(PRESENT_80)
     two = PrepareConfidenceVote(title="Bỏ phiếu", persons=office_holders(1), form=Form.PAPER)
     made, paper = ballot(world.asked(two))
     assert made.kind == "PHIẾU BỎ PHIẾU TÍN NHIỆM"
     assert paper.sections[0].table.heads[2:] == ("Tín nhiệm", "Không tín nhiệm")
     assert "thì không tính cho người hoặc chức vụ đó" in paper.hint
-    assert "cả phiếu không hợp lệ" in ballot(rated(1))[1].hint
+    assert "cả phiếu không hợp lệ" not in ballot(rated(1))[1].hint
 
 
 @pytest.mark.slow

@@ -177,8 +177,10 @@ def test_the_record_is_ready_to_sign_as_pdf_and_as_word_file(office: Secretariat
             "Head of the counting committee: Nguyễn Văn A20",
             "Ballots issued: 80",
             "Invalid ballots: 3",
-            "75 (88.24",
-            "Two thirds of all delegates or more",
+            "75 (96.15",
+            "88.24",
+            "Dismissal is submitted",
+            "counted on the ballots returned: 78",
             "Chờ nghỉ hưu",
         ):
             assert told in said, told
@@ -193,7 +195,7 @@ def test_nothing_is_told_before_the_count_stands(office: Secretariat) -> None:
     vote = current(office.meeting())
     enters(office, "C1", f"{COUNTS}/{vote}/sheets")
     said = read_pdf(office.visitor("S1").browser.get(f"{PAPER}/minutes/pdf?vote={vote}").content)
-    assert "75 (88.24" not in said
+    assert "75 (96.15" not in said
     assert "Ballots issued: …" in " ".join(said.split())
 
 

@@ -1,0 +1,102 @@
+"""Tell the office of stored confidence results that the law in force would judge differently."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from functools import partial
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from db import journal
+from db.engine import read_only_engine, write
+from hub.batch import EMPTY_CHECKPOINT, replay_rows
+from hub.catalogue import text
+from hub.meeting.personnel.consequences import is_on_all_delegates
+from hub.meeting.personnel.sheet_results import misjudged
+from hub.meeting.registry import decode_event
+from hub.meeting.sitting.closed import was_private
+from hub.meeting.votes.effective_results import results_of
+from hub.meeting.votes.vote_start import VotePrepared
+from office.kit.hooks import ChecklistItem, Phase
+from office.kit.jobs import Job, JobKind
+from office.kit.notices import notify
+from office.kit.notices.tables import notice
+from office.kit.roles import RECORD_KEEPERS
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from sqlalchemy import Connection
+
+    from hub.meeting.state.meeting import Meeting
+    from hub.meeting.state.vote_state import Vote
+    from hub.web.requests import PageRequest
+    from office.session.access import SessionContext
+
+NOTICE = "paper.misjudged"
+PAGE = "/office/sessions/{session}"
+
+
+def misjudged_votes(meeting: Meeting) -> list[Vote]:
+    votes = meeting.votes.values()
+    return [vote for vote in votes if misjudged(vote) and results_of(meeting).counts(vote.id)]
+
+
+def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
+    t, meeting = partial(text, request.user.language), context.meeting
+    for vote in misjudged_votes(meeting):
+        people = [
+            f"{line.name}: {t(f'ballots.outcome.{outcome}')}." for line, outcome in misjudged(vote)
+        ]
+        if any(was_private(meeting, at or 0) for at in (vote.opened_at, vote.declared_at)):
+            people = [t("paper.misjudged_in_private")]
+        yield ChecklistItem(
+            phase=Phase.RECORD,
+            title=t(NOTICE, session=meeting.session.name),
+            detail=" ".join([t("paper.misjudged_detail"), *people]),
+            act=t("paper.misjudged_act"),
+            path=f"{PAGE.format(session=context.number)}/what-if",
+            done=False,
+            optional=True,
+        )
+
+
+def notify_keepers(job: Job) -> None:
+    with job.office.connect() as connection:
+        told = set(connection.scalars(select(notice.c.link).filter_by(key=NOTICE)))
+    live = read_only_engine(job.settings.data_dir, job.settings.database_url)
+    try:
+        with live.connect() as connection:
+            meetings = {
+                link: replay_rows(number, EMPTY_CHECKPOINT, journal.read(connection, number))[0]
+                for number in _sessions_with_repealed_rule(connection)
+                if (link := PAGE.format(session=number)) not in told
+            }
+    finally:
+        live.dispose()
+    with write(job.office) as connection:
+        for link, checkpoint in meetings.items():
+            _notify(connection, checkpoint.meeting, link, job.now)
+
+
+def _sessions_with_repealed_rule(connection: Connection) -> set[int]:
+    event = journal.event
+    rows = connection.execute(select(event.c.meeting, event.c.body).filter_by(name="VotePrepared"))
+    return {
+        row.meeting
+        for row in rows
+        if isinstance(vote := decode_event(row.body), VotePrepared)
+        and is_on_all_delegates(vote.limits)
+    }
+
+
+def _notify(connection: Connection, meeting: Meeting, link: str, now: int) -> None:
+    if not misjudged_votes(meeting):
+        return
+    for person in meeting.people.values():
+        if RECORD_KEEPERS.intersection(person.roles):
+            notify(connection, person.id, NOTICE, now, link=link, session=meeting.session.name)
+
+
+CHECK = JobKind("paper.checking_confidence", notify_keepers, every=timedelta(days=1))
