@@ -27,6 +27,8 @@ def refuse_signed(office: Engine, session: int, meeting: Meeting, command: Comma
     """Raise UserError if the command would overturn a result that a signed paper rests on."""
     items = overturned_items(meeting, command)
     closed = meeting.session.stage is Stage.CLOSED
+    if meeting.host:  # a body submits its papers as soon as its sitting has ended
+        closed |= all(sitting.stage is Stage.CLOSED for sitting in meeting.sittings.values())
     if items is None or not (items or closed):
         return
     try:
@@ -44,7 +46,7 @@ def refuse_signed(office: Engine, session: int, meeting: Meeting, command: Comma
 
 
 def _signatures(office: Engine, session: int, items: set[str]) -> tuple[list[bool], bool]:
-    """Return whether each resolution of these items is signed, and whether the minutes are."""
+    """Return whether each resolution of these items is signed, and whether another paper is."""
     from office.outgoing.operations import State  # a hub starts without the office
     from office.outgoing.tables import outgoing
     from office.record.resolutions.store import subject_of
@@ -60,4 +62,6 @@ def _signatures(office: Engine, session: int, items: set[str]) -> tuple[list[boo
     existing = [
         is_signed for item, is_signed in signed_by_item.items() if is_signed or item in adopted
     ]
-    return existing, bool(signed & {f"minutes:{session}", f"proceedings:{session}:minutes"})
+    names = ("minutes", "conclusions", "hearing", *(f"appraisal-{item}" for item in items))
+    others = {f"minutes:{session}", *(f"proceedings:{session}:{name}" for name in names)}
+    return existing, bool(signed & others)

@@ -60,6 +60,11 @@ class Draft:
         return [key for key, row in self.edits.items() if row.original != self.originals[key].text]
 
     @property
+    def warnings(self) -> list[Line]:
+        """The printed lines that whoever submits the paper must confirm."""
+        return [line for line in self.lines if line.warning and line.text]
+
+    @property
     def fingerprint(self) -> str:
         return fingerprint_of(self.lines)
 
@@ -85,7 +90,9 @@ class Draft:
         if any(note.kind is NoteKind.PROMISE and not note.assignee for note in self.duties):
             return "proceedings.promiser_needed"
         concludes = self.paper.kind in (Kind.CONCLUSIONS, Kind.APPRAISAL)
-        if concludes and not any(line.note for line in self.lines):
+        # A notice may have nothing to tell but the result of a vote.
+        voted = not self.paper.item and any(key.startswith("decision:") for key in self.originals)
+        if concludes and not voted and not any(line.note for line in self.lines):
             return "proceedings.conclusion_needed"
         return ""
 

@@ -6,7 +6,7 @@ from hub.web.access import OWN_DOOR
 from office.kit.hooks import Section, Slot
 from office.kit.slice import Page, Slice
 from office.meetings.permissions import MANAGERS
-from office.proceedings import agenda, appraisals, issuing, secrecy, views
+from office.proceedings import agenda, appraisals, issuing, secrecy, signature_checks, views
 from office.proceedings.papers import OWN_FILE, PATH
 from office.proceedings.tables import duties, editions
 from office.proceedings.today import today
@@ -30,6 +30,8 @@ SLICE = Slice(
     today=today,
     manual="meeting-papers",
     agenda_start=agenda.agenda_start,
+    before_signing=signature_checks.check_signing,
+    signing_notes=signature_checks.signing_notes,
     issued=issuing.on_issue,
     annulled=issuing.on_annul,
     task_sources={"meeting": issuing.conclusion_passages},

@@ -267,6 +267,8 @@ def _submit(request: PageRequest, context: SessionContext, source: Source) -> No
     if len(recipients) > RECIPIENTS_LETTERS:
         raise UserError("parts.too_long", count=len(recipients), limit=RECIPIENTS_LETTERS)
     require_unchanged(request, draft.lines)
+    if draft.warnings and not request.form.get("confirmed"):
+        raise UserError("proceedings.confirm_needed")
     official = draft.official(request.form, recipients_in(recipients), request.now)
     files = {
         kind: save_file(office, settings, BytesIO(make_file(make, official)), request.now)

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from hub.catalogue import text
 from hub.meeting.kinds import ItemStage
@@ -10,9 +11,11 @@ from hub.meeting.sitting.attendance import ABSENT
 from hub.meeting.state.host_state import Body, Host, Note, NoteKind, Threshold
 from hub.record.shapes import ItemRecord
 from office.kit.formats import format_days_off
+from office.meetings.rules import GUEST_ROLES
 from office.official.document import Style
 from office.proceedings.papers import Kind, Paper
-from office.record.account import Account
+from office.proceedings.results import Result, are_related, results_in
+from office.record.account import Account, substitutes_at
 from office.record.drafting import boxes, floor, sittings, votes
 from office.record.drafting.lines import SpeechText, Wording, as_clause, join_clauses, sentence
 
@@ -37,6 +40,7 @@ class Line(Struct, frozen=True, omit_defaults=True):
     note: str = ""  # it is changed by rewriting this note
     figures: bool = False  # it states counts from the journal, and cannot be changed
     hint: str = ""  # what to write into an empty line
+    warning: str = ""  # the catalogue key of why it must be checked before signing
 
 
 class BodyWording(Wording, frozen=True):
@@ -84,6 +88,7 @@ class Writer:
         self.account = account
         self.host = host
         self.said = said
+        self.results = list(results_in(account))
         self.sitting = next(sitting for sitting in account.export.sittings if sitting.opened_at)
         self.facts = {
             "body": host.name,
@@ -144,16 +149,32 @@ class Writer:
         yield self._line("addressee", Style.CENTRED)
         yield Line("opening", say("appraisal_opening", **values), item=item.id)
         yield from self._guests()
+        remarks = list(self._of_kind(NoteKind.NOTE, item.id))
+        for note in filter(self._is_by_outsider, remarks):
+            words = say("outside_opinion", name=self._speaker(note), words=sentence(note.text))
+            yield Line(f"outside:{note.id}", words, item=item.id)
         yield self._line("part_opinions", Style.PART)
         for topic in ("authority", "lawfulness", "feasibility"):
             yield Line(topic, "", item=item.id, hint=f"proceedings.hint_{topic}")
-        # The whole council reads this report, so it does not say who held an opinion.
-        for note in self._of_kind(NoteKind.NOTE, item.id):
-            yield Line(f"opinion:{note.id}", f"- {upper_first(sentence(note.text))}", item=item.id)
+        yield from (self._opinion(note) for note in remarks if not self._is_by_outsider(note))
         yield self._line("part_proposals", Style.PART)
-        yield from self._notes(NoteKind.CONCLUSION, item.id)
         yield from (line for line in self._events() if line.figures and line.item == item.id)
+        for result in self._results_on(item.id):
+            if not result.vote or result.vote.item != item.id:
+                yield self._result(result)
+        yield from self._checked_notes(NoteKind.CONCLUSION, item.id)
         yield self._line("appraisal_end")
+
+    def _opinion(self, note: Note) -> Line:
+        """The whole council reads an appraisal, so it does not say which member held an opinion."""
+        invited = any(GUEST_ROLES & set(person.roles) for person in self.account.people.values())
+        may_be_guest = not note.speaker and (invited or self.account.link_guests)
+        return Line(
+            f"opinion:{note.id}",
+            f"- {upper_first(sentence(note.text))}",
+            item=note.item,
+            warning="proceedings.warning_no_speaker" if may_be_guest else "",
+        )
 
     def _hearing(self) -> Iterator[Line]:
         yield Line("title", say("hearing_title", **self.facts))
@@ -178,7 +199,7 @@ class Writer:
         for line in sittings.opening(account, WORDING, sitting):
             if not line.key.startswith(("sitting:", "opened:", "quorum:")):
                 yield Line(line.key, line.text, figures=line.figures)
-        yield from self._guests()
+        yield from self._guests(listed=substitutes_at(sitting))
         # Somebody who comes back in another browser is admitted a second time.
         if names := join_clauses(dict.fromkeys(account.link_guests)):
             yield Line("link_guests", say("link_guests", names=names))
@@ -187,7 +208,8 @@ class Writer:
         """Name all who came. Each vote states how many were present for it."""
         people = self.account.people
         is_joint = len(self.host.bodies) > 1
-        members = [key for key in (body.members if is_joint else people) if people[key].mandate]
+        serving = self.account.rolls[self.sitting.id].delegates
+        members = serving.intersection(body.members) if is_joint else serving
         names = [people[key].name for key in self._present() if key in members]
         counts = {"present": len(names), "total": len(members)}
         words = say("members", body=body.name, names=join_clauses(names) or "…", **counts)
@@ -200,8 +222,9 @@ class Writer:
         came = {entry.person for entry in self.sitting.attendance if entry.kind not in ABSENT}
         return [person for person in self.account.people if person in came]
 
-    def _guests(self) -> Iterator[Line]:
-        guests = (person for person in self._present() if not self.account.people[person].mandate)
+    def _guests(self, listed: Iterable[str] = ()) -> Iterator[Line]:
+        named = self.account.delegates.union(listed)
+        guests = (person for person in self._present() if person not in named)
         names = join_clauses(map(self._person, guests))
         yield Line("guests", names and say("guests", names=names), hint="proceedings.hint_guests")
 
@@ -235,14 +258,63 @@ class Writer:
         return [line for _, line in sorted(numbered, key=lambda pair: pair[0])]
 
     def _by_item(self, kind: NoteKind) -> Iterator[Line]:
-        items = [item for item in self.account.export.agenda if self._notes(kind, item.id)]
+        items = [item for item in self.account.export.agenda if self._section(kind, item.id)]
         for place, item in enumerate(items, 1):
             yield self._heading(item, place, kind)
-            yield from self._notes(kind, item.id)
-        general = self._notes(kind, "")
+            yield from self._section(kind, item.id)
+        general = self._section(kind, "")
         if general and items:
             yield Line(f"general:{kind}", f"{len(items) + 1}. {say('general')}", Style.HEADING)
         yield from general
+
+    def _section(self, kind: NoteKind, item: str) -> list[Line]:
+        """Return an item's notes. Its conclusions follow the results of its votes."""
+        if kind is NoteKind.NOTE:
+            return self._notes(kind, item)
+        results = self.results if kind is NoteKind.CONCLUSION else ()
+        stated = [self._result(result) for result in results if result.item == item]
+        return stated + self._checked_notes(kind, item)
+
+    def _results_on(self, item: str) -> list[Result]:
+        return [result for result in self.results if are_related(self.account, item, result.item)]
+
+    def _result(self, result: Result) -> Line:
+        vote = result.vote
+        count = vote.tally.in_favour if vote and vote.tally else 0
+        total = vote.frozen.total if vote and vote.frozen else 0
+        title = as_clause(result.title)
+        words = say(f"result_{result.outcome}", title=title, count=count, total=total)
+        if result.outcome == "adopted" and 2 * count == total and self.host.casting_voter:
+            words += " " + say("casting_vote")
+        key = f"decision:{result.item}:{vote.id}" if vote else f"dropped:{result.item}"
+        return Line(key, words, item=result.item, figures=True)
+
+    def _checked_notes(self, kind: NoteKind, item: str) -> list[Line]:
+        notes = self._of_kind(kind, item)
+        return [replace(self._note(note), warning=self._warning(note)) for note in notes]
+
+    def _warning(self, note: Note) -> str:
+        """Only a person can judge these: "revise it and come back" rightly follows a rejection."""
+        for result in self._results_on(note.item):
+            if result.outcome != "adopted":
+                return f"proceedings.warning_{result.outcome}"
+        if note.kind is NoteKind.CONCLUSION and self._is_by_outsider(note):
+            return "proceedings.warning_outsider"
+        return ""
+
+    def _is_by_outsider(self, note: Note) -> bool:
+        return bool(note.speaker) and note.speaker not in self.host.members
+
+    def _speaker(self, note: Note) -> str:
+        """Name a speaker so that no reader takes a guest or substitute for a member."""
+        name = self._person(note.speaker)
+        if not self._is_by_outsider(note):
+            return name
+        person = self.account.people.get(note.speaker)
+        if person and person.represents:
+            return say("by_substitute", name=name, absent=self.account.name_of(person.represents))
+        is_guest = person and GUEST_ROLES & set(person.roles)
+        return say("by_guest" if is_guest else "by_non_member", name=name)
 
     def _heading(self, item: ItemRecord, place: int, part: str = "item") -> Line:
         key = f"heading:{part}:{item.id}"
@@ -263,9 +335,11 @@ class Writer:
         if note.kind is NoteKind.PROMISE:
             label = say("promises", body=promiser(self.account, note) or "…")
         elif note.kind is NoteKind.NOTE and note.speaker:
-            label = f"{self._person(note.speaker)}:"
+            label = f"{self._speaker(note)}:"
         elif note.assignee:
             parts.append(say("assignee", body=as_clause(note.assignee)))
+        if note.kind is NoteKind.CONCLUSION and self._is_by_outsider(note):
+            label = say("outside_proposal", name=self._speaker(note))
         if note.due:
             parts.append(say("due", day=format_days_off(note.due)))
         words = "- " + upper_first(" ".join(filter(None, (label, *parts))))
