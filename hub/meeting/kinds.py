@@ -230,3 +230,4 @@ class StepKind(StrEnum):
     HEAR_GUESTS = "hear_guests"
     HEAR_MEMBERS = "hear_members"
     CONCLUDE = "conclude"
+    DECIDE_ISSUES = "decide_issues"

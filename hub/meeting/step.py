@@ -6,15 +6,21 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
+from hub.meeting.agenda.agenda import ItemFinished
+from hub.meeting.agenda.programme import ItemDropped
 from hub.meeting.agenda.step_back import with_step_back
 from hub.meeting.base import Stamp, UserError
 from hub.meeting.media.call_access import is_admitted_guest
 from hub.meeting.media.remote_floor import released_by_doors
+from hub.meeting.questioning.question_groups import GroupChanged, GroupsAdopted
+from hub.meeting.questioning.question_requests import early_registrations
+from hub.meeting.questioning.unanswered import deferrals
 from hub.meeting.sitting.closed import PrivacyDecided, hidden_from, sits_in_private
 from hub.meeting.sitting.closed_periods import with_privacy
 from hub.meeting.sitting.presentations import with_lasting_presentations
 from hub.meeting.sitting.roll import is_remote
 from hub.meeting.sitting.session import PlanSession
+from hub.meeting.sitting.sittings import SessionClosed
 from hub.meeting.votes.vote_quorum import being_taken, halts
 
 if TYPE_CHECKING:
@@ -62,6 +68,7 @@ def decide(meeting: Meeting, context: CommandContext, command: Command) -> tuple
     if all(event.paced for event in events):
         return at, events  # these come in bursts, and change nobody's presence
     events = events + _releases(meeting, events, at, context.actor)
+    events = _with_questions(meeting, events, at, context.actor)
     return at, events + _halts(meeting, events, at, context.actor)
 
 
@@ -76,6 +83,18 @@ def _releases(meeting: Meeting, events: list[Event], at: int, actor: str) -> lis
         return []
     ends = released_by_doors(_simulate(meeting, events, at, actor), at)
     return ends + _releases(meeting, events + ends, at, actor) if ends else []
+
+
+def _with_questions(meeting: Meeting, events: list[Event], at: int, actor: str) -> list[Event]:
+    """Add what follows for the questions when their issues are decided or their time is over."""
+    kinds = {type(event) for event in events}
+    if kinds & {GroupsAdopted, GroupChanged}:
+        return events + early_registrations(_simulate(meeting, events, at, actor))
+    if not (meeting.questioning.questions and kinds & {ItemFinished, ItemDropped, SessionClosed}):
+        return events
+    owed = deferrals(_simulate(meeting, events, at, actor), at)
+    # Whoever reacts to the closing must find the record complete.
+    return sorted(events + owed, key=lambda event: isinstance(event, SessionClosed))
 
 
 def _halts(meeting: Meeting, events: list[Event], at: int, actor: str) -> list[Event]:

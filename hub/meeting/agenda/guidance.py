@@ -48,10 +48,12 @@ from hub.meeting.kinds import (
 )
 from hub.meeting.personnel.election_ballots import posts_to_come
 from hub.meeting.personnel.elections import CloseCandidates
+from hub.meeting.questioning.question_stages import groups_on
 from hub.meeting.sitting.discussion import GROUP_ROOM, group_rooms, summary_key
 from hub.meeting.sitting.group_closure import EndGroupDiscussions
 from hub.meeting.speaking.availability import next_to_speak
 from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.state.question_state import GroupStage
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.committee import OPEN_FORMS, is_person, sheets_to_come
 from hub.meeting.votes.drafts import deciding
@@ -343,9 +345,21 @@ def _steps(meeting: Meeting, room: str) -> Iterator[Step]:
         return
     if vote:
         yield from _after_vote(meeting, vote, item)
+    if item and _issues_undecided(meeting, item):
+        yield Step(StepKind.DECIDE_ISSUES, item.id)
     if item and not next_to_speak(meeting, room):
         yield from _on_item(Place(meeting, room, item))
     yield from _between_items(meeting) if room == HALL else _sum_up(meeting, room)
+
+
+def _issues_undecided(meeting: Meeting, item: Item) -> bool:
+    """Without a group of issues on its item, questioning would run as plain speeches."""
+    if item.kind is not ItemKind.QUESTIONING or groups_on(meeting, item.id):
+        return False
+    return any(
+        group.item in (item.id, None) and group.stage is not GroupStage.DROPPED
+        for group in meeting.questioning.groups.values()
+    )
 
 
 def _after_vote(meeting: Meeting, vote: Vote, item: Item | None) -> Iterator[Step]:

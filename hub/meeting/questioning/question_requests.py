@@ -159,6 +159,31 @@ def questioned(
     return groups[group], asked_of
 
 
+def early_registrations(meeting: Meeting) -> list[Event]:
+    """Turn the requests of delegates who registered before the issues were decided into questions.
+
+    They keep their places, and ask whoever is in charge of the item's first group of issues.
+    """
+    events: list[Event] = []
+    for request in meeting.requests.values():
+        waits = request.kind is RequestKind.DISCUSSION and request.stage is RequestStage.WAITING
+        groups = groups_on(meeting, request.item) if waits and request.time_left is None else ()
+        if not (request.item and groups and meeting.people[request.person].mandate):
+            continue
+        if request.person != groups[0].respondents[0]:
+            events.append(
+                QuestionRegistered(
+                    room=request.room,
+                    person=request.person,
+                    group=groups[0].id,
+                    to=groups[0].respondents[0],
+                    item=request.item,
+                    request=request.id,
+                )
+            )
+    return events
+
+
 def _short(text: str) -> str:
     if len(text) > 5 * MAX_TITLE_LENGTH:
         raise UserError("text_too_long", most=5 * MAX_TITLE_LENGTH)
@@ -166,7 +191,10 @@ def _short(text: str) -> str:
 
 
 class QuestionRegistered(Event, frozen=True, kw_only=True):
-    """Somebody has registered to question; the request, and the question, are named after this."""
+    """Somebody has registered to question; the request, and the question, are named after this.
+
+    With `request`, a request to speak that already waits becomes the registration.
+    """
 
     paced: ClassVar[bool] = True
     room: str = HALL
@@ -178,9 +206,18 @@ class QuestionRegistered(Event, frozen=True, kw_only=True):
     text: str = ""
     attempt: int = 1
     form: str | None = None
+    request: str | None = None
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
         question = self.question(meeting, stamp)
+        if self.request:
+            request = replace(
+                meeting.requests[self.request],
+                kind=RequestKind.QUESTION,
+                attempt=self.attempt,
+                question=question.id,
+            )
+            return with_question(with_request(meeting, request), question)
         request = Request(
             id=stamp.id,
             person=self.person,
@@ -204,7 +241,7 @@ class QuestionRegistered(Event, frozen=True, kw_only=True):
                 id=stamp.id, person=self.person, to=self.to, asked_at=stamp.at,
                 topic=self.topic, text=self.text,
             )  # fmt: skip
-        return replace(question, group=self.group, item=self.item, request=stamp.id)
+        return replace(question, group=self.group, item=self.item, request=self.request or stamp.id)
 
     def touches(self, meeting: Meeting) -> tuple[str, ...]:
         return (self.to, *floor_people(meeting, self.room))

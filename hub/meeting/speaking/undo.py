@@ -23,6 +23,8 @@ from hub.meeting.base import HALL, SECOND, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import require_open_sitting
 from hub.meeting.kinds import MicrophoneMode, RequestKind, RequestStage
 from hub.meeting.people import Role
+from hub.meeting.questioning.question_stages import with_question
+from hub.meeting.questioning.unanswered import left_unanswered
 from hub.meeting.sitting.sittings import SittingResumed
 from hub.meeting.speaking.clocks import lengthened, running, standing_still
 from hub.meeting.speaking.floor import counted
@@ -95,6 +97,9 @@ def stepping_back(
         return [VoteAnnulled(vote=str(step.number), reason=TAKEN_BACK), undone]
     if step.act == "SittingSuspended":
         return [SittingResumed(sitting=meeting.sitting or ""), undone]
+    owed = left_unanswered(step.after)
+    earlier = left_unanswered(step.before)
+    undone = replace(undone, questions=tuple(entry.id for entry in owed if entry not in earlier))
     floor = speech_ended_by(step, room)
     return [replace(undone, cut=cuts_lifted(meeting.rooms[room], floor)) if floor else undone]
 
@@ -123,6 +128,15 @@ def with_step_before(meeting: Meeting, room: str, step: StepBack, at: int) -> Me
     return meeting.with_room(room, speech=speech, interrupted=was.interrupted)
 
 
+def with_question_open(meeting: Meeting, question: str, before: Room) -> Meeting:
+    """Return the meeting with an answer no longer owed in writing, and its follow-up waiting."""
+    for key in before.queue:
+        request = meeting.requests[key]
+        if request.question == question and request.stage is RequestStage.WRITTEN:
+            meeting = in_place_again(meeting, request, before)
+    return with_question(meeting, replace(meeting.questioning.questions[question], answer=None))
+
+
 def refuse_vote_since(meeting: Meeting, room: str, since: int) -> None:
     """Raise UserError if a vote was opened in the room since then."""
     for vote in meeting.votes.values():
@@ -149,7 +163,7 @@ class Undone(Event, frozen=True, kw_only=True):
     """The desk's last act was taken back; `people` had the floor until then.
 
     `cut` are cut again, as before the act. The event names them so that older journals, whose
-    undo left them open, replay as they were.
+    undo left them open, replay as they were. The act had made `questions` owed in writing.
     """
 
     room: str = HALL
@@ -157,6 +171,7 @@ class Undone(Event, frozen=True, kw_only=True):
     act: str
     people: tuple[str, ...] = ()
     cut: tuple[str, ...] = ()
+    questions: tuple[str, ...] = ()
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
         for person in self.cut:
@@ -166,6 +181,8 @@ class Undone(Event, frozen=True, kw_only=True):
         step, meeting = steps.pop(self.room, None), replace(meeting, steps_back=steps)
         if step and step.number == self.number:
             meeting = with_step_before(meeting, self.room, step, stamp.at)
+            for question in self.questions:
+                meeting = with_question_open(meeting, question, step.before.rooms[self.room])
             return meeting.with_room(self.room, undoable=None)
         undoable = meeting.rooms[self.room].undoable
         if undoable is None:  # only what can be taken back is

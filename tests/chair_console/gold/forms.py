@@ -14,6 +14,7 @@ from hub.meeting.personnel.elections import Nominate, PlanElection
 from hub.meeting.personnel.sheet_counts import EnterSheets
 from hub.meeting.personnel.sheet_setup import PrepareRating
 from hub.meeting.personnel.sheets import LineTally, SheetLine, SheetMark
+from hub.meeting.questioning.question_groups import AdoptGroups, ChangeGroup
 from hub.meeting.sitting.sittings import CloseSitting
 from hub.meeting.sitting.summaries import SendSummary
 from hub.meeting.speaking.floor import GiveFloorTo
@@ -45,6 +46,7 @@ def filled_in(form: Json, meeting: Meeting, room: str) -> Command:
         "prepare": lambda: msgspec.convert({"item": item, **form["question"]}, PrepareVote),
         "closing": lambda: CloseSitting(sitting=form["sitting"]["id"]),
         "committee": lambda: ChooseCommittee(members=delegates[10:13], vote=agreed),
+        "issueDecision": lambda: _issue_decision(form["item"], meeting),
         "explain": lambda: GiveFloorTo(person=delegates[3]),
         "summary": lambda: SendSummary(room=room, item=form["item"], points=("Ý",), opinions=1),
         "relief": lambda: PrepareVote(title=RELIEF, item=item, form=Form.PAPER),
@@ -52,6 +54,16 @@ def filled_in(form: Json, meeting: Meeting, room: str) -> Command:
         "election": lambda: _of_election(form, meeting),
     }
     return forms[form["is"]]()
+
+
+def _issue_decision(item: str, meeting: Meeting) -> Command:
+    groups = (one for one in meeting.questioning.groups.values() if one.stage != "dropped")
+    group = next(one for one in groups if one.item in (item, None))
+    if group.item:
+        return AdoptGroups(groups=(group.id,), decision="Nhất trí")
+    return ChangeGroup(
+        group=group.id, title=group.title, respondents=group.respondents, item=item, reason="Xếp"
+    )
 
 
 def _of_election(form: Json, meeting: Meeting) -> Command:
