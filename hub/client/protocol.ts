@@ -123,7 +123,7 @@ export type SheetStyle = "tick" | "strike";
 export type Stage = "planned" | "open" | "suspended" | "closed";
 
 /** The kind of action suggested to the chair. */
-export type StepKind = "adopt_agenda" | "next_item" | "discuss" | "explain" | "amendment" | "issue" | "consent" | "vote" | "counting_board" | "secret_vote" | "close_list" | "election_ballot" | "end_discussion" | "summary" | "plan_election" | "nominate" | "name_persons" | "relief" | "repeat" | "put_away" | "change_agenda" | "to_groups" | "end_groups" | "hear_guests" | "hear_members" | "conclude";
+export type StepKind = "adopt_agenda" | "next_item" | "discuss" | "explain" | "amendment" | "issue" | "consent" | "vote" | "counting_board" | "secret_vote" | "close_list" | "election_ballot" | "end_discussion" | "summary" | "plan_election" | "nominate" | "name_persons" | "relief" | "repeat" | "put_away" | "change_agenda" | "to_groups" | "end_groups" | "hear_guests" | "hear_members" | "conclude" | "decide_issues";
 
 /** What a vote is about, where it is one of several that belong together. */
 export type SubjectKind = "procedure" | "issue" | "whole" | "consent" | "amendment" | "agenda";
@@ -201,6 +201,7 @@ export type RefusalReason =
   | "candidate_counts"
   | "candidate_no_mandate"
   | "changed_meanwhile"
+  | "check_in_too_early"
   | "citation_versions"
   | "clock_never_set"
   | "clock_runs"
@@ -248,6 +249,7 @@ export type RefusalReason =
   | "fault"
   | "figures_incomplete"
   | "floor_needed_to_present"
+  | "follows_roster"
   | "form_day_out_of_range"
   | "group_meets_elsewhere"
   | "group_not_finished"
@@ -388,6 +390,7 @@ export type RefusalReason =
   | "registration_closed"
   | "registration_open"
   | "remote_room_joins"
+  | "removal_is_secret"
   | "request_not_waiting"
   | "request_on_other_item"
   | "resolution_signed"
@@ -1136,6 +1139,7 @@ export interface LimitShape {
   readonly citation: string;
   readonly effective_from?: string;
   readonly cited?: string;
+  readonly article?: string;
   readonly base?: Base;
   readonly needed_with_unissued?: number;
 }
@@ -1176,6 +1180,12 @@ export interface SheetEntriesShape {
   readonly differences?: readonly DifferenceShape[];
 }
 
+/** An amendment of the part `proceedings`; `private`: it was adopted in a closed sitting. */
+export interface AdoptedShape {
+  readonly id: string;
+  readonly private?: boolean;
+}
+
 /**
  * Part `vote`: the room's vote from prepared to declared or annulled.
  *
@@ -1187,10 +1197,14 @@ export interface SheetEntriesShape {
  * people (always 1, so that a changed choice shows nothing), `choices` and `tally` how it stands.
  * While `interrupted_at` is there no ballot is taken and no clock runs; with `halt` the cause is
  * a lost quorum, and `continued_at` says when the vote went on after one.
+ * `departed` of those `present` at the opening had left when the vote ended.
+ *
  * The box of a `verifiable` vote is in the part `box`. `unissued` of those present got no ballot
  * in it; `not_voted` includes them.
  * Once declared, the vote `replaces` these earlier results on its matter, for `repeat_reason`.
  * While it is prepared, and once it is annulled, `standing` has the results that count, by vote.
+ * A final vote is on its `texts` as changed by `amendments`. A vote that is over is `left_behind`
+ * once an item or a later speech has ended; screens do not return to it.
  */
 export interface VotePart {
   readonly id: string;
@@ -1248,6 +1262,9 @@ export interface VotePart {
   readonly private?: boolean;
   readonly verifiable?: boolean;
   readonly unissued?: number;
+  readonly departed?: number;
+  readonly amendments?: readonly AdoptedShape[];
+  readonly left_behind?: boolean;
 }
 
 /**
@@ -1389,6 +1406,7 @@ export interface PastVoteShape {
   readonly private?: boolean;
   readonly verifiable?: boolean;
   readonly unissued?: number;
+  readonly amendments?: readonly AdoptedShape[];
 }
 
 /** Part `votes`: the declared and annulled votes of the session. */
@@ -2339,7 +2357,7 @@ export interface ChangeSettings {
   readonly room?: string;
 }
 
-/** Check in oneself on the tablet, before the sitting opens or while it lasts. */
+/** Check in oneself on the tablet, on the sitting's day or while it lasts. */
 export interface CheckIn {
   readonly do: "CheckIn";
   readonly sitting: string;
@@ -2577,6 +2595,14 @@ export interface DeleteSession {
   readonly room?: string;
 }
 
+/** Note or correct the day the respondent got the Office's letter, which starts the limit. */
+export interface DeliverQuestion {
+  readonly do: "DeliverQuestion";
+  readonly question: string;
+  readonly day: string;
+  readonly room?: string;
+}
+
 /** End the sealing, so that the members' devices wipe their keys. */
 export interface DischargeKeys {
   readonly do: "DischargeKeys";
@@ -2762,6 +2788,12 @@ export interface EnterSheets {
   readonly valid: number;
   readonly invalid: number;
   readonly lines: readonly LineTally[];
+  readonly room?: string;
+}
+
+/** Clear the check-ins for a sitting that was postponed, or did not open on their day. */
+export interface ExpireCheckIns {
+  readonly do: "ExpireCheckIns";
   readonly room?: string;
 }
 
@@ -3200,6 +3232,7 @@ export interface Room {
   readonly scene?: Scene;
   readonly scene_at?: number;
   readonly vote?: string;
+  readonly left_behind?: string;
   readonly undoable?: Undoable;
 }
 
@@ -3564,6 +3597,17 @@ export interface RecordCount {
   readonly room?: string;
 }
 
+/**
+ * Enter all who have replied that they cannot come, with their `reasons` by person.
+ *
+ * Earlier replies are withdrawn. Check-ins, the clerk's entries and past sittings stay.
+ */
+export interface RecordExcuses {
+  readonly do: "RecordExcuses";
+  readonly reasons: Readonly<Record<string, string>>;
+  readonly room?: string;
+}
+
 /** Tell what was in the opened box, person by person; asked by the hub alone. */
 export interface RecordSheets {
   readonly do: "RecordSheets";
@@ -3688,7 +3732,7 @@ export interface RepeatVote {
 }
 
 /**
- * Replace the plan of a body's unopened meeting, if its last event is still number `after`.
+ * Replace the plan of an unopened meeting, if its last event is still number `after`.
  *
  * The plan says who is a member, so no role in the meeting itself is enough to send it.
  */
@@ -4664,6 +4708,7 @@ export type Command =
   | DeclareResult
   | DeferAnswer
   | DeleteSession
+  | DeliverQuestion
   | DischargeKeys
   | DropCorrection
   | DropEncryptedBallot
@@ -4683,6 +4728,7 @@ export type Command =
   | EnterPaper
   | EnterQuestion
   | EnterSheets
+  | ExpireCheckIns
   | ExtendSpeech
   | ExtendVote
   | FinishItem
@@ -4732,6 +4778,7 @@ export type Command =
   | RecordCall
   | RecordCopies
   | RecordCount
+  | RecordExcuses
   | RecordSheets
   | RecordVoteTexts
   | RegisterQuestion
@@ -4903,6 +4950,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   DeclareResult: ["presiding"],
   DeferAnswer: ["clerk", "presiding", "secretary"],
   DeleteSession: ["hub"],
+  DeliverQuestion: ["clerk", "secretary"],
   DischargeKeys: ["clerk", "presiding", "secretary"],
   DropCorrection: ["clerk", "presiding", "presidium", "secretary"],
   DropEncryptedBallot: ["delegate"],
@@ -4922,6 +4970,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   EnterPaper: ["clerk", "secretary"],
   EnterQuestion: ["clerk", "presiding", "secretary"],
   EnterSheets: ["clerk", "secretary"],
+  ExpireCheckIns: ["hub"],
   ExtendSpeech: ["presiding"],
   ExtendVote: ["presiding"],
   FinishItem: ["presiding"],
@@ -4971,6 +5020,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   RecordCall: ["presiding"],
   RecordCopies: ["hub"],
   RecordCount: ["hub"],
+  RecordExcuses: ["hub"],
   RecordSheets: ["hub"],
   RecordVoteTexts: ["hub"],
   RegisterQuestion: ["delegate"],
@@ -5201,6 +5251,7 @@ export const BEHIND: { readonly [R in RefusalReason]?: Ground } = {
   question_under_way: "questioning_form",
   reason_needed: "reason_on_record",
   registration_closed: "speaking_order",
+  removal_is_secret: "secret_ballot",
   resolution_signed: "result_stands",
   respondent_needed: "questioning_decided",
   result_replaced: "result_stands",

@@ -129,7 +129,7 @@ def vote_reads(context: ViewContext) -> tuple[object, ...]:
     """Return a room's current vote, who may take part in it, and the earlier results."""
     meeting = context.meeting
     vote = meeting.votes.get(context.place.vote or "")
-    before = results_reads(meeting) if vote else ()
+    before = (*results_reads(meeting), context.place.left_behind) if vote else ()
     return (vote, meeting.attendance, meeting.people, meeting.committee, *before)
 
 

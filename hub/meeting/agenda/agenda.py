@@ -33,6 +33,7 @@ from hub.meeting.shapes import AgendaPart, ItemShape
 from hub.meeting.sitting.discussion import GROUP_ROOM, discussed_elsewhere, may_join, with_discussed
 from hub.meeting.speaking.floor import floor_cleared
 from hub.meeting.speaking.speakers import floor_for_item
+from hub.meeting.votes.left_behind import moved_on
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -148,7 +149,7 @@ class ItemFinished(Event, frozen=True):
     waits: bool = False
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
-        meeting = with_discussed(meeting, self.item, self.room)
+        meeting = with_discussed(moved_on(meeting, self.room, stamp.at), self.item, self.room)
         if discussed_elsewhere(meeting, self.item, self.room):
             return floor_for_item(meeting, self.room, None)
         stage = ItemStage.PLANNED if self.waits else ItemStage.FINISHED

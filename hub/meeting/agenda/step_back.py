@@ -66,7 +66,9 @@ def with_item_before(meeting: Meeting, room: str, before: Meeting) -> Meeting:
     procedure = replace(meeting.procedure, discussed=before.procedure.discussed)
     meeting = replace(meeting, items=before.items, procedure=procedure)
     meeting = floor_for_item(meeting, room, was.item)
-    return meeting.with_room(room, registration=was.registration, debate=was.debate)
+    return meeting.with_room(
+        room, registration=was.registration, debate=was.debate, left_behind=was.left_behind
+    )
 
 
 def with_vote_before(meeting: Meeting, room: str, kept: StepBack) -> Meeting:

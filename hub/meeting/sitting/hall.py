@@ -21,6 +21,7 @@ from hub.meeting.state.meeting import Scene
 from hub.meeting.state.undoable import undoable
 from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes.effective_results import results_of
+from hub.meeting.votes.left_behind import is_left_behind
 from hub.meeting.votes.standing_views import standing_on_wall
 from hub.meeting.votes.votes import just_annulled
 
@@ -197,7 +198,7 @@ def _can_show(vote: Vote | None, kind: SceneKind) -> bool:
 
 def _is_latest(meeting: Meeting, room: Room, vote: Vote) -> bool:
     """Say whether nothing has begun since a vote was declared: its result stands until then."""
-    if vote.stage is not VoteStage.DECLARED:
+    if vote.stage is not VoteStage.DECLARED or is_left_behind(meeting, vote):
         return False
     item = meeting.items.get(room.item or "")
     # Not by the vote's opening: a break during the count sets the item's `started_at` anew.
@@ -215,6 +216,8 @@ def scene_part(meeting: Meeting, room: str, scene: Scene | None = None) -> Scene
     sitting = meeting.sittings.get(meeting.sitting or "")
     waiting = next_to_speak(meeting, here.id)
     vote, item = meeting.votes.get(here.vote or ""), meeting.items.get(here.item or "")
+    if vote and is_left_behind(meeting, vote):
+        vote = None
     return ScenePart(
         kind=scene.kind,
         follow=scene.follow,

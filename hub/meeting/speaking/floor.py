@@ -33,6 +33,7 @@ from hub.meeting.speaking.speakers import (
 from hub.meeting.state.floor_state import SpeakingTime
 from hub.meeting.state.meeting import Request, Speech
 from hub.meeting.state.undoable import undoable
+from hub.meeting.votes.left_behind import moved_on
 
 if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
@@ -255,7 +256,7 @@ class SpeechEnded(Event, frozen=True, kw_only=True):
         speech = speech_in(meeting, self.room, self.speech)
         request = replace(meeting.requests[speech.request], stage=RequestStage.SPOKEN)
         meeting = counted(with_request(meeting, request), speech, stamp.at, sign=1)
-        meeting = floor_left(meeting, self.room, stamp.at)
+        meeting = floor_left(moved_on(meeting, self.room, speech.started_at), self.room, stamp.at)
         kept = undoable(meeting, room, stamp, self, continues=self.continues)
         return meeting.with_room(self.room, undoable=kept)
 

@@ -133,6 +133,13 @@ class HandsAfarShape(Shape, frozen=True):
     home: RoomHandsShape | None = None
 
 
+class AdoptedShape(Shape, frozen=True):
+    """An amendment of the part `proceedings`; `private`: it was adopted in a closed sitting."""
+
+    id: str
+    private: bool | None = None
+
+
 class VotePart(Shape, frozen=True):
     """Part `vote`: the room's vote from prepared to declared or annulled.
 
@@ -144,10 +151,14 @@ class VotePart(Shape, frozen=True):
     people (always 1, so that a changed choice shows nothing), `choices` and `tally` how it stands.
     While `interrupted_at` is there no ballot is taken and no clock runs; with `halt` the cause is
     a lost quorum, and `continued_at` says when the vote went on after one.
+    `departed` of those `present` at the opening had left when the vote ended.
+
     The box of a `verifiable` vote is in the part `box`. `unissued` of those present got no ballot
     in it; `not_voted` includes them.
     Once declared, the vote `replaces` these earlier results on its matter, for `repeat_reason`.
     While it is prepared, and once it is annulled, `standing` has the results that count, by vote.
+    A final vote is on its `texts` as changed by `amendments`. A vote that is over is `left_behind`
+    once an item or a later speech has ended; screens do not return to it.
     """
 
     id: str
@@ -205,6 +216,9 @@ class VotePart(Shape, frozen=True):
     private: bool | None = None
     verifiable: bool | None = None
     unissued: int | None = None
+    departed: int | None = None
+    amendments: tuple[AdoptedShape, ...] | None = None
+    left_behind: bool | None = None
 
 
 class PastVoteShape(Shape, frozen=True):
@@ -240,6 +254,7 @@ class PastVoteShape(Shape, frozen=True):
     private: bool | None = None
     verifiable: bool | None = None
     unissued: int | None = None
+    amendments: tuple[AdoptedShape, ...] | None = None
 
 
 class VotesPart(Shape, frozen=True):

@@ -12,7 +12,9 @@ from hub.meeting.sitting.closed import sits_in_private
 from hub.meeting.sitting.roll import delegates_shut_out
 from hub.meeting.verifiable.readiness import is_allowed
 from hub.meeting.votes import vote_shapes
+from hub.meeting.votes.adopted_amendments import adopted_amendments
 from hub.meeting.votes.effective_results import Results, results_of
+from hub.meeting.votes.left_behind import is_left_behind
 from hub.meeting.votes.remote_hands import afar_shape, hands_shape
 from hub.meeting.votes.standing_views import standing_shapes
 from hub.meeting.votes.text_views import shared_texts
@@ -53,6 +55,8 @@ def vote_part(meeting: Meeting, vote_id: str, sees: VoteVisibility) -> vote_shap
         rule=_rule(vote.rule),
         about=_about(vote),
         texts=shared_texts(meeting, vote, warnings=sees.workings),
+        amendments=_amendments(meeting, vote),
+        left_behind=is_left_behind(meeting, vote) or None,
         alarm_s=meeting.settings.vote_alarm,
         pressed=len(vote.given if vote.form is Form.SECRET else vote.ballots),
         standing=standing_shapes(meeting, vote),
@@ -157,6 +161,7 @@ def _figures(meeting: Meeting, vote: Vote) -> dict[str, Any]:
         "present": len(now.roll),
         "absent": now.total - len(now.roll),
         "shut_out": (vote.frozen.shut_out if vote.frozen else delegates_shut_out(meeting)) or None,
+        "departed": (vote.turnover.left or None) if vote.turnover else None,
         "quorum": now.quorum,
         "base": now.base,
         "needed": now.needed,
@@ -218,6 +223,14 @@ def _private(meeting: Meeting, vote: Vote) -> bool:
     return any(veil.held(vote.id) for veil in meeting.privacy.veils)
 
 
+def _amendments(meeting: Meeting, vote: Vote) -> tuple[vote_shapes.AdoptedShape, ...] | None:
+    shapes = (
+        vote_shapes.AdoptedShape(id=key, private=_private(meeting, adopting) or None)
+        for key, adopting in adopted_amendments(meeting, vote).items()
+    )
+    return tuple(shapes) or None
+
+
 def _past(
     meeting: Meeting, vote: Vote, sees: VoteVisibility, results: Results
 ) -> vote_shapes.PastVoteShape:
@@ -242,6 +255,7 @@ def _past(
         sheet=sheet_shape(vote.sheet, rounds(meeting, vote)) if vote.sheet else None,
         private=_private(meeting, vote) or None,
         texts=shared_texts(meeting, vote),
+        amendments=_amendments(meeting, vote),
         rule=_rule(vote.rule),
         **_box(vote),
         **_numbers(vote, sees),

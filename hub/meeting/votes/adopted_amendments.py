@@ -1,0 +1,41 @@
+"""The adopted amendments that belong to the text of a final vote."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from hub.meeting.kinds import SubjectKind
+from hub.meeting.votes.drafts import drafts
+
+if TYPE_CHECKING:
+    from hub.meeting.state.meeting import Meeting
+    from hub.meeting.state.vote_state import Vote
+
+
+def adopted_amendments(meeting: Meeting, vote: Vote) -> dict[str, Vote]:
+    """Return the ids of the amendments to a vote's drafts, each with the vote that adopted it.
+
+    Opening the vote fixes them: what is annulled or repeated later was still part of its text.
+    """
+    procedure = meeting.procedure
+    items = drafts(meeting, vote) if procedure.order and not vote.sheet else ()
+    proposed = [key for key in procedure.order if procedure.amendments[key].item in items]
+    if not proposed:
+        return {}
+    standing = {
+        earlier.about.of: earlier
+        for earlier in sorted(meeting.votes.values(), key=lambda entry: entry.declared_at or 0)
+        if earlier.about and earlier.about.kind is SubjectKind.AMENDMENT and _counted(earlier, vote)
+    }
+    adopted = {key for key, entry in standing.items() if entry.result and entry.result.passed}
+    return {key: standing[key] for key in proposed if key in adopted}
+
+
+def _counted(earlier: Vote, vote: Vote) -> bool:
+    """Say whether a result was declared and not annulled when `vote` opened, or is so now."""
+    if earlier.declared_at is None:
+        return False
+    if vote.opened_at is None:
+        return earlier.annulled_at is None
+    annulled = earlier.annulled_at is not None and earlier.annulled_at <= vote.opened_at
+    return earlier.declared_at <= vote.opened_at and not annulled
