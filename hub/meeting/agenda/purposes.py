@@ -46,6 +46,11 @@ ELECTING = re.compile(r"\b(bau|ung cu)\b(?!$)")  # "do HĐND bầu" ends the tit
 CONFIDENCE = re.compile(r"\bphieu tin nhiem")
 RELIEF = re.compile(r"\b(mien nhiem|bai nhiem|cho thoi)\b")
 REMOVAL = re.compile(r"\bbai nhiem\b")  # the only kind of relief that is decided in secret
+ABOUT_REMOVAL = re.compile(
+    r"\b(nghi quyet|kiem phieu|chuong trinh|the le|quy (che|dinh|trinh)|bien ban|bao cao|hop kin"
+    r"|danh sach|hinh thuc|thao luan)\b|^(bieu quyet )?(ve )?(viec )?(tam )?hoan\b"
+)
+MANDATE = re.compile(r"( tu cach)? dai bieu\b")
 RESOLUTION = re.compile(r"\bnghi quyet\b")
 SEVERAL = re.compile(r"\b(cac|\d+)( to trinh( va)?)?( du thao)? $")
 TOLD = re.compile(
@@ -77,6 +82,15 @@ def says(pattern: re.Pattern[str], title: str) -> bool:
 def is_procedural(title: str, item: Item) -> bool:
     """Say whether a question put under an item is plainly about how to go on instead."""
     return says(PROCEDURAL, title) and not (says(RESOLUTION, title) or says(PROCEDURAL, item.title))
+
+
+def is_removal(title: str) -> bool:
+    """Say whether a question removes somebody from an office that the council elected them to.
+
+    The resolution that records it, the counting board and a delegate's mandate are other matters.
+    """
+    before, *after = REMOVAL.split(plain(title), maxsplit=1)
+    return bool(after) and not (ABOUT_REMOVAL.search(before) or MANDATE.match(after[0]))
 
 
 def is_on_a_text(item: Item) -> bool:

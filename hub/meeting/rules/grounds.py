@@ -130,7 +130,7 @@ _BEHIND: dict[str, str] = {
     "voters_roll": "not_entitled votes_in_the_next_vote not_a_delegate delegate_role_missing",
     "secret_ballot": """
         ballot_already_in_box secret_needs_https count_not_given vote_not_counting wrong_form
-        sheet_is_secret""",
+        sheet_is_secret removal_is_secret""",
     "ballots_agree": """
         ballots_disagree more_than_issued more_than_present returned_over_issued line_disagrees
         more_chosen_than_seats count_negative home_left_out""",
@@ -190,6 +190,7 @@ BEHIND: dict[str, str] = {
 
 # What says all by itself: it is so already, it is not there, it was typed wrong, nothing reached.
 _SELF_EVIDENT = """
+check_in_too_early follows_roster
 agenda_change_withdrawn amendment_sent_already amendment_withdrawn draft_taken_out
 group_meets_elsewhere group_not_finished leads_another_group person_in_two_groups room_discusses
 room_in_use room_named_so not_a_group_room opinions_out_of_range unknown_summary

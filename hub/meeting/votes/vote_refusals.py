@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from hub.meeting.agenda.purposes import is_removal
 from hub.meeting.base import UserError
 from hub.meeting.conditions import refuse_closed_session
-from hub.meeting.kinds import Form, VoteStage
+from hub.meeting.kinds import Form, SubjectKind, VoteStage
 from hub.meeting.personnel.election_results import refuse_outdated
 from hub.meeting.verifiable.readiness import refuse_unverifiable
 from hub.meeting.votes.dependencies import refuse_replacing
@@ -34,9 +35,18 @@ def refuse_question(meeting: Meeting, place: str, item: str | None, repeats: str
 
 
 def refuse_inconsistent(meeting: Meeting, vote: Vote) -> None:
-    """Raise UserError for a vote that does not fit the results that stand."""
+    """Raise UserError for a vote that does not fit the results that stand, or its matter."""
+    _refuse_open_removal(meeting, vote)
     refuse_outdated(meeting, vote)
     refuse_replacing(meeting, vote)
+
+
+def _refuse_open_removal(meeting: Meeting, vote: Vote) -> None:
+    """The council removes from office by secret ballot (model regulations, Art. 16(3)(b))."""
+    on_wording = vote.about and vote.about.kind in (SubjectKind.AMENDMENT, SubjectKind.AGENDA)
+    is_open = vote.form in (Form.NAMED, Form.HANDS)
+    if is_open and not (meeting.host or on_wording) and is_removal(vote.title):
+        raise UserError("removal_is_secret")
 
 
 def refuse_secret(
