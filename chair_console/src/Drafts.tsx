@@ -1,6 +1,7 @@
 /** The drafts that one vote decides together, to be read out; until it opens each can be taken out. */
 
 import type { JSX } from "preact";
+import { adoptedIn, amendmentLine } from "../../hub/client/adopted-amendments.ts";
 import { type MatterLine, matterOf } from "../../hub/client/matter.ts";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { VotePart } from "../../hub/client/protocol.ts";
@@ -13,7 +14,7 @@ import { say } from "./words.ts";
 
 const MOST_WHOLE = 6;
 
-/** Candidates, or changes of the programme, as tablets and wall have them. */
+/** Candidates, amendments or changes of the programme, as tablets and wall have them. */
 function Lines({ lines }: { lines: readonly MatterLine[] }): JSX.Element | null {
   return lines.length === 0 ? null : (
     <div class="scrolls together" tabIndex={0} role="region" aria-label={say("desk.question")}>
@@ -40,6 +41,7 @@ export function Drafts({ desk, vote }: { desk: Desk; vote: VotePart }): JSX.Elem
             <b class="serif">{bareTitle(part.title)}</b>
             {texts && <span class="lb">{textNamesOfItem(texts, part.item)}</span>}
             {parting && <Key look="plain" label={`${say("desk.draft_out")}: ${part.title}`} onPress={() => desk.run({ open: { is: "takeOut", series, part } })}>{say("desk.draft_out")}</Key>}
+            {adoptedIn(f.proceedings, vote, part.item ?? "").map(amendmentLine).map(({ lead, text }) => <p key={lead + text} class="amended"><b>{lead}:</b> {text}</p>)}
           </li>
         ))}
       </ol>

@@ -9,6 +9,7 @@ import { CommitteeForm } from "./CommitteeForm.tsx";
 import { CorrectForm, CountForm } from "./CountForms.tsx";
 import type { Desk } from "./desk.ts";
 import { ElectionForms } from "./ElectionForms.tsx";
+import { IssueDecisionForm } from "./IssueDecisionForm.tsx";
 import { ItemForm, MoveForm } from "./ItemForms.tsx";
 import { ManualDialog } from "./ManualDialog.tsx";
 import { PersonnelForm } from "./PersonnelForm.tsx";
@@ -36,6 +37,7 @@ export function Forms({ desk }: { desk: Desk }): JSX.Element | null {
     case "move": return <MoveForm desk={desk} item={opened.item} before={opened.before} sitting={opened.sitting} />;
     case "correct": return <CorrectForm desk={desk} person={opened.person} />;
     case "seal": return <SealForm desk={desk} />;
+    case "issueDecision": return <IssueDecisionForm desk={desk} item={opened.item} />;
     case "round": return <RoundForm desk={desk} />;
     case "answerer": return <AnswererForm desk={desk} question={opened.question} />;
     case "defer": return <DeferForm desk={desk} question={opened.question} />;

@@ -1,6 +1,7 @@
 /** Lists of names by phase: not ready, not pressed, absent, and choices that wait for a second person. */
 
 import type { JSX } from "preact";
+import { forRecord } from "../../hub/client/catalogue.ts";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { PersonLine } from "../../hub/client/parts/Rows.tsx";
 import { CountingLink, RecordLink } from "./CountingLink.tsx";
@@ -50,7 +51,7 @@ function CallBack({ desk }: { desk: Desk }): JSX.Element {
   const to = leavers(f).filter((person) => personOf(f, person)?.mandate);
   return (
     <>
-      {to.length > 0 && f.may("SendMessage") && <Key icon="bell" onPress={() => desk.run({ command: { do: "SendMessage", to, text: say("desk.halt_call_text") } })}>{say("desk.halt_call")}</Key>}
+      {to.length > 0 && f.may("SendMessage") && <Key icon="bell" onPress={() => desk.run({ command: { do: "SendMessage", to, text: forRecord(() => say("desk.halt_call_text")) } })}>{say("desk.halt_call")}</Key>}
       <Key icon="people" onPress={() => desk.show("people")}>{say("desk.attendance")}</Key>
     </>
   );
@@ -104,7 +105,7 @@ function Remind({ desk, row }: { desk: Desk; row: Row }): JSX.Element | null {
       {row.remind && f.may("SendMessage") && (
         <Key
           look="bare" icon="bell" label={say("desk.remind", { name: row.name })}
-          onPress={() => desk.run({ command: { do: "SendMessage", to: [row.person], text: say(f.vote?.stage === "prepared" ? "desk.reminder_ready" : "desk.reminder_vote") } })}
+          onPress={() => desk.run({ command: { do: "SendMessage", to: [row.person], text: forRecord(() => say(f.vote?.stage === "prepared" ? "desk.reminder_ready" : "desk.reminder_vote")) } })}
         />
       )}
     </>

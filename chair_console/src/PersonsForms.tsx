@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
+import { forRecord } from "../../hub/client/catalogue.ts";
 import { fold } from "../../hub/client/names.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
 import type { Opened } from "./asking.ts";
@@ -53,7 +54,7 @@ export function ReliefForm({ desk, ...known }: { desk: Desk; name?: string; post
   const item = known.item ?? desk.facts.value.agenda?.under_way;
   const named = NAMED.exec(itemOf(desk.facts.value, item)?.title ?? "");
   const [at, change] = useFields(() => ({ how: RELIEFS[titleOf(desk).startsWith("bai nhiem") ? 1 : 0], name: known.name ?? named?.[2] ?? "", post: known.post ?? named?.[1] ?? "" }));
-  const title = say("desk.relief_title", { how: say(`desk.relief_${at.how}`), name: at.name.trim() || "…", post: at.post.trim() || "…" });
+  const title = forRecord(() => say("desk.relief_title", { how: say(`desk.relief_${at.how}`), name: at.name.trim() || "…", post: at.post.trim() || "…" }));
   // Model working regulations, Art. 16: only a removal is decided in secret.
   const [secretly, takeSecretly] = useState<Taking>("paper");
   const [openly, takeOpenly] = useState<Taking>("named");

@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
+import { forRecord } from "../../hub/client/catalogue.ts";
 import type { PrepareVote, Visibility, VotePart } from "../../hub/client/protocol.ts";
 import { cited } from "../../hub/client/why.ts";
 import { votesByHands } from "./body/acts.ts";
@@ -78,7 +79,7 @@ export function PrepareForm({ desk, from, question }: { desk: Desk; from: VotePa
   /** What is prepared can't be changed: it is put away, on record, and prepared anew. */
   const submit = async (): Promise<boolean> => {
     const stands = desk.facts.value.vote;
-    if (from && stands?.id === from.id && stands.stage === "prepared" && !(await desk.ask({ do: "AnnulVote", vote: from.id, reason: say("desk.prepared_anew") }))) return false;
+    if (from && stands?.id === from.id && stands.stage === "prepared" && !(await desk.ask({ do: "AnnulVote", vote: from.id, reason: forRecord(() => say("desk.prepared_anew")) }))) return false;
     return desk.ask(commandOf(f, draft, from, question));
   };
   return (

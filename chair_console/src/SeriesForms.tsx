@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
+import { forRecord } from "../../hub/client/catalogue.ts";
 import type { DraftShape, ItemShape, SeriesShape } from "../../hub/client/protocol.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, delegatesOf, isHere, itemOf, numberOf } from "./facts.ts";
@@ -30,7 +31,7 @@ export function IssuesForm({ desk, item }: { desk: Desk; item: ItemShape }): JSX
 export function ConsentForm({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
   const [chosen, choose] = useState<readonly string[]>([]);
-  const [title, name] = useState(say("desk.series_consent_title"));
+  const [title, name] = useState(forRecord(() => say("desk.series_consent_title")));
   const all = (f.desk?.ahead?.drafts ?? []).flatMap((id) => itemOf(f, id) ?? []);
   const submit = (): Promise<boolean> => {
     const parts = all.filter(({ id }) => chosen.includes(id)).map((item) => ({ title: item.title, item: item.id }));

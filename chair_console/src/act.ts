@@ -7,6 +7,7 @@ import type { Why } from "../../hub/client/why.ts";
 import { type Doing, closeSitting } from "./asking.ts";
 import { budget } from "./delay.ts";
 import { type Facts, inGroup, isLastSitting, itemOf, itemsLeft, nextToSpeak, numberOf, sittingOf } from "./facts.ts";
+import { endingItem, unanswered } from "./unanswered.ts";
 import type { Phrase, Words } from "./words.ts";
 
 export interface NextAct {
@@ -52,7 +53,7 @@ export function onwards(f: Facts, bold: Phrase, ready = true): NextAct | undefin
     ...(waits ? { small: [begun ? "desk.begun_waits" : "desk.opened_early"], bold: ["desk.waits_for_turn"] } : {}),
     reason: next.unvoted ? ["desk.back_to_unvoted"] : back ? [begun ? "desk.back_to_begun" : "desk.back_to_skipped"] : f.agenda?.under_way === undefined ? ["desk.start_item"] : ["words.next_item"],
     ...(number === undefined ? {} : { number }),
-    does: { command: { do: "StartItem", item: next.id, ...(waits ? { leave_waiting: true } : {}) } },
+    does: starting(f, next.id, waits),
   };
 }
 
@@ -71,10 +72,14 @@ function strayed(f: Facts): boolean {
 
 /** Out of order, an item that has hardly begun, still has speakers or lacks its vote is only interrupted. */
 export function starts(f: Facts, item: string): Doing {
-  const unfinished = hardlyBegun(f) || f.desk?.ahead?.owed === true || f.floor?.speech !== undefined || nextToSpeak(f) !== undefined;
+  const unfinished = hardlyBegun(f) || f.desk?.ahead?.owed === true || f.floor?.speech !== undefined || nextToSpeak(f) !== undefined || unanswered(f).length > 0;
   const back = (numberOf(f.agenda, item) ?? 0) < (numberOf(f.agenda, f.agenda?.under_way) ?? 0);
   const waits = (back && strayed(f)) || (unfinished && item !== f.agenda?.next);
-  return { command: { do: "StartItem", item, ...(waits ? { leave_waiting: true } : {}) } };
+  return starting(f, item, waits);
+}
+
+function starting(f: Facts, item: string, waits: boolean): Doing {
+  return waits ? { command: { do: "StartItem", item, leave_waiting: true } } : endingItem(f, { do: "StartItem", item });
 }
 
 function closing(f: Facts, shared: Pick<NextAct, "mode" | "small">, why: Phrase | undefined): NextAct | undefined {

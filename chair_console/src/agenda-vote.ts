@@ -1,5 +1,6 @@
 /** The programme as the council's decision: what takes a vote, and how a change is put to it. */
 
+import { forRecord } from "../../hub/client/catalogue.ts";
 import type { ChangeItem, DropItem, InsertItem, ItemShape, MoveItem, ProposalShape, ProposeAgendaChange, ReopenItem } from "../../hub/client/protocol.ts";
 import type { Doing } from "./asking.ts";
 import { type Facts, numberOf } from "./facts.ts";
@@ -24,11 +25,11 @@ export function proposes(change: Change, reason: string): ProposeAgendaChange {
 }
 
 export function adopting(): Question {
-  return { title: say("desk.agenda_adopt_title"), about: { kind: "agenda" } };
+  return { title: forRecord(() => say("desk.agenda_adopt_title")), about: { kind: "agenda" } };
 }
 
 export function changing(proposal: ProposalShape): Question {
-  return { title: say("desk.agenda_change_title", { reason: proposal.reason }), about: { kind: "agenda", of: proposal.id } };
+  return { title: forRecord(() => say("desk.agenda_change_title", { reason: proposal.reason })), about: { kind: "agenda", of: proposal.id } };
 }
 
 export function withdrawChange(proposal: ProposalShape): Doing {

@@ -1,5 +1,6 @@
 /** A declared result in the words the chair reads to the hall. Pure. */
 
+import { adoptedIn, amendedNote, withPublicAmendments } from "../../hub/client/adopted-amendments.ts";
 import { dated, percent } from "../../hub/client/format.ts";
 import { matterOf } from "../../hub/client/matter.ts";
 import { bars } from "../../hub/client/parts/bars.ts";
@@ -87,12 +88,14 @@ interface Decided { readonly kind: "draft" | "drafts" | "motion" | "deed"; reado
 
 function decided(f: Shown, vote: VotePart): Decided {
   const about = aboutOf(f.proceedings, vote.about);
-  const version = textNames(vote.texts);
+  const amended = (names: string, item?: string): string =>
+    [names, amendedNote(adoptedIn(f.proceedings, withPublicAmendments(vote), item))].filter(Boolean).join(", ");
+  const version = amended(textNames(vote.texts));
   const draft = withVersion(itemOf(f, vote.item)?.title ?? vote.title, version);
   const title = unstopped(vote.title);
   if (about === undefined && /^(?:miễn|bãi) nhiệm/iu.test(title)) return { kind: "deed", what: uncapped(title) };
   switch (about?.is) {
-    case "consent": return together(about.drafts.map((one) => withVersion(one.title, textNamesOfItem(vote.texts, one.item))));
+    case "consent": return together(about.drafts.map((one) => withVersion(one.title, amended(textNamesOfItem(vote.texts, one.item), one.item ?? ""))));
     case "issue": return { kind: "motion", what: say("desk.aloud_issue", { title, draft }) };
     case "amendment": return { kind: "motion", what: say("desk.aloud_amendment", { title, draft }) };
     case "agenda": return programme(f, vote);

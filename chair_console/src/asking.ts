@@ -1,5 +1,6 @@
 /** What is asked once before it is done: the question, what follows, and the reason that is recorded with it. */
 
+import { forRecord } from "../../hub/client/catalogue.ts";
 import { date, hour } from "../../hub/client/format.ts";
 import type { Command, CommandName, DraftShape, ItemShape, PastVoteShape, PromiseShape, SeriesShape, SittingShape, VotePart } from "../../hub/client/protocol.ts";
 import type { ElectionForm } from "./election-acts.ts";
@@ -25,7 +26,7 @@ export type Opened =
   | { readonly is: "ask"; readonly asking: Asking }
   | { readonly is: "prepare"; readonly from?: VotePart; readonly question?: Question }
   | { readonly is: "issues" | "amendment"; readonly item: ItemShape }
-  | { readonly is: "summary"; readonly item: string }
+  | { readonly is: "summary" | "issueDecision"; readonly item: string }
   | { readonly is: "takeOut"; readonly series: SeriesShape; readonly part: DraftShape }
   | { readonly is: "item"; readonly before?: ItemShape; readonly change?: ItemShape }
   | { readonly is: "move"; readonly item: ItemShape; readonly before?: string; readonly sitting?: string }
@@ -47,7 +48,7 @@ export type Doing = { readonly command: Command; readonly warned?: true } | { re
 const FORMS: { readonly [Is in Opened["is"]]?: CommandName } = {
   prepare: "PrepareVote", persons: "PrepareVote", relief: "PrepareVote", election: "PlanElection", committee: "ChooseCommittee",
   summary: "SendSummary", explain: "GiveFloorTo", closing: "CloseSitting", seal: "BeginSealing",
-  answerer: "GiveAnswer", defer: "DeferAnswer", round: "CallRound", promise: "CapturePromise", conclude: "WriteNote",
+  answerer: "GiveAnswer", defer: "DeferAnswer", round: "CallRound", promise: "CapturePromise", conclude: "WriteNote", issueDecision: "AdoptGroups",
 };
 
 /** Whether this desk may ask for it; a form that is not named above is asked about by its own key. */
@@ -71,7 +72,7 @@ export function addSitting(f: Facts): Doing {
   const now = f.now / 1000;
   return asks({
     title: ["desk.ask_add_sitting"], consequence: ["desk.ask_add_sitting_then"], reason: "required", danger: ["desk.add_sitting"],
-    run: (reason) => ({ do: "AddSitting", title: say("desk.added_sitting"), starts: local(now), ends: local(now + FURTHER_MS), reason }),
+    run: (reason) => ({ do: "AddSitting", title: forRecord(() => say("desk.added_sitting")), starts: local(now), ends: local(now + FURTHER_MS), reason }),
   });
 }
 
@@ -122,7 +123,7 @@ function afterAnnulling(vote: VotePart | PastVoteShape, closed: boolean): Words 
 export function annulHalted(vote: VotePart): Doing {
   return asks({
     title: ["desk.ask_annul"], consequence: ["desk.ask_annul_undeclared"], danger: ["desk.annul_vote"],
-    run: () => ({ do: "AnnulVote", vote: vote.id, reason: say("desk.halt_reason") }),
+    run: () => ({ do: "AnnulVote", vote: vote.id, reason: forRecord(() => say("desk.halt_reason")) }),
   });
 }
 
@@ -134,7 +135,7 @@ export function annul(vote: VotePart | PastVoteShape, closed = false): Doing {
     consequence: prepared ? ["desk.ask_put_away_then"] : afterAnnulling(vote, closed),
     reason: prepared ? "wanted" : "required",
     danger: annulWord(vote),
-    run: (reason) => ({ do: "AnnulVote", vote: vote.id, reason: reason || say("desk.put_away") }),
+    run: (reason) => ({ do: "AnnulVote", vote: vote.id, reason: reason || forRecord(() => say("desk.put_away")) }),
   });
 }
 

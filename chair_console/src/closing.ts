@@ -11,6 +11,7 @@ import { type Facts, isLastSitting, itemOf, nextToSpeak, numberOf, plannedHour }
 import { nextAct } from "./next-act.ts";
 import { phaseOf } from "./phase.ts";
 import { prepares } from "./series.ts";
+import { owedAtClosing, unanswered } from "./unanswered.ts";
 import { consequences } from "./ways-on.ts";
 import { type Phrase, say } from "./words.ts";
 
@@ -34,7 +35,13 @@ export function openMatters(f: Facts): readonly Matter[] {
   const programme = ofProgramme(f);
   const listed = [...current ? [current] : [], ...rest].filter(({ title }) => title !== programme[0]?.title);
   const others = [...programme, ...listed].filter(({ title }) => title !== vote?.title);
-  return [...vote ? [vote] : [], ...others, ...ofRatings(f)].sort((a, b) => (a.number ?? 0) - (b.number ?? 0));
+  return [...vote ? [vote] : [], ...others, ...ofRatings(f), ...ofQuestions(f)].sort((a, b) => (a.number ?? 0) - (b.number ?? 0));
+}
+
+/** Questions wait with an interrupted item, but not beyond the session. */
+function ofQuestions(f: Facts): readonly Matter[] {
+  const count = isLastSitting(f) ? owedAtClosing(f) : talking(f) ? 0 : unanswered(f).length;
+  return count === 0 ? [] : [{ number: undefined, title: say("desk.unanswered_count", { count }), state: ["desk.left.unanswered"], key: ["desk.go_back"] }];
 }
 
 function ofProgramme(f: Facts): readonly Matter[] {

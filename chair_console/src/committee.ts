@@ -1,5 +1,6 @@
 /** The counting committee at the desk: whether one is there for a ballot, and which open vote may have chosen it. */
 
+import { forRecord } from "../../hub/client/catalogue.ts";
 import type { PastVoteShape, PrepareVote, VotePart } from "../../hub/client/protocol.ts";
 import { stands } from "../../hub/client/results.ts";
 import { type NextAct, DUE } from "./act.ts";
@@ -60,7 +61,7 @@ export function board(item: string | undefined): Doing {
 }
 
 export function boardVote(f: Facts, members: readonly string[], item: string | undefined): PrepareVote {
-  const title = say("desk.counting_board_title", { names: members.map((id) => nameOf(f, id)).join("; ") });
+  const title = forRecord(() => say("desk.counting_board_title", { names: members.map((id) => nameOf(f, id)).join("; ") }));
   return { do: "PrepareVote", title, about: { kind: "procedure", part: "board" }, ...(item === undefined ? {} : { item }) };
 }
 

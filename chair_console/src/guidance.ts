@@ -1,5 +1,6 @@
 /** The usual next step, as the hub works it out: on the gold key where nothing presses more, and never forced. */
 
+import { forRecord } from "../../hub/client/catalogue.ts";
 import { fold } from "../../hub/client/names.ts";
 import type { StepKind, StepShape } from "../../hub/client/protocol.ts";
 import { type NextAct, DUE, NOT_DUE, STEP } from "./act.ts";
@@ -8,6 +9,7 @@ import { type Doing, annul } from "./asking.ts";
 import { presentGuests } from "./body/acts.ts";
 import { board } from "./committee.ts";
 import { type Facts, itemOf, nameOf } from "./facts.ts";
+import { groupsFor, voteOnIssues } from "./issue-decision.ts";
 import { prepares } from "./series.ts";
 import { type Phrase, say } from "./words.ts";
 
@@ -46,6 +48,7 @@ function does(f: Facts, step: StepShape): Doing | undefined {
     case "relief": return { open: { is: "relief" } };
     case "put_away": return f.vote && annul(f.vote);
     case "summary": return { open: { is: "summary", item: step.item } };
+    case "decide_issues": return { open: { is: "issueDecision", item: step.item } };
     case "conclude": return { open: { is: "conclude" } };
     case "explain": return { open: { is: "explain" } };
     default: return inElection(f, step);
@@ -56,7 +59,7 @@ function inElection(f: Facts, step: StepShape): Doing | undefined {
   const election = f.elections?.elections[step.of ?? ""];
   if (election === undefined) return undefined;
   if (step.kind !== "close_list") return { open: { is: "election", form: step.kind === "nominate" ? "nominate" : "ballot", election } };
-  return prepares({ title: say("desk.close_list_title"), about: { kind: "procedure", part: "candidates", of: election.id }, item: step.item });
+  return prepares({ title: forRecord(() => say("desk.close_list_title")), about: { kind: "procedure", part: "candidates", of: election.id }, item: step.item });
 }
 
 type Said = StepKind | "record_close_list" | "record_counting_board";
@@ -70,19 +73,22 @@ function said({ kind, vote }: StepShape): Said {
 function label(f: Facts, step: StepShape): Phrase {
   const item = itemOf(f, step.item);
   const draft = item?.kind === "draft_resolution" || /nghi quyet|du thao/u.test(fold(item?.title ?? ""));
+  if (step.kind === "decide_issues" && voteOnIssues(f, step.item)) return ["desk.issues_record"];
   if (step.kind === "vote" && step.item === f.desk?.ahead?.minutes) return ["desk.step.minutes"];
   return step.kind === "vote" && !draft ? ["desk.prepare_vote"] : [`desk.step.${said(step)}`];
 }
 
-/** Without groups of issues there are no rounds, answers or promises: the chair should know before it begins. */
 function why(f: Facts, step: StepShape): Phrase {
   if (step.kind === "secret_vote" && step.of !== undefined) return ["desk.box.back"];
   if (step.kind === "adopt_agenda" && step.of !== undefined) return ["desk.programme_failed"];
   if (step.kind === "repeat" && f.votes?.votes[step.of ?? ""]?.stage === "declared") return ["desk.reopened_stands"];
-  const unprepared = step.kind === "discuss" && itemOf(f, step.item)?.kind === "questioning" && f.questioning?.respondent === undefined;
-  if (!unprepared) return [`desk.step_why.${said(step)}`];
-  const proposed = Object.values(f.questioning?.groups ?? {}).some(({ stage, item }) => stage === "proposed" && (item ?? step.item) === step.item);
-  return [proposed ? "desk.issues_undecided" : "desk.no_respondent"];
+  return (step.kind === "discuss" ? plainSpeeches(f, step.item) : undefined) ?? [`desk.step_why.${said(step)}`];
+}
+
+/** Without groups of issues there are no rounds, answers or promises: the chair should know before it begins. */
+export function plainSpeeches(f: Facts, item = f.agenda?.under_way ?? ""): Phrase | undefined {
+  if (itemOf(f, item)?.kind !== "questioning" || f.questioning?.respondent !== undefined) return undefined;
+  return [groupsFor(f, item).length > 0 ? "desk.issues_undecided" : "desk.no_respondent"];
 }
 
 /** These wait for the end of a presentation; everything else is the item's own business. */

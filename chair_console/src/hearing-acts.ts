@@ -1,5 +1,6 @@
 /** What the desk can do about a speaker afar whom the hall does not hear: the gold key, and the cures in their order. */
 
+import { forRecord } from "../../hub/client/catalogue.ts";
 import { speechLeft } from "../../hub/client/figures.ts";
 import { moment } from "../../hub/client/format.ts";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
@@ -60,7 +61,7 @@ function mending(f: Facts, speaker: Speaker): Act | undefined {
   const shared = { icon: "bell", reason: ["words.wall_silent"] } as const;
   // The key stays where it is: a second press must not take the speaker's floor.
   if (technicianCalled(f, speaker.since)) return { ...shared, mode: "locked", act: "technician:called", label: ["desk.cure.technician_called"] };
-  return { ...shared, mode: "now", act: "technician", label: ["desk.cure.technician"], does: { command: { do: "CallTechnician", text: say("words.wall_silent") } } };
+  return { ...shared, mode: "now", act: "technician", label: ["desk.cure.technician"], does: { command: { do: "CallTechnician", text: forRecord(() => say("words.wall_silent")) } } };
 }
 
 /** A call about an earlier fault says nothing of this one. */

@@ -7,6 +7,7 @@ import { proposeStanding, takesVote } from "./agenda-vote.ts";
 import { type Doing, dropItem, mayDo, reopenItem } from "./asking.ts";
 import { type Facts, sittingOf } from "./facts.ts";
 import { step } from "./programme.ts";
+import { endingItem } from "./unanswered.ts";
 import type { Phrase } from "./words.ts";
 
 export interface ItemAct {
@@ -34,7 +35,7 @@ export function itemActs(f: Facts, item: ItemShape): readonly ItemAct[] {
   const planned = item.stage === "planned";
   const acts: (ItemAct | false)[] = [
     (planned || item.unvoted === true) && open && { id: "start", label: ["desk.start_item"], icon: "play", does: starts(f, item.id) },
-    running && { id: "finish", label: ["desk.finish_item"], icon: "done", does: { command: { do: "FinishItem", item: item.id } } },
+    running && { id: "finish", label: ["desk.finish_item"], icon: "done", does: endingItem(f, { do: "FinishItem", item: item.id }) },
     over && !item.unvoted && { id: "reopen", label: ["desk.reopen"], icon: "undo", does: item.stage === "dropped" && takesVote(f, true) ? proposeStanding(f, item) : reopenItem(f, item) },
     ...(planned ? moving(f, item) : []),
     f.may("ChangeItem") && item.stage !== "dropped" && { id: "change", label: ["desk.change_item"], icon: "page", does: { open: { is: "item", change: item } } },

@@ -1,5 +1,6 @@
 /** The one sensible next act, as the gold key says it: what, on whom, whether it is time, and what stands beside it. */
 
+import { awaitsCheckIn, checkInDay } from "../../hub/client/check-in.ts";
 import { date, hour, oclock } from "../../hub/client/format.ts";
 import type { SittingShape } from "../../hub/client/protocol.ts";
 import { type NextAct, DUE, NOT_DUE, STEP, onwards } from "./act.ts";
@@ -7,7 +8,7 @@ import { type Doing, addSitting, closeSession, mayDo } from "./asking.ts";
 import { bodyAct } from "./body/acts.ts";
 import { afterBox } from "./box/afterwards.ts";
 import { type Facts, MINUTE, inGroup, itemOf, itemsLeft, nameOf, nextToSpeak, plannedAt, plannedHour, sittingOf, waitingOf } from "./facts.ts";
-import { guided, stepsOf } from "./guidance.ts";
+import { guided, plainSpeeches, stepsOf } from "./guidance.ts";
 import { hearingAct } from "./hearing-acts.ts";
 import { type Phase, phaseOf } from "./phase.ts";
 import { discreet } from "./privacy.ts";
@@ -66,7 +67,7 @@ function checkingIn(f: Facts): NextAct | undefined {
   const act = `${STEP}check_in:${sitting.id}`;
   // Not for tomorrow's sitting; but with a quorum in the hall it is about to open, whatever was planned.
   const early = sitting.stage === "planned" && !f.attendance?.quorate && tooEarly(f, sitting);
-  if (early || f.attendance?.people[own.person] !== undefined || f.passedOver?.has(act)) return undefined;
+  if (early || checkInDay(f.session, sitting, f.now) || !awaitsCheckIn(f.attendance?.people[own.person]) || f.passedOver?.has(act)) return undefined;
   return {
     mode: "now", act, icon: "people", reason: own.name, label: ["desk.check_in"], small: DUE, bold: ["desk.check_in_why"],
     does: { command: { do: "CheckIn", sitting: sitting.id } },
@@ -135,10 +136,12 @@ function proceeding(f: Facts, presented = false): NextAct | undefined {
   const questioned = isQuestioning(f) ? questioningAct(f) : undefined;
   if (questioned) return questioned;
   const first = nextToSpeak(f);
-  if (first) return inviting(f, ["desk.invite_next"], ["desk.waiting", { count: waitingOf(f).length }]);
+  if (first?.kind !== "point_of_order" && stepsOf(f)[0]?.kind === "decide_issues") return guided(f);
+  if (first) return inviting(f, ["desk.invite_next"], plainSpeeches(f) ?? ["desk.waiting", { count: waitingOf(f).length }]);
   if (item === undefined) return undefined;
   const used = item.used + (item.started_at === undefined ? 0 : f.now - item.started_at);
-  const done = presented || f.session?.host !== undefined || item.minutes === 0 || item.kind === "vote" || used >= item.minutes * MINUTE;
+  const decided = f.vote?.stage === "declared" && f.vote.item === item.id && f.vote.about?.kind !== "procedure" && f.vote.about?.kind !== "agenda";
+  const done = presented || (decided && f.vote?.left_behind === true) || f.session?.host !== undefined || item.minutes === 0 || item.kind === "vote" || used >= item.minutes * MINUTE;
   const step = guided(f, done);
   if (step) return step;
   return onwards(f, [done || f.floor?.registration ? "desk.nobody_waits" : "desk.when_presented"], done);

@@ -11,6 +11,7 @@ import { mayPrint } from "./printing.ts";
 import { hasRemote } from "./room.ts";
 import { mayPresent, voteRuns } from "./scenes.ts";
 import { type Offer, breakSlot, endSlot, notSitting } from "./slots.ts";
+import { endingItem } from "./unanswered.ts";
 import { type Key, type Phrase, say, told } from "./words.ts";
 
 export type Way = Doing | { readonly panel: Panel; readonly errand?: Errand } | { readonly wide: true };
@@ -57,7 +58,7 @@ function ofSitting(f: Facts): Listed {
     panel("presiding", "desk.hand_over", "people"),
     act("agenda", "desk.agenda", "agenda", { does: { wide: true } }),
     !inGroup(f) && panel("versions", "words.versions", "page"),
-    f.may("FinishItem") && act("finish", "desk.finish_item", "done", or(item !== undefined && { command: { do: "FinishItem", item } }, "desk.no_item_under_way")),
+    f.may("FinishItem") && act("finish", "desk.finish_item", "done", or(item !== undefined && endingItem(f, { do: "FinishItem", item }), "desk.no_item_under_way")),
     inGroup(f) && f.may("SendSummary") && act("summary", "desk.group_write", "page", or(discussed !== undefined && { open: { is: "summary", item: discussed } }, "desk.off.discussing")),
     (f.groups?.order.length ?? 0) > 0 && panel("groups", "desk.groups", "people"),
     mayPrint(f) && panel("print", "desk.print", "print"),

@@ -1,5 +1,6 @@
 /** A list of persons as it is typed or pasted: one a line, name, posts and reason parted by semicolons. */
 
+import { forRecord } from "../../hub/client/catalogue.ts";
 import { fold, parted } from "../../hub/client/names.ts";
 import type { Excluded, ItemShape, PeoplePart, SheetLine } from "../../hub/client/protocol.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
@@ -56,5 +57,5 @@ export function twice(persons: readonly { readonly name: string; readonly posts?
 export function usualTitle(kind: "confidence_rating" | "confidence_vote", item: ItemShape | undefined): string {
   const title = item?.kind === "personnel" || item?.kind === "vote" ? item.title : "";
   const words = kind === "confidence_rating" ? "lay phieu tin nhiem" : "bo phieu tin nhiem";
-  return fold(title).includes(words) ? title : sayBallot(`ballots.kind.${kind}`);
+  return fold(title).includes(words) ? title : forRecord(() => sayBallot(`ballots.kind.${kind}`));
 }

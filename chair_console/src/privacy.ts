@@ -3,8 +3,9 @@
 import type { Command, WallPart } from "../../hub/client/protocol.ts";
 import type { Picture } from "../../hub/client/scenes/picture.ts";
 import type { NextAct } from "./act.ts";
-import type { Doing } from "./asking.ts";
+import type { Asking, Doing } from "./asking.ts";
 import { type Facts, itemOf } from "./facts.ts";
+import { say, told } from "./words.ts";
 
 /** The desk's own picture, with what the wall has in place of what the desk has. */
 export function asOnWall(picture: Picture, wall: WallPart | undefined): Picture {
@@ -23,9 +24,17 @@ export function discreet(f: Facts, act: NextAct): NextAct {
 
 /** Any other key asks first, since it has no room for the warning and is not held. */
 export function warily(f: Facts, does: Doing): Doing {
+  if ("open" in does && does.open.is === "ask") return { open: { is: "ask", asking: warned(f, does.open.asking) } };
   if (!("command" in does) || does.warned || f.wall === undefined || f.wall.hidden || !tells(f, f.wall, does.command)) return does;
   const run = (): Command => does.command;
   return { open: { is: "ask", asking: { title: ["desk.makes_public"], consequence: ["desk.makes_public_then"], danger: ["desk.makes_public_do"], run } } };
+}
+
+/** The question before another item begins takes the warning in. */
+function warned(f: Facts, asking: Asking): Asking {
+  const command = asking.run("");
+  if (command.do !== "StartItem" || f.wall === undefined || f.wall.hidden || !tells(f, f.wall, command)) return asking;
+  return { ...asking, consequence: `${told(asking.consequence)} ${say("desk.makes_public_then")}` };
 }
 
 function tells(f: Facts, wall: WallPart, command: Command): boolean {

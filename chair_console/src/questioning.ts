@@ -7,6 +7,7 @@ import { type NextAct, DUE } from "./act.ts";
 import { type Doing, mayDo } from "./asking.ts";
 import { type Facts, isAway, nameOf, nextToSpeak, queueOf } from "./facts.ts";
 import type { RowAct } from "./queue.ts";
+import { unanswered } from "./unanswered.ts";
 import type { Phrase, Words } from "./words.ts";
 
 /** The item under way questions somebody. */
@@ -76,7 +77,9 @@ export function questioningAct(f: Facts): NextAct | undefined {
   // Whoever has postponed their question asks last in the round.
   const asker = askers.find(({ request }) => f.floor?.queue[request ?? ""]?.time_left === undefined) ?? askers[0];
   if (nextToSpeak(f)?.kind === "point_of_order") return urgent(f);
-  return calling(f, asker) ?? answering(f, nextToAnswer(part, asking)) ?? urgent(f) ?? anotherRound(f);
+  // Somebody may have asked outside a round, or asked again after theirs.
+  const open = nextToAnswer(part, asking) ?? unanswered(f).find(({ stage }) => stage !== "follow_up");
+  return calling(f, asker) ?? answering(f, open) ?? urgent(f) ?? anotherRound(f);
 }
 
 const thanks = (f: Facts, silent: Phrase, speaking: Phrase): Phrase => (f.floor?.speech ? speaking : silent);

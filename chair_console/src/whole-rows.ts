@@ -1,13 +1,16 @@
-/** A list at rest cuts no line in two: what shows of a line at its lower end is hidden until there is room for all of it. */
+/** A list at rest cuts no short line in two, and shades its lower end while more follows. */
 
 import { type RefObject } from "preact";
 import { useLayoutEffect } from "preact/hooks";
+
+/** Hiding a taller line (px) would leave a gap that looks like the end of the list. */
+const TALLEST_HIDDEN = 96;
 
 /** How much of the lower end to hide, from the lower ends of the lines and of the list (px). */
 export function hidden(lines: readonly { readonly top: number; readonly bottom: number }[], end: number): number {
   const cut = lines.find(({ top, bottom }) => top < end - 1 && bottom > end + 1);
   // The only line there is room for shows as far as it goes.
-  return cut === undefined || cut === lines[0] ? 0 : Math.ceil(end - cut.top);
+  return cut === undefined || cut === lines[0] || cut.bottom - cut.top > TALLEST_HIDDEN ? 0 : Math.ceil(end - cut.top);
 }
 
 /** For the list itself, or for the one inside a column; looked at anew when `seen` changes. */
@@ -32,4 +35,6 @@ function clip(box: HTMLElement): void {
   const lines = [...box.querySelectorAll("li, .empty, .ph")].map((line) => line.getBoundingClientRect());
   const px = hidden(lines, bottom);
   box.style.clipPath = px > 0 ? `inset(0 0 ${px}px 0)` : "";
+  box.style.setProperty("--hidden", `${px}px`);
+  box.toggleAttribute("data-more", box.scrollHeight - box.scrollTop - box.clientHeight > 1);
 }

@@ -15,6 +15,7 @@ import { OpenElections } from "./Elections.tsx";
 import { Floor } from "./Floor.tsx";
 import { momentOf, sittingAtHand } from "./page.ts";
 import { nameOf } from "./people.ts";
+import { TopicLine } from "./Questions.tsx";
 import { meetsNow } from "./rooming.ts";
 import { OpenLists, Proceedings, Summaries } from "./Series.tsx";
 import type { Tablet } from "./tablet.ts";
@@ -63,6 +64,7 @@ function UnderWay({ tablet, id }: { tablet: Tablet; id: string | undefined }): J
       </div>
       <NextVote tablet={tablet} title={item?.title} />
       <Floor tablet={tablet}>
+        <TopicLine tablet={tablet} />
         <div class="rd-of-item"><ItemDocuments tablet={tablet} item={item ? id : next && agenda?.next} /></div>
         <div class="lists">
           <OpenLists tablet={tablet} />

@@ -46,17 +46,30 @@ export function QuestionsView({ tablet }: { tablet: Tablet }): JSX.Element {
 /** Whoever answers on the item under way, group by group; what it will be about may be said before. */
 function Register({ tablet }: { tablet: Tablet }): JSX.Element {
   const part = tablet.live.parts.questioning.value;
-  const { topic } = tablet.asking;
   const item = part?.groups[part.group ?? ""]?.item;
   const groups = (part?.groups_order ?? []).flatMap((id) => part?.groups[id] ?? []).filter((one) => one.item === item && one.stage === "adopted");
   return (
     <div class="qs">
       <div class="ph"><h2>{say("tablet.register_question")}</h2></div>
-      <div class="form">
-        <label for="topic">{say("tablet.register_topic")}</label>
-        <input id="topic" class="field line" maxLength={LONGEST_TOPIC} value={topic.value} onInput={(event) => { topic.value = event.currentTarget.value; }} />
-      </div>
+      <Topic tablet={tablet} />
       {groups.map((group) => <Group key={group.id} tablet={tablet} group={group} />)}
+    </div>
+  );
+}
+
+/** On the main page, for the gold key: one press still registers, as the order of registering counts. */
+export function TopicLine({ tablet }: { tablet: Tablet }): JSX.Element | null {
+  const { own, questioning } = tablet.live.parts;
+  const mayRegister = own.value && mayQuestion(own.value, questioning.value) && !own.value.speaking && own.value.request?.place === undefined;
+  return mayRegister && tablet.live.parts.floor.value?.registration ? <div class="qs"><Topic tablet={tablet} /></div> : null;
+}
+
+function Topic({ tablet }: { tablet: Tablet }): JSX.Element {
+  const { topic } = tablet.asking;
+  return (
+    <div class="form">
+      <label for="topic">{say("tablet.register_topic")}</label>
+      <input id="topic" class="field line" maxLength={LONGEST_TOPIC} value={topic.value} onInput={(event) => { topic.value = event.currentTarget.value; }} />
     </div>
   );
 }

@@ -56,9 +56,9 @@ export function formOf(vote: Pick<VotePart, "form" | "verifiable">): TabletKey {
   return vote.verifiable ? "tablet.form_verifiable" : FORMS[vote.form];
 }
 
-/** A vote stays before everybody after its close, whichever item it is of, until another item begins or it is put away here. */
+/** A vote stays before everybody after its close, whichever item it is of, until the room moves on or it is put away here. */
 export function showsResult(vote: VotePart | undefined, agenda: AgendaPart | undefined, putAway: string): boolean {
-  if (vote === undefined || vote.stage === "prepared" || vote.id === putAway) return false;
+  if (vote === undefined || vote.stage === "prepared" || vote.left_behind || vote.id === putAway) return false;
   const underWay = agenda?.items[agenda.under_way ?? ""];
   if (vote.item === undefined || underWay === undefined || vote.item === underWay.id) return true;
   // One that was put away before it opened is no news under another item.

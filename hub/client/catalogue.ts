@@ -12,6 +12,19 @@ export type Rewording = (language: "vi" | "en", key: string, pattern: string) =>
 /** Set while the screen shows a body's meeting. */
 export const rewording = signal<Rewording | undefined>(undefined);
 
+let wordingRecord = false;
+
+/** Words a title, reason or message that is sent to the hub: the record is Vietnamese, whatever the screen speaks. */
+export function forRecord(word: () => string): string {
+  const before = wordingRecord;
+  wordingRecord = true;
+  try {
+    return word();
+  } finally {
+    wordingRecord = before;
+  }
+}
+
 /**
  * Replaces each `{name}`; one without a value stays visible, so that nobody misses it.
  * `{name:item|items}` becomes the singular if the value is 1 or "1", otherwise the plural.
@@ -30,8 +43,9 @@ export function fill(pattern: string, values: Values): string {
 export function catalogue<V extends Texts>(vi: V, en: { readonly [K in keyof V]: string }) {
   const texts = { vi, en };
   return (key: keyof V & string, values: Values = {}): string => {
-    const pattern = texts[language.value][key] ?? key;
-    return fill(rewording.value?.(language.value, key, pattern) ?? pattern, values);
+    const spoken = wordingRecord ? "vi" : language.value;
+    const pattern = texts[spoken][key] ?? key;
+    return fill(rewording.value?.(spoken, key, pattern) ?? pattern, values);
   };
 }
 

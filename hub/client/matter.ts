@@ -1,5 +1,6 @@
 /** What a vote is about beside its title, in the same words on every screen. */
 
+import { adoptedIn, amendedNote, amendmentLine } from "./adopted-amendments.ts";
 import { text } from "./catalogue.ts";
 import { numberOf } from "./figures.ts";
 import type { AgendaDifferenceShape, CandidateShape, ElectionShape, Parts, PastVoteShape, SheetShape, VotePart } from "./protocol.ts";
@@ -21,7 +22,7 @@ export interface MatterLine {
 export interface Matter {
   /** A few words above the title: "Biểu quyết chung 4 dự thảo", "Vòng 2, bầu 1 người". */
   readonly kind: string | undefined;
-  /** Below the title, each whole: drafts, changes of the programme, candidates by post, an amendment's wording. */
+  /** Below the title, each whole: drafts, changes of the programme, candidates by post, the wording of amendments. */
   readonly lines: readonly MatterLine[];
 }
 
@@ -41,8 +42,9 @@ function subjectOf(known: Known, vote: Asked, nameOf: Naming): Matter {
   }
   const about = aboutOf(known.proceedings, vote.about);
   const kind = about && aboutWords(about);
-  const head = [kind && !vote.title.includes(kind) && kind, about?.is !== "consent" && textNames(vote.texts)];
-  return { kind: head.filter(Boolean).join(" · ") || undefined, lines: about ? linesOf(known, about, vote) : [] };
+  const adopted = adoptedIn(known.proceedings, vote);
+  const head = [kind && !vote.title.includes(kind) && kind, about?.is !== "consent" && textNames(vote.texts), amendedNote(adopted)];
+  return { kind: head.filter(Boolean).join(" · ") || undefined, lines: linesOf(known, about, vote) };
 }
 
 /** Posts that are in different rounds say so each by itself. */
@@ -62,18 +64,18 @@ function candidates(election: ElectionShape, vote: Asked, nameOf: Naming): reado
   }));
 }
 
-function linesOf(known: Known, about: About, vote: Asked): readonly MatterLine[] {
-  switch (about.is) {
+function linesOf(known: Known, about: About | undefined, vote: Asked): readonly MatterLine[] {
+  switch (about?.is) {
     case "agenda": return changes(known, vote);
     case "amendment":
       return vote.title.includes(about.amendment.text) ? [] : [{ lead: about.amendment.place ?? "", text: about.amendment.text }];
     case "consent":
-      return about.drafts.map(({ item, title }) => {
+      return about.drafts.flatMap(({ item, title }) => {
         const number = numberOf(known.agenda, item);
         const lead = [number !== undefined && text("words.item", { number }), textNamesOfItem(vote.texts, item)];
-        return { lead: lead.filter(Boolean).join(" · "), text: title };
+        return [{ lead: lead.filter(Boolean).join(" · "), text: title }, ...adoptedIn(known.proceedings, vote, item ?? "").map(amendmentLine)];
       });
-    default: return [];
+    default: return adoptedIn(known.proceedings, vote).map(amendmentLine);
   }
 }
 

@@ -105,5 +105,6 @@ test("a line that does not fit at the lower end is hidden as a whole", () => {
   assert.equal(hidden([line(0), line(50), line(100)], 130), 30);
   assert.equal(hidden([line(0), line(50), line(100)], 150), 0);
   assert.equal(hidden([line(0)], 30), 0);
+  assert.equal(hidden([line(0), { top: 50, bottom: 300 }], 289), 0, "a tall one would leave a gap");
 });
 

@@ -1,6 +1,8 @@
 // Questioning at the desk: what the gold key says at each step of a round, and what can be done with each question.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { openMatters } from "../../chair_console/src/closing.ts";
+import { OTHERWISE, decisionCommands } from "../../chair_console/src/issue-decision.ts";
 import { nextAct } from "../../chair_console/src/next-act.ts";
 import { candidates, questionActs, registered } from "../../chair_console/src/questioning.ts";
 import type { Facts } from "../../chair_console/src/facts.ts";
@@ -132,4 +134,20 @@ test("a group of issues that waits for its decision is not said to be missing", 
   assert.deepEqual(warning({ g: proposed }), ["desk.issues_undecided"]);
   assert.deepEqual(warning({ g: { ...proposed, item: "3" } }), ["desk.no_respondent"]);
   assert.deepEqual(warning({}), ["desk.no_respondent"]);
+});
+
+test("a question that was asked outside a round is answered next", () => {
+  assert.deepEqual(command(moment({ questioning: part([question("1", "A2", "asked")]) })), { do: "GiveAnswer", question: "1" });
+});
+
+test("the end of the sitting lists the questions that it leaves to be answered in writing", () => {
+  const asked = question("1", "A2", "asked");
+  const questions = { questions: { 1: { ...asked, text: "", form: false, asked_at: 1 } }, order: ["1"], promises: {}, promises_order: [] };
+  assert.equal(openMatters(moment({ questioning: part([asked]), questions }))[0]?.title, "Còn 1 chất vấn chưa được trả lời");
+});
+
+test("a group without an item is put on this one before its decision is recorded", () => {
+  const groups = { g: { id: "g", title: "Sạt lở", respondents: ["A5"], stage: "proposed" } } as const;
+  const commands = decisionCommands(moment({ questioning: { ...part([]), groups } }), "2", { groups: ["g"], how: OTHERWISE, decision: "Giơ tay" });
+  assert.deepEqual(commands.map((sent) => (sent.do === "ChangeGroup" ? sent.item : sent)), ["2", { do: "AdoptGroups", groups: ["g"], decision: "Giơ tay" }]);
 });

@@ -1,5 +1,6 @@
 /** The ways on from a verifiable vote that is stuck: seal again, vote again, or use paper. */
 
+import { forRecord } from "../../../hub/client/catalogue.ts";
 import type { Command, VotePart } from "../../../hub/client/protocol.ts";
 import { boxOf, objectionWords, waitWords } from "../../../hub/client/scenes/box-facts.ts";
 import { type Doing, asks } from "../asking.ts";
@@ -37,7 +38,7 @@ function causeOf(f: Facts, vote: VotePart): readonly string[] {
 }
 
 function annulFor(f: Facts, vote: VotePart, label: Phrase, consequence: Phrase, after: readonly Command[]): BoxWay {
-  const run = (typed: string): Command => ({ do: "AnnulVote", vote: vote.id, reason: typed || [say(...label), ...causeOf(f, vote)].join(". ").slice(0, REASON_LETTERS) });
+  const run = (typed: string): Command => ({ do: "AnnulVote", vote: vote.id, reason: typed || forRecord(() => [say(...label), ...causeOf(f, vote)].join(". ")).slice(0, REASON_LETTERS) });
   return { label, does: asks({ title: label, consequence, reason: "wanted", danger: label, run, after }) };
 }
 

@@ -1,11 +1,13 @@
-/** The key that opens the text of a vote, and the desk edge that leads back to the ballot. */
+/** The key that opens the text of a vote, its adopted amendments, and the desk edge that leads back to the ballot. */
 
 import type { JSX } from "preact";
+import { adoptedIn, amendedNote, amendmentLine } from "../../../hub/client/adopted-amendments.ts";
 import { say } from "../../../hub/client/documents/words.ts";
 import { DeskEdge } from "../../../hub/client/parts/DeskEdge.tsx";
 import { DrumClock } from "../../../hub/client/parts/DrumClock.tsx";
 import { GoldKey } from "../../../hub/client/parts/GoldKey.tsx";
 import { Key } from "../../../hub/client/parts/Key.tsx";
+import { MatterLines } from "../../../hub/client/parts/MatterLines.tsx";
 import { ballotAlarm, ballotSentence } from "../../../hub/client/parts/MyBallotLine.tsx";
 import type { VotePart } from "../../../hub/client/protocol.ts";
 import { textName } from "../../../hub/client/vote-texts.ts";
@@ -22,6 +24,21 @@ export function ReadTextKey({ tablet, vote }: Props): JSX.Element | null {
   if (first === undefined) return null;
   const label = texts.length > 1 ? say("reader.read_texts", { count: texts.length }) : say("reader.read_text", { name: textName(first).toLowerCase() });
   return <Key icon="page" class="rd-read" onPress={() => readText(tablet, vote, first)}>{label}</Key>;
+}
+
+/** The pages are those that were issued, so what the council has changed since stands above them. */
+export function AdoptedAmendments({ tablet }: { tablet: Tablet }): JSX.Element | null {
+  const { vote, proceedings } = tablet.live.parts;
+  const document = tablet.reader.document.value;
+  if (vote.value === undefined || vote.value.stage === "annulled") return null;
+  const open = readableTexts(tablet, vote.value).find(({ version }) => document?.versions.some(({ id }) => id === version));
+  const adopted = open ? adoptedIn(proceedings.value, vote.value, open.item) : [];
+  return adopted.length === 0 ? null : (
+    <section class="asked rd-amended" tabIndex={0} aria-label={amendedNote(adopted)}>
+      <b>{say("reader.amended", { count: adopted.length })}</b>
+      <MatterLines class="listed" lines={adopted.map(amendmentLine)} />
+    </section>
+  );
 }
 
 export function BallotEdge({ tablet, vote }: Props): JSX.Element {

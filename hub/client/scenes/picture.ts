@@ -1,6 +1,7 @@
 /** What the hall sees at one moment, and which scene is drawn of it; the desk's preview is made of the same. */
 
 import type { ReadonlySignal } from "@preact/signals";
+import { withPublicAmendments } from "../adopted-amendments.ts";
 import type { Link } from "../link.ts";
 import type { Away } from "../parts/LinkState.tsx";
 import type { OnWall } from "../presenting/presented.ts";
@@ -118,7 +119,7 @@ export interface Idea {
 /** What the hall would see; `vote` is the desk's own, of which only that is taken which the hall may see. */
 export function pictureWith(picture: Picture, idea: Idea, vote?: VotePart): Picture {
   const before = picture.scene;
-  const shown = vote === undefined ? before?.vote : hallsVote(vote);
+  const shown = vote === undefined ? before?.vote : hallsVote(withPublicAmendments(vote));
   const scene: ScenePart = {
     ...before,
     kind: idea.kind,

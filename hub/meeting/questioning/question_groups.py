@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, ClassVar
 from msgspec.structs import replace
 
 from hub.meeting.agenda.agenda_tree import known_item
-from hub.meeting.base import Command, CommandContext, Event, Stamp, UserError
+from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp, UserError
 from hub.meeting.conditions import (
     has_begun,
     refuse_closed_session,
@@ -25,6 +25,7 @@ from hub.meeting.sitting.session import CHAIR
 from hub.meeting.speaking.speakers import ENTRY
 from hub.meeting.state.question_state import MOST_RESPONDENTS, GroupStage, IssueGroup
 from hub.meeting.votes.effective_results import is_adopted
+from hub.meeting.votes.left_behind import moved_on
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -208,6 +209,9 @@ class GroupsAdopted(Event, frozen=True):
             groups[key] = replace(
                 groups[key], stage=GroupStage.ADOPTED, vote=self.vote, decision=self.decision
             )
+        # Under the item itself the tablets have to leave the result, so that delegates register.
+        if is_questioning(meeting, meeting.rooms[HALL].item):
+            meeting = moved_on(meeting, HALL, stamp.at)
         return with_questioning(meeting, groups=groups)
 
     def touches(self, meeting: Meeting) -> Iterable[str]:

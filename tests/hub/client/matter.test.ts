@@ -2,8 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { withPublicAmendments } from "../../../hub/client/adopted-amendments.ts";
 import { matterOf } from "../../../hub/client/matter.ts";
-import type { SheetPartShape, SheetShape, VersionsPart } from "../../../hub/client/protocol.ts";
+import type { ProceedingsPart, SheetPartShape, SheetShape, VersionsPart } from "../../../hub/client/protocol.ts";
 import { outcomeShort, postWord } from "../../../hub/client/sheet-words.ts";
 import { VOTE } from "./scenes/hall.ts";
 
@@ -27,4 +28,18 @@ test("a programme put anew names what has changed; a past vote is not given late
 
 test("a rating dismisses nobody: the dismissal is still to be submitted", () => {
   assert.match(outcomeShort("dismissal"), /trình miễn nhiệm/u);
+});
+
+test("in a common list an adopted amendment follows its own draft, and a closed one is not for the hall", () => {
+  const parts = { a: { id: "a", title: "Phí", item: "1", outcome: "waiting" }, b: { id: "b", title: "Đất", item: "2", outcome: "waiting" } } as const;
+  const proceedings: ProceedingsPart = {
+    series: { s: { id: "s", kind: "consent", title: "Chung", outcome: "waiting", parts, order: ["a", "b"] } }, series_order: ["s"],
+    amendments: { m: { id: "m", item: "1", place: "Điều 2", text: "25.000 đồng", outcome: "adopted" } }, amendments_order: ["m"],
+  };
+  const vote = { ...VOTE, about: { kind: "consent", of: "s" }, amendments: [{ id: "m", private: true }] } as const;
+  const { kind, lines } = matterOf({ proceedings }, vote);
+  assert.match(kind ?? "", /Kèm 1 sửa đổi đã thông qua/u);
+  assert.deepEqual(lines.map(({ text }) => text), ["Phí", "25.000 đồng", "Đất"]);
+  assert.equal(lines[1]?.lead, "Sửa đổi đã thông qua khi họp kín · Điều 2");
+  assert.deepEqual(matterOf({ proceedings }, withPublicAmendments(vote)).lines.map(({ text }) => text), ["Phí", "Đất"]);
 });
