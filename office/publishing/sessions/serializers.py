@@ -18,6 +18,7 @@ from office.publishing.sessions import public
 from office.publishing.sessions.public import CHOICES, delegate_key
 from office.publishing.sessions.shapes import Replaced
 from office.record.account import to_local_time
+from office.record.item_states import item_state
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -45,15 +46,11 @@ class Telling:
         self.votes = {vote.id: vote for vote in declared if vote.room in hall}
         self.items = {item.id: item for item in self.export.agenda if item.id not in account.secret}
         self.groups = {group.id: group.name for group in self.export.groups}
-        # Somebody may have voted and then lost their mandate.
-        voters = {
-            who for vote in self.votes.values() if vote.frozen for who in vote.frozen.roll or ()
-        }
         people = sorted(self.export.people, key=lambda person: name_key(person.name))
         self.keys = {
             person.id: delegate_key(person.id)
             for person in people
-            if person.mandate or person.id in voters
+            if person.id in account.delegates
         }
 
     def session(self) -> public.Session:
@@ -97,6 +94,7 @@ class Telling:
             kind=item.kind,
             sitting=item.sitting,
             stage=item.stage,
+            state=item_state(self.export, item).value,
             presenter=self.account.name_of(item.presenter),
             parent=self._named(item.parent),
             minutes=item.minutes,
@@ -218,15 +216,14 @@ class Telling:
             for sitting in self.export.sittings
             if sitting.opened_at and not _is_closed(sitting)
         ]
+        rolls = self.account.rolls
         came = Counter(
             attendance.person
             for sitting in sittings
             for attendance in sitting.attendance
-            if attendance.kind in CAME
+            if attendance.kind in CAME and attendance.person in rolls[sitting.id].delegates
         )
-        listed = Counter(
-            attendance.person for sitting in sittings for attendance in sitting.attendance
-        )
+        listed = Counter(person for sitting in sittings for person in rolls[sitting.id].delegates)
         for person, key in self.keys.items():
             it = self.account.people[person]
             constituency = self.account.constituencies.get(person)
@@ -236,7 +233,7 @@ class Telling:
                 title=it.title,
                 group=self._group(person),
                 attended=came[person],
-                sittings=len(sittings) if it.mandate else listed[person],
+                sittings=listed[person],
                 in_office=it.mandate,
                 constituency=(constituency,) if constituency else (),
             )

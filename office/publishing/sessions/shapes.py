@@ -49,6 +49,7 @@ class Item(Struct, frozen=True, kw_only=True):
     minutes: int = 0
     started_at: datetime | None = None
     vote: str = ""  # the last that decided its draft
+    state: str = ""  # an `ItemState`; older editions have only the stage
 
     @property
     def path(self) -> str:

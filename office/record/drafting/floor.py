@@ -28,6 +28,9 @@ def lines(
     for speech in account.export.speeches:
         line = _speech(account, wording, speech)
         yield line
+        if answered := join_clauses(_answered(account, wording, speech)):
+            text = wording.block("answers", questions=answered)
+            yield replace(line, key=f"answers:{speech.id}", text=text, speech="")
         if (words := said.get(speech.id)) and words.text.strip():
             text = wording.block("said" if words.confirmed else "said_machine", words=words.text)
             yield replace(line, key=f"said:{speech.id}", text=text)
@@ -47,7 +50,7 @@ def lines(
 def who(account: Account, wording: Wording, person: str) -> str:
     """Return a delegate with their group, anybody else with their title."""
     result = account.people[person]
-    if not result.mandate:
+    if person not in account.delegates:
         return f"{result.name} ({result.title})" if result.title else result.name
     group = next((entry.name for entry in account.export.groups if entry.id == result.group), "")
     name = wording.word("record.delegate", name=result.name)
@@ -77,6 +80,21 @@ def _speech(account: Account, wording: Wording, speech: SpeechRecord) -> DraftLi
     return DraftLine(
         key=f"speech:{speech.id}", text=text, events=events, item=item, speech=speech.id
     )
+
+
+def _answered(account: Account, wording: Wording, answer: SpeechRecord) -> Iterator[str]:
+    """Name the questions that a speech answers. One delegate may have asked several."""
+    for question in account.export.questions:
+        if answer.request not in question.answered:
+            continue
+        asking = (speech for speech in account.export.speeches if speech.request in question.asked)
+        if asked := next(asking, None):
+            yield wording.word(
+                "record.question_on" if question.topic.strip() else "record.question_of",
+                name=account.name_of(question.person),
+                hour=wording.hour(asked.started_at),
+                topic=as_clause(question.topic),
+            )
 
 
 def _question(account: Account, wording: Wording, question: QuestionRecord) -> Iterator[DraftLine]:

@@ -6,12 +6,12 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.kinds import ItemStage, Stage
 from hub.meeting.people import Role
 from office.official.document import Style
 from office.record.drafting import boxes, floor, sittings, votes
 from office.record.drafting.lines import DraftLine, Wording, as_clause, join_clauses
 from office.record.drafting.order import Span, sections
+from office.record.item_states import ItemState, is_over, item_state
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping
@@ -159,10 +159,7 @@ def _ending(account: Account, wording: Wording, held: list[SittingRecord]) -> It
         for happening in account.happenings
         if happening.name in ("SittingClosed", "SessionClosed")
     ]
-    over = account.export.session.stage is Stage.CLOSED or all(
-        sitting.stage is Stage.CLOSED for sitting in account.export.sittings
-    )
-    if not (held and ends and over):
+    if not (held and ends and is_over(account.export)):
         return
     last, end = ends[-1], next(entry for entry in reversed(ends) if entry.name == "SittingClosed")
     line = DraftLine(key="part:end", text=wording.block("part_end"), events=(last.number,))
@@ -182,7 +179,8 @@ def _not_dealt_with(account: Account) -> Iterable[tuple[ItemRecord, str]]:
     for item in account.export.agenda:
         if item.id in account.secret:
             continue
-        if item.stage is ItemStage.DROPPED:
+        state = item_state(account.export, item)
+        if state is ItemState.DROPPED:
             yield item, "item_dropped"
-        elif item.left_open or (item.stage is ItemStage.PLANNED and not item.decided):
+        elif state is ItemState.UNFINISHED:
             yield item, "item_left"

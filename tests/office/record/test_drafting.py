@@ -27,6 +27,7 @@ from office.record.drafting.floor import respondent
 from tests.hub.golden.journals import FOLDER, lines_of
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.record.records import Recorded, everything
+from tests.office.publishing.published import sat
 from tests.office.record.accounts import account_of
 
 if TYPE_CHECKING:
@@ -181,6 +182,13 @@ def test_an_amendment_sent_ahead_does_not_begin_its_item() -> None:
     record.opened("B2")
     record.ask(CHAIR, StartItem(item="2"))
     assert "\n2. Thảo luận\nBắt đầu lúc" in worded(account_of(record))
+
+
+def test_an_answer_names_its_question() -> None:
+    lines = worded(sat()[1]).splitlines()
+    [place] = [place for place, line in enumerate(lines) if line.startswith("Trả lời cho")]
+    assert "trả lời chất vấn lúc" in lines[place - 1]
+    assert "A5 về “Nước sạch ven sông” (nêu lúc" in lines[place]
 
 
 def test_who_is_questioned_is_named_with_office_and_body() -> None:

@@ -63,6 +63,14 @@ def test_a_version_shows_from_its_hour_and_keeps_its_reader(reader):
     assert speech.text in reader.read(reader.all("//a[contains(@href, '#text')]/@href")[0])
 
 
+def test_an_item_shows_its_state_and_an_older_edition_its_stage(reader):
+    item = replace(reader.session.agenda[0], stage=ItemStage.FINISHED, vote="")
+    agenda = replace(item, id="new", state="unfinished"), replace(item, id="old", state="")
+    reader.publish(agenda=agenda)
+    assert reader.read("/sessions/1", "//*[@id='item-new']").endswith("chưa xem xét xong")
+    assert reader.part("//*[@id='item-old']").endswith("đã xong")
+
+
 def test_the_agenda_folds_around_the_item_under_way(reader):
     assert "THÔNG QUA" in reader.read("/sessions/1", "//*[@id='item-nq']")
     agenda = [replace(reader.session.agenda[0], id=f"i{n}", place=n) for n in range(1, 13)]
