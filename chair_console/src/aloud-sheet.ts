@@ -49,15 +49,25 @@ function personal(sheet: SheetShape, result: SheetResultShape, row: number): str
   return `${who.filter(Boolean).join(", ")}: ${marks.join(", ")}`;
 }
 
+/** The rows with the most votes among those that missed the majority. */
+function levelWithoutMajority(result: SheetResultShape, rows: readonly number[]): number[] {
+  const short = rows.filter((row) => result.lines[row]?.outcome === "not_reached");
+  const votes = (row: number): number => result.lines[row]?.counts.chosen ?? 0;
+  const most = Math.max(...short.map(votes));
+  return short.filter((row) => votes(row) === most);
+}
+
 function elected(council: string, sheet: SheetShape, result: SheetResultShape): string[] {
   return groupsOf(sheet).flatMap(({ post: part, rows }) => {
     const named = (outcome: string): (string | undefined)[] => rows.filter((row) => result.lines[row]?.outcome === outcome).map((row) => sheet.lines[row]?.name);
     const [chosen, tied, younger, post] = [named("elected"), named("tied"), named("younger"), part?.name ?? ""];
     const seats = (part?.seats ?? 0) - chosen.length;
+    const level = seats > 0 && tied.length === 0 ? levelWithoutMajority(result, rows).map((row) => sheet.lines[row]?.name) : [];
     return [
       ...(chosen.length > 0 ? [say("desk.aloud_elected", { council, post, names: chosen.join(", ") })] : []),
       ...(younger.length > 0 ? [say("desk.aloud_younger", { names: younger.join(", ") })] : []),
       ...(tied.length > 0 ? [say("desk.aloud_tied", { names: tied.join(", ") })] : []),
+      ...(level.length > seats ? [say("desk.aloud_level", { names: level.join(", ") })] : []),
       ...(seats > 0 ? [say("desk.aloud_vacant", { post, seats })] : []),
     ];
   });

@@ -13,3 +13,10 @@ export function undatedWords(f: Facts, election: ElectionShape, post: PostShape)
   if (!f.desk?.preparing.by_age || names === "" || post.free === 0 || standing.length <= post.free) return undefined;
   return sayBallot(election.closed_by === undefined ? "ballots.election.undated_open" : "ballots.election.undated", { names });
 }
+
+/** Two people cannot both have a majority for one seat, so age never decides a further round for it. */
+export function lastSeatWords(f: Facts, election: ElectionShape, post: PostShape): string | undefined {
+  const left = Object.values(election.candidates)
+    .filter((one) => one.post === post.id && one.withdrawn === undefined && one.ended !== undefined && one.ended !== "elected");
+  return f.desk?.preparing.by_age && post.free === 1 && left.length > 1 ? sayBallot("ballots.election.last_seat") : undefined;
+}

@@ -64,6 +64,12 @@ test("an election names who is elected, who is tied and what stays vacant", () =
   const byAge = lines.map((line, row) => ({ ...line, outcome: row < 2 ? "elected" : "younger" }));
   const settled = said(true, { sheet, sheet_result: { issued: 5, returned: 5, valid: 5, invalid: 0, of: 5, total: 5, lines: byAge } }, { people });
   assert.match(settled, /đã bầu bà An, ông Bình giữ chức vụ Phó Chủ tịch\. \| Ông \(bà\) Lê Thị Chi bằng phiếu với người trúng cử nhưng ít tuổi hơn/u);
+  const withoutMajority = (...votes: number[]): string => {
+    const short = votes.map((chosen) => ({ counts: { chosen }, percent: { chosen: chosen * 2000 }, outcome: chosen > 2 ? "elected" : "not_reached" }));
+    return said(true, { sheet, sheet_result: { issued: 5, returned: 5, valid: 5, invalid: 0, of: 5, total: 5, lines: short } }, { people });
+  };
+  assert.match(withoutMajority(4, 2, 2), /Ông Bình, ông \(bà\) Lê Thị Chi có số phiếu bằng nhau nhưng đều không quá nửa.*không xét theo tuổi/u);
+  assert.doesNotMatch(withoutMajority(4, 2, 1), /bằng nhau/u);
 });
 
 test("a further round is titled by the seats that are left", () => {

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { boardMissing, standing, unrecorded, waitsForFigures } from "../../chair_console/src/committee.ts";
 import type { Facts } from "../../chair_console/src/facts.ts";
 import { nextAct } from "../../chair_console/src/next-act.ts";
-import { undatedWords } from "../../chair_console/src/ties.ts";
+import { lastSeatWords, undatedWords } from "../../chair_console/src/ties.ts";
 import type { CandidateShape, ElectionShape, PastVoteShape, SheetShape, VotePart } from "../../hub/client/protocol.ts";
 import { DESK, moment, vote } from "./moments.ts";
 
@@ -80,6 +80,17 @@ test("the list, the board and the ballot are called by what is to be done", () =
   assert.deepEqual(voted?.label, ["desk.step.record_close_list"]);
   const closed = election({ closed_by: "l1" });
   assert.deepEqual(nextAct(moment({ desk: step("election_ballot"), elections: elections(closed) }))?.does, { open: { is: "election", form: "ballot", election: closed } });
+});
+
+test("the desk says that age cannot decide a further round for one seat", () => {
+  const f = moment({ desk: { ...DESK, preparing: { ...DESK.preparing, by_age: true } } });
+  const said = (free: number, more: Partial<CandidateShape>): string | undefined => {
+    const one = election({ candidates: { An: candidate("An", more), Chi: candidate("Chi", more) } });
+    return lastSeatWords(f, one, { ...one.posts[0]!, free });
+  };
+  for (const ended of ["tied", "not_reached"]) assert.match(said(1, { ended }) ?? "", /không xét theo tuổi/u);
+  assert.equal(said(2, { ended: "tied" }), undefined);
+  assert.equal(said(1, {}), undefined);
 });
 
 test("the desk names whose missing date of birth keeps age from deciding, and only where age would", () => {
