@@ -16,6 +16,7 @@ from office.outgoing.recipients import MOST_RECIPIENTS
 from office.record.resolutions import views
 from office.record.resolutions.access import visit
 from office.record.resolutions.annexes import AttachedAnnex, available_annexes
+from office.record.resolutions.checks import FORBIDDEN
 from office.record.resolutions.effect import KINDS, name_in
 from office.record.resolutions.signer import CAPACITIES, may_certify
 from office.record.resolutions.store import store_text
@@ -99,6 +100,9 @@ def _edit(tx: Change, request: PageRequest, resolution: Resolution, row: Any) ->
 def _confirm(tx: Change, request: PageRequest, resolution: Resolution, row: Any) -> str:
     if not request.form.get("matter"):
         raise UserError("doors.form_expired")
+    forbidden = (point.matter.id for point in resolution.checks if point.why == FORBIDDEN)
+    if request.form["matter"] in forbidden:
+        raise UserError("resolutions.no_backdating")
     _add_edit(tx, request, resolution, row)
     return "points"
 
@@ -129,7 +133,8 @@ def _details(tx: Change, request: PageRequest, resolution: Resolution, row: Any)
         raise UserError("resolutions.expires_early")
     to = _recipients(tx, request, resolution, normative)
     own = {"effective": effective, "expires": expires, **_signer(request, resolution)}
-    tx.update(resolutions, row.id, normative=normative, recipients=to, **own)
+    heading = bool(request.form.get("heading"))
+    tx.update(resolutions, row.id, normative=normative, recipients=to, heading=heading, **own)
     store_text(tx.connection, row.id, title=title)
     return "details"
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
+from hub.meeting.rules.time_limits import usual_days
 from office.kit.fingerprints import fingerprint_of
 from office.record.resolutions.text.effective_dates import effective_dates, main_date
 from office.record.resolutions.text.final_text import Matter, Point
@@ -17,18 +18,32 @@ if TYPE_CHECKING:
     from office.record.resolutions.text.pieces import Piece
     from office.record.resolutions.voted_draft import VotedDraft
 
-NOTICE = timedelta(days=10)  # from a normative resolution's vote: Law 64/2025/QH15, Article 53
+NOTICE = timedelta(days=usual_days("resolution_effect"))
 PREFIX = "detail-"
+# No reason lets a commune's normative resolution apply to the past:
+# Law 64/2025/QH15, Article 55(3), as amended by Law 87/2025/QH15, Article 1(21).
+FORBIDDEN = "effect_forbidden"
 
 
-def date_checks(pieces: Sequence[Piece], adopted: date, normative: bool) -> Iterator[Point]:
+def date_checks(
+    pieces: Sequence[Piece],
+    adopted: date,
+    normative: bool,
+    *,
+    commune: bool = False,
+    entered: date | None = None,
+) -> Iterator[Point]:
+    """`entered` is the day of effect in the details, which the text need not state."""
+    backdated = FORBIDDEN if commune and normative else "effect_before_vote"
+    if entered and entered < adopted and backdated == FORBIDDEN:
+        yield _point(FORBIDDEN, f"{entered:%d/%m/%Y}", adopted)
     main = main_date(pieces, adopted)
     for effective_date in effective_dates(pieces, adopted):
         in_force = effective_date.in_force or effective_date == main
         if effective_date.day is None:
             reason = "effect_unclear" if in_force else ""
         elif effective_date.day < adopted:
-            reason = "effect_before_vote"
+            reason = backdated
         else:
             reason = (
                 "effect_soon"

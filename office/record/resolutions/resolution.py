@@ -11,11 +11,13 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.catalogue import text
+from office.kit.council.profile import current_profile
 from office.official.document import Official, Signer
 from office.official.files import place_of
 from office.outgoing.operations import STANDING, State
 from office.record.resolutions.annexes import AttachedAnnex, attached_to, is_unread
 from office.record.resolutions.checks import (
+    FORBIDDEN,
     NOTICE,
     PREFIX,
     date_checks,
@@ -23,12 +25,12 @@ from office.record.resolutions.checks import (
     replacement_checks,
 )
 from office.record.resolutions.decided import draft_decisions, seems_normative
-from office.record.resolutions.signer import signer_of
+from office.record.resolutions.signer import is_council_chair, signer_of
 from office.record.resolutions.store import lacks_details, path_of, rows_in
 from office.record.resolutions.tables import usual_recipients
 from office.record.resolutions.text.details import Details
 from office.record.resolutions.text.effective_dates import EffectiveDate, main_date
-from office.record.resolutions.text.enacting_clause import add_enacting_text, blanks_in
+from office.record.resolutions.text.enacting_clause import add_enacting_text, blanks_in, has_heading
 from office.record.resolutions.text.extraction import annexes_in
 from office.record.resolutions.text.final_text import Edit, Matter, Point, RevisedText, revise_draft
 from office.record.resolutions.text.pieces import Piece
@@ -132,14 +134,36 @@ class Resolution:
     def checks(self) -> list[Point]:
         """The points about the finished paper, as opposed to those that change its text."""
         drafted = replace(self.original, recipients=[]) if self.withheld else self.original
+        signed = self.locked and self._kept("state") != State.SIGNING  # it keeps its given reason
         result = (
             *(replacement_checks(self.voted, self.draft) if self.supplied else ()),
             *detail_checks(drafted, Details(self.title, self.recipients)),
-            *date_checks(self.pieces, self.decided.day, self.normative),
+            *date_checks(
+                self.pieces,
+                self.decided.day,
+                self.normative,
+                commune=self.by_commune and not signed,
+                entered=self.effective,
+            ),
         )
         points = {entry.matter.id: entry for entry in result}
         confirmed = {edit.matter: edit for edit in self.edits}
-        return [replace(point, settled=confirmed.get(id)) for id, point in points.items()]
+        return [
+            point if point.why == FORBIDDEN else replace(point, settled=confirmed.get(id))
+            for id, point in points.items()
+        ]
+
+    @property
+    def by_commune(self) -> bool:
+        named = COMMUNE.search(self.account.export.session.council)
+        return bool(named) or current_profile().is_commune
+
+    @property
+    def heading(self) -> bool:
+        """Whether council and session stand above the text, as in individual resolutions."""
+        if self.locked and self._kept("locked"):
+            return has_heading(self.official(), self.account.export.session)
+        return not self.normative or bool(self._kept("heading"))
 
     @property
     def points(self) -> list[Point]:
@@ -161,7 +185,7 @@ class Resolution:
             return [text("vi", "resolutions.to_closed")]
         if self.drafted.recipients:
             return self.drafted.recipients
-        level = "commune" if COMMUNE.search(self.account.export.session.council) else "province"
+        level = "commune" if self.by_commune else "province"
         key = f"resolutions.to_{level}_{'normative' if normative else 'individual'}"
         return self._usual.get(normative) or text("vi", key).split("; ")
 
@@ -195,13 +219,15 @@ class Resolution:
     def details(self) -> tuple[object, ...]:
         """What the form of the details is filled in for."""
         dates = self.effective, self._kept("expires")
-        return self.title, self.normative, *dates, self.recipients, self.signer
+        return self.title, self.normative, *dates, self.recipients, self.signer, self.heading
 
     @cached_property
     def pieces(self) -> list[Piece]:
         """The text as it is certified."""
         session = self.account.export.session
-        return add_enacting_text(self.revised.pieces, session, self.decided.day, self.effective)
+        return add_enacting_text(
+            self.revised.pieces, session, self.decided.day, self.effective, heading=self.heading
+        )
 
     @cached_property
     def blanks(self) -> list[str]:
@@ -270,6 +296,10 @@ class Resolution:
     @property
     def signer(self) -> Signer:
         return signer_of(self.account, self._kept("signer"), self._kept("capacity"))
+
+    @property
+    def certified_by_other(self) -> bool:
+        return not is_council_chair(self.official().signers[0])
 
 
 def resolutions_of(connection: Connection, account: Account) -> list[Resolution]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from msgspec import convert
 from sqlalchemy import select
 
 from db import journal
@@ -11,9 +12,11 @@ from db.engine import read_only_engine
 from hub.catalogue import text
 from hub.meeting.base import UserError
 from office.kit.slice import SigningNote
+from office.official.document import Signer
 from office.outgoing.operations import State
 from office.record.loader import whole_account_since
 from office.record.resolutions.resolution import resolutions_of
+from office.record.resolutions.signer import is_council_chair
 from office.record.resolutions.store import path_of, rows_where
 from office.record.resolutions.sync import DECIDING, UNISSUED
 from office.record.resolutions.tables import resolutions
@@ -49,6 +52,13 @@ def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
     with request.site.office.connect() as connection:
         rows = rows_where(connection, resolutions.c.paper == paper)
     unsigned = (*UNISSUED, State.NUMBERED)  # on paper, the number may come first
+    for row in (entry for entry in rows if entry.state in unsigned and entry.locked):
+        if not row.closed and not is_council_chair(convert(row.locked["signers"][0], Signer)):
+            yield SigningNote(
+                text(request.user.language, "resolutions.other_signer"),
+                f"{path_of(row.session, row.item)}#details",
+                text(request.user.language, "resolutions.details"),
+            )
     for row in (entry for entry in rows if entry.state in unsigned and is_supplied(entry)):
         key = (
             "resolutions.sign_replaced" if voted_draft(row).pieces else "resolutions.sign_supplied"

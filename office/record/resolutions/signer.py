@@ -8,7 +8,7 @@ from office.official.document import Signer
 from office.record.account import Account
 from office.record.minutes.paper import candidates
 
-CAPACITIES = ("chair", "deputy", "presiding")
+CAPACITIES = ("chair", "vice_chair", "deputy", "presiding")
 _POST = re.compile(r"(?i)(?:^|[,;–-] ?)(phó )?chủ tịch (?:thường trực )?(?:HĐND|hội đồng nhân)")
 
 
@@ -21,12 +21,19 @@ def capacity_by_post(title: str) -> str:
     return "presiding" if post is None else "deputy" if post[1] else "chair"
 
 
+def is_council_chair(signer: Signer) -> bool:
+    return signer.capacity == text("vi", "resolutions.as_chair")
+
+
 def signer_of(account: Account, chosen: str | None, capacity: str | None) -> Signer:
-    """Whoever presides certifies, unless another member of the presidium is chosen."""
-    person = account.people.get(account.chair)
+    """The council's chair certifies, whoever presides: Law 72/2025/QH15, Article 32(5)."""
+    chairs = (entry for entry in may_certify(account) if capacity_by_post(entry.title) == "chair")
+    person = next(chairs, account.people.get(account.chair))
     if chosen:
         still = next((entry for entry in may_certify(account) if entry.id == chosen), None)
         person, capacity = (still, capacity) if still else (person, None)
-    capacity = capacity or capacity_by_post(person.title if person else "")
+    post = capacity_by_post(person.title if person else "")
+    # By law a vice-chair certifies while the post is vacant, so not on the chair's behalf.
+    capacity = capacity or ("vice_chair" if post == "deputy" else post)
     name, id = (person.name, person.id) if person else ("", account.chair)
     return Signer("chair", text("vi", f"resolutions.as_{capacity}"), name, id)

@@ -29,10 +29,11 @@ resolutions = Table(
     Column("paper", Integer),  # the outgoing paper last submitted
     Column("submitted_on", Text, nullable=False, default=""),  # the `basis` it had then
     Column("document", Integer),  # the signed paper in the dossier
-    Column("signer", Text),  # a person; NULL for whoever presides
+    Column("signer", Text),  # a person; NULL for the council's chair, else whoever presides
     Column("capacity", Text),  # one of `CAPACITIES`; NULL follows the signer's post
     Column("closed", Boolean, nullable=False, server_default="0"),  # it rests on a closed sitting
     Column("withheld", Boolean, nullable=False, server_default="0"),  # and was adopted in one
+    Column("heading", Boolean),  # council and session stand above the text though it is normative
     UniqueConstraint("session", "item"),
     sqlite_autoincrement=True,
 )

@@ -6,7 +6,7 @@ import re
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text
-from office.official.document import Paragraph, Style
+from office.official.document import Official, Paragraph, Style
 from office.official.texts import dated, issuer
 from office.record.resolutions.text.effective_dates import main_date
 from office.record.resolutions.text.pieces import ENACTED, Piece, tidy
@@ -32,7 +32,12 @@ def blanks_in(pieces: Sequence[Piece]) -> list[str]:
 
 
 def add_enacting_text(
-    pieces: Sequence[Piece], session: SessionRecord, adopted: date, effective: date
+    pieces: Sequence[Piece],
+    session: SessionRecord,
+    adopted: date,
+    effective: date,
+    *,
+    heading: bool = True,
 ) -> list[Piece]:
     """Return the text with the council's name, the enacting clause and the day of effect."""
     passed = text("vi", "resolutions.clause", by=" ".join(_council(session)), day=dated(adopted))
@@ -45,11 +50,17 @@ def add_enacting_text(
     if isinstance(body[-1].block, Paragraph):
         body[-1] = body[-1].saying(f"{body[-1].text.rstrip('.')}./.")
     council, when = _council(session)
-    heads = " ".join(issuer(council)), when.upper()
+    heads = (" ".join(issuer(council)), when.upper()) if heading else ()
     above = [
         Piece(f"by{at}", Paragraph(head, Style.CENTRED)) for at, head in enumerate(heads) if head
     ]
     return [*above, *body, *(piece for piece in pieces if piece.annex)]
+
+
+def has_heading(official: Official, session: SessionRecord) -> bool:
+    """Say whether a finished paper names the council above its text."""
+    council, _ = _council(session)
+    return official.blocks[:1] == (Paragraph(" ".join(issuer(council)), Style.CENTRED),)
 
 
 def _filled(piece: Piece, passed: str, effective: date) -> Piece:

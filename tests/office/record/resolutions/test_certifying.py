@@ -1,13 +1,18 @@
 """Closed sittings, annexes in files of their own, and who signs."""
 
 import pytest
+from msgspec.structs import replace
 
+from hub.meeting.people import Role
 from office.documents.access import select_versions
 from office.documents.pipeline import erase
 from office.documents.rules import Kind
 from office.documents.tables import documents
 from office.kit.files.content import read_stored_file
-from office.record.resolutions.signer import capacity_by_post
+from office.record.resolutions.signer import capacity_by_post, signer_of
+from office.record.resolutions.tables import resolutions
+from tests.hub.record.records import Recorded
+from tests.office.record.accounts import account_of
 from tests.office.record.resolutions import council
 from tests.office.record.resolutions.council import (
     LIST,
@@ -35,6 +40,52 @@ SIGNING = "Waits for certification"
 )
 def test_the_capacity_follows_the_post(title, capacity):
     assert capacity_by_post(title) == capacity
+
+
+def test_the_chair_certifies_even_if_a_vice_chair_presides():
+    account = account_of(Recorded())
+    member = replace(account.export.people[0], roles=(Role.PRESIDIUM,))
+    vice = replace(member, id="vice", title="Phó Chủ tịch HĐND xã")
+    chair = replace(member, id="chair", title="Chủ tịch HĐND xã")
+
+    def signs(people, chosen=None, capacity=None):
+        session = replace(account, chair="vice", export=replace(account.export, people=people))
+        signer = signer_of(session, chosen, capacity)
+        return signer.person, signer.capacity
+
+    assert signs((vice, chair)) == ("chair", "CHỦ TỊCH")
+    assert signs((vice,)) == ("vice", "PHÓ CHỦ TỊCH")
+    assert signs((vice, chair), "vice", "deputy") == ("vice", "KT. CHỦ TỊCH\nPHÓ CHỦ TỊCH")
+
+
+@pytest.mark.slow
+def test_a_communes_normative_resolution_has_no_heading_and_no_past_date(office, papers):
+    session = replace(council.SESSION, council="HĐND xã Kim Liên")
+    office.opens(replace(council.planned(), session=session), *council.script())
+    secretary = office.visitor("S1")
+    settled(secretary)
+    council.give_text(secretary, "roads", council.SHORT)
+    assert not act(secretary, "roads", "details", effective="01/01/2020")
+    assert not act(secretary, "roads", "confirm", reason="Theo đề nghị của UBND")
+    assert "by0" in sheet(secretary, "roads")
+
+    assert not act(secretary, "roads", "details", series="normative")
+    assert "by0" not in sheet(secretary, "roads")
+    assert "may not be retroactive" in secretary.text()
+    assert 'value="confirm"' not in secretary.page
+    assert "Submit for certification" not in secretary.text()
+    assert not act(secretary, "roads", "details", effective="01/01/2099")
+    preview = secretary.browser.get(f"{page_of('roads')}/preview").content
+    assert "KỲ HỌP THỨ" not in read_pdf(preview)
+
+    assert not act(secretary, "roads", "details", heading="1", signer="A2", capacity="deputy")
+    assert council.submit(secretary, "roads") == SIGNING
+    paper = council.paper_of(papers, "roads")
+    assert "KỲ HỌP THỨ 31" in printed(papers, paper)
+    assert "Article 32(5)" in secretary.open(f"/office/signing/{paper.id}").text
+    with papers.change() as tx:  # as a release without the choice stored it
+        tx.connection.execute(resolutions.update().values(heading=None))
+    assert "by0" in sheet(secretary, "roads")
 
 
 def printed(papers, paper):

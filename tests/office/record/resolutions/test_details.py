@@ -18,6 +18,7 @@ from office.record.resolutions.text.enacting_clause import add_enacting_text
 from office.record.resolutions.text.extraction import annexes_in, extract_draft, read_pages
 from office.record.resolutions.text.pieces import parse_blocks
 from tests.office.record.resolutions.council import SESSION
+from tests.office.record.resolutions.test_text import pieces_of
 
 TITLE = "Quy định mức thu học phí trong các cơ sở giáo dục công lập trên địa bàn tỉnh Nghệ An"
 BODY = ["Căn cứ Luật Giáo dục;", "Điều 1. Mức thu là 90.000 đồng."]
@@ -127,6 +128,18 @@ def test_a_date_before_the_vote_is_asked_about():
         "Mức chi tại Nghị quyết này được áp dụng từ ngày 20/7/2025",
     ):
         assert asked(wording, normative=False) == [("effect_before_vote", "20/07/2025")], wording
+
+
+def test_a_communes_normative_resolution_may_not_apply_to_the_past():
+    def reasons(wording, normative=True, **more):
+        points = date_checks(pieces_of(f"Điều 2. {wording}."), VOTED, normative, **more)
+        return [point.why for point in points]
+
+    for wording in ("Nghị quyết này có hiệu lực từ 28/12/2026", "Mức thu áp dụng từ năm 2026"):
+        assert reasons(wording, commune=True) == ["effect_forbidden"]
+        assert reasons(wording) == reasons(wording, False, commune=True) == ["effect_before_vote"]
+    assert reasons("Nghị quyết này có hiệu lực từ 29/12/2026", commune=True) == ["effect_soon"]
+    assert reasons("Thi hành", commune=True, entered=date(2026, 12, 28)) == ["effect_forbidden"]
 
 
 def test_only_a_normative_resolution_must_wait_ten_days():
