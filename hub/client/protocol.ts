@@ -226,6 +226,7 @@ export type RefusalReason =
   | "decision_needed"
   | "delegate_role_missing"
   | "delegates_question"
+  | "delivery_day_out_of_range"
   | "disk_full"
   | "disk_unwritable"
   | "document_needed"
@@ -934,6 +935,7 @@ export interface RuleShape {
   readonly name?: string;
   readonly effective_from?: string;
   readonly cited?: string;
+  readonly article?: string;
 }
 
 /** The subject of a vote: a series or one `part` of it, an amendment, or the agenda. */
@@ -3559,6 +3561,7 @@ export interface RecordApproval {
  * Enter how people attend a sitting: at the roll call, from a letter, or as a correction.
  *
  * Leave may be entered for any sitting ahead; a sitting that is over is corrected with a reason.
+ * The roll may be called for a sitting that is held early. It expires unless that opens that day.
  */
 export interface RecordAttendance {
   readonly do: "RecordAttendance";
@@ -3598,13 +3601,13 @@ export interface RecordCount {
 }
 
 /**
- * Enter all who have replied that they cannot come, with their `reasons` by person.
+ * Enter all who have replied that they cannot come. A reply's reason stays private.
  *
  * Earlier replies are withdrawn. Check-ins, the clerk's entries and past sittings stay.
  */
 export interface RecordExcuses {
   readonly do: "RecordExcuses";
-  readonly reasons: Readonly<Record<string, string>>;
+  readonly people: readonly string[];
   readonly room?: string;
 }
 
@@ -5174,6 +5177,7 @@ export const BEHIND: { readonly [R in RefusalReason]?: Ground } = {
   decision_needed: "questioning_decided",
   delegate_role_missing: "voters_roll",
   delegates_question: "questioning_form",
+  delivery_day_out_of_range: "written_answer_days",
   draft_decided: "issue_by_issue",
   draft_in_list: "common_list",
   draft_put_to_vote: "amendments",

@@ -2,7 +2,7 @@
 
 import type { PastVoteShape, SheetResultShape, SheetShape } from "./protocol.ts";
 import { limitBase } from "./sheet-words.ts";
-import { type Explained, cited, dayOf, explainFailed, ruleName, ruleText } from "./why.ts";
+import { type Explained, citedInFull, dayOf, explainFailed, ruleName, ruleText } from "./why.ts";
 
 /** Undefined for a vote without a result: it was annulled, and says its own reason. */
 export function explainOutcome({ rule, result, tally, sheet, sheet_result }: Pick<PastVoteShape, "rule" | "result" | "tally" | "sheet" | "sheet_result">): Explained | undefined {
@@ -22,7 +22,7 @@ export function explainSheet({ kind }: SheetShape, result: SheetResultShape): Ex
   return {
     fact: ruleText(kind === "election" || base === "total" ? `rules.why.sheet_${kind}` : `rules.why.returned_${kind}`, values),
     ...(kind === "election" ? { rule: ruleText("rules.why.election_no_majority") } : {}),
-    citation: cited(first),
+    citation: citedInFull(first),
     ...(first.effective_from === undefined || first.effective_from === "" ? {} : { since: dayOf(first.effective_from) }),
   };
 }

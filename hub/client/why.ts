@@ -88,13 +88,21 @@ export function cited(rule: Pick<RuleShape, "citation" | "cited">): string {
   });
 }
 
+/** The citation followed by its article, if the rule has one. */
+export function citedInFull(rule: Pick<RuleShape, "citation" | "cited" | "article">): string {
+  const [article = "", clause = "", point = ""] = rule.article?.match(/[^()]+/g) ?? [];
+  if (article === "") return cited(rule);
+  const key = point ? "rules.article_point" : clause ? "rules.article_clause" : "rules.article";
+  return `${cited(rule)}, ${ruleText(key, { article, clause, point })}`;
+}
+
 /** Explains a vote that has not passed, with its numbers; `rule` is the rule's name in words. */
 export function explainFailed(
   rule: RuleShape, name: string, needed: number, base: number, got: number,
 ): Explained {
   return {
     fact: ruleText("rules.why.vote_failed", { rule: name, needed, base, got }),
-    citation: cited(rule),
+    citation: citedInFull(rule),
     ...since(rule.effective_from ?? ""),
   };
 }

@@ -23,7 +23,8 @@ class QuestionRecord(Exported, frozen=True):
 
     `form` is true if it was submitted in writing. `asked` lists the speeches in which it was asked.
     `handed_in_at` is when it was recorded, and `handed_in_on` the date on a paper form. The period
-    for a written answer runs from the date `questioned` to the date `due`.
+    for a written answer ends on `due`. It runs from receipt of the Office's letter if that was
+    noted, and otherwise from `questioned`.
     """
 
     id: str

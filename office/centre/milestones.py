@@ -15,8 +15,8 @@ from hub.record.sketch import sketch_in
 from office.centre.rules import StoredDeadline
 from office.centre.tables import days
 from office.centre.work_kinds import PAPERS, VERIFICATIONS
-from office.convening.queries import customs_of
 from office.convening.rules import events_of
+from office.convening.session_deadlines import documents_due
 from office.deadlines.calculator import Deadlines
 from office.documents.tables import documents
 from office.incoming.tables import State as PaperState
@@ -32,6 +32,8 @@ if TYPE_CHECKING:
     from datetime import date
 
     from sqlalchemy import Connection, Engine, Table
+
+    from hub.meeting.state.meeting import Meeting
 
 
 Rows = list[dict[str, Any]]
@@ -91,26 +93,28 @@ def _of_sessions(connection: Connection, journals: Connection) -> Iterator[dict[
         }
         dues = {subject: kept.first_due for subject, kept in known.items() if kept}
         if session in filed and (not dues or glance.stage_event == "SessionPlanned"):
-            dues = _deadlines(connection, _opening(journals, session))
+            dues = _deadlines(connection, journals, session)
         closed = localtime(glance.at).date() if glance.stage_event == "SessionClosed" else None
         for subject, due in dues.items():
             if (stored_deadline := StoredDeadline(due, None, closed)) != known[subject]:
                 yield _row(subject, session, stored_deadline)
 
 
-def _opening(journals: Connection, session: int) -> date | None:
-    meeting = sketch_in(read_outline_rows(journals, session))
-    if meeting is None or meeting.deleted or meeting.host or meeting.mark is Mark.REHEARSAL:
+def _opening(meeting: Meeting) -> date | None:
+    if meeting.deleted or meeting.host or meeting.mark is Mark.REHEARSAL:
         return None
     events = events_of(meeting)
     return events[0].day if events else None
 
 
-def _deadlines(connection: Connection, opening: date | None) -> dict[str, date | None]:
-    if opening is None:
+def _deadlines(
+    connection: Connection, journals: Connection, session: int
+) -> dict[str, date | None]:
+    meeting = sketch_in(read_outline_rows(journals, session))
+    if meeting is None or (opening := _opening(meeting)) is None:
         return dict.fromkeys((PAPERS, VERIFICATIONS))
     return {
-        PAPERS: opening - timedelta(days=customs_of(connection).document_days),
+        PAPERS: documents_due(connection, meeting, opening).day,
         VERIFICATIONS: Deadlines(connection).before("verification_report", opening).day,
     }
 

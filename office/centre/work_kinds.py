@@ -130,6 +130,10 @@ def _letters() -> Shape:
 
     handled = of_steps(func.min(steps.c.day), *letter_rules.OUTCOMES)
     of_body = of_steps(func.min(steps.c.due), action.TRANSFER, action.URGE)
+    # A suspension moves the body's deadline, unless that had already passed.
+    stopped_in_time = of_steps(func.min(steps.c.day), action.SUSPEND) <= of_body
+    resumed = case((stopped_in_time, of_steps(func.max(steps.c.due), action.RESUME)))
+    suspended = (it.state == state.MONITORING) & it.due.is_(None)
     ours = func.coalesce(days.c.first_due, it.due)
     return Shape(
         source=_with_days(letters),
@@ -140,7 +144,8 @@ def _letters() -> Shape:
         title=it.kind,
         body=it.body,
         received_on=it.received,
-        due=case((handled > ours, ours), else_=func.coalesce(of_body, ours)),
+        due=case((handled > ours, ours), else_=func.coalesce(resumed, of_body, ours)),
+        stopped_on=case((suspended, of_steps(func.max(steps.c.day), action.SUSPEND))),
         open=it.state.in_((state.RECEIVED, state.MONITORING)),
         done_on=of_steps(func.max(steps.c.day), action.ANSWER, action.GUIDE, action.RETURN),
         proven=true(),  # every way of closing a letter is in writing

@@ -7,12 +7,13 @@ from itertools import count
 
 from msgspec import Struct
 
+from hub.meeting.rules.time_limits import usual_days
 from office.documents.compare.clauses import MARKS, Clause, Place
 from office.documents.compare.rules import compare, merged_words
 from office.official.document import Block, Official, Paragraph, Style
 from office.record.resolutions.text.pieces import ENACTED, Piece, tidy, units_of
 
-USUAL_DAYS = 10
+USUAL_DAYS = usual_days("consultation")
 GENERAL = "general"  # the key of comments on the whole draft
 _ANNEX_LABEL = re.compile(r"phụ lục(?: số)?(?: [\dIVX]+)?[.:]?", re.IGNORECASE)
 _RECIPIENTS = "Nơi nhận:"  # some drafts are signed below their annex

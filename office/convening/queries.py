@@ -11,6 +11,7 @@ from sqlalchemy import select
 
 from hub.meeting.base import HALL
 from hub.meeting.people import Role
+from hub.meeting.rules.time_limits import usual_days
 from office.convening.rules import (
     AgendaLine,
     Details,
@@ -41,9 +42,9 @@ Papers = dict[str, list["Row[Any]"]]  # versions by item
 class Customs(Struct, frozen=True, kw_only=True):
     """The council's settings, with their defaults."""
 
-    notice_days: int = 20
-    answer_days: int = 7
-    document_days: int = 5
+    notice_days: int = usual_days("session_notice")
+    answer_days: int = usual_days("session_reply")
+    document_days: int = usual_days("session_documents")
     reminder_days: tuple[int, ...] = (3, 1)
     template: str | None = None
     template_name: str = ""
@@ -76,7 +77,10 @@ class Issue(Struct, frozen=True, kw_only=True):
 
 def customs_of(connection: Connection) -> Customs:
     row = connection.execute(select(settings)).first()
-    return convert(row, Customs, from_attributes=True) if row else Customs()
+    customs = convert(row, Customs, from_attributes=True) if row else Customs()
+    if row and row.days_unchosen:
+        return replace(customs, document_days=Customs().document_days)
+    return customs
 
 
 def on_paper(connection: Connection, session: int) -> set[str]:
@@ -141,6 +145,10 @@ def issues_where(connection: Connection, *conditions: ColumnElement[bool]) -> li
 
 def issue_of(connection: Connection, session: int) -> Issue | None:
     return next(iter(issues_where(connection, issues.c.session == session)), None)
+
+
+def excused(connection: Connection, session: int) -> list[str]:
+    return [person for person, it in replies_of(connection, session).items() if not it.attends]
 
 
 def replies_of(connection: Connection, session: int) -> dict[str, Row[Any]]:

@@ -9,6 +9,7 @@ from sqlalchemy import select
 from starlette.responses import Response
 
 from hub.meeting.base import UserError
+from hub.meeting.rules.time_limits import BY_CODE, citation_of
 from hub.web.download import safe_name
 from hub.web.requests import PageRequest, Upload
 from office.convening.forms import CustomsForm
@@ -32,6 +33,8 @@ def index(
         customs = customs_of(connection)
     form = form or CustomsForm(request.user.language, None, asdict(customs))
     values = {"customs": customs, "form": form, "slots": NAMES, "saved": "saved" in request.query}
+    law = BY_CODE["session_documents"]
+    values["law"] = {"days": law.days, "basis": citation_of(law, request.user.language)}
     status = 400 if refusal or form.errors else 200
     return render(request, "convening/customs.html", status, refusal=refusal, **values)
 
@@ -83,7 +86,9 @@ def _taken(request: PageRequest, upload: Upload | None) -> Mapping[str, object]:
 
 
 def _keep(tx: Change, values: Mapping[str, object]) -> None:
-    row = msgspec.to_builtins({**asdict(customs_of(tx.connection)), **values})
+    row = msgspec.to_builtins(
+        {**asdict(customs_of(tx.connection)), **values, "days_unchosen": None}
+    )
     if id := tx.connection.scalar(select(settings.c.id)):
         tx.update(settings, id, **row)
     else:

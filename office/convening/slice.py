@@ -1,9 +1,18 @@
 """Registers the notice's pages for the office and for delegates, and the jobs that mail it."""
 
 from hub.web.access import SEAT_DOOR, InAnySession
-from office.convening import answer_views, delegate_views, mail, registration, settings_views, views
+from office.convening import (
+    answer_views,
+    delegate_views,
+    mail,
+    registration,
+    session_deadlines,
+    settings_views,
+    views,
+)
 from office.convening.checklist import checklist
 from office.convening.today import today
+from office.kit.hooks import Section, Slot
 from office.kit.roles import ORGANIZERS
 from office.kit.slice import SESSION, Area, Entry, Page, Slice
 from office.members.views import DELEGATES, MY
@@ -45,6 +54,9 @@ SLICE = Slice(
     entries=[Entry(Area.PREPARE, "convening.title", NOTICE)],
     jobs=[mail.LETTERS, mail.TRIAL, mail.REMIND],
     today=today,
+    sections=[
+        Section(Slot.PREPARATION, "deadlines/parts.html", "due_panel", session_deadlines.section)
+    ],
     checklist=checklist,
     manual="convening",
     before_signing=registration.check_numbering,

@@ -28,6 +28,7 @@ settings = Table(
     Column("template", ForeignKey(files.c.digest)),
     Column("template_name", Text, nullable=False),
     Column("excerpt", JSON, nullable=False),  # the template's first paragraphs
+    Column("days_unchosen", Boolean),  # `document_days` is only a former default
     sqlite_autoincrement=True,
 )
 

@@ -9,7 +9,7 @@ from sqlalchemy import Connection, select
 from hub.catalogue import text
 from hub.meeting.kinds import Stage
 from hub.web.requests import PageRequest
-from office.convening import mail, queries
+from office.convening import mail, queries, session_deadlines
 from office.convening.delegate_views import current_for, has_begun
 from office.convening.queries import Issue
 from office.convening.rules import events_of
@@ -29,6 +29,7 @@ def today(request: PageRequest) -> list[Todo]:
         if request.user.first_session(DELEGATES):
             todos += _to_answer(connection, request)
         for context in sessions:
+            todos += session_deadlines.todos(connection, request, context)
             if not context.roles & ORGANIZERS or context.meeting.session.stage is not Stage.PLANNED:
                 continue
             issue = queries.issue_of(connection, context.number)

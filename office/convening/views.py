@@ -16,6 +16,7 @@ from office.convening.forms import DetailsForm
 from office.convening.paper import FILE_NAME, ingredients, make_copies, notice_docx, usual_text
 from office.convening.placeholders import event_heading, fill, values_of
 from office.convening.rules import AgendaLine, Summons, events_of, readiness
+from office.convening.session_deadlines import documents_due
 from office.documents.dossiers.folders import folders_of
 from office.documents.rules import State
 from office.kit.changes import change
@@ -237,7 +238,8 @@ def _before_sending(
     customs, today = queries.customs_of(connection), request.today
     language, opening = request.site.auth.settings.language, summons.first_day
     values = values_of(summons, language, None)
-    late = None if has_begun(context.meeting) else (today - opening).days + customs.document_days
+    due = documents_due(connection, context.meeting, opening).day
+    late = None if has_begun(context.meeting) else (today - due).days
     return {
         "items": _item_statuses(connection, request, context, summons, late),
         "view": request.query.get("view", ""),

@@ -2,24 +2,30 @@
 
 from __future__ import annotations
 
+from copy import copy
+from datetime import date
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
 from hub.catalogue import text
-from office.deadlines.defaults import USUAL
-from office.deadlines.rules import Due, Rule, last_day, last_day_before, rule_on
-from office.deadlines.tables import days, rules
+from hub.meeting.rules.time_limits import NEW_HOLIDAY, is_new_holiday
+from office.deadlines.defaults import BEFORE_UPGRADE, USUAL
+from office.deadlines.rules import Due, Rule, is_weekend, last_day, last_day_before, rule_on
+from office.deadlines.tables import days, rules, upgrades
+from office.kit.database.tables import changed_rows
 from office.kit.formats import format_weekday
 
 if TYPE_CHECKING:
-    from datetime import date
+    from collections.abc import Callable
 
     from holidays import HolidayBase
-    from sqlalchemy import Connection
+    from sqlalchemy import Connection, Table
 
 ANY_OTHER_YEAR = 0
+# The `holidays` package has this year's days as a summary of Notice 11483/TB-BNV gives them.
+LAST_CHECKED_YEAR = 2027
 
 
 class Deadlines:
@@ -28,13 +34,31 @@ class Deadlines:
     def __init__(self, connection: Connection | None) -> None:
         """Without a connection they are the usual rules and the national calendar."""
         entered = connection.execute(select(rules).order_by(rules.c.id)) if connection else ()
-        own = (Rule(row.code, row.days, row.working, row.basis, row.first_day) for row in entered)
+        own = (
+            Rule(row.code, row.days, row.working, row.basis, row.first_day, entered=True)
+            for row in entered
+        )
         self.rules = (*USUAL, *own)
         changed = connection.execute(select(days)) if connection else ()
         self._days = {row.day: bool(row.works) for row in changed}
+        upgraded = connection.scalar(select(upgrades.c.day)) if connection else None
+        self.upgraded_on: date = upgraded or date.min
+        self._calendar: Callable[[int], HolidayBase] = national
+
+    def before_upgrade(self) -> Deadlines:
+        """Return the former defaults and calendar, for a deadline that was running by then."""
+        former = copy(self)
+        former.rules = (*BEFORE_UPGRADE, *(rule for rule in self.rules if rule.entered))
+        former._calendar = _packaged
+        return former
+
+    def as_on(self, day: date) -> Deadlines:
+        return self.before_upgrade() if day < self.upgraded_on else self
 
     def works(self, day: date) -> bool:
-        return self._days[day] if day in self._days else national(day.year).is_working_day(day)
+        if day in self._days:
+            return self._days[day]
+        return self._calendar(day.year).is_working_day(day)
 
     def is_entered(self, day: date) -> bool:
         return day in self._days
@@ -47,12 +71,32 @@ class Deadlines:
         return Due(last_day_before(event, rule.days, working=rule.working, works=self.works), rule)
 
     def by(self, rule: Rule, start: date) -> Due:
-        return Due(last_day(start, rule.days, working=rule.working, works=self.works), rule)
+        works = self.as_on(start).works
+        return Due(last_day(start, rule.days, working=rule.working, works=works), rule)
+
+
+def entered_before_upgrade(connection: Connection, table: Table) -> set[int]:
+    """Return the ids of the rows that were there under the former defaults."""
+    earlier = changed_rows.c.change <= select(upgrades.c.last_change).scalar_subquery()
+    query = select(changed_rows.c.row_id).where(changed_rows.c.table_name == table.name, earlier)
+    return set(map(int, connection.scalars(query)))
 
 
 @lru_cache(maxsize=64)
 def national(year: int, language: str = "vi") -> HolidayBase:
     """Return a year's holidays, with the swapped days that were announced before this release."""
+    calendar = _packaged.__wrapped__(year, language)
+    day = NEW_HOLIDAY.replace(year=year)
+    if is_new_holiday(day) and day not in calendar:
+        calendar[day] = name = text(language, "deadlines.new_holiday")
+        if is_weekend(day):
+            in_lieu = last_day(day, 1, working=True, works=calendar.is_working_day)
+            calendar[in_lieu] = text(language, "deadlines.in_lieu", name=name)
+    return calendar
+
+
+@lru_cache(maxsize=64)
+def _packaged(year: int, language: str = "vi") -> HolidayBase:
     import holidays
 
     names = "vi" if language == "vi" else "en_US"
@@ -61,7 +105,7 @@ def national(year: int, language: str = "vi") -> HolidayBase:
 
 def has_announced_swaps(year: int) -> bool:
     """Say whether this release knows which days the government swaps in a year."""
-    return year <= max(getattr(national(year), "special_public_holidays", ()), default=0)
+    return year <= max([LAST_CHECKED_YEAR, *getattr(national(year), "special_public_holidays", ())])
 
 
 def describe_deadline(language: str, due: Due) -> str:

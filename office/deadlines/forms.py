@@ -2,14 +2,14 @@
 
 from typing import Any
 
-from office.deadlines.defaults import USUAL
+from hub.meeting.rules.time_limits import BY_CODE
 from office.kit.council.profile import module_on
 from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, NumberField, TextField
 from office.units.forms import DatedForm
 
 LONGEST_LIMIT = 365
 LONGEST_STRETCH = 31
-LIMITS = {rule.code: f"deadlines.rule_{rule.code}" for rule in USUAL}
+LIMITS = {code: f"deadlines.rule_{code}" for code in BY_CODE}
 UNITS = {"calendar": "deadlines.unit_calendar", "working": "deadlines.unit_working"}
 KINDS = {"off": "deadlines.kind_off", "works": "deadlines.kind_works"}
 # The module of a limit, by the first word of its code.
@@ -43,7 +43,11 @@ class RuleForm(Form):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.code.choices = limits_in_use()
+        self.code.choices = {
+            code: label
+            for code, label in limits_in_use().items()
+            if BY_CODE[code].changed_in == "table"
+        }
 
     def validate_days(self, field: Field) -> None:
         if not 0 < field.data <= LONGEST_LIMIT:

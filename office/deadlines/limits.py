@@ -5,10 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.clock import localtime
+from hub.meeting.rules.time_limits import BY_CODE
 from office.deadlines.calculator import Deadlines, describe_deadline
-from office.deadlines.defaults import USUAL, VERIFIED
 from office.deadlines.edit_views import LIMITS_PATH, edit
 from office.deadlines.forms import RuleForm, limits_in_use
+from office.deadlines.rules import Rule, rule_on
 from office.deadlines.tables import rules
 from office.kit.acts import get_action_summary
 from office.kit.rendering import render
@@ -19,17 +20,15 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
-    from office.deadlines.rules import Rule
     from office.kit.changes import Change
     from office.kit.forms import Form
 
 
 class RuleRow(NamedTuple):
-    """`standing` is `now`, `later`, `earlier`, or `replaced` by another of the same day."""
+    """`standing` is `now`, `later`, `earlier`, or `replaced` by a rule of the council."""
 
     rule: Rule
     standing: str
-    unverified: bool
 
 
 def index(request: PageRequest) -> Response:
@@ -41,7 +40,9 @@ def index(request: PageRequest) -> Response:
         code: describe_deadline(request.user.language, deadlines.due(code, today))
         for code in limits_in_use()
     }
-    return render(request, "deadlines/limits.html", lines=lines, ends=ends, done=done)
+    return render(
+        request, "deadlines/limits.html", lines=lines, ends=ends, limits=BY_CODE, done=done
+    )
 
 
 def _lines(deadlines: Deadlines, code: str, today: date) -> list[RuleRow]:
@@ -51,11 +52,11 @@ def _lines(deadlines: Deadlines, code: str, today: date) -> list[RuleRow]:
         deadlines.due(code, today).rule,
     )
     lines = []
-    for at, rule in enumerate(own):
+    for rule in own:
         standing = "now" if rule is now else "later" if rule.first_day > today else "earlier"
-        if any(entry.first_day == rule.first_day for entry in own[at + 1 :]):
+        if rule is not rule_on(own, code, rule.first_day):
             standing = "replaced"
-        lines.append(RuleRow(rule, standing, rule in USUAL and code not in VERIFIED))
+        lines.append(RuleRow(rule, standing))
     lines.sort(key=lambda rule_row: (rule_row.rule is now, rule_row.rule.first_day))
     return lines[::-1]
 

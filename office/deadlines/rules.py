@@ -17,6 +17,8 @@ class Rule(Struct, frozen=True):
     working: bool
     basis: str
     first_day: date = date.min
+    entered: bool = False  # by the council
+    unverified: bool = False
 
 
 class Due(Struct, frozen=True):
@@ -27,9 +29,13 @@ class Due(Struct, frozen=True):
 
 
 def rule_on(rules: Iterable[Rule], code: str, day: date) -> Rule:
-    """Return the latest rule that had begun; of two that begin together, the later in the list."""
-    begun = [rule for rule in rules if rule.code == code and rule.first_day <= day]
-    return max(reversed(begun), key=lambda rule: rule.first_day)
+    """Return the latest rule that had begun, the council's before any default.
+
+    Of two that begin together, the later in the list counts. Before all of them, the first does.
+    """
+    versions = [rule for rule in rules if rule.code == code]
+    begun = [rule for rule in versions if rule.first_day <= day] or versions[:1]
+    return max(reversed(begun), key=lambda rule: (rule.entered, rule.first_day))
 
 
 def last_day(start: date, days: int, *, working: bool, works: Works) -> date:

@@ -1,6 +1,6 @@
 """What a council has entered over the usual limits and the national calendar."""
 
-from sqlalchemy import Boolean, Column, Date, Integer, Table, Text
+from sqlalchemy import BigInteger, Boolean, Column, Date, Integer, Table, Text
 
 from db.tables import office
 
@@ -14,6 +14,14 @@ rules = Table(
     Column("basis", Text, nullable=False),
     Column("first_day", Date, nullable=False),
     sqlite_autoincrement=True,
+)
+
+# One row if the office was in use under the former defaults, whose deadlines keep their dates.
+upgrades = Table(
+    "deadline_upgrade",
+    office,
+    Column("last_change", BigInteger, primary_key=True, autoincrement=False),
+    Column("day", Date, nullable=False),
 )
 
 days = Table(

@@ -3,10 +3,12 @@
 from datetime import date, timedelta
 from enum import StrEnum, auto
 
+from hub.meeting.rules.time_limits import usual_days
+
 TRACK = "delegate"
 PATH = "/office/delegate-messages"
 OWN_PATH = "/my/messages"
-ANSWER_DAYS = 15
+ANSWER_DAYS = usual_days("voter_message")
 WARNING = timedelta(days=3)
 REPEAT = timedelta(days=7)
 

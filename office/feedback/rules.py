@@ -9,6 +9,7 @@ from math import cos, hypot, radians
 from typing import TYPE_CHECKING, Any
 
 from hub.meeting.base import UserError
+from hub.meeting.rules.time_limits import usual_days
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -18,7 +19,7 @@ if TYPE_CHECKING:
 
     Case = Mapping[Any, Any]
 
-WAITS_FOR_WORD = timedelta(days=7)
+WAITS_FOR_WORD = timedelta(days=usual_days("case_confirmation"))
 GROUNDS = ("partly", "nothing", "again", "elsewhere")  # why a reporter says "not solved"
 RATINGS = range(1, 6)
 METRES_A_DEGREE = 111_195

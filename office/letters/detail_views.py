@@ -20,7 +20,13 @@ from office.kit.tables.words import normalize_text
 from office.letters import labels, store
 from office.letters.identity import Identities
 from office.letters.permissions import KEEP, READ, has_permit
-from office.letters.rules import TO_WRITER, awaits_signature, open_steps, suggest_next_action
+from office.letters.rules import (
+    TO_WRITER,
+    awaits_signature,
+    is_suspended,
+    open_steps,
+    suggest_next_action,
+)
 from office.letters.scans import scans_of
 from office.letters.step_views import WITH_PAPERS
 from office.letters.tables import letters, looks, steps
@@ -52,7 +58,8 @@ def page(request: PageRequest) -> Response:
     values |= {
         "keeps": may(actor_of(request), KEEP, row),
         "sections": load_sections(request, Slot.LETTER, f"letter:{row['id']}"),
-        "acts": open_steps(row["state"], row["originals"]),
+        "acts": open_steps(row),
+        "suspended": is_suspended(row),
         "proposed": suggest_next_action(row, today),
         "limit": due and describe_deadline(request.user.language, due),
         "days_left": due and (due.day - today).days,

@@ -6,8 +6,11 @@ from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, structs
+from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
+from office.deadlines.calculator import Deadlines
+from office.deadlines.rules import Rule, stretch
 from office.letters import store
 from office.letters.papers import SERIES, recipients_of, title_of
 from office.letters.rules import OUTCOMES, Act, Originals, State, after, starts_limit
@@ -16,7 +19,7 @@ from office.outgoing import operations as outgoing
 from office.outgoing.series import own_series
 
 if TYPE_CHECKING:
-    from sqlalchemy import RowMapping
+    from sqlalchemy import Connection, RowMapping
 
     from office.kit.changes import Change
 
@@ -44,12 +47,16 @@ def take(tx: Change, letter: int, step: Step) -> int:
 
 
 def _consequences(tx: Change, row: RowMapping, step: Step) -> dict[str, Any]:
-    state = after(row["state"], row["originals"], step.act)
+    state = after(row, step.act)
     values: dict[str, Any] = {"state": state}
     if starts_limit(row["state"], step.act):
         values |= store.limit(tx.connection, row["kind"], state, step.day)
     if row["state"] == State.RECEIVED and step.act in OUTCOMES:
         values["outcome"] = step.act
+    if step.act == Act.SUSPEND:
+        values["due"] = None
+    if step.act == Act.RESUME:
+        values |= _resumed_limit(tx.connection, row, step.day)
     if step.act == Act.REOPEN:
         values |= {"outcome": "", "body": ""}
     if step.body:
@@ -57,6 +64,27 @@ def _consequences(tx: Change, row: RowMapping, step: Step) -> dict[str, Any]:
     if step.act in (Act.RETURN, Act.HAND_BACK) and row["originals"] == Originals.HELD:
         values["originals"] = Originals.RETURNED
     return values
+
+
+def clock_changed_on(connection: Connection, row: RowMapping) -> date:
+    """Return the day on which the body's time last started, stopped or resumed."""
+    own = steps.c.letter == row["id"], steps.c.act.in_((Act.SUSPEND, Act.RESUME))
+    days: list[date] = [row["due_from"], *connection.scalars(select(steps.c.day).where(*own))]
+    return max(days)
+
+
+def _resumed_limit(connection: Connection, row: RowMapping, day: date) -> dict[str, Any]:
+    """The time of a suspension does not count (Law 136/2025, Art. 2(4))."""
+    deadlines, working = Deadlines(connection), row["due_working"]
+    stopped = stretch(clock_changed_on(connection, row), day)[1:]
+    days = row["due_days"] + (sum(map(deadlines.works, stopped)) if working else len(stopped))
+    due = deadlines.by(Rule("", days, working, ""), row["due_from"])
+    note = "; " + text(LANGUAGES[0], "letters.with_suspension")
+    return {
+        "due": due.day,
+        "due_days": days,
+        "due_basis": row["due_basis"].removesuffix(note) + note,
+    }
 
 
 def _enter_paper(tx: Change, row: RowMapping, step: Step) -> int:

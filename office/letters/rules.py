@@ -68,6 +68,8 @@ class Act(StrEnum):
     TELL = auto()
     CLOSE = auto()
     REOPEN = auto()
+    SUSPEND = auto()  # these two record the competent body's decisions
+    RESUME = auto()
     HAND_BACK = auto()  # the originals, in any state
 
 
@@ -132,19 +134,32 @@ def limit_of(kind: str, state: str) -> str | None:
 
 def starts_limit(state: str, action: Act) -> bool:
     """Urging gives a late body no new time, and evaluating uses up the citizen's."""
-    return action not in (Act.ACCEPT, Act.HAND_BACK) and (state, action) != (
+    return action not in (Act.ACCEPT, Act.HAND_BACK, Act.SUSPEND, Act.RESUME) and (
+        state,
+        action,
+    ) != (
         State.MONITORING,
         Act.URGE,
     )
 
 
-def open_steps(state: str, originals: str) -> dict[Act, State]:
+def is_suspended(letter: Mapping[Any, Any]) -> bool:
+    return letter["state"] == State.MONITORING and letter["due"] is None
+
+
+def open_steps(letter: Mapping[Any, Any]) -> dict[Act, State]:
     """Return what may be done now, each with the state that it leads to."""
-    return STEPS[state] | ({Act.HAND_BACK: State(state)} if originals == Originals.HELD else {})
+    state = State(letter["state"])
+    steps = STEPS[state]
+    if is_suspended(letter):
+        steps = {Act.RESUME: state} | {act: to for act, to in steps.items() if act != Act.URGE}
+    elif state == State.MONITORING and letter["kind"] in (Kind.COMPLAINT, Kind.MIXED):
+        steps = steps | {Act.SUSPEND: state}
+    return steps | ({Act.HAND_BACK: state} if letter["originals"] == Originals.HELD else {})
 
 
-def after(state: str, originals: str, action: Act) -> State:
-    if action not in (steps := open_steps(state, originals)):
+def after(letter: Mapping[Any, Any], action: Act) -> State:
+    if action not in (steps := open_steps(letter)):
         raise UserError("letters.moved_on")
     return steps[action]
 
@@ -157,6 +172,8 @@ def suggest_next_action(letter: Mapping[Any, Any], today: date) -> Act | None:
         return None if may_yet_sign and today < letter["due"] else _outcome(letter)
     if state == State.CLOSED:
         return Act.HAND_BACK if letter["originals"] == Originals.HELD else None
+    if is_suspended(letter):
+        return Act.RESUME
     if state == State.MONITORING and letter["due"] < today:
         return Act.URGE
     if state == State.EVALUATED and letter["eligibility"] == Eligibility.ANONYMOUS:

@@ -47,6 +47,8 @@ ASKED = {
     Act.GUIDE: ("body",),
     Act.URGE: ("body",),
     Act.ANSWER: ("day", "notation"),
+    Act.SUSPEND: ("day", "notation"),
+    Act.RESUME: ("day", "notation"),
     Act.HAND_BACK: ("day",),
 }
 EXPLAINED = (Act.GUIDE, Act.RETURN, Act.FILE, Act.ANSWER, Act.OBJECT, Act.TELL, Act.REOPEN)
@@ -87,13 +89,15 @@ def _act(request: PageRequest) -> Act:
 
 def _form(request: PageRequest, connection: Connection) -> StepForm:
     row, action = store.get_letter(connection, request, KEEP), _act(request)
-    after(row["state"], row["originals"], action)
+    after(row, action)
     if request.form and request.form.get("from") != row["state"]:
         raise UserError("letters.moved_on")
     form = StepForm(request.user.language, request.form or None)
     form.first, form.today = row["received"], localtime(request.now).date()
     if action == Act.ANSWER:
         form.first = row["due_from"]  # no answer comes before it was asked for
+    if action in (Act.SUSPEND, Act.RESUME):
+        form.first = operations.clock_changed_on(connection, row)
     if not request.form:
         form.process(None, data=_offered(connection, row, action) | {"day": form.today})
     form.body.required = action != Act.GUIDE

@@ -27,6 +27,7 @@ from office.petitions.lists import late_by
 from office.petitions.permissions import EVALUATE, KEEP, READ
 from office.petitions.progress import life_of, step_of
 from office.petitions.rules import UNCOUNTED, deadline_code
+from office.petitions.sending.tables import transfers
 from office.petitions.tables import answers, petitions
 
 if TYPE_CHECKING:
@@ -56,10 +57,13 @@ def one(request: PageRequest) -> Response:
         values: dict[str, object] = {
             "answers": connection.execute(given.order_by(answers.c.id.desc())).all(),
             "counted": _counted(connection, request.user.language, fate),
+            "dues": [],
             "letter": connection.execute(select(outgoing).filter_by(id=fate["transfer"])).first(),
             "story": format_history(connection, request, petitions, row["id"], COLUMNS.values()),
             "done": get_action_summary(connection, request, petitions),
         }
+        if fate["due"]:
+            values["dues"] = [Deadlines(connection).due("petition_publication", fate["due"])]
         decides = row["state"] not in UNCOUNTED and may(actor_of(request), KEEP, row)
         values["similar"] = decides and suggest_for(connection, request.site.auth.settings, row)
     values |= {"life": life_of(fate), "late": late_by(fate, localtime(request.now).date())}
@@ -83,12 +87,14 @@ def _counted(connection: Connection, language: str, row: RowMapping) -> str:
     """Say how the deadline came about, but name no rule that gives another day."""
     if not row["due"]:
         return ""
-    if row["sent_on"]:
-        due = Deadlines(connection).due(deadline_code(row["level"]), row["sent_on"])
+    received = connection.scalar(select(transfers.c.delivered_on).filter_by(id=row["transfer"]))
+    if start := received or row["sent_on"]:
+        due = Deadlines(connection).due(deadline_code(row["level"]), start)
         if due.day == row["due"]:
             said = {
-                "start": format_value(row["sent_on"]),
+                "start": format_value(start),
                 "count": describe_deadline(language, due),
             }
-            return text(language, "petitions.due_counted", **said, basis=due.rule.basis)
+            key = "petitions.due_from_receipt" if received else "petitions.due_counted"
+            return text(language, key, **said, basis=due.rule.basis)
     return text(language, "petitions.due_of_letter" if row["transfer"] else "petitions.due_of_file")

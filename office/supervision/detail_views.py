@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select
 
+from office.deadlines.calculator import Deadlines
 from office.kit.files.attachments import Attachments
 from office.kit.rendering import render
 from office.kit.rights import actor_of
@@ -25,6 +26,7 @@ from office.supervision.permissions import (
 from office.supervision.progress import StatusText
 from office.supervision.rules import conclusion_subject, outline_subject
 from office.supervision.tables import supervisions
+from office.supervision.time_limits import replies_due
 from office.supervision.visits.overview import overview
 from office.tasks.escalation.tables import steps
 from office.tasks.links import list_link
@@ -48,10 +50,11 @@ def page(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         row, actor = get_supervision(connection, request), actor_of(request)
         id = row["id"]
+        status = store.load_status(connection, request.today, id)
         values = {
-            "told": StatusText(
-                request.user.language, store.load_status(connection, request.today, id)
-            ),
+            "told": StatusText(request.user.language, status),
+            "short_notice": store.short_notice(connection, status, request.user.language),
+            "dues": [] if row["closed_on"] else replies_due(Deadlines(connection), status.issued),
             "dossier": dossier_of(connection, row, request.today),
             "resolution": row["resolution"]
             and store.resolutions_by_key(connection).get(row["resolution"]),

@@ -182,6 +182,10 @@ def _approved(connection: Connection, request: PageRequest) -> tuple[PaperContex
     official = paper_context.dossier.official(paper_context.kind, request.site.council())
     if fingerprint_of(official) != request.form.get("seen"):
         raise UserError("supervision.changed_since")
+    if paper_context.kind is Kind.NOTICE:
+        status = store.load_status(connection, request.today, paper_context.dossier.row["id"])
+        if error := store.short_notice(connection, status, request.user.language):
+            raise error
     if not (signer := _signers(request, paper_context.dossier).get(request.form.get("signer", ""))):
         raise UserError("report.no_signer")
     return paper_context, replace(

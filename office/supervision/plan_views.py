@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.catalogue import text
+from office.deadlines.calculator import Deadlines
 from office.kit.acts import run_idempotent, submission_key
 from office.kit.council.workspace import (
     for_delegation,
@@ -25,8 +26,11 @@ from office.supervision.forms import DAYS, SupervisionForm, names_in
 from office.supervision.permissions import KEEP, PATH, get_supervision, managed_by
 from office.supervision.rules import COUNCIL, STANDING_COMMITTEE, Kind
 from office.supervision.tables import bodies, supervisions
+from office.supervision.time_limits import too_little_time
 
 if TYPE_CHECKING:
+    from datetime import date
+
     from sqlalchemy import Connection, RowMapping
     from starlette.responses import Response
 
@@ -42,6 +46,8 @@ def edit(request: PageRequest) -> Response:
         nonlocal form
         row, form = _form(tx.connection, request)
         if not form.accepted() or (row and _contradicts_notice(tx.connection, row["id"], form)):
+            return None
+        if _leaves_too_little_time(tx.connection, form, request.today):
             return None
         return _save(tx, request, row, form.data)
 
@@ -107,6 +113,18 @@ def _contradicts_notice(connection: Connection, id: int, form: SupervisionForm) 
         if (field := form.fields[name]).data != field.object_data:
             field.errors = [text(form.language, reason)]
     return bool(form.errors)
+
+
+def _leaves_too_little_time(connection: Connection, form: SupervisionForm, today: date) -> bool:
+    """Count from the earliest possible notice. Submitting the real one checks again."""
+    typed, field = form.data, form.fields["answers_due"]
+    if field.data == field.object_data:
+        return False
+    row = typed | _overseer(connection, typed["by"])
+    earliest = typed["formed_on"] or min(today, typed["first_day"])
+    if error := too_little_time(Deadlines(connection), row, earliest, form.language):
+        field.errors = [text(form.language, error.reason, **error.values)]
+    return error is not None
 
 
 def _save(tx: Change, request: PageRequest, row: RowMapping | None, typed: dict[str, Any]) -> str:

@@ -82,6 +82,8 @@ class StatusText:
             return Next(self.say("do_delegation"), f"{self.path}/delegation")
         if sent := status.at_signer:
             return Next(self.say("do_see_paper"), f"{self.path}/papers/{sent}", waiting=True)
+        if status.step is Step.NOTICE and status.lacks_plan:
+            kind = Kind.PLAN
         early = status.step in (Step.OUTLINE, Step.VISITS) and not status.days_late
         return Next(self.say(f"do_{kind}"), f"{self.path}/papers/{kind}", waiting=early)
 

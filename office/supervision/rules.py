@@ -90,6 +90,10 @@ class SupervisionStatus(Struct, frozen=True, kw_only=True):
         return next((kind for kind in reversed(ahead) if kind in self.signing), None)
 
     @property
+    def lacks_plan(self) -> bool:
+        return bool(self.people and self.owed) and Kind.PLAN not in {*self.issued, *self.signing}
+
+    @property
     def days_late(self) -> int:
         return max(0, (self.today - self.owed[1]).days) if self.owed else 0
 

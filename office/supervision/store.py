@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import Text, cast, exists, func, select
 
 from hub.meeting.base import UserError
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import Deadlines, entered_before_upgrade
 from office.kit.derived_columns import empty_text_values
 from office.outgoing.operations import UNISSUED
 from office.outgoing.tables import outgoing
@@ -22,6 +22,7 @@ from office.supervision.rules import (
     outline_subject,
 )
 from office.supervision.tables import bodies, members, papers, supervisions
+from office.supervision.time_limits import announced_on, notice_due, too_little_time
 from office.supervision.visits.tally import visits_made
 from office.tasks.giving.sheet import State
 from office.tasks.giving.tables import drafts
@@ -71,8 +72,8 @@ def load_statuses(
     for name, by_id in _figures(connection, list(rows), today).items():
         for id, value in by_id.items():
             known[id][name] = value
-    deadlines = Deadlines(connection)
-    by = {id: deadlines.before("supervision_notice", rows[id]["first_day"]).day for id in rows}
+    deadlines, older = Deadlines(connection), entered_before_upgrade(connection, supervisions)
+    by = {id: notice_due(deadlines, rows[id], predates_upgrade=id in older).day for id in rows}
     return [
         SupervisionStatus(row=rows[id], today=today, notice_by=by[id], **known[id]) for id in rows
     ]
@@ -80,6 +81,14 @@ def load_statuses(
 
 def load_status(connection: Connection, today: date, id: int) -> SupervisionStatus:
     return load_statuses(connection, today, supervisions.c.id == id)[0]
+
+
+def short_notice(
+    connection: Connection, status: SupervisionStatus, language: str
+) -> UserError | None:
+    """Say if the notice, as issued or if issued today, leaves the bodies too little time."""
+    announced = announced_on(status.row, status.issued, status.today)
+    return too_little_time(Deadlines(connection), status.row, announced, language)
 
 
 def _figures(connection: Connection, ids: list[int], today: date) -> dict[str, Mapping[int, Any]]:

@@ -5,10 +5,12 @@ from enum import StrEnum, auto
 
 from msgspec import Struct
 
+from hub.meeting.rules.time_limits import usual_days
+
 TRACK = "question"
 OWN_PATH = "/my/questions"
 LONGEST = 1500  # letters: a question is to be read aloud
-WRITING_DAYS = 20  # as for a delegate's question
+WRITING_DAYS = usual_days("voter_question")
 
 
 class State(StrEnum):

@@ -71,6 +71,7 @@ class LimitShape(Shape, frozen=True):
     citation: str
     effective_from: str | None = None
     cited: str | None = None  # as in RuleShape
+    article: str | None = None
     base: Base | None = None
     needed_with_unissued: int | None = None
 

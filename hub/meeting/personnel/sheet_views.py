@@ -12,7 +12,7 @@ from hub.meeting.personnel.sheet_counts import Difference, differences
 from hub.meeting.personnel.sheet_results import as_told, base_of, limit_base, outcomes
 from hub.meeting.personnel.sheets import LETTERS, MARKS, InvalidScope, LineTally
 from hub.meeting.rules.citations import citation_pattern
-from hub.meeting.rules.thresholds import needed, percent
+from hub.meeting.rules.thresholds import article_of, needed, percent
 from hub.meeting.votes.votes import frozen_of, sheet_of
 
 if TYPE_CHECKING:
@@ -103,6 +103,7 @@ def _limit(vote: Vote, rule: Rule) -> shapes.LimitShape:
         else None,
         citation=rule.citation,
         cited=citation_pattern(rule.citation),
+        article=article_of(rule) or None,
         effective_from=rule.effective_from or None,
     )
 

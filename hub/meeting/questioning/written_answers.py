@@ -100,6 +100,40 @@ class AnswerDeferred(Event, frozen=True, kw_only=True):
         return tuple(dict.fromkeys((*asker_and_asked(meeting, self.question), *waiting)))
 
 
+class DeliverQuestion(Command, frozen=True):
+    """Note or correct the day the respondent got the Office's letter, which starts the limit."""
+
+    allowed: ClassVar = frozenset({Role.SECRETARY, Role.CLERK})
+    question: str
+    day: str
+
+    def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
+        question = known_question(meeting, self.question)
+        answer, day = owed(question), read_day(self.day).isoformat()
+        first = question.day or day_of(meeting.hours.of(question.asked_at)).isoformat()
+        last = answer.received or day_of(meeting.hours.of(context.now)).isoformat()
+        if not first <= day <= last:
+            raise UserError("delivery_day_out_of_range")
+        due = due_after(read_day(day), answer.days, meeting.settings)
+        return [QuestionDelivered(question=question.id, day=day, due=due.isoformat())]
+
+
+class QuestionDelivered(Event, frozen=True, kw_only=True):
+    """The respondent got the Office's letter, and the answer's deadline runs from that day."""
+
+    question: str
+    day: str
+    due: str
+
+    def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
+        question = meeting.questioning.questions[self.question]
+        answer = replace(owed(question), delivered=self.day, due=self.due)
+        return with_question(meeting, replace(question, answer=answer))
+
+    def touches(self, meeting: Meeting) -> tuple[str, ...]:
+        return asker_and_asked(meeting, self.question)
+
+
 class ReceiveAnswer(Command, frozen=True):
     """Note the day an answer came in writing, and its document; also when the session is over."""
 
@@ -145,5 +179,5 @@ class AnswerReceived(Event, frozen=True, kw_only=True):
         return asker_and_asked(meeting, self.question)
 
 
-COMMANDS = (DeferAnswer, ReceiveAnswer)
-EVENTS = (AnswerDeferred, AnswerReceived)
+COMMANDS = (DeferAnswer, DeliverQuestion, ReceiveAnswer)
+EVENTS = (AnswerDeferred, QuestionDelivered, AnswerReceived)

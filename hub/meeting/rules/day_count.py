@@ -4,12 +4,10 @@ from __future__ import annotations
 
 import re
 from datetime import date, datetime, timedelta, timezone
-from typing import TYPE_CHECKING
 
 from hub.meeting.base import SECOND, UserError
-
-if TYPE_CHECKING:
-    from hub.meeting.rules.settings import Settings
+from hub.meeting.rules.settings import USUAL_DAYS_OFF, Settings
+from hub.meeting.rules.time_limits import is_new_holiday
 
 HALL_ZONE = timezone(timedelta(hours=7))  # Viet Nam has one time, all year
 _WEEKEND = (5, 6)
@@ -41,6 +39,9 @@ def _day(text: str) -> date | None:
 
 def is_day_off(day: date, days_off: str) -> bool:
     """Say whether nobody works that day: a weekend, or a day the council's calendar names."""
+    # Stored sessions hold the default list, so a later holiday cannot be written into it.
+    if days_off == USUAL_DAYS_OFF and is_new_holiday(day):
+        return True
     named = days_off.split()
     return day.weekday() in _WEEKEND or f"{day:%m-%d}" in named or day.isoformat() in named
 

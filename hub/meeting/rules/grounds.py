@@ -8,11 +8,13 @@ there is to say by themselves: nothing but the state of the thing asked for stan
 
 from __future__ import annotations
 
-_LOCAL_GOVERNMENT_2025 = "2025-06-16"
-_MODEL_REGULATIONS_2025 = "2025-09-26"
-_SUPERVISION_2026 = "2026-03-01"
+from hub.meeting.rules import laws
+
+_LOCAL_GOVERNMENT_2025 = laws.LOCAL_GOVERNMENT.since
+_MODEL_REGULATIONS_2025 = laws.PROVINCE_MODEL.since
+_SUPERVISION_2026 = laws.SUPERVISION.since
 _CIVIL_CODE_2017 = "2017-01-01"
-_RATINGS_2023 = "2023-07-01"
+_RATINGS_2023 = laws.CONFIDENCE.since
 _OWN = ""  # laid down by the council alone, whenever it did
 
 # ground: since when
@@ -74,7 +76,7 @@ SETTINGS_SINCE: dict[str, str] = {
     ),
     "point_of_order_speech": _MODEL_REGULATIONS_2025,
     **dict.fromkeys(("sheet_invalid_scope", "sheet_percent_base"), _RATINGS_2023),
-    **dict.fromkeys(("election_tie", "election_none_chosen"), _LOCAL_GOVERNMENT_2025),
+    "election_none_chosen": _LOCAL_GOVERNMENT_2025,
     **dict.fromkeys(
         ("question_speech", "answer_speech", "questioning_debate", "round_least"),
         _SUPERVISION_2026,
@@ -165,7 +167,8 @@ _BEHIND: dict[str, str] = {
     "round_most": """
         round_size person_twice_in_round round_of_one_answerer asked_in_round
         question_not_registered""",
-    "written_answer_days": "answer_day_out_of_range no_answer_in_writing_due",
+    "written_answer_days": """
+        answer_day_out_of_range delivery_day_out_of_range no_answer_in_writing_due""",
     "questioning_decided": """
         no_group_on_item issue_group_not_on_item not_respondent decision_needed vote_not_carried
         item_not_questioning respondent_needed""",

@@ -2,6 +2,10 @@
 
 from msgspec import Struct
 
+from hub.meeting.rules.time_limits import usual_days
+
+USUAL_DAYS_OFF = "01-01 04-30 05-01 09-02"
+
 
 class Settings(Struct, frozen=True, kw_only=True):
     """The council's own settings of a session; times in seconds unless the name says otherwise."""
@@ -16,9 +20,9 @@ class Settings(Struct, frozen=True, kw_only=True):
     questioning_debate: int = 2 * 60
     round_least: int = 3
     round_most: int = 5
-    written_answer_days: int = 20
+    written_answer_days: int = usual_days("written_answer")
     due_on_working_day: bool = True
-    days_off: str = "01-01 04-30 05-01 09-02"  # MM-DD each year, YYYY-MM-DD once
+    days_off: str = USUAL_DAYS_OFF  # MM-DD each year, YYYY-MM-DD once
     speak_only_present: bool = False  # speaking needs no confirmed attendance, voting does
     remote_lobby: bool = True  # who joins from afar waits until the secretary lets them in
     record_sittings: bool = True

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from hub.meeting.base import UserError
 from hub.meeting.kinds import Base
+from hub.meeting.rules import laws
 from hub.meeting.state.vote_state import Rule
 
 if TYPE_CHECKING:
@@ -15,51 +16,69 @@ if TYPE_CHECKING:
 
     from hub.meeting.state.meeting import Meeting
 
-_LAW_2015 = ("77/2015/QH13", "2016-01-01")
-_LAW_2025 = ("72/2025/QH15", "2025-06-16")
-_LAW_OF_MARCH_2025 = ("65/2025/QH15", "2025-03-01")
-_RATINGS_2023 = ("96/2023/QH15", "2023-07-01")
+# A council's own version has no entry. Journals store a rule without its article.
+_ARTICLES: dict[Rule, str] = {}
 
 
-def _law(name: str, share: str, law: tuple[str, str], *, base: Base = Base.TOTAL) -> Rule:
+def _law(
+    name: str, share: str, law: laws.Law, article: str = "", *, base: Base = Base.TOTAL
+) -> Rule:
     """Return a rule of the law, its sum written as the law reads: `>1/2`, `>=2/3`."""
     at_least = share.startswith(">=")
     numerator, denominator = share.lstrip(">=").split("/")
-    return Rule(
+    rule = Rule(
         id=name,
         numerator=int(numerator),
         denominator=int(denominator),
         at_least=at_least,
         base=base,
-        citation=law[0],
-        effective_from=law[1],
+        citation=law.number,
+        effective_from=law.since,
     )
+    _ARTICLES[rule] = article
+    return rule
 
 
-MAJORITY_OF_TOTAL = _law("majority_of_total", ">1/2", _LAW_2025)
-TWO_THIRDS_OF_TOTAL = _law("two_thirds_of_total", ">=2/3", _LAW_2025)
-ONE_THIRD_OF_TOTAL = _law("one_third_of_total", ">=1/3", _LAW_2025)
+def article_of(rule: Rule) -> str:
+    """Return the article of one of the law's rules, such as `35(2)`, or else an empty text."""
+    return _ARTICLES.get(rule, "")
+
+
+MAJORITY_OF_TOTAL = _law("majority_of_total", ">1/2", laws.LOCAL_GOVERNMENT, "35(2)")
+TWO_THIRDS_OF_TOTAL = _law("two_thirds_of_total", ">=2/3", laws.LOCAL_GOVERNMENT, "35(2)")
+ONE_THIRD_OF_TOTAL = _law("one_third_of_total", ">=1/3", laws.LOCAL_GOVERNMENT, "34")
 MORE_THAN_TWO_THIRDS_OF_REMAINING = _law(
-    "more_than_two_thirds_of_remaining", ">2/3", _LAW_2025, base=Base.REMAINING
+    "more_than_two_thirds_of_remaining",
+    ">2/3",
+    laws.LOCAL_GOVERNMENT,
+    "49(2)(b)",
+    base=Base.REMAINING,
 )
 RULES = (
     MAJORITY_OF_TOTAL,
     TWO_THIRDS_OF_TOTAL,
     MORE_THAN_TWO_THIRDS_OF_REMAINING,
     ONE_THIRD_OF_TOTAL,
-    _law("more_than_two_thirds_of_remaining", ">2/3", _LAW_OF_MARCH_2025, base=Base.REMAINING),
-    _law("majority_of_total", ">1/2", _LAW_2015),
-    _law("two_thirds_of_total", ">=2/3", _LAW_2015),
-    _law("one_third_of_total", ">=1/3", _LAW_2015),
+    _law(
+        "more_than_two_thirds_of_remaining",
+        ">2/3",
+        laws.LOCAL_GOVERNMENT_MARCH_2025,
+        base=Base.REMAINING,
+    ),
+    _law("majority_of_total", ">1/2", laws.LOCAL_GOVERNMENT_2015),
+    _law("two_thirds_of_total", ">=2/3", laws.LOCAL_GOVERNMENT_2015),
+    _law("one_third_of_total", ">=1/3", laws.LOCAL_GOVERNMENT_2015),
 )
 # What follows from a confidence rating (Art. 12) or a confidence vote (Art. 17), of the ballots
 # returned (Art. 19(3)). No vote is opened under these.
-RATING_MAY_RESIGN = _law("rating_may_resign", ">1/2", _RATINGS_2023, base=Base.RETURNED)
-RATING_DISMISSAL = _law("rating_dismissal", ">=2/3", _RATINGS_2023, base=Base.RETURNED)
+RATING_MAY_RESIGN = _law("rating_may_resign", ">1/2", laws.CONFIDENCE, "12(2)", base=Base.RETURNED)
+RATING_DISMISSAL = _law("rating_dismissal", ">=2/3", laws.CONFIDENCE, "12(3)", base=Base.RETURNED)
 CONFIDENCE_VOTE_DISMISSAL = _law(
-    "confidence_vote_dismissal", ">1/2", _RATINGS_2023, base=Base.RETURNED
+    "confidence_vote_dismissal", ">1/2", laws.CONFIDENCE, "17", base=Base.RETURNED
 )
 CONSEQUENCES = (RATING_MAY_RESIGN, RATING_DISMISSAL, CONFIDENCE_VOTE_DISMISSAL)
+# The council's own choice: neither the law nor the model regulations give a session a quorum.
+QUORUM = Rule(id="quorum", numerator=2, denominator=3, at_least=True)
 # Stored sessions may hold a version of the last, which the law no longer has.
 OF_CONSEQUENCES = frozenset((*(rule.id for rule in CONSEQUENCES), "confidence_vote_may_resign"))
 

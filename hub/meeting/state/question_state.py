@@ -81,7 +81,10 @@ class IssueGroup(Struct, frozen=True, kw_only=True):
 
 
 class WrittenAnswer(Struct, frozen=True, kw_only=True):
-    """An answer owed in writing: counted from `questioned` by `days`, until `due` (ISO dates)."""
+    """An answer owed in writing: `days` from `delivered`, until `due` (ISO dates).
+
+    Until the Office's letter is noted as delivered, the days count from `questioned`.
+    """
 
     why: InWriting
     questioned: str
@@ -90,6 +93,7 @@ class WrittenAnswer(Struct, frozen=True, kw_only=True):
     noted_at: int
     received: str = ""
     document: str = ""
+    delivered: str = ""
 
 
 class Question(Struct, frozen=True, kw_only=True):

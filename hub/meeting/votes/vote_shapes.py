@@ -53,6 +53,7 @@ class RuleShape(Shape, frozen=True):
     name: str | None = None
     effective_from: str | None = None
     cited: str | None = None
+    article: str | None = None
 
 
 class ResultShape(Shape, frozen=True):

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from hub.meeting.kinds import Form, Visibility, VoteStage
 from hub.meeting.personnel.sheet_views import entries_shape, rounds, sheet_result, sheet_shape
 from hub.meeting.rules.citations import citation_pattern
-from hub.meeting.rules.thresholds import percent, rules_of
+from hub.meeting.rules.thresholds import article_of, percent, rules_of
 from hub.meeting.sitting.closed import sits_in_private
 from hub.meeting.sitting.roll import delegates_shut_out
 from hub.meeting.verifiable.readiness import is_allowed
@@ -274,6 +274,7 @@ def _rule(rule: Rule) -> vote_shapes.RuleShape:
         id=rule.id,
         citation=rule.citation,
         cited=citation_pattern(rule.citation),
+        article=article_of(rule) or None,
         base=rule.base,
         name=rule.name or None,
         effective_from=rule.effective_from or None,

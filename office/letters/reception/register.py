@@ -16,7 +16,7 @@ from office.kit.tables.cells import format_value
 from office.letters.identity import Identities
 from office.letters.reception.tables import entries
 from office.letters.reception.visit_forms import KINDS
-from office.letters.rules import Act, State
+from office.letters.rules import Act, State, is_suspended
 from office.letters.tables import letters
 from office.registers.books import Book
 
@@ -128,6 +128,8 @@ def _status_badge(line: Line, language: str, today: date) -> tuple[str, str]:
         return "done", t("reception.result_guided")
     if line["standing"] == "late":
         return "late", t("reception.late_by", count=(today - line["due"]).days)
+    if is_suspended(line):
+        return "wait", t("letters.act_suspend")
     if line["standing"] == "waiting":
         return "wait", t("reception.answer_by", day=format_value(line["due"]))
     if line["state"] == State.CLOSED and line["outcome"] in (Act.GUIDE, Act.RETURN, Act.FILE):

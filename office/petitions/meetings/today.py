@@ -7,6 +7,8 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
+from office.deadlines.calculator import Deadlines
+from office.kit.council.workspace import for_delegation
 from office.kit.rights import actor_of, may
 from office.kit.today import Todo
 from office.members.views import DELEGATES
@@ -51,9 +53,11 @@ def _for_office(connection: Connection, request: PageRequest) -> Iterator[Todo]:
     for row in rows:
         if row.day == day:
             yield _at(request, row, f"{TYPING}/{row.id}", "meetings.open_typing")
-    if untyped := sum(entry.day < day for entry in rows):
-        title = t("meetings.todo_untyped", count=untyped)
-        yield Todo(title=title, path=f"{PATH}?view=untyped", act=action, due=day + AHEAD)
+    if untyped := [entry.day for entry in rows if entry.day < day]:
+        title = t("meetings.todo_untyped", count=len(untyped))
+        summary = Deadlines(connection).due("petition_summary", min(untyped))
+        due = day + AHEAD if for_delegation() else summary.day
+        yield Todo(title=title, path=f"{PATH}?view=untyped", act=action, due=due)
     for row in rows:
         if row.day > day and row.state == Stage.DECLINED:
             title = f"{t('meetings.look_declined')}: {row.place}"

@@ -5,7 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from hub.meeting.base import UserError
+from office.deadlines.calculator import Deadlines
 from office.kit.acts import get_action_summary, run_idempotent, submission_key
+from office.kit.council.workspace import for_delegation
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.petitions.meetings import host_views, invitation_views, lines, papers, store
@@ -68,6 +70,8 @@ def one(request: PageRequest) -> Response:
             "paper": papers.registered(connection, row.id),
             "keeps": may(actor_of(request), KEEP, row),
         }
+        owed = row.state not in (Stage.CANCELLED, Stage.DECLINED) and not for_delegation()
+        values["dues"] = [Deadlines(connection).due("petition_summary", row.day)] if owed else []
     today = request.today
     return render(request, "meetings/one.html", row=row, today=today, **values, **helpers(request))
 

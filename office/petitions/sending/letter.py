@@ -13,12 +13,13 @@ from office.kit.acts import run_idempotent
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.rendering import render
+from office.kit.tables.cells import as_date
 from office.outgoing import operations as papers
 from office.petitions.answering import mail
 from office.petitions.answering.links import LINKS
 from office.petitions.answering.notifications import locked_out, mailed_links, people_of
 from office.petitions.answering.tables import declined
-from office.petitions.sending import batches
+from office.petitions.sending import batches, operations
 from office.petitions.sending.batches import PATH, Kind
 from office.petitions.tables import petitions
 
@@ -97,9 +98,22 @@ def act(request: PageRequest) -> Response:
     try:
         if request.form.get("act") == "withdraw":
             return _withdraw(request)
+        if request.form.get("act") == "deliver":
+            return _note_delivery(request)
         return LINK_PANEL.handle(request, page)
     except UserError as error:
         return page(request, refusal=error)
+
+
+def _note_delivery(request: PageRequest) -> Response:
+    day = as_date(request.form.get("day", ""))[0]
+
+    def work(tx: Change) -> str:
+        letter = _get_letter(tx.connection, request)
+        operations.note_delivery(tx, letter, day, request.today)
+        return f"{PATH}/{letter.id}"
+
+    return request.redirect(str(run_idempotent(request, work)))
 
 
 def _withdraw(request: PageRequest) -> Response:

@@ -31,6 +31,7 @@ from office.petitions.tables import petitions
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
+    from datetime import date
 
     from sqlalchemy import Row, RowMapping
 
@@ -123,6 +124,18 @@ def _send(tx: Change, letter: Row[Any], rows: Sequence[RowMapping]) -> None:
     is_addressed = tx.connection.scalar(select(exists().where(LINKS.subject == letter.id)))
     if address and not is_addressed and not people_of(tx.connection, letter.unit, tx.now):
         LINKS.grant(tx, letter.id, letter.body, address)
+
+
+def note_delivery(tx: Change, letter: Row[Any], day: date | None, today: date) -> None:
+    """Count the deadlines from the body's receipt. Noting it again corrects the day."""
+    if letter.kind != Kind.TRANSFER or letter.state != "issued":
+        raise UserError("outgoing.moved_on")
+    if day is None or not letter.day <= day <= today:
+        raise UserError("sending.delivery_wrong")
+    tx.update(transfers, letter.id, delivered_on=day)
+    deadlines = Deadlines(tx.connection)
+    for row in tx.connection.execute(select(petitions).filter_by(transfer=letter.id)).all():
+        store.amend(tx, row.id, due=deadlines.due(deadline_code(row.level), day).day)
 
 
 def annulled(tx: Change, paper: Row[Any]) -> None:

@@ -1,6 +1,6 @@
 """Which petitions a letter names, and how the office words its letters."""
 
-from sqlalchemy import Boolean, Column, ForeignKey, Integer, Table, Text
+from sqlalchemy import Boolean, Column, Date, ForeignKey, Integer, Table, Text
 
 from db.tables import office
 from office.kit.rights.tables import unit
@@ -16,6 +16,7 @@ transfers = Table(
     Column("unit", ForeignKey(unit.c.id)),
     Column("central", Boolean, nullable=False),
     Column("addressee", Text, nullable=False),  # the delegation, for a central body
+    Column("delivered_on", Date),  # none: it counts as received on the day of its issue
 )
 
 lines = Table(

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from sqlalchemy import Row, select
 
 from hub.catalogue import text
+from hub.meeting.rules.time_limits import usual_days
 from office.outgoing.operations import STANDING, State
 from office.outgoing.tables import outgoing
 from office.record.account import Account, Part
@@ -21,7 +22,7 @@ from office.record.transcripts.queries import speech_texts
 if TYPE_CHECKING:
     from sqlalchemy import Connection
 
-USUAL_DAYS = 10
+USUAL_DAYS = usual_days("minutes")
 
 
 class Customs(Struct, frozen=True):

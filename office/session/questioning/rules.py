@@ -9,7 +9,7 @@ from hub.meeting.questioning.office_holders import ListOfficeHolder, UnlistOffic
 from hub.meeting.questioning.promises import RewordPromise, WithdrawPromise
 from hub.meeting.questioning.question_groups import AdoptGroups, DropGroup, ProposeGroup
 from hub.meeting.questioning.questions import EnterQuestion, SortQuestion
-from hub.meeting.questioning.written_answers import DeferAnswer, ReceiveAnswer
+from hub.meeting.questioning.written_answers import DeferAnswer, DeliverQuestion, ReceiveAnswer
 from hub.meeting.state.question_state import InWriting
 from office.kit.formats import to_iso_date
 
@@ -67,6 +67,10 @@ def _defer(form: Form, ticked: Ticked) -> Command:
     return DeferAnswer(question=form.get("question", ""), why=reason)
 
 
+def _deliver(form: Form, ticked: Ticked) -> Command:
+    return DeliverQuestion(question=form.get("question", ""), day=to_iso_date(form.get("day", "")))
+
+
 def _receive(form: Form, ticked: Ticked) -> Command:
     document = form.get("document", "")
     return ReceiveAnswer(
@@ -92,6 +96,7 @@ ACTS: dict[str, Callable[[Form, Ticked], Command]] = {
     "question": _question,
     "sort": _sort,
     "defer": _defer,
+    "deliver": _deliver,
     "receive": _receive,
     "reword": _reword,
     "withdraw": _withdraw,

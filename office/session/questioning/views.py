@@ -5,6 +5,8 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
+from sqlalchemy.exc import SQLAlchemyError
+
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
 from hub.meeting.base import UserError
@@ -12,11 +14,12 @@ from hub.meeting.kinds import ItemKind, ItemStage
 from hub.meeting.questioning.question_groups import AdoptGroups
 from hub.meeting.questioning.question_report import report
 from hub.meeting.questioning.written_answers import SETTLED, ReceiveAnswer
-from hub.meeting.rules.day_count import day_of
+from hub.meeting.rules.day_count import day_of, read_day
 from hub.meeting.sitting.names import sort_key
 from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.state.question_state import GroupStage, InWriting, QuestionStage
 from hub.meeting.votes.effective_results import results_of
+from office.deadlines.calculator import Deadlines
 from office.kit.hooks import PromiseResults, Slot
 from office.kit.registry import active_slices, load_sections
 from office.kit.rendering import render
@@ -117,6 +120,7 @@ def _front(
         form=request.form,
         report=report(meeting, day_of(print_request.now)),
         sections=load_sections(request, Slot.PROMISES, f"promise:{context.number}"),
+        contest_by=_contest_days(request, meeting),
         figures=FIGURES,
         results=_promise_results(request, context),
         people=[(person.id, person.name) for person in people],
@@ -128,6 +132,23 @@ def _front(
         **_choices(meeting),
         **_rights(context),
     )
+
+
+def _contest_days(request: PageRequest, meeting: Meeting) -> dict[str, str]:
+    """Return by question the last day to contest its answer. The page must open without them."""
+    received = {
+        question.id: read_day(question.answer.received)
+        for question in meeting.questioning.questions.values()
+        if question.answer and question.answer.received
+    }
+    if not received:
+        return {}
+    try:
+        with request.site.office.connect() as connection:
+            deadlines = Deadlines(connection)
+    except SQLAlchemyError:
+        return {}
+    return {id: str(deadlines.due("answer_contest", day).day) for id, day in received.items()}
 
 
 def _choices(meeting: Meeting) -> dict[str, object]:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import re
-from contextlib import suppress
 from datetime import date, timedelta
 from typing import TYPE_CHECKING, Any
 
@@ -16,11 +14,11 @@ from office.documents.dossiers.paths import READ
 from office.documents.rules import Kind, State
 from office.documents.tables import documents, versions
 from office.outgoing.tables import deliveries, signers
+from office.record.life.publication import adopted_on
 from office.record.life.rules import Stage
 from office.record.life.tables import stages
 from office.record.resolutions.store import rows_where
 from office.record.resolutions.tables import resolutions
-from office.record.resolutions.text.pieces import ENACTED
 from office.tasks.store import COUNTED
 from office.tasks.tables import tasks
 
@@ -41,7 +39,6 @@ OF_KIND = {
     Kind.VERIFICATION: Stage.VERIFIED,
     Kind.RESPONSE: Stage.REVISED,
 }
-_PASSED = re.compile(ENACTED.pattern + r"\D*?(\d\d?) tháng (\d\d?) năm (\d{4})")
 
 
 class Mark(Struct, frozen=True):
@@ -88,11 +85,8 @@ def _dossier(connection: Connection, row: Row[Any], reader: Reader) -> Marks:
 
 
 def _enacted(row: Row[Any], *, issued: bool) -> Marks:
-    """The enacting clause has the day of the vote, so no journal needs to be read."""
-    for block in (row.locked or {}).get("blocks", ()):
-        if match := _PASSED.search(block.get("text", "")):
-            with suppress(ValueError):  # a hand may have changed the clause
-                yield Stage.PASSED, Mark(date(*map(int, reversed(match.groups()))))
+    if adopted := adopted_on(row.locked):
+        yield Stage.PASSED, Mark(adopted)
     if row.effective and issued:  # nothing is in force before its issue
         yield Stage.IN_FORCE, Mark(row.effective)
     if row.expires and issued:

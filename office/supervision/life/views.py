@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select
 
+from office.deadlines.calculator import Deadlines
 from office.documents.access import reader_of
 from office.kit.acts import get_action_summary
 from office.kit.formats import parse_id
@@ -15,6 +16,7 @@ from office.kit.rights import actor_of, may
 from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.tables.words import normalize_text
 from office.outgoing.operations import State
+from office.record.life.publication import publication_due
 from office.record.life.queries import KEEP, Life, life_of, lives_of
 from office.record.life.rules import LIFE, STAGES, Stage, enterable, entered_key, latest_stage
 from office.record.life.tables import entered, links, stages
@@ -111,10 +113,14 @@ def index(request: PageRequest) -> Response:
         marks = course_of(connection, life, reader_of(request))
         tallies = _tallies(connection, of_articles(life), today) if life.subject else []
         examining = load_statuses(connection, today, supervisions.c.resolution == life.key)
+        publication = publication_due(connection, Deadlines(connection), life)
     days = {stage: mark.day for stage, mark in marks.items()}
     values = {"life": life, "effects": effects, "marks": marks, "now_at": latest_stage(days, today)}
     values |= {"open": open_stages(life, marks), "stages": STAGES, "today": today, "done": done}
     values |= {"may_keep": may(actor_of(request), KEEP, None), "sums": _summed(tallies)}
+    annulled = life.issued and life.issued.state == State.ANNULLED
+    owed = life.subject and not annulled and Stage.PUBLISHED not in marks
+    values["dues"] = [publication] if publication and owed else []
     values["supervisions"] = [StatusText(request.user.language, status) for status in examining]
     return render(request, "life/front.html", 200, list_link=list_link, **values)
 

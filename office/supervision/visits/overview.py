@@ -8,11 +8,12 @@ from typing import TYPE_CHECKING, Any
 from msgspec import Struct
 from sqlalchemy import Row, func, select
 
+from office.deadlines.calculator import Deadlines, entered_before_upgrade
 from office.kit.formats import format_weekday
 from office.supervision.visits import notifications, store
 from office.supervision.visits.devices import Holder, holders
 from office.supervision.visits.notes import NOTE, PHOTO
-from office.supervision.visits.rules import NOTICE_DAYS, Hold, look_of, sites_in
+from office.supervision.visits.rules import Hold, look_of, sites_in
 from office.supervision.visits.tables import entries, visits
 
 if TYPE_CHECKING:
@@ -29,6 +30,7 @@ class VisitView(Struct, frozen=True, kw_only=True):
     row: Row[Any]
     today: date
     when: str
+    host_due: date
     notes: int
     photos: int
     holders: dict[str, Holder]
@@ -49,11 +51,6 @@ class VisitView(Struct, frozen=True, kw_only=True):
     @property
     def ahead(self) -> bool:
         return bool(self.row.day >= self.today and self.row.closed_at is None)
-
-    @property
-    def host_due(self) -> date:
-        day: date = self.row.day
-        return day - timedelta(days=NOTICE_DAYS)
 
     def names(self, hold: str) -> list[str]:
         return [holder.name for holder in self.holders.values() if holder.hold == hold]
@@ -84,17 +81,27 @@ def overview(connection: Connection, request: PageRequest, supervision: int) -> 
     return Overview(supervision, build_visit_views(connection, request, rows), keeps)
 
 
+def _host_due(deadlines: Deadlines, day: date) -> date:
+    """Calendar days are not moved off a weekend, which would shift the dates already shown."""
+    due = deadlines.before("supervision_visit", day)
+    return due.day if due.rule.working else day - timedelta(days=due.rule.days)
+
+
 def build_visit_views(
     connection: Connection, request: PageRequest, rows: Sequence[Row[Any]]
 ) -> list[VisitView]:
     held, by = holders(connection, rows, request.today), (entries.c.visit, entries.c.kind)
     counted = select(*by, func.count()).where(entries.c.visit.in_(held), ~entries.c.removed)
     counts = {(id, kind): count for id, kind, count in connection.execute(counted.group_by(*by))}
+    deadlines, older = Deadlines(connection), entered_before_upgrade(connection, visits)
     return [
         VisitView(
             row=row,
             today=request.today,
             when=format_weekday(request.user.language, row.day, request.today.year),
+            host_due=_host_due(
+                deadlines.before_upgrade() if row.id in older else deadlines, row.day
+            ),
             notes=counts.get((row.id, NOTE), 0),
             photos=counts.get((row.id, PHOTO), 0),
             holders=held[row.id],

@@ -11,7 +11,6 @@ from office.kit.formats import parse_list
 if TYPE_CHECKING:
     from datetime import date
 
-NOTICE_DAYS = 7  # the host hears of a visit this long before it
 EARLIEST_DAYS = 30  # a device that dates a note earlier before the visit has a wrong clock
 
 

@@ -14,6 +14,7 @@ from office.documents.dossiers.paths import item_path, list_path
 from office.documents.rules import Kind, State
 from office.documents.tables import documents, paper_items, versions
 from office.kit.tables.cells import format_value
+from office.record.life.publication import publication_due
 from office.record.life.queries import lives_of
 from office.record.life.rules import Stage
 from office.record.life.tables import stages
@@ -85,10 +86,11 @@ class Papers:
         deadlines = Deadlines(self.connection)
         for life in lives_of(self.connection, Effects(self.connection)):
             issued, done = life.issued, days.get(life.key)
-            if issued and issued.day.year == period.year and (life.subject or done):
-                due = deadlines.due("resolution_publication", issued.day).day
+            if not (issued and issued.day.year == period.year and (life.subject or done)):
+                continue
+            if due := publication_due(self.connection, deadlines, life):
                 label = f"{life.notation} {life.title}"
-                yield Paper(issued.day, label, *self._judged("published", due, done), life.path)
+                yield Paper(issued.day, label, *self._judged("published", due.day, done), life.path)
 
     def _verified(self, period: Period) -> Iterator[Paper]:
         """A line has no title: a closed sitting may be withholding it."""
@@ -100,7 +102,7 @@ class Papers:
         deadlines = Deadlines(self.connection)
         for row in self.connection.execute(reports.having(condition).order_by(documents.c.id)):
             day = self.held[row.session].day
-            due = deadlines.before("verification_report", day).day
+            due = deadlines.as_on(day).before("verification_report", day).day
             judged = self._judged("verified", due, localtime(row.sent).date() if row.sent else None)
             label = " ".join((self.say("documents.kind_verification"), row.number, row.body))
             yield Paper(day, label.strip(), *judged, item_path(row.session, row.item))

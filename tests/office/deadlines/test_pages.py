@@ -26,7 +26,7 @@ def test_a_rule_follows_the_last_and_can_be_taken_back(backoffice):
     assert "20 ngày làm việc QĐ 7 30/11/2026 Đang áp dụng" in said
     assert "15 ngày QĐ 7 01/01/2027 Sắp áp dụng" in said
     assert "25 ngày QĐ 7 30/11/2026 Đã thay thế" in said
-    assert "Cần đối chiếu Có sẵn Áp dụng trước đây" in said
+    assert "khoản 1 Điều 50 20/02/2025 Áp dụng trước đây" in said
     clerk.follow(clerk.fill_in(UNDO))
     assert backoffice.rows(rules, "days") == [(25,), (20,)]
 

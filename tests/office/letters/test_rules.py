@@ -55,9 +55,12 @@ def test_the_usual_step_is_proposed(facts, act):
 def test_a_transferred_letter_closes_only_after_an_answer_was_evaluated():
     closing = {state for state, steps in STEPS.items() if State.CLOSED in steps.values()}
     assert closing == {State.RECEIVED, State.EVALUATED, State.TOLD}
-    assert after("monitoring", "held", Act.HAND_BACK) == State.MONITORING
+    assert (
+        after({"state": "monitoring", "originals": "held", "due": None}, Act.HAND_BACK)
+        == State.MONITORING
+    )
     with pytest.raises(UserError):
-        after("monitoring", "none", Act.HAND_BACK)
+        after({"state": "monitoring", "originals": "none", "due": None}, Act.HAND_BACK)
 
 
 def test_urging_gives_no_new_time_and_a_closed_letter_has_no_limit():

@@ -7,8 +7,12 @@ from html import unescape
 
 import pytest
 from openpyxl import load_workbook
+from sqlalchemy import select
 
 from nghitruong.demo.office.letters import add_demo_letters
+from office.centre.figures import classes_of
+from office.centre.rules import Klass, Work
+from office.centre.work_kinds import shape_of
 from office.letters.tables import letters, steps
 from office.outgoing.tables import outgoing
 from tests.office.kit.register.stock import on_sqlite
@@ -25,7 +29,7 @@ SIGNED = {"signer": "Hồ Viết Lực"}
 def test_a_complaint_is_transferred_monitored_answered_told_and_closed(backoffice):
     clerk = backoffice.clerk
     clerk.follow(receive(clerk, originals="held"))
-    assert "Hạn xử lý: 10 ngày, hết Thứ Năm 10/12/2026" in clerk.text()
+    assert "Hạn xử lý: 7 ngày làm việc, hết Thứ Tư 9/12/2026" in clerk.text()
     assert "Xử lý 1 đơn thư" in read(clerk, "/office")
     assert do(clerk, 1, "transfer", **SIGNED).status_code == 400
     assert "Chờ cấp số" in did(clerk, 1, "transfer", body="Sở Y tế", **SIGNED)
@@ -112,7 +116,7 @@ def test_what_cannot_be_registered_is_said_and_a_repeat_is_noticed(backoffice):
     clerk.follow(receive(clerk, name="KIEU THI XUYEN", people="5", representatives="Lê Văn Tám"))
     assert re.findall(r"edit\?earlier=([^\"]+)", clerk.page) == ["1%2F2026"]
     clerk.open(f"{PATH}/3/edit?earlier=1/2026")
-    clerk.follow(clerk.fill_in(f"{PATH}/3/edit", relation="duplicate", received="20/11/2026"))
+    clerk.follow(clerk.fill_in(f"{PATH}/3/edit", relation="duplicate", received="18/11/2026"))
     assert 'value="file" required checked' in clerk.page
     assert "Hết hạn hôm nay" in clerk.text()
     assert backoffice.rows(letters, "earlier", "crowd")[2] == (1, "yes")
@@ -141,3 +145,25 @@ def test_every_figure_opens_its_list_and_ordinary_writers_are_found(backoffice):
     assert "Lộc" not in str(rows)
     assert fill(clerk, f"{PATH}/writers/2/edit", name="Phan Đình Phước").status_code == 303
     assert "Phan Đình Phước" in read(clerk, f"{PATH}?q=phuoc")
+
+
+def test_a_suspension_stops_the_bodys_clock(backoffice):
+    receive(backoffice.clerk)
+    did(backoffice.clerk, 1, "transfer", body="Sở Y tế", **SIGNED)
+    clerk = clerk_on(backoffice, today := date(2027, 1, 4))
+
+    def in_centre():
+        shape = shape_of(Work.LETTERS, today)
+        query = select(shape.due, classes_of(shape, today)[Klass.OVERDUE]).select_from(shape.source)
+        with backoffice.office.connect() as connection:
+            return connection.execute(query).one()
+
+    did(clerk, 1, "suspend", day="10/12/2026")
+    assert "đơn quá hạn" not in read(clerk, "/office")
+    assert in_centre() == (date(2026, 12, 30), False)
+    assert do(clerk, 1, "resume", day="09/12/2026").status_code == 400
+    did(clerk, 1, "resume", day="22/12/2026")
+    assert backoffice.rows(letters, "due") == [(date(2027, 1, 11),)]
+    assert in_centre() == (date(2027, 1, 11), False)
+    clerk.fill_in(f"{PATH}/1/undo?undo")
+    assert backoffice.rows(letters, "due") == [(None,)]

@@ -68,7 +68,7 @@ def record(shop: Workshop, paper: str):
 @pytest.mark.slow
 def test_a_notice_goes_through_the_register_and_makes_the_bodies_report(shop):
     house, clerk = shop.house, shop.house.clerk
-    plan(shop)
+    plan(shop, formed_on=format_value(shop.today - 40 * DAY))
     assert house.rows(bodies, "body", "unit") == [shop.health, ("Hội Đông y", None)]
     assert "Chưa thành lập đoàn" in said(clerk, NOTICE)
     form_delegation(shop)

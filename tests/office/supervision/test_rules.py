@@ -73,7 +73,7 @@ def test_the_bar_is_full_only_as_far_as_something_has_happened():
 def test_notice_is_counted_back_to_a_working_day():
     deadlines = Deadlines(None)
     assert deadlines.before("supervision_notice", date(2026, 9, 9)).day == date(2026, 8, 28)
-    assert deadlines.before("supervision_notice", date(2026, 9, 10)).day == date(2026, 9, 3)
+    assert deadlines.before("supervision_notice", date(2026, 9, 13)).day == date(2026, 9, 3)
     found = last_day_before(date(2026, 9, 9), 5, working=True, works=deadlines.works)
     assert found == date(2026, 8, 28)
 

@@ -19,13 +19,14 @@ def test_holidays_weekends_and_the_days_of_the_office(shop):
 
     assert "(Mùng ba Tết Nguyên Đán). Ngày làm việc liền trước là 03/02/2027" in note(8)
     assert "(Thứ Bảy)" in note(20)
-    assert "sát Tết" in note(11)
-    assert note(16) == ""
+    assert "sát Tết" in day_off_note(shop.house.office, "vi", date(2050, 1, 20))
+    assert note(11) == note(16) == ""
     with shop.change() as tx:
         for day, works in ((16, False), (20, True)):
             tx.insert(days, **empty_text_values(days) | {"day": date(2027, 2, day), "works": works})
+        tx.insert(days, day=TET, works=False, note="")
     assert "theo lịch của cơ quan" in note(16)
-    assert note(20) == note(11) == ""
+    assert note(20) == day_off_note(shop.house.office, "vi", date(2050, 1, 20)) == ""
 
 
 @pytest.mark.slow

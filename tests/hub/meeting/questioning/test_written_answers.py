@@ -13,7 +13,9 @@ from hub.meeting.questioning.written_answers import (
     AnswerDeferred,
     AnswerReceived,
     DeferAnswer,
+    DeliverQuestion,
     ReceiveAnswer,
+    owed,
 )
 from hub.meeting.rules.day_count import day_of, due_after, is_calendar, read_day
 from hub.meeting.rules.setting_table import ChangeSettings
@@ -176,3 +178,18 @@ def test_what_was_answered_aloud_may_still_be_answered_more_fully_in_writing() -
     sitting = answers(asks(questioning("A5"), "A5"), "A5")
     sitting.given((CHAIR, DeferAnswer(question=question(sitting, "A5").id)))
     assert stage(sitting, "A5") is QuestionStage.IN_WRITING
+
+
+def test_the_twenty_days_run_from_receipt_of_the_offices_letter() -> None:
+    sitting = on(questioning("A5"), "2026-12-08")
+    key = question(asks(sitting, "A5"), "A5").id
+    sitting.refused(
+        CLERK, DeliverQuestion(question=key, day="2026-12-08"), "no_answer_in_writing_due"
+    )
+    sitting.given((CHAIR, DeferAnswer(question=key)), (CHAIR, CloseSitting(sitting="B1")))
+    on(sitting.given((CHAIR, CloseSession())), "2026-12-21")
+    for day in ("2026-11-01", "2026-12-22"):
+        sitting.refused(CLERK, DeliverQuestion(question=key, day=day), "delivery_day_out_of_range")
+    for day, due in (("2026-12-16", "2027-01-05"), ("2026-12-12", "2027-01-04")):
+        sitting.given((CLERK, DeliverQuestion(question=key, day=day)))
+        assert owed(question(sitting, "A5")).due == due

@@ -186,6 +186,7 @@ class TestPastVotes:
                 id="majority_of_total",
                 citation=voting.vote.rule.citation,
                 cited="{law} 72/2025/QH15",
+                article="35(2)",
                 base=Base.TOTAL,
                 effective_from=voting.vote.rule.effective_from,
             ),

@@ -21,6 +21,7 @@ from tests.hub.web.guests import where
 from tests.office.forms import filled
 from tests.office.kit.files.sending import patch, post
 from tests.office.petitions.sending.desk import ROADS
+from tests.office.registers.desk import clerk_on
 
 WORDING = f"{PATH}/wording"
 
@@ -169,3 +170,15 @@ def test_another_address_or_none_serves_one_letter_only(desk) -> None:
         desk.issue(desk.submit(desk.add("Sửa cầu.", ROADS), **fields))
     with desk.house.office.connect() as connection:
         assert [link.address for link in LINKS.active(connection)] == [usual, other, usual]
+
+
+def test_the_thirty_days_run_from_the_bodys_receipt(desk) -> None:
+    petition = desk.add("Thiếu bác sĩ.")
+    page = f"{PATH}/{desk.send(petition)}"
+    clerk = clerk_on(desk.house, desk.today + timedelta(days=8))
+    for day, status in (("29/11/2026", 400), ("9/12/2026", 400), ("x", 400), ("7/12/2026", 303)):
+        clerk.open(page)
+        assert clerk.fill_in(f"{page}?deliver", day=day).status_code == status
+    clerk.open(f"/office/petitions/{petition}")
+    assert "cơ quan nhận 07/12/2026: 30 ngày, hết Thứ Tư 6/1/2027" in clerk.text()
+    assert "27/01/2027 Công khai kết quả" in clerk.text()

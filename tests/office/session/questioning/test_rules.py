@@ -7,7 +7,7 @@ from hub.meeting.questioning.office_holders import ListOfficeHolder, UnlistOffic
 from hub.meeting.questioning.promises import RewordPromise, WithdrawPromise
 from hub.meeting.questioning.question_groups import AdoptGroups, DropGroup, ProposeGroup
 from hub.meeting.questioning.questions import EnterQuestion, SortQuestion
-from hub.meeting.questioning.written_answers import DeferAnswer, ReceiveAnswer
+from hub.meeting.questioning.written_answers import DeferAnswer, DeliverQuestion, ReceiveAnswer
 from hub.meeting.state.question_state import InWriting
 from office.session.questioning.rules import ACTS, parse_command
 
@@ -43,6 +43,7 @@ BECOMES: dict[str, Command] = {
     ),
     "sort": SortQuestion(question="Q1", group="G1"),
     "defer": DeferAnswer(question="Q1", why=InWriting.OUT_OF_TIME),
+    "deliver": DeliverQuestion(question="Q1", day="2026-12-08"),
     "receive": ReceiveAnswer(question="Q1", day="2026-12-08", document="T1"),
     "reword": RewordPromise(
         promise="P1",

@@ -157,6 +157,10 @@ def test_a_written_answer_is_noted_with_its_day(office: Secretariat) -> None:
     today = day_of(office.meeting().at)  # midnight may have passed since
     due = due_after(today, 20, Settings())
     assert f"In writing until {due:%d/%m/%Y}" in clerk.text()
+    assert "Provisional" in clerk.text()
+    clerk.fill_in(act("deliver"), day=today.isoformat())
+    clerk.open(PAGE)
+    assert f"Counted from {today:%d/%m/%Y}" in clerk.text()
     late = day_ahead()
     assert clerk.fill_in(act("receive"), day=late).status_code == 400
     clerk.open(PAGE)
@@ -165,6 +169,7 @@ def test_a_written_answer_is_noted_with_its_day(office: Secretariat) -> None:
     assert stage_of(office.meeting(), found) is QuestionStage.RECEIVED
     assert found.answer is not None
     assert found.answer.document == "12/BC-SNN"
+    assert "may contest it until" in clerk.open(PAGE).text
 
 
 @pytest.mark.slow

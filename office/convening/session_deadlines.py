@@ -1,0 +1,123 @@
+"""The deadlines before and after a plenary session, for its page and the clerk's to-dos."""
+
+from __future__ import annotations
+
+import re
+from datetime import date, timedelta
+from typing import TYPE_CHECKING
+
+from hub.catalogue import text
+from hub.meeting.conditions import has_begun
+from hub.meeting.kinds import ItemKind, ItemStage, Mark
+from hub.meeting.personnel.sheets import SheetKind
+from hub.meeting.rules.day_count import day_of
+from hub.meeting.rules.time_limits import usual_days
+from hub.meeting.votes.effective_results import results_of
+from office.convening.queries import customs_of
+from office.convening.rules import events_of
+from office.deadlines.calculator import Deadlines
+from office.deadlines.rules import Due, Rule, rule_on
+from office.kit.roles import ORGANIZERS
+from office.kit.tables.words import normalize_text
+from office.kit.today import Todo
+from office.session.access import get_session
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from sqlalchemy import Connection
+
+    from hub.meeting.state.meeting import Meeting
+    from hub.meeting.state.vote_state import Vote
+    from hub.web.requests import PageRequest
+    from office.session.access import SessionContext
+
+# A session's kind is free text.
+_SPECIAL = re.compile(
+    "chuyen de|dot xuat|bat thuong|khong thuong le|thu nhat|thematic|urgent|^first"
+)
+
+
+def section(request: PageRequest, subject: str) -> list[Due] | None:
+    context = get_session(request)
+    if not context.roles & ORGANIZERS or context.meeting.host:
+        return None
+    with request.site.office.connect() as connection:
+        find = after_votes if has_begun(context.meeting) else before_opening
+        return sorted(find(connection, context.meeting), key=lambda due: due.day) or None
+
+
+def todos(connection: Connection, request: PageRequest, context: SessionContext) -> Iterator[Todo]:
+    """Nothing records that results were sent, so each reminder ends with its deadline."""
+    if not context.roles & ORGANIZERS or context.meeting.mark is Mark.REHEARSAL:
+        return
+    for due in after_votes(connection, context.meeting):
+        if request.today <= due.day:
+            yield Todo(
+                title=text(request.user.language, f"deadlines.rule_{due.rule.code}"),
+                detail=context.meeting.session.name,
+                path=context.path,
+                act=text(request.user.language, "registers.open"),
+                due=due.day,
+            )
+
+
+def documents_due(connection: Connection, meeting: Meeting, opening: date) -> Due:
+    """The law's days are for regular sessions. A number that the council chose is for all."""
+    deadlines, days = Deadlines(connection), customs_of(connection).document_days
+    if _is_regular(meeting):
+        return _by_setting(deadlines, "session_documents", days, opening)
+    special = deadlines.before("special_session_documents", opening)
+    if special.rule.entered:
+        return special
+    days = special.rule.days if days == usual_days("session_documents") else days
+    return _by_setting(deadlines, special.rule.code, days, opening)
+
+
+def before_opening(connection: Connection, meeting: Meeting) -> Iterator[Due]:
+    if not (events := events_of(meeting)):
+        return
+    deadlines, opening = Deadlines(connection), events[0].day
+    yield documents_due(connection, meeting, opening)
+    yield deadlines.before("verification_report", opening)
+    if _is_regular(meeting):
+        yield _by_setting(deadlines, "session_notice", customs_of(connection).notice_days, opening)
+        yield deadlines.before("petition_report", opening)
+    kinds = {item.kind for item in meeting.items.values() if item.stage is not ItemStage.DROPPED}
+    if _is_regular(meeting) or ItemKind.QUESTIONING in kinds:
+        yield deadlines.before("questioning_report", opening)
+        yield deadlines.before("questioning_topics", opening)
+
+
+def after_votes(connection: Connection, meeting: Meeting) -> list[Due]:
+    starts = {
+        (code, day_of(meeting.hours.of(vote.declared_at)))
+        for vote in meeting.votes.values()
+        if vote.declared_at and (code := _limit_after(meeting, vote))
+    }
+    return [Deadlines(connection).due(code, day) for code, day in sorted(starts)]
+
+
+def _limit_after(meeting: Meeting, vote: Vote) -> str | None:
+    if not (vote.sheet and results_of(meeting).counts(vote.id)):
+        return None
+    if vote.sheet.kind is not SheetKind.ELECTION:
+        return "confidence_publication"
+    awaits_approval = any(
+        election.post(election.candidates[winner].post).approved_by
+        for election in meeting.elections.values()
+        if vote.id in election.ballots
+        for winner in election.elected
+        if winner not in election.approvals
+    )
+    return "election_ratification" if awaits_approval else None
+
+
+def _is_regular(meeting: Meeting) -> bool:
+    return not _SPECIAL.search(normalize_text(meeting.session.kind or meeting.session.name))
+
+
+def _by_setting(deadlines: Deadlines, code: str, days: int, opening: date) -> Due:
+    usual = rule_on(deadlines.rules, code, opening)
+    rule = usual if days == usual.days else Rule(code, days, False, "")
+    return Due(opening - timedelta(days=days), rule)

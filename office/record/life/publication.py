@@ -1,0 +1,49 @@
+"""When a resolution was adopted, and by when it must be published."""
+
+from __future__ import annotations
+
+import re
+from contextlib import suppress
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import select
+
+from hub.meeting.rules.laws import PROVINCE_MODEL
+from office.record.life.rules import Stage
+from office.record.life.tables import stages
+from office.record.resolutions.tables import texts
+from office.record.resolutions.text.pieces import ENACTED
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from sqlalchemy import Connection
+
+    from office.deadlines.calculator import Deadlines
+    from office.deadlines.rules import Due
+    from office.record.life.queries import Life
+
+LIMIT = "resolution_publication"
+_PASSED = re.compile(ENACTED.pattern + r"\D*?(\d\d?) tháng (\d\d?) năm (\d{4})")
+
+
+def adopted_on(locked: Mapping[str, Any] | None) -> date | None:
+    """The enacting clause has the day of the vote, so no journal needs to be read."""
+    for block in reversed((locked or {}).get("blocks", ())):
+        if match := _PASSED.search(block.get("text", "")):
+            with suppress(ValueError):  # somebody may have edited the clause
+                return date(*map(int, reversed(match.groups())))
+    return None
+
+
+def publication_due(connection: Connection, deadlines: Deadlines, life: Life) -> Due | None:
+    """Count from the issue if that was before the upgrade or the law, or no adoption is known."""
+    issued = life.issued.day if life.issued else None
+    if issued and (issued <= deadlines.upgraded_on or str(issued) < PROVINCE_MODEL.since):
+        return deadlines.before_upgrade().due(LIMIT, issued)
+    own_text = select(texts.c.locked).filter_by(id=life.id)
+    entered = select(stages.c.day).filter_by(resolution=life.key, stage=Stage.PASSED)
+    recorded = adopted_on(connection.scalar(own_text)) if life.subject else None
+    start = recorded or connection.scalar(entered) or issued
+    return deadlines.due(LIMIT, start) if start else None
