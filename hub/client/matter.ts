@@ -69,12 +69,17 @@ function linesOf(known: Known, about: About | undefined, vote: Asked): readonly 
     case "agenda": return changes(known, vote);
     case "amendment":
       return vote.title.includes(about.amendment.text) ? [] : [{ lead: about.amendment.place ?? "", text: about.amendment.text }];
-    case "consent":
-      return about.drafts.flatMap(({ item, title }) => {
+    case "consent": {
+      const ofItem = (item: string | undefined, line: MatterLine): MatterLine => {
         const number = numberOf(known.agenda, item);
-        const lead = [number !== undefined && text("words.item", { number }), textNamesOfItem(vote.texts, item)];
-        return [{ lead: lead.filter(Boolean).join(" · "), text: title }, ...adoptedIn(known.proceedings, vote, item ?? "").map(amendmentLine)];
-      });
+        return { ...line, lead: [number !== undefined && text("words.item", { number }), line.lead].filter(Boolean).join(" · ") };
+      };
+      // The drafts come first: the wall may not get through all its pages in a short vote.
+      return [
+        ...about.drafts.map(({ item, title }) => ofItem(item, { lead: textNamesOfItem(vote.texts, item), text: title })),
+        ...adoptedIn(known.proceedings, vote).map((amendment) => ofItem(amendment.item, amendmentLine(amendment))),
+      ];
+    }
     default: return adoptedIn(known.proceedings, vote).map(amendmentLine);
   }
 }

@@ -9,14 +9,19 @@ import pytest
 from playwright.async_api import expect
 
 from hub.auth.service import Door
+from hub.meeting.kinds import Form, SubjectKind
+from hub.meeting.state.vote_state import Subject
+from hub.meeting.votes.amendments import ProposeAmendment
+from hub.meeting.votes.hands import EnterHands
 from hub.meeting.votes.vote_end import CloseVote
+from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote
 from office.documents.compare.summary import COUNT_CHANGES
 from office.documents.rules import Kind
 from tests.browsing import ROOT, grave, pictured
 from tests.delegate_ui.conftest import RESTED
 from tests.delegate_ui.reading import DRAFT, at_page, paperless
-from tests.delegate_ui.sitting import CHAIR, RESOLUTION, TECHNICIAN
+from tests.delegate_ui.sitting import CHAIR, RESOLUTION, SECRETARY, TECHNICIAN
 from tests.office.documents.dossiers.sittings import work_off
 from tests.pace import PATIENCE_MS
 
@@ -84,6 +89,38 @@ async def test_a_vote_keeps_its_version_on_every_screen(hall: Hall) -> None:
         await marks.evaluate(RECORDING)
         await pictured(tablet.page, PICTURES / "late.png")
         assert await marks.evaluate("(it) => it.firstChild.offsetWidth <= it.clientWidth")
+
+
+async def test_the_final_vote_shows_its_adopted_amendment_on_every_screen(hall: Hall) -> None:
+    wording = "Thay “10.000.000 đồng” bằng “25.000.000 đồng” cho mỗi hộ gia đình."
+    async with paperless(hall, hands_confirmed_by_second=False) as papers:
+        papers.add(DRAFT[:2], item=RESOLUTION, kind=Kind.DRAFT_RESOLUTION)
+        amendment = ProposeAmendment(item=RESOLUTION, text=wording, place="Điều 2", body="Ban")
+        about = Subject(kind=SubjectKind.AMENDMENT, of=str((await hall.ask(amendment))["number"]))
+        vote = await hall.vote(about=about, form=Form.HANDS)
+        await hall.ask(EnterHands(vote=vote, in_favour=50, against=0, abstain=0), SECRETARY)
+        await hall.ask(DeclareResult(vote=vote))
+        vote = await hall.vote(600)
+
+        wall = await screen(hall, TECHNICIAN, "/display")
+        await wall.locator(".w-drafts", has_text="25.000.000").wait_for()
+        await pictured(wall, PICTURES / "amended-wall.png")
+        await wall.close()
+        tablet = await hall.tablet(size=(1024, 768))
+        await tablet.page.locator(".cover .listed", has_text=wording).wait_for()
+        await pictured(tablet.page, PICTURES / "amended-ballot.png")
+        await tablet.key("Đọc dự thảo lần 1").click()
+        await tablet.page.locator(".rd-amended", has_text=wording).wait_for()
+        await at_page(tablet, 1)
+        await pictured(tablet.page, PICTURES / "amended-reader.png")
+        assert await grave(tablet.page) == []
+        desk = await screen(hall, CHAIR, "/desk")
+        await desk.locator(".matter-line", has_text=wording).wait_for()
+        await pictured(desk, PICTURES / "amended-desk.png")
+        await hall.ask(CloseVote(vote=vote))
+        await hall.ask(DeclareResult(vote=vote))
+        await desk.locator(".aloud", has_text="lần 1, kèm 1 sửa đổi đã thông qua)").wait_for()
+        await pictured(desk, PICTURES / "amended-aloud.png")
 
 
 @pytest.mark.long

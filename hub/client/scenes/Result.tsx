@@ -4,7 +4,6 @@ import type { JSX } from "preact";
 import { text } from "../catalogue.ts";
 import { countsSeen, share } from "../figures.ts";
 import { digest } from "../format.ts";
-import { matterOf } from "../matter.ts";
 import { apart, bars } from "../parts/bars.ts";
 import type { Counts } from "../parts/bars.ts";
 import { ChoiceMark } from "../parts/Icon.tsx";
@@ -12,7 +11,7 @@ import type { ResultShape, VotePart } from "../protocol.ts";
 import { language } from "../theme.ts";
 import { ChoiceBars } from "./ChoiceBars.tsx";
 import { HallSeats } from "./HallSeats.tsx";
-import { Matter, Question } from "./Matter.tsx";
+import { Matter, Question, wallMatter } from "./Matter.tsx";
 import { revealed } from "./plan.ts";
 import { type SceneProps, Wall } from "./Wall.tsx";
 
@@ -32,10 +31,10 @@ export function Result(props: SceneProps): JSX.Element | null {
   const counts = vote && countsSeen(vote);
   if (!vote?.result || !counts) return null;
   const style = styleOf(props);
-  const { kind, lines } = matterOf(picture, vote);
+  const { kind, title, lines } = wallMatter(picture, vote);
   return (
     <Wall picture={picture} now={now} name="result" vote={vote} steps={7} class={`as-${style}${lines.length > 0 ? " w-listed" : ""}`}>
-      <Question vote={vote} kind={kind} />
+      <Question vote={{ ...vote, title }} kind={kind} />
       {lines.length > 0 && <Matter lines={lines} since={vote.declared_at ?? 0} now={now} />}
       <div class="w-box">
         <div class="w-verdict" data-box>

@@ -30,7 +30,7 @@ test("a rating dismisses nobody: the dismissal is still to be submitted", () => 
   assert.match(outcomeShort("dismissal"), /trình miễn nhiệm/u);
 });
 
-test("in a common list an adopted amendment follows its own draft, and a closed one is not for the hall", () => {
+test("in a common list an adopted amendment follows the drafts, and a closed one is not for the hall", () => {
   const parts = { a: { id: "a", title: "Phí", item: "1", outcome: "waiting" }, b: { id: "b", title: "Đất", item: "2", outcome: "waiting" } } as const;
   const proceedings: ProceedingsPart = {
     series: { s: { id: "s", kind: "consent", title: "Chung", outcome: "waiting", parts, order: ["a", "b"] } }, series_order: ["s"],
@@ -39,7 +39,7 @@ test("in a common list an adopted amendment follows its own draft, and a closed 
   const vote = { ...VOTE, about: { kind: "consent", of: "s" }, amendments: [{ id: "m", private: true }] } as const;
   const { kind, lines } = matterOf({ proceedings }, vote);
   assert.match(kind ?? "", /Kèm 1 sửa đổi đã thông qua/u);
-  assert.deepEqual(lines.map(({ text }) => text), ["Phí", "25.000 đồng", "Đất"]);
-  assert.equal(lines[1]?.lead, "Sửa đổi đã thông qua khi họp kín · Điều 2");
+  assert.deepEqual(lines.map(({ text }) => text), ["Phí", "Đất", "25.000 đồng"]);
+  assert.equal(lines[2]?.lead, "Sửa đổi đã thông qua khi họp kín · Điều 2");
   assert.deepEqual(matterOf({ proceedings }, withPublicAmendments(vote)).lines.map(({ text }) => text), ["Phí", "Đất"]);
 });
