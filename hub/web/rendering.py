@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 from jinja2 import BaseLoader, Environment, PackageLoader, StrictUndefined
 from starlette.responses import HTMLResponse, Response
 
-from hub.catalogue import catalogue, text
+from hub.catalogue import LANGUAGES, catalogue, text
 from hub.clock import localtime
 from hub.meeting.base import UserError
 from hub.meeting.rules.grounds import BEHIND
@@ -51,6 +51,7 @@ def render_to_string(
         current_user=user,
         here=user,  # its released name
         t=partial(text, user.language),
+        for_record=partial(text, LANGUAGES[0]),  # a suggested value that is stored
         token=csrf_token(site, user),
         file=static_url,
         moment=format_timestamp,

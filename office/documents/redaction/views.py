@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from db.engine import write
-from hub.catalogue import text
+from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import UserError
 from office.documents.access import findable, reader_of, version_for
 from office.documents.content import GRID, Word
@@ -115,9 +115,8 @@ def clean_again(request: PageRequest) -> Response:
             result = start_rendition(
                 tx.connection, version.source, version.name, request.session.person
             )
-            add_version(
-                tx, version.document, result, text(request.user.language, "redaction.reason")
-            )
+            reason = text(LANGUAGES[0], "redaction.reason")
+            add_version(tx, version.document, result, reason)
     return request.redirect(item_path(version.session, version.item))
 
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from hub.auth.service import DAY
-from hub.catalogue import text
+from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import UserError
 from hub.meeting.kinds import Mark
 from office.kit.demo_hooks import demo_hooks
@@ -144,7 +144,7 @@ def write_down(request: PageRequest) -> Response:
     chosen = request.form.get("people", "roster" if roster_days(request).spans else "")
     try:
         before = get_session_by_number(request, int(chosen)).meeting if chosen.isdecimal() else None
-        plan = by_hand.parse_plan_form(request.form, before, request.user.language)
+        plan = by_hand.parse_plan_form(request.form, before, LANGUAGES[0])
         plan = carry_over(plan, council_session(request)) if before is None else plan
         if chosen == "roster":
             plan = _from_roster(request, plan)

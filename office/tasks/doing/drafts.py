@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from hub.catalogue import text
+from hub.catalogue import LANGUAGES, text
 from office.kit.tables.cells import tidy
 from office.tasks import reports as task_reports
 from office.tasks.doing.evidence import EVIDENCE, LETTERS
@@ -114,7 +114,7 @@ def as_typed(written: TaskReports) -> dict[str, Any]:
     unread = [f"{field.label.text}: {field.typed}" for field in others if field.errors]
     content = "\n".join([words.typed, *unread]).replace("\0", "").strip()[: 10 * LONGEST]
     values = form.data | {"claim": form.data["claim"] or Status.NOT_DONE}
-    values["text"] = content or text(request.user.language, "doing.files_only")
+    values["text"] = content or text(LANGUAGES[0], "doing.files_only")
     return values | (
         {"day": min(values["day"] or request.today, request.today)} if "day" in values else {}
     )

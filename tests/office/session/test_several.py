@@ -182,6 +182,9 @@ def test_the_clerk_says_whose_meeting_it_is_in_the_preview_and_by_hand(office) -
     days = {"starts": "1/3/2050", "ends": "1/3/2050"}
     clerk.fill_in("/office/sessions", name="Giao ban", convener="council", **days)
     assert SessionIndex(office.hub.engine).outlines()[3].convener == "council"
+    # The clerk's pages are English, and the record is not.
+    assert office.meeting(3).rooms["hall"].name == "Hội trường"
+    assert '<option value="thường lệ">' in clerk.open("/office/sessions/3/details").text.lower()
 
 
 def test_a_wrong_guess_is_corrected_after_the_meeting_was_held(office: Secretariat) -> None:

@@ -104,7 +104,7 @@ def _amends(secretary):
     shown = settled(secretary, f"{page_of('aid')}/difference")
     assert "Differences from the draft: 3" in shown
     assert "<ins>12.000.000</ins>" in secretary.page
-    assert "As voted" in shown
+    assert "Theo kết quả biểu quyết" in shown
     assert not act(secretary, "budget", "confirm", reason="Khoản 1 đã ghi")
     assert "This issue was rejected" in settled(secretary, page_of("budget"))
 
