@@ -13,7 +13,7 @@ from playwright.async_api import ViewportSize
 from hub.auth.service import Door
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.base import HALL
-from hub.meeting.kinds import ItemKind
+from hub.meeting.kinds import Choice, ItemKind
 from hub.meeting.people import Person, Role
 from hub.meeting.questioning.office_holders import ListOfficeHolder
 from hub.meeting.questioning.oral_answers import GiveAnswer
@@ -23,9 +23,14 @@ from hub.meeting.questioning.question_rounds import CallRound
 from hub.meeting.questioning.questions import AskInWriting, SortQuestion
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.speaking.speakers import AskToSpeak
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.vote_end import CloseVote
+from hub.meeting.votes.vote_results import DeclareResult
+from hub.meeting.votes.vote_start import OpenVote
 from tests.browsing import ROOT, grave, looks, pictured
 from tests.chair_console.chamber import OPENED, Chamber, present
-from tests.chair_console.page import press_gold, sound
+from tests.chair_console.page import other, press_gold, sound
 from tests.days import day_ahead
 from tests.delegate_ui.conftest import LANDSCAPE, PHONE, PORTRAIT, Tablet
 from tests.delegate_ui.sitting import (
@@ -70,8 +75,8 @@ def plan() -> Plan:
     items = tuple(
         replace(item, kind=ItemKind.QUESTIONING) if item.id == ITEM else item for item in made.items
     )
-    other = Person(id=OTHER, name="Nguyễn Thị Phương Thảo Nguyên", roles=(Role.INVITEE,))
-    return replace(made, items=items, people=(*made.people, other))
+    second = Person(id=OTHER, name="Nguyễn Thị Phương Thảo Nguyên", roles=(Role.INVITEE,))
+    return replace(made, items=items, people=(*made.people, second))
 
 
 def group(meeting: Meeting) -> str:
@@ -194,6 +199,47 @@ async def test_a_round_from_registering_to_asking_again(hall: Round) -> None:
     await desk.locator(".edge .gold").get_by_text("Nguyễn Minh Kim Hà").wait_for()
     await sound_at(desk, "desk-asks-again")
     await picture(wall, "hall-asks-again")
+
+
+@pytest.mark.long
+async def test_from_undecided_issues_to_an_answer_owed(hall: Round) -> None:
+    await hall.open(*PREPARED[:6], *PREPARED[-2:], (SON, AskToSpeak()), plan=plan())
+    desk = await hall.desk()
+    form = desk.locator("dialog[open]")
+    await press_gold(desk, "Quyết định nhóm vấn đề")
+    await sound_at(desk, "desk-issues")
+    await form.get_by_role("button", name="Chuẩn bị").click()
+    chair = await hall.screen(CHAIR, "desk")
+    await chair.until(lambda parts: bool(parts.get("vote")))
+    vote = chair.parts["vote"]["id"]
+    await chair.ask(OpenVote(vote=vote))
+    for who in DELEGATES[20:70]:
+        await hall.ask(who, CastBallot(vote=vote, choice=Choice.FOR), "tablet")
+    await chair.ask(CloseVote(vote=vote))
+    await chair.ask(DeclareResult(vote=vote))
+    await press_gold(desk, "Ghi nhận nhóm vấn đề")
+    await sound_at(desk, "desk-issues-adopted")
+    await form.locator("[type=submit]").click()
+
+    tablet = await hall.tablet()
+    await tablet.page.get_by_label("Vấn đề sẽ chất vấn").fill("Kè chắn sóng")
+    await looked_over_at(tablet, "tablet-topic")
+    await tablet.due("Đăng ký chất vấn")
+    await press_gold(desk, "Mời lượt 1: 2 đại biểu")
+    for name in ("Cao Đình Quốc Sơn", "Nguyễn Minh Kim Hà"):
+        await press_gold(desk, name)
+    await desk.get_by_text("Kè chắn sóng").first.wait_for()
+    await other(desk, "Kết thúc mục này")
+    await form.get_by_text("Còn 2 chất vấn chưa được trả lời").wait_for()
+    await sound_at(desk, "desk-unanswered")
+    await form.get_by_role("button", name="Kết thúc mục này").click()
+    await chair.until(
+        lambda parts: (
+            [one["stage"] for one in parts["questioning"]["questions"].values()]
+            == ["in_writing"] * 2
+        )
+    )
+    await sound_at(desk, "desk-finished")
 
 
 async def registered_with_a_topic(tablet: Tablet) -> None:

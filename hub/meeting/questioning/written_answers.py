@@ -39,11 +39,12 @@ class DeferAnswer(Command, frozen=True):
     why: InWriting = InWriting.VERIFICATION
 
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
-        refuse_closed_session(meeting)
-        if meeting.session.stage is not Stage.OPEN:
+        if meeting.session.stage not in (Stage.OPEN, Stage.CLOSED):
             raise UserError("session_not_open")
         question = known_question(meeting, self.question)
         stage = stage_of(meeting, question)
+        if stage is QuestionStage.ANSWERED:  # earlier versions closed sessions with open questions
+            refuse_closed_session(meeting)
         if stage in SETTLED:
             raise UserError("question_settled")
         if stage is QuestionStage.ASKING:

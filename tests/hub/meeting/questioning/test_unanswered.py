@@ -7,6 +7,7 @@ from hub.meeting.agenda.programme import DropItem
 from hub.meeting.base import HALL, Command
 from hub.meeting.questioning.question_requests import AskAgain
 from hub.meeting.questioning.questions import AskInWriting, WithdrawQuestion
+from hub.meeting.questioning.written_answers import DeferAnswer
 from hub.meeting.sitting.membership import EndMandate
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting, SessionClosed
 from hub.meeting.speaking.floor import GiveFloor
@@ -86,3 +87,10 @@ def test_a_form_is_owed_when_the_session_closes_unless_withdrawn() -> None:
     owed = question(sitting, "A10").answer
     assert owed is not None
     assert (owed.why, stage(sitting, "A11")) == ("other_topic", "withdrawn")
+
+
+def test_the_office_can_follow_up_what_an_earlier_version_left_open() -> None:
+    sitting = in_mid_round().given_event(SessionClosed())
+    sitting.refused(CLERK, DeferAnswer(question=question(sitting, "A10").id), "session_closed")
+    sitting.ask(CLERK, DeferAnswer(question=question(sitting, "A12").id))
+    assert stage(sitting, "A12") == "in_writing"
