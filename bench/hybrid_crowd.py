@@ -68,10 +68,9 @@ async def convene(hall: Hall, places: list[Place]) -> None:
             Person(id=who, name=f"Lê Văn {who}", roles=(role,), mandate=who == delegate, room=room)
             for who, role in roles.items()
         ]
-    script: list[tuple[str, Told]] = [
-        (entry.id, CheckIn(sitting=SITTING)) for entry in council if entry.mandate
-    ]
-    script += [(CHAIR, OpenSitting(sitting=SITTING)), (CHAIR, StartItem(item="2"))]
+    script: list[tuple[str, Told]] = [(CHAIR, OpenSitting(sitting=SITTING))]
+    script += [(entry.id, CheckIn(sitting=SITTING)) for entry in council if entry.mandate]
+    script += [(CHAIR, StartItem(item="2"))]
     script += [(CHAIR, admit_command(place.party)) for place in places]
     await hall.opens(plan(people=tuple(council), rooms=tuple(rooms.values())), *script)
 

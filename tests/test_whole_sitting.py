@@ -48,7 +48,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.alone, pytest.mark.no_cover, pytest.
 
 def short_session() -> Plan:
     """Return the council's session with three items: an opening, a discussion and a vote."""
-    made = council(demonstration=False, first_speech=120, vote_duration=600)
+    made = council(demonstration=False, days_ahead=0, first_speech=120, vote_duration=600)
     title = made.items[45].title
     discussion = ItemKind.PLENARY_DISCUSSION
     items = (

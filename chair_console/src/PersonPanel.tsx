@@ -82,7 +82,7 @@ function About({ f, id }: { f: Facts; id: string }): JSX.Element {
       {person?.title && <><dt>{say("desk.office_of")}</dt><dd>{person.title}</dd></>}
       <dt>{say("words.where")}</dt><dd>{[seat && say("desk.seat", { seat }), room?.name].filter(Boolean).join(" · ")}</dd>
       <dt>{say("desk.attendance")}</dt>
-      <dd>{[told(attends(f, id)), attendance && moment(attendance.at / 1000), attendance && say(`desk.how.${attendance.how === "card" ? "card" : attendance.how === "clerk" ? "clerk" : "tablet"}`), attendance?.reason].filter(Boolean).join(" · ")}</dd>
+      <dd>{[told(attends(f, id)), attendance && moment(attendance.at / 1000), attendance && say(`desk.how.${attendance.how === "card" || attendance.how === "clerk" || attendance.how === "reply" ? attendance.how : "tablet"}`), attendance?.reason].filter(Boolean).join(" · ")}</dd>
       <dt>{say("desk.spoken_so_far")}</dt><dd>{told(spokenWords(f.desk?.speaking[id]))}</dd>
       {lost !== undefined && <><dt>{say("desk.device")}</dt><dd class="loss"><Icon name="lost" />{say("words.lost_since", { time: moment(lost / 1000) })}</dd></>}
     </dl>

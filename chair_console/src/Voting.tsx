@@ -50,6 +50,7 @@ export function Voting({ desk }: { desk: Desk }): JSX.Element | null {
       />
       {vote.verifiable && <p class="unreviewed">{say("words.unreviewed")}</p>}
       <TextWarnings f={f} vote={vote} />
+      {vote.departed && vote.stage !== "annulled" && <p class="sub why"><b>{say("desk.voters_left", { count: vote.departed })}</b></p>}
       {counterAt(vote) === undefined && <Drafts desk={desk} vote={vote} />}
       <Body desk={desk} f={f} vote={vote} />
       <OwnBallot desk={desk} vote={vote} />

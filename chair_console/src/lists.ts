@@ -72,6 +72,8 @@ function absent(f: Facts): Group {
 /** How somebody attends, in words. */
 export function attends(f: Facts, person: string): Phrase {
   if (isShutOut(f.attendance, person)) return ["desk.shut_out"];
+  const whom = personOf(f, person)?.represents;
+  if (whom && f.attendance?.people[person]?.kind === "behalf") return ["desk.stands_in", { name: nameOf(f, whom) }];
   return [`desk.attends.${f.attendance?.people[person]?.kind ?? "unknown"}`];
 }
 

@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
+import { checkInDay } from "../../hub/client/check-in.ts";
 import { DeskEdge } from "../../hub/client/parts/DeskEdge.tsx";
 import { GoldKey } from "../../hub/client/parts/GoldKey.tsx";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
@@ -40,9 +41,11 @@ const ICONS: Readonly<Partial<Record<KeyName, IconName>>> = {
 export function seenBy(tablet: Tablet): Seen | undefined {
   const { session, own, attendance, floor, vote, agenda, questioning } = tablet.live.parts;
   if (session.value === undefined || own.value === undefined) return undefined;
+  const sitting = sittingAtHand(session.value, attendance.value?.sitting);
   return {
     own: own.value,
-    sitting: sittingAtHand(session.value, attendance.value?.sitting),
+    sitting,
+    checkInDay: checkInDay(session.value, sitting, tablet.quarter.value),
     attendance: attendance.value,
     floor: floor.value,
     vote: vote.value,

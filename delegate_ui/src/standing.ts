@@ -3,6 +3,7 @@
  * sentences and the keys come out. At most one key is gold, and only when something is due.
  */
 
+import { awaitsCheckIn } from "../../hub/client/check-in.ts";
 import { hour, moment } from "../../hub/client/format.ts";
 import type {
   AttendanceKind, AttendancePart, FloorPart, MyRequestShape, OwnPart, QuestioningPart, SittingShape, VotePart,
@@ -36,6 +37,8 @@ export interface Seen {
   readonly draft: boolean;
   readonly underWay: boolean;
   readonly sessionClosed?: boolean;
+  /** Set while it is too early to check in. */
+  readonly checkInDay?: string | undefined;
   /** The hub's time (µs). */
   readonly now: number;
 }
@@ -53,7 +56,8 @@ export function attends(own: OwnPart): boolean {
 }
 
 /** Whether I can check in by myself just now. */
-export function mayCheckIn({ own, attendance, sitting }: Seen): boolean {
+export function mayCheckIn({ own, attendance, sitting, checkInDay }: Seen): boolean {
+  if (checkInDay !== undefined) return false;
   if (attendance?.sitting === undefined || sitting?.id !== attendance.sitting || sitting.stage === "closed") return false;
   return !attends(own) && own.roles.some((role) => COMING.has(role));
 }
@@ -85,7 +89,7 @@ function matter(seen: Seen): Standing {
   const { own, floor } = seen;
   if (own.speaking) return { small: [], bold: ["tablet.my_turn"], keys: NOTHING };
   if (floor?.interrupted?.person === own.person) return { small: [], bold: ["tablet.my_turn_stands"], keys: NOTHING };
-  if (mayCheckIn(seen) && own.attendance === undefined) return notRecorded(seen);
+  if (mayCheckIn(seen) && awaitsCheckIn(own.attendance)) return notRecorded(seen);
   if (mayCheckIn(seen) && own.may_vote && seen.vote?.halt) return { small: [], bold: ["tablet.why_quorum_lost"], gold: "check_in", keys: NOTHING };
   return ready(seen) ?? asking(seen) ?? idle(seen);
 }
@@ -157,7 +161,8 @@ function sits({ sitting }: Seen): boolean {
 }
 
 /** Before the sitting and after it nothing is asked of anybody. */
-function apart({ own, sitting }: Seen): Phrase {
+function apart({ own, sitting, checkInDay }: Seen): Phrase {
+  if (checkInDay !== undefined) return ["tablet.check_in_on", { day: checkInDay }];
   if (sitting === undefined) return ["tablet.no_sitting"];
   if (sitting.stage === "closed") return ["tablet.sitting_closed"];
   return [attends(own) ? "tablet.recorded" : "tablet.not_recorded"];

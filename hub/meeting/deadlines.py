@@ -1,4 +1,4 @@
-"""Find the next timed command: closing a vote whose clock runs out."""
+"""Find the next timed command: closing a vote whose clock runs out, or expiring check-ins."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from hub.meeting.base import SECOND
 from hub.meeting.kinds import VoteStage
+from hub.meeting.sitting.roll_updates import ExpireCheckIns, expiries
 from hub.meeting.votes.vote_end import CloseVoteByClock
 
 if TYPE_CHECKING:
@@ -23,7 +24,7 @@ class Due(NamedTuple):
     at: int
     command: Command
     command_id: str
-    vote: str
+    vote: str = ""
 
 
 def derived_id(*parts: object) -> str:
@@ -34,7 +35,12 @@ def derived_id(*parts: object) -> str:
 
 def next_deadline(meeting: Meeting) -> Due | None:
     """Return what is due next, if anything is."""
-    return min(_closings(meeting), default=None, key=lambda due: due.at)
+    return min((*_closings(meeting), *_expiries(meeting)), default=None, key=lambda due: due.at)
+
+
+def _expiries(meeting: Meeting) -> Iterator[Due]:
+    if times := expiries(meeting).values():
+        yield Due(min(times), ExpireCheckIns(), derived_id("expire-check-ins", meeting.number))
 
 
 def _closings(meeting: Meeting) -> Iterator[Due]:

@@ -13,6 +13,7 @@ from hub.meeting.base import CommandContext, UserError
 from hub.meeting.kinds import Stage
 from hub.meeting.sitting.attendance import COMING, CheckIn, sitting_at_hand
 from hub.meeting.sitting.roll import is_remote
+from hub.meeting.sitting.roll_updates import BY_REPLY
 from hub.web.requests import PageRequest
 
 EARLY = timedelta(hours=1)
@@ -48,16 +49,17 @@ def offer_for(request: PageRequest, person: str) -> Offer | None:
     if not sitting.starts.startswith(f"{now:%Y-%m-%d}"):
         return None
     soon = "T" in sitting.starts and sitting.starts <= f"{now + EARLY:%Y-%m-%dT%H:%M}"
+    entry = meeting.attendance.get(sitting.id, {}).get(person)
     return Offer(
         session=number,
         sitting=sitting.id,
         ticked=soon or sitting.stage is not Stage.PLANNED,
-        recorded=person in meeting.attendance.get(sitting.id, {}),
+        recorded=entry is not None and entry.how != BY_REPLY,
     )
 
 
 def check_in_if_asked(request: PageRequest, session: Session) -> None:
-    """Send the person's own `CheckIn`. A recorded absence or departure stays as it is."""
+    """Send the person's own `CheckIn`. It replaces an excuse by reply, and no other entry."""
     offer = offer_for(request, session.person) if "check_in" in request.form else None
     if offer is None or offer.recorded or offer.key != request.form["check_in"]:
         return

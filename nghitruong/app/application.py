@@ -43,7 +43,7 @@ from nghitruong.app.captions import decode_caption
 from nghitruong.app.clocks import ClockMonitor
 from nghitruong.app.health import monitor_health
 from nghitruong.app.live import LiveMeeting
-from nghitruong.app.members import refresh_members
+from nghitruong.app.members import refresh_members, refuse_against_roster
 from nghitruong.app.monitor import Monitor
 from nghitruong.app.presentations import monitor_presentations
 from nghitruong.app.replication import ReplicationMonitor
@@ -68,7 +68,7 @@ if TYPE_CHECKING:
     from starlette.routing import Route
 
     from hub.app.replay import BackgroundReplay
-    from hub.meeting.base import Event
+    from hub.meeting.base import Command, Event
     from hub.meeting.people import Role
     from hub.meeting.state.meeting import Meeting
     from hub.settings import Settings
@@ -354,7 +354,7 @@ class Application:
             abort_connections=self.record.cut,
             metrics=self.figures,
             storage=self.storage_monitor,
-            check=partial(refuse_signed, self.record.office, number),
+            check=partial(self._check_with_office, number),
         )
         if opening:
             processor.load(opening.run(self.engine))
@@ -364,6 +364,10 @@ class Application:
         live = LiveMeeting(processor, self.bus, self.box, self.vote_priority)
         processor.on_unblock(partial(self.copies.unblock, live.copying))
         return live
+
+    def _check_with_office(self, number: int, meeting: Meeting, command: Command) -> None:
+        refuse_signed(self.record.office, number, meeting, command)
+        refuse_against_roster(self.site, number, meeting, command)
 
     def _poll_interval(self, number: int) -> float | None:
         """Return how often to poll a journal that other processes may write to."""

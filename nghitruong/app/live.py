@@ -85,7 +85,8 @@ class LiveMeeting:
         """Whether it has no screens, deadlines or uncounted votes."""
         meeting = self.processor.meeting
         counting = any(vote.stage is VoteStage.COUNTING for vote in meeting.votes.values())
-        due = counting or next_deadline(meeting) is not None
+        deadline = next_deadline(meeting)  # check-ins can expire when it is next loaded
+        due = counting or bool(deadline and deadline.vote)
         return not (len(self.fanout) or due) and self.processor.readable
 
     async def run(self, *, alone: bool = True) -> None:
@@ -166,7 +167,7 @@ class LiveMeeting:
 
         Nobody could vote while the database was down or the machine asleep, so the chair decides.
         """
-        if slept or due.command_id in self._missed:
+        if due.vote and (slept or due.command_id in self._missed):
             command_id = derived_id("interrupted", due.vote, due.at)
             await self._submit(command_id, MarkInterrupted(vote=due.vote, room=due.command.room))
         elif await self._submit(due.command_id, due.command) in STORAGE_FAULTS:

@@ -1,4 +1,7 @@
-"""Brings changes of posts and rules into the bodies' unopened meetings."""
+"""Brings the roster, the bodies' rules and the members' replies into unopened meetings.
+
+The office is imported late, because a hub starts before it is loaded.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +11,19 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import SQLAlchemyError
 
+from hub.meeting.base import UserError
+from hub.meeting.conditions import has_begun
+from hub.meeting.sitting.membership import (
+    AddPerson,
+    ChangePerson,
+    EndMandate,
+    completed,
+    without_mandate,
+)
+
 if TYPE_CHECKING:
+    from hub.meeting.base import Command
+    from hub.meeting.state.meeting import Meeting
     from hub.web.users import Site
     from office.meetings.refresh import MemberRefresher
 
@@ -20,19 +35,55 @@ CHECK_SECONDS = 3.0
 async def refresh_members(site: Site) -> None:
     """Run until cancelled. While the office's database is down, meetings keep their lists."""
     refresher: MemberRefresher | None = None
+    compared: dict[int, int] = {}
     while True:
         await asyncio.sleep(CHECK_SECONDS)
-        if not site.sessions.schedule().unopened_private():
+        if all(outline.begun for outline in site.sessions.schedule().outlines.values()):
             continue
         if refresher is None:
             refresher = await asyncio.to_thread(_load_refresher, site)
         try:
             await asyncio.to_thread(refresher.run_once)
-        except SQLAlchemyError as error:
+            await asyncio.to_thread(_refresh_excuses, site, compared)
+        except (SQLAlchemyError, UserError) as error:
             log.warning("members were not refreshed: %s", type(error).__name__)
 
 
 def _load_refresher(site: Site) -> MemberRefresher:
-    from office.meetings.refresh import MemberRefresher  # a hub starts before the office is loaded
+    from office.meetings.refresh import MemberRefresher
 
     return MemberRefresher(site)
+
+
+def _refresh_excuses(site: Site, compared: dict[int, int]) -> None:
+    """Enter replies that are older than a sitting or a list. `compared` has each last event."""
+    from office.convening import queries as convening
+    from office.invitations import queries as invitations
+    from office.meetings.excuses import record_excuses
+
+    for number, meeting in site.sessions.meetings().items():
+        if meeting.deleted or has_begun(meeting) or compared.get(number) == meeting.number:
+            continue
+        excused = invitations.excused if meeting.host else convening.excused
+        with site.office.connect() as connection:
+            people = excused(connection, number)
+        record_excuses(site, number, people)
+        compared[number] = meeting.number
+
+
+def refuse_against_roster(site: Site, number: int, meeting: Meeting, command: Command) -> None:
+    """Raise UserError if the command changes a delegate of a session that follows the roster."""
+    if has_begun(meeting) or not isinstance(command, AddPerson | ChangePerson | EndMandate):
+        return
+    from office.session.membership.following import refuse_off_roster
+
+    if isinstance(command, EndMandate):
+        person = without_mandate(meeting.people[command.person])
+    else:
+        person = command.person
+    if known := meeting.people.get(person.id):
+        person = completed(person, known)
+    try:
+        refuse_off_roster(site, number, meeting, person)
+    except SQLAlchemyError:  # a session must be able to open without the office
+        log.warning("the roster could not be read")

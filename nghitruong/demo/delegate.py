@@ -84,7 +84,9 @@ class SimulatedDelegate:
         sitting = parts.get("attendance", {}).get("sitting")
         if sitting is None or "attendance" in parts["own"]:
             return None
-        return f"arrive:{sitting}", self._chance.uniform(1, 9), CheckIn(sitting=sitting)
+        # Before its day the hub refuses, so ask once more when the session has opened.
+        stage = parts["session"].get("stage")
+        return f"arrive:{sitting}:{stage}", self._chance.uniform(1, 9), CheckIn(sitting=sitting)
 
     def _ready(self, parts: Parts) -> Wish | None:
         vote = parts.get("vote", {})

@@ -14,6 +14,7 @@ from office.convening.forms import reply_in
 from office.convening.tables import replies
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
+from office.meetings.excuses import record_excuses
 from office.members.mail import reminder_of
 from office.members.rules import roster_of
 from office.session.access import SessionContext, get_session
@@ -96,6 +97,8 @@ def keep_reply(request: PageRequest, session: int, person: str) -> None:
         open_issue(connection, request, session)
         connection.execute(replies.delete().filter_by(**whose))
         connection.execute(replies.insert().values(**whose, **said))
+        people = queries.excused(connection, session)
+    record_excuses(request.site, session, people)
 
 
 def open_issue(connection: Connection, request: PageRequest, session: int) -> Issue:

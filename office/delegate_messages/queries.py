@@ -45,7 +45,7 @@ def takes_messages(connection: Connection) -> bool:
 
 def reachable(connection: Connection, now: int) -> list[public.Delegate]:
     """Return the delegates with a public page who are still in office and can sign in."""
-    published = public.delegates(public.sessions(connection, now))
+    published = public.current_delegates(connection, now)
     gone = departed(connection, now, {delegate.key for delegate in published})
     return [delegate for delegate in published if delegate.key not in gone]
 

@@ -25,6 +25,7 @@ from office.invitations.rules import Holidays, Repeat, Reply
 from office.invitations.tables import announcements, invitations
 from office.kit.changes import Change, change
 from office.kit.notices import notify
+from office.meetings.excuses import record_excuses
 from office.meetings.operations import create_meeting, draft_of, host_of, update_meeting
 from office.meetings.rules import Guest, MeetingDraft
 from office.session.access import FORM_TIMEOUT, SessionContext, command_id
@@ -198,7 +199,15 @@ def save(request: PageRequest, form: MeetingForm, occurrences: Sequence[Occurren
         with change(request.site.office, request.acting_user, request.now) as tx:
             announce(tx, request.site, meetings, addresses)
             _place_in_series(tx, form, days)
+    for context in filter(None, (occurrence.context for occurrence in occurrences)):
+        _update_roll(request, context.number)  # a move voids the replies
     return next(iter(days))
+
+
+def _update_roll(request: PageRequest, number: int) -> None:
+    with request.site.office.connect() as connection:
+        people = queries.excused(connection, number)
+    record_excuses(request.site, number, people)
 
 
 def _store(request: PageRequest, occurrence: Occurrence, step: int) -> int:
@@ -275,6 +284,7 @@ def save_reply(
                 who=row.name,
                 name=meeting.session.name,
             )
+    _update_roll(request, context.number)
 
 
 def _substitute(

@@ -10,7 +10,7 @@ from hub.meeting.kinds import ItemStage
 from hub.meeting.sitting.names import sort_key
 from hub.meeting.state.meeting import Item, Meeting
 from hub.web.requests import PageRequest
-from office.invitations.rules import ATTENDING
+from office.invitations.rules import ATTENDING, Reply
 from office.invitations.tables import announcements, invitations
 from office.kit.registry import active_slices
 from office.kit.rights.actors import post_in_force
@@ -39,6 +39,15 @@ def invitations_to(connection: Connection, number: int) -> dict[str, Row[Any]]:
     """Return a meeting's invitations by person, also the withdrawn ones."""
     query = select(invitations).filter_by(session=number)
     return {row.person: row for row in connection.execute(query)}
+
+
+def excused(connection: Connection, number: int) -> list[str]:
+    """Return those who declined with a reason, or send a substitute."""
+    return [
+        person
+        for person, row in invitations_to(connection, number).items()
+        if row.reply == Reply.SUBSTITUTE or (row.reply == Reply.DECLINED and row.note)
+    ]
 
 
 def invitees(meeting: Meeting) -> list[str]:

@@ -6,6 +6,7 @@ from functools import cache, partial
 
 from sqlalchemy import Connection, func, select
 
+from hub.clock import localtime
 from hub.meeting.base import HUB_ACTOR, UserError
 from hub.meeting.sitting.schedule import Schedule, first_day
 from hub.web.users import Site
@@ -13,10 +14,14 @@ from office.kit.database.tables import changed_rows
 from office.meetings.operations import list_clerks, update_meeting
 from office.meetings.queries import list_bodies
 from office.meetings.rules import is_outdated
+from office.session.membership.following import follow_roster, is_behind
 
 log = logging.getLogger(__name__)
 
-SOURCES = ("unit", "post", "body_rules", "supervision", "supervision_member")
+SOURCES = (
+    *("unit", "post", "body_rules", "supervision", "supervision_member"),
+    *("roster_term", "roster_mandate", "roster_detail"),
+)
 MAX_PER_ROUND = 3  # each loads a journal, and a hub keeps few of them in memory
 TRANSIENT = (
     "changed_meanwhile",
@@ -27,7 +32,7 @@ TRANSIENT = (
 
 
 class MemberRefresher:
-    """Compares outlines only after a change, and loads only the meetings that differ."""
+    """Compares only after a change, and loads only the meetings that differ."""
 
     def __init__(self, site: Site) -> None:
         self._site = site
@@ -40,14 +45,22 @@ class MemberRefresher:
         latest = select(func.max(changed_rows.c.change)).where(
             changed_rows.c.table_name.in_(SOURCES)
         )
+        sessions = {
+            number: outline
+            for number, outline in schedule.outlines.items()
+            if not (outline.begun or outline.host)
+        }
+        today = localtime(self._site.now()).date()
         with self._site.office.connect() as connection:
-            state = (connection.scalar(latest), clerks, schedule.private)
-            if state != self._seen:
-                self._waiting = _outdated(connection, schedule, clerks)
-                self._seen = state
+            state = (connection.scalar(latest), clerks, schedule.private, sessions, today)
+        if state != self._seen:
+            behind = [number for number in sessions if is_behind(self._site, number)]
+            with self._site.office.connect() as connection:
+                self._waiting = behind + _outdated(connection, schedule, clerks)
+            self._seen = state
         for number in self._waiting[:MAX_PER_ROUND]:
             try:
-                update_meeting(self._site, HUB_ACTOR, number)
+                self._update(number, schedule)
             except UserError as error:
                 if error.reason in TRANSIENT:
                     continue
@@ -55,6 +68,12 @@ class MemberRefresher:
                     "a meeting keeps its members", extra={"meeting": number, "reason": error.reason}
                 )
             self._waiting.remove(number)
+
+    def _update(self, number: int, schedule: Schedule) -> None:
+        if number in schedule.private:
+            update_meeting(self._site, HUB_ACTOR, number)
+        else:
+            follow_roster(self._site, number)
 
 
 def _outdated(connection: Connection, schedule: Schedule, clerks: list[str]) -> list[int]:

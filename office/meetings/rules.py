@@ -173,10 +173,7 @@ def without_leavers(draft: MeetingDraft, was: Host, now: Host) -> tuple[str, Mee
 
 
 def keep_arrangements(plan: Plan, meeting: Meeting) -> Plan:
-    """Add what was arranged outside the draft: more sittings, remote rooms and observers.
-
-    Somebody who is no longer listed stays without a role if the roll already names them.
-    """
+    """Add what was arranged outside the draft: more sittings, remote rooms and observers."""
     rooms = {
         key: Room(id=key, name=room.name, kind=room.kind, joins=room.joins)
         for key, room in meeting.rooms.items()
@@ -189,7 +186,7 @@ def keep_arrangements(plan: Plan, meeting: Meeting) -> Plan:
         if key in people:
             room = person.room if same_place else people[key].room
             people[key] = replace(people[key], room=room, roles=(*people[key].roles, *roles))
-        elif roles or any(key in roll for roll in meeting.attendance.values()):
+        elif roles:
             people[key] = Person(id=key, name=person.name, roles=roles, room=person.room)
     sittings = meeting.sittings | {sitting.id: sitting for sitting in plan.sittings}
     items = (replace(item, sitting=meeting.items.get(item.id, item).sitting) for item in plan.items)

@@ -11,10 +11,12 @@ from msgspec import Struct
 
 from hub.clock import localtime
 from hub.meeting.base import HALL
-from hub.meeting.kinds import Outcome
+from hub.meeting.kinds import AttendanceKind, Outcome
+from hub.meeting.sitting.attendance import ABSENT
 from hub.meeting.state.host_state import Host, Note
 from hub.meeting.state.meeting import SeatPlan
-from hub.record.shapes import Export, ItemRecord, PersonRecord
+from hub.meeting.state.vote_state import Turnover
+from hub.record.shapes import Export, ItemRecord, PersonRecord, SittingRecord
 from office.official.document import Paragraph, Table
 
 if TYPE_CHECKING:
@@ -50,12 +52,21 @@ class Decision(Struct, frozen=True):
     passed: bool
 
 
-class Turnover(Struct, frozen=True):
-    """How many voters had left, and how many others had come, when a halted vote ended."""
+class MandateChange(Struct, frozen=True):
+    """A mandate began or ended after the session had opened, which left `total` delegates."""
 
-    number: int  # of the event that ended it
-    left: int
-    came: int
+    number: int
+    person: str
+    began: bool
+    total: int
+
+
+class Roll(Struct, frozen=True, kw_only=True):
+    """Who was a delegate at any time of one sitting, and the changes since the sitting before."""
+
+    delegates: frozenset[str] = frozenset()
+    substitutes: dict[str, str] = {}  # whom each stood in for
+    changes: tuple[MandateChange, ...] = ()
 
 
 class AmendmentRecord(Struct, frozen=True, kw_only=True):
@@ -104,6 +115,7 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
     secret: frozenset[str]  # items of which only the place is told
     has_closed_part: bool
     host: Host | None = None
+    rolls: dict[str, Roll] = {}  # by opened sitting
     issues: tuple[IssueRecord, ...] = ()
     plan: SeatPlan = SeatPlan()
     apart: dict[str, str] = {}  # what tells namesakes apart
@@ -128,6 +140,12 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
         return {person.id: person for person in self.export.people}
 
     @cached_property
+    def delegates(self) -> frozenset[str]:
+        """Those in office now, and those who were at any sitting."""
+        serving = frozenset(person.id for person in self.export.people if person.mandate)
+        return serving.union(*(roll.delegates for roll in self.rolls.values()))
+
+    @cached_property
     def items(self) -> dict[str, ItemRecord]:
         return {item.id: item for item in self.export.agenda}
 
@@ -139,9 +157,25 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
     def by_number(self) -> dict[int, Happening]:
         return {happening.number: happening for happening in self.happenings}
 
+    def represented_by(self, person: str, sitting: str) -> str:
+        """Return the name of whom a substitute stood in for. It may have been entered later."""
+        during = self.rolls[sitting].substitutes.get(person)
+        known = self.people.get(person)
+        return self.name_of(during or (known.represents if known else None))
+
     def name_of(self, person: str | None) -> str:
         result = self.people.get(person or "")
         return result.name if result else person or ""
+
+
+def substitutes_at(sitting: SittingRecord) -> set[str]:
+    """Return who attended for somebody else, even if they left early."""
+    return {
+        entry.person
+        for entry in sitting.attendance
+        if entry.kind not in ABSENT
+        and any(step.kind is AttendanceKind.BEHALF for step in (entry, *entry.earlier))
+    }
 
 
 def to_local_time(moment: str) -> datetime:

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from hub.meeting.base import HALL
 from hub.meeting.kinds import SeriesKind, VoteStage
-from hub.meeting.sitting.attendance import present_delegates
+from hub.meeting.questioning.written_answers import words_of
 from hub.meeting.sitting.namesakes import apart
 from hub.meeting.sitting.rooms import PresidingHandedOver
 from hub.meeting.sitting.session import SittingOpened
@@ -28,9 +28,9 @@ from office.record.account import (
     IssueRecord,
     Part,
     SummaryRecord,
-    Turnover,
 )
 from office.record.count_records import counted_in
+from office.record.mandates import RollKeeper
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
@@ -58,18 +58,18 @@ class Teller:
 
     def __init__(self) -> None:
         self.chronicle = Chronicle()
+        self._rolls = RollKeeper()
         self._seen: list[tuple[int, Happening]] = []
         self._summaries: dict[tuple[str, str], SummaryRecord] = {}
         self._chairs: dict[str, str] = {}
         self._handovers: dict[int, str] = {}
-        self._turnovers: dict[str, Turnover] = {}
 
     def see(self, step: Step) -> None:
         self.chronicle.see(step)
+        self._rolls.see(step)
         event, number = step.event, step.stamp.number
         if type(event).__name__ not in BALLOTS:
             self._seen.append((step.stamp.at, happening_of(step)))
-            self._count_turnover(step)
         if isinstance(event, SittingOpened):
             self._chairs[event.sitting] = step.after.rooms[HALL].presiding or ""
         elif isinstance(event, PresidingHandedOver) and event.room == HALL and self._chairs:
@@ -81,21 +81,15 @@ class Teller:
                 points=event.points,
             )  # fmt: skip
 
-    def _count_turnover(self, step: Step) -> None:
-        vote = step.after.votes.get(getattr(step.event, "vote", None) or "")
-        if vote and vote.halts and vote.frozen and vote.stage is not VoteStage.OPEN:
-            roll, present = set(vote.frozen.roll), set(present_delegates(step.after))
-            turnover = Turnover(step.stamp.number, len(roll - present), len(present - roll))
-            self._turnovers.setdefault(vote.id, turnover)
-
     def account(
         self, session: int, proven: VerifiedSession, part: Part, secret: Iterable[str]
     ) -> Account:
         meeting, kept = proven.meeting, with_children(proven.meeting, frozenset(secret))
         reader = Reader(meeting, self.chronicle, public=part is Part.OPEN)
-        happenings = tuple(self._happenings(reader, kept))
+        exported = self._export(proven, reader)
+        happenings = tuple(self._happenings(reader, kept, exported))
         told = frozenset(happening.number for happening in happenings if happening.item not in kept)
-        result = _only(self._export(proven, reader), told, happenings, kept)
+        result = _only(exported, told, happenings, kept, self._on_items(kept))
         results, voted_items = results_of(meeting), _voted_items(meeting, result, kept)
         votes = {vote.id for vote in result.votes}
         conflicts = (
@@ -116,15 +110,16 @@ class Teller:
             part=part,
             export=result,
             host=meeting.host,
+            rolls=self._rolls.rolls,
             happenings=happenings,
             decisions=tuple(_decisions(result, voted_items, results)),
             voted_items=voted_items,
             conflicts=tuple(dict.fromkeys(filter(votes.issuperset, conflicts))),
             restored=_restored(result, results),
             turnovers={
-                key: turnover
-                for key, turnover in self._turnovers.items()
-                if key in votes and turnover.number in told
+                key: vote.turnover
+                for key, vote in meeting.votes.items()
+                if key in votes and vote.turnover and vote.turnover.number in told
             },
             reopenings={value: reader.reason(acts[value]) for value in reopened if value in acts},
             undone=frozenset(
@@ -168,13 +163,21 @@ class Teller:
             return whole
         return _in_the_open(whole, export(proven, self.chronicle, public=True), reader)
 
-    def _happenings(self, reader: Reader, secret: frozenset[str]) -> Iterator[Happening]:
+    def _on_items(self, items: frozenset[str]) -> frozenset[int]:
+        return frozenset(one.number for _, one in self._seen if one.item in items)
+
+    def _happenings(
+        self, reader: Reader, secret: frozenset[str], exported: Export
+    ) -> Iterator[Happening]:
+        # A speech that began in private enters the record when the sitting reopens.
+        speeches = {int(speech.id): speech.started_at for speech in exported.speeches}
         for at, one in self._seen:
-            timed = replace(one, at=reader.moment(at))
+            timed = replace(one, at=speeches.get(one.number) or reader.moment(at))
+            known = reader.may_know(at) or one.number in speeches
             named = one.item in reader.known.items and reader.sees_item(one.item)
             if one.name in OF_THE_SITTING:
                 yield timed if named and one.item not in secret else replace(timed, item="")
-            elif reader.may_know(at) and (one.item not in secret or one.name in OF_ITEMS):
+            elif known and (one.item not in secret or one.name in OF_ITEMS):
                 yield timed if named else replace(timed, item="")
 
 
@@ -208,7 +211,8 @@ def _in_the_open(whole: Export, public: Export, reader: Reader) -> Export:
     """Return what the public export tells of, with the names and reasons that minutes need."""
     attendance = {sitting.id: sitting.attendance for sitting in whole.sittings}
     votes, meeting = {vote.id: vote for vote in whole.votes}, reader.known
-    heard = {question.id for question in public.questions}
+    heard = {question.id: question for question in public.questions}
+    questions = meeting.questioning.questions
     return replace(
         public,
         people=whole.people,
@@ -216,25 +220,36 @@ def _in_the_open(whole: Export, public: Export, reader: Reader) -> Export:
         sittings=tuple(
             replace(sitting, attendance=attendance[sitting.id]) for sitting in public.sittings
         ),
-        votes=tuple(replace(votes[vote.id], item=vote.item) for vote in public.votes),
+        votes=tuple(
+            replace(votes[vote.id], item=vote.item, reason=vote.reason) for vote in public.votes
+        ),
         requests=tuple(request for request in whole.requests if request.id in meeting.requests),
         questions=tuple(
-            question
+            replace(
+                heard.get(question.id, question), text=words_of(meeting, questions[question.id])
+            )
             for question in whole.questions
-            if question.id in heard
-            or (not question.asked and question.id in meeting.questioning.questions)
+            if question.id in heard or (not question.asked and question.id in questions)
         ),
     )
 
 
 def _only(
-    result: Export, told: frozenset[int], happenings: Iterable[Happening], secret: frozenset[str]
+    result: Export,
+    told: frozenset[int],
+    happenings: Iterable[Happening],
+    secret: frozenset[str],
+    secret_events: frozenset[int],
 ) -> Export:
-    """Keep what began with an event that is told. Sums would betray the rest, so they go."""
+    """Leave out what belongs to a secret item. Sums would betray it, so they go."""
 
     def kept(records: Iterable[Record]) -> tuple[Record, ...]:
         found: Iterable[Any] = records
-        return tuple(entry for entry in found if int(entry.id) in told and entry.item not in secret)
+        return tuple(
+            entry
+            for entry in found
+            if int(entry.id) not in secret_events and entry.item not in secret
+        )
 
     held = {happening.vote for happening in happenings if happening.name == "VoteOpened"}
     blank = {"title": "", "presenter": "", "resolution": "", "reason": "", "history": ()}
@@ -246,7 +261,7 @@ def _only(
         votes=tuple(vote for vote in result.votes if vote.id in held),
         sealings=tuple(sealing for sealing in result.sealings if sealing.number in told),
         speeches=kept(result.speeches),
-        requests=kept(result.requests),
+        requests=kept(request for request in result.requests if int(request.id) in told),
         questions=kept(result.questions),
         promises=kept(result.promises),
         issue_groups=tuple(group for group in result.issue_groups if group.item not in secret),

@@ -14,7 +14,7 @@ from office.accounts.account_views import close_account
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
 from office.kit.rights.tables import post, unit
-from office.roster.tables import mandates
+from office.roster.tables import details, mandates
 
 Result = TypeVar("Result")
 
@@ -26,6 +26,8 @@ def change_roster(request: PageRequest, work: Callable[[Change], Result | None])
     def checked(tx: Change) -> Result | None:
         before = _own_posts(tx)
         result = work(tx)
+        if Role.SECRETARY in request.user.roles:
+            before.add("secretary")
         if Role.ADMINISTRATOR not in request.user.roles and _own_posts(tx) - before:
             raise UserError("roster.own_post")
         rows = tx.connection.execute(select(mandates).order_by(mandates.c.first_day))
@@ -41,9 +43,14 @@ def change_roster(request: PageRequest, work: Callable[[Change], Result | None])
     return result
 
 
-def _own_posts(tx: Change) -> set[int]:
+def _own_posts(tx: Change) -> set[int | str]:
     query = select(post.c.id).join(unit).where(unit.c.kind.in_(("standing", "committee")))
-    return set(tx.connection.scalars(query.where(post.c.person == tx.by.actor)))
+    # Planned sessions follow the roster, so its secretary gets that role in them.
+    secretary = select(details.c.field).filter_by(field="secretary", value="yes").join(mandates)
+    return {
+        *tx.connection.scalars(query.where(post.c.person == tx.by.actor)),
+        *tx.connection.scalars(secretary.where(mandates.c.person == tx.by.actor)),
+    }
 
 
 def known_names(connection: Connection, names: dict[str, str]) -> dict[str, str]:

@@ -98,6 +98,7 @@ def edit(request: PageRequest) -> Response:
     def work(tx: Change) -> int:
         before = or_404(queries.delegates_on(tx.connection, form.day.data).get(mandate.person))
         operations.update_delegate(tx, form.day.data, before, _apply(tx, form, shown, before))
+        operations.retitle(tx, form.day.data, before)
         return int(mandate.id)
 
     return _submit(request, form, "edit", work, mandate=mandate, groups=groups)
@@ -136,6 +137,7 @@ def add_post(request: PageRequest) -> Response:
         title = form.title.data or rules.USUAL_TITLES[kind][form.rank.data == "head"]
         after = rules.with_position(before, Position(kind, form.body.data, title, form.rank.data))
         operations.update_delegate(tx, form.day.data, before, after)
+        operations.retitle(tx, form.day.data, before)
         return int(mandate.id)
 
     return _submit(request, form, "post", work, mandate=mandate, to_bodies=True)
@@ -150,7 +152,10 @@ def end_post(request: PageRequest) -> Response:
     _limit_days(form, request, row)
 
     def work(tx: Change) -> int:
+        before = queries.delegates_on(tx.connection, form.day.data).get(mandate.person)
         operations.end_post(tx, row, form.day.data)
+        if before:
+            operations.retitle(tx, form.day.data, before)
         return int(mandate.id)
 
     return _submit(request, form, "end", work, mandate=mandate, subject=f"{row.title}, {row.name}")

@@ -14,6 +14,7 @@ from office.kit.rights.tables import post, unit
 from office.roster import queries
 from office.roster.rules import DETAILS, Delegate, Position, Term, compare, first_term
 from office.roster.tables import details, mandates, terms
+from office.roster.titles import current_title
 from office.units import appointments
 
 ONE_DAY = timedelta(days=1)
@@ -143,6 +144,14 @@ def end_post(tx: Change, row: Row[Any], day: date) -> None:
         appointments.remove(tx, appointments.POST, row.id)
     elif day <= (row.last_day or date.max):
         tx.update(post, row.id, last_day=day - ONE_DAY)
+
+
+def retitle(tx: Change, day: date, before: Delegate) -> None:
+    """Reword a title after a post was deleted. Readers see for themselves that one has ended."""
+    after = queries.delegates_on(tx.connection, day)[before.person]
+    title = current_title(after, set(before.positions) - set(after.positions))
+    if after.title == before.title != title:
+        _set_detail(tx, _mandate_on(tx, after.person, day).id, "title", title, day)
 
 
 def get_or_create_unit(tx: Change, kind: str, name: str, day: date) -> int:

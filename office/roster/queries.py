@@ -5,14 +5,16 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any, NamedTuple
 
+from msgspec.structs import replace
 from sqlalchemy import Connection, Row, select
 
 from office.kit.database.tables import changed_rows
 from office.kit.rights.actors import covers, post_in_force
 from office.kit.rights.tables import post, unit
 from office.kit.tables.words import normalize_text
-from office.roster.rules import BODY_KINDS, Delegate, Position, Roster, Term
+from office.roster.rules import BODY_KINDS, Delegate, Position, Roster, Term, is_same_term
 from office.roster.tables import details, mandates, terms
+from office.roster.titles import current_title
 
 
 class Member(NamedTuple):
@@ -51,6 +53,15 @@ def roster_on(connection: Connection, day: date) -> Roster | None:
     return Roster(term, day, delegates) if term and delegates else None
 
 
+def is_complete(connection: Connection, roster: Roster, term: str, listed: int) -> bool:
+    """Say whether a roster may replace a session's list of so many delegates.
+
+    One that is still being typed in, or lacks the session's `term`, must not wipe that list.
+    """
+    has_term = any(is_same_term(term, known.label) for known in list_terms(connection))
+    return has_term and 2 * len(roster.delegates) > listed
+
+
 def roster_spans(connection: Connection) -> list[tuple[date, date]]:
     """Return the ranges of days on which there is a roster. They may overlap."""
     rows = connection.execute(select(mandates.c.first_day, mandates.c.last_day).distinct())
@@ -62,19 +73,37 @@ def delegates_on(connection: Connection, day: date) -> dict[str, Delegate]:
     serving = covers(mandates, day)
     values: dict[int, dict[str, Any]] = defaultdict(dict)
     dated = select(details).join(mandates).where(serving, details.c.first_day <= day)
+    titled: dict[int, date] = {}
     for row in connection.execute(dated.order_by(details.c.first_day)):
         values[row.mandate][row.field] = row.value
+        if row.field == "title":
+            titled[row.mandate] = row.first_day
     positions = positions_on(connection, day)
-    return {
-        row.person: Delegate(
+    ended = _ended_posts(connection, day)
+    delegates = {}
+    for row in connection.execute(select(mandates).where(serving).order_by(mandates.c.id)):
+        delegate = Delegate(
             person=row.person,
             name=row.name,
             sex=row.sex,
             positions=positions.get(row.person, ()),
             **values[row.id],
         )
-        for row in connection.execute(select(mandates).where(serving).order_by(mandates.c.id))
-    }
+        # A title that was typed after a post had ended is meant as it stands.
+        typed = titled.get(row.id, day)
+        since = max(typed.toordinal() - 1, row.first_day.toordinal())
+        former = [held for last, held in ended[row.person] if last.toordinal() >= since]
+        delegates[row.person] = replace(delegate, title=current_title(delegate, former))
+    return delegates
+
+
+def _ended_posts(connection: Connection, day: date) -> dict[str, list[tuple[date, Position]]]:
+    """Return the posts that ended before a day with their last days, by person."""
+    query = select(post, unit.c.kind, unit.c.name).join(unit).where(unit.c.kind.in_(BODY_KINDS))
+    ended = defaultdict(list)
+    for row in connection.execute(query.where(post.c.last_day < day)):
+        ended[row.person].append((row.last_day, Position(row.kind, row.name, row.title, row.rank)))
+    return ended
 
 
 def positions_on(connection: Connection, day: date) -> dict[str, tuple[Position, ...]]:

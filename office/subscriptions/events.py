@@ -24,7 +24,7 @@ from office.publishing.meetings.public import meetings
 from office.publishing.petitions.public import Course, petitions, statuses_by_key
 from office.publishing.promises.public import promises
 from office.publishing.resolutions.public import resolutions
-from office.publishing.sessions.public import delegates, sessions
+from office.publishing.sessions.public import current_delegates, sessions
 from office.publishing.updates import News, joined, short
 from office.subscriptions.subjects import Kind, Subject
 
@@ -163,7 +163,7 @@ class PublicEvents:
             yield Event(key, article.path, article.title, short(article.summary), subjects, words)
 
     def _meetings(self) -> Iterator[Event]:
-        serving = [who for who in delegates(self._sessions) if who.in_office]
+        serving = [who for who in current_delegates(self._connection, self._now) if who.in_office]
         for meeting in meetings(self._connection, self._now):
             if meeting.day >= self._today:
                 hosts = (who.key for who in serving if updates.attends(who, meeting))

@@ -17,7 +17,7 @@ from office.news.public import CATEGORIES
 from office.petitions import usual_fields
 from office.places.queries import commune_names, gazetteer
 from office.publishing.petitions.public import find_by_keys
-from office.publishing.sessions.public import delegates, sessions
+from office.publishing.sessions.public import current_delegates
 from office.subscriptions.rules import MAX_WORDS, MIN_WORDS
 
 if TYPE_CHECKING:
@@ -106,7 +106,7 @@ class Directory:
 
     @cached_property
     def delegates(self) -> dict[str, Delegate]:
-        return {who.key: who for who in delegates(sessions(self._connection, self._now))}
+        return {who.key: who for who in current_delegates(self._connection, self._now)}
 
     @cached_property
     def _gazetteer(self) -> Gazetteer:

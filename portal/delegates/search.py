@@ -6,9 +6,8 @@ from typing import TYPE_CHECKING
 
 from office.kit.search.sources import joined
 from office.publishing.meetings.public import meetings
-from office.publishing.sessions.public import delegates
 from portal.council.entry import Entry
-from portal.sessions.context import published_sessions
+from portal.sessions.context import published_delegates
 from portal.sessions.texts import group_title
 
 if TYPE_CHECKING:
@@ -18,7 +17,7 @@ if TYPE_CHECKING:
 
 
 def entries(visit: PortalRequest) -> Iterator[Entry]:
-    for who in delegates(published_sessions(visit)):
+    for who in published_delegates(visit):
         about = joined(who.title, group_title(who.group))
         yield Entry("delegate", who.name, who.path, about, ", ".join(who.constituency))
     with visit.office.connect() as connection:

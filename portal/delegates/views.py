@@ -8,22 +8,22 @@ from typing import TYPE_CHECKING
 from office.delegate_messages.queries import takes_messages
 from office.kit.shortcuts import truthy_or_404
 from office.publishing.promises.public import promises
-from office.publishing.sessions.public import delegates
+from office.publishing.sessions.public import current_term
 from portal.council.paging import Paged
 from portal.delegates.meetings import as_file, attended_by, upcoming_meetings
-from portal.sessions.context import published_sessions, show_worded
+from portal.sessions.context import published_delegates, published_sessions, show_worded
 from portal.sessions.delegate_search import search_delegates
 
 if TYPE_CHECKING:
     from starlette.responses import Response
 
-    from office.publishing.sessions.public import Delegate, Session
+    from office.publishing.sessions.public import Delegate
     from portal.kit.requests import PortalRequest
 
 
 def every(request: PortalRequest) -> Response:
     sessions = published_sessions(request)
-    serving = [entry for entry in delegates(sessions) if entry.in_office]
+    serving = [entry for entry in published_delegates(request) if entry.in_office]
     groups: dict[str, list[Delegate]] = {}
     for delegate in serving:
         groups.setdefault(delegate.group, []).append(delegate)
@@ -33,7 +33,7 @@ def every(request: PortalRequest) -> Response:
     return show_worded(
         request,
         "delegates/list.html",
-        latest=next((session for session in sessions if session.delegates), None),
+        latest={"term": _term(request)},
         total=len(serving),
         groups=dict(sorted(groups.items(), key=lambda entry: entry[0] not in near)),
         sought=delegate_search,
@@ -45,7 +45,8 @@ def every(request: PortalRequest) -> Response:
 
 def one(request: PortalRequest) -> Response:
     sessions = published_sessions(request)
-    who = _get_delegate(request, sessions)
+    who = _get_delegate(request)
+    rolls = [session for session in sessions if who.key in session.delegate_by_key]
     votes = [
         vote
         for session in sessions
@@ -70,7 +71,8 @@ def one(request: PortalRequest) -> Response:
         request,
         "delegates/delegate.html",
         who=who,
-        rolls=[session for session in sessions if who.key in session.delegate_by_key],
+        rolls=rolls,
+        latest={"term": _term(request) if who.in_office else rolls[0].term},
         votes=Paged(request, votes),
         speeches=Paged(request, said),
         minutes=round(sum(speech.seconds for _, speech in said) / 60),
@@ -87,14 +89,15 @@ def one(request: PortalRequest) -> Response:
 
 
 def calendar(request: PortalRequest) -> Response:
-    who = _get_delegate(request, published_sessions(request))
+    who = _get_delegate(request)
     return as_file(request, attended_by(who, upcoming_meetings(request)), who.name)
 
 
-def _get_delegate(request: PortalRequest, sessions: list[Session]) -> Delegate:
-    return truthy_or_404(
-        next(
-            (delegate for delegate in delegates(sessions) if delegate.key == request.path["key"]),
-            None,
-        )
-    )
+def _get_delegate(request: PortalRequest) -> Delegate:
+    by_key = {delegate.key: delegate for delegate in published_delegates(request)}
+    return truthy_or_404(by_key.get(request.path["key"]))
+
+
+def _term(request: PortalRequest) -> str:
+    with request.office.connect() as connection:
+        return current_term(connection, request.now)

@@ -21,8 +21,7 @@ RESULTS = {True: "pass", False: "fail", None: None}
 
 
 def popolo(public: PublicData) -> Record:
-    seated = [(session, delegate) for session in public.sessions for delegate in session.delegates]
-    groups = dict.fromkeys(delegate.group for _, delegate in seated if delegate.group)
+    groups = dict.fromkeys(delegate.group for delegate in _seated(public) if delegate.group)
     bodies = dict.fromkeys(session.body for session in public.sessions if session.body)
     council = {"id": COUNCIL, "name": public.council, "classification": "legislature"}
     return {
@@ -36,6 +35,11 @@ def popolo(public: PublicData) -> Record:
     }
 
 
+def _seated(public: PublicData) -> list[Delegate]:
+    """Return today's delegates, then those of each session from the latest back."""
+    return [*public.delegates, *(it for session in public.sessions for it in session.delegates)]
+
+
 def persons(public: PublicData) -> list[Record]:
     return [
         {"id": delegate.key, "name": delegate.name, "summary": delegate.title}
@@ -46,11 +50,7 @@ def persons(public: PublicData) -> list[Record]:
 
 def posts(public: PublicData) -> list[Record]:
     """Return one post for each group of delegates: a constituency with several seats."""
-    latest = {
-        delegate.group: delegate
-        for session in reversed(public.sessions)
-        for delegate in session.delegates
-    }
+    latest = {delegate.group: delegate for delegate in reversed(_seated(public))}
     return list(map(_post, latest.values()))
 
 

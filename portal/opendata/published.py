@@ -19,7 +19,7 @@ from office.publishing.meetings.public import Meeting, meetings
 from office.publishing.petitions.public import Petition, petitions
 from office.publishing.promises.public import Promise, promises
 from office.publishing.resolutions.public import Resolution, resolutions
-from office.publishing.sessions.public import Delegate, Session, Vote, delegates, sessions
+from office.publishing.sessions.public import Delegate, Session, Vote, current_delegates, sessions
 from portal.opendata.formats import Record, pick_fields
 
 if TYPE_CHECKING:
@@ -67,7 +67,7 @@ class PublicData:
 
     @cached_property
     def delegates(self) -> list[Delegate]:
-        return delegates(self.sessions)
+        return current_delegates(self.connection, self.now)
 
     @cached_property
     def resolutions(self) -> list[Resolution]:

@@ -28,6 +28,11 @@ def published_sessions(request: PortalRequest) -> list[public.Session]:
         return public.sessions(connection, request.now)
 
 
+def published_delegates(request: PortalRequest) -> list[public.Delegate]:
+    with request.office.connect() as connection:
+        return public.current_delegates(connection, request.now)
+
+
 def get_session(request: PortalRequest) -> public.Session:
     id, version = parse_id(request.path["session"]), requested_version(request)
     with request.office.connect() as connection:

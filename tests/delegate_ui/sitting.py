@@ -126,9 +126,9 @@ def seats() -> SeatPlan:
     return SeatPlan(width=1200, height=400, seats=tuple(places))
 
 
-def council(*, demonstration: bool = True, **settings: object) -> Plan:
+def council(*, demonstration: bool = True, days_ahead: int = 2, **settings: object) -> Plan:
     """Return the prepared session; its first sitting is the one of these tests."""
-    day = day_ahead()
+    day = day_ahead(days_ahead)
     return Plan(
         session=SESSION,
         sittings=(

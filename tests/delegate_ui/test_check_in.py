@@ -5,10 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 import pytest
+from msgspec.structs import replace
 
 from hub.auth.service import Door
 from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, RESTED, present
-from tests.delegate_ui.sitting import BEHALF, HA, INVITEE, OBSERVER, OPERATOR, REMOTE
+from tests.delegate_ui.sitting import BEHALF, HA, INVITEE, OBSERVER, OPERATOR, REMOTE, council
 
 if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall
@@ -24,7 +25,7 @@ async def attendance(hall: Hall, person: str, kind: str) -> None:
 
 
 async def test_who_comes_checks_in_before_the_sitting_opens(hall: Hall) -> None:
-    await hall.open()
+    await hall.open(days_ahead=0)
     tablet = await hall.tablet()
     await tablet.says("Đại biểu chưa được ghi nhận có mặt")
     await tablet.due("Điểm danh có mặt")
@@ -33,8 +34,20 @@ async def test_who_comes_checks_in_before_the_sitting_opens(hall: Hall) -> None:
     await tablet.gold.wait_for(state="detached")
 
 
+async def test_check_in_waits_for_the_day_or_the_opening(hall: Hall) -> None:
+    usual = council()
+    later = (replace(one, starts="2099-01-28T08:00", ends="") for one in usual.sittings)
+    await hall.open(plan=replace(usual, sittings=tuple(later)))
+    tablet = await hall.tablet()
+    await tablet.says("Điểm danh vào ngày họp, 28/01/2099")
+    assert await tablet.gold.count() == 0
+    await (await hall.desk()).ask(OPENED[1])
+    await tablet.due("Điểm danh có mặt")
+    await attendance(hall, HA, "present")
+
+
 async def test_the_keyboard_checks_in_too(hall: Hall) -> None:
-    await hall.open()
+    await hall.open(days_ahead=0)
     tablet = await hall.tablet()
     await tablet.gold.focus()
     await tablet.page.evaluate(RESTED)

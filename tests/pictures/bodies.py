@@ -20,12 +20,12 @@ async def play(studio):
     number = studio.council.planned_meeting
     meeting = studio.council.read(number)
     members = [person.id for person in meeting.people.values() if person.mandate]
-    for member in members:
-        await (await studio.person(member, session=number)).ask(CheckIn(sitting=SITTING))
     head = meeting.rooms[HALL].presiding
     chair = await studio.person(head, "desk", session=number)
     item = meeting.agenda[0]
     await chair.ask(OpenSitting(sitting=SITTING))
+    for member in members:
+        await (await studio.person(member, session=number)).ask(CheckIn(sitting=SITTING))
     await chair.ask(StartItem(item=item))
     await chair.ask(WriteNote(item=item, text=OPINION, speaker=members[1]))
     desks = await studio.screens(head, Door.DESK, f"/desk?session={number}")

@@ -1,11 +1,12 @@
 /** Members and guests by name, in the seat plan's place. A tick records attendance, and a name gives the floor. */
 
 import type { JSX } from "preact";
+import { checkInDay } from "../../../hub/client/check-in.ts";
 import { Icon } from "../../../hub/client/parts/Icon.tsx";
 import { Key } from "../../../hub/client/parts/Key.tsx";
 import type { PersonShape } from "../../../hub/client/protocol.ts";
 import type { Desk } from "../desk.ts";
-import { delegatesOf, personOf, queueOf, sittingOf } from "../facts.ts";
+import { type Facts, delegatesOf, nameOf, personOf, queueOf, sittingOf } from "../facts.ts";
 import { mayPrepare } from "../other-acts.ts";
 import { joined, say } from "../words.ts";
 import { isPresent, toggleAttendance } from "./acts.ts";
@@ -17,11 +18,12 @@ export function Roster({ desk }: { desk: Desk }): JSX.Element {
   const guests = (f.notes?.guests ?? []).flatMap((id) => personOf(f, id) ?? []).filter(({ mandate }) => !mandate);
   const missing = members.map(({ id }) => id).filter((id) => !isPresent(f, id) && f.attendance?.people[id]?.kind !== "absent_excused");
   const open = sitting?.stage === "open";
-  const planned = sitting?.stage === "planned" && f.may("RecordAttendance");
+  const day = checkInDay(f.session, sitting, f.now);
+  const planned = sitting?.stage === "planned" && mayTick(f);
   return (
     <section class="pn roster" aria-label={say("laptop.people")}>
       <div class="ph">
-        <h2>{say("laptop.people")} <small>{planned ? say("laptop.tick_hint") : open && f.may("GiveFloorTo") && say("laptop.speak_hint")}</small></h2>
+        <h2>{say("laptop.people")} <small>{day && say("desk.check_in_on", { day })}{planned ? say("laptop.tick_hint") : open && f.may("GiveFloorTo") && say("laptop.speak_hint")}</small></h2>
         {planned && missing.length > 0 && (
           <Key look="plain" icon="done" onPress={() => desk.run({ command: { do: "RecordAttendance", sitting: sitting.id, people: missing, kind: "present" } })}>{say("laptop.all_present")}</Key>
         )}
@@ -32,12 +34,17 @@ export function Roster({ desk }: { desk: Desk }): JSX.Element {
   );
 }
 
+function mayTick(f: Facts): boolean {
+  const sitting = sittingOf(f);
+  return f.may("RecordAttendance") && sitting?.stage !== "closed" && !checkInDay(f.session, sitting, f.now);
+}
+
 /** Whoever speaks is present, so an unticked person is ticked first. */
 function choose(desk: Desk, person: PersonShape): void {
   const f = desk.facts.value;
   const stage = sittingOf(f)?.stage;
   const speech = f.floor?.speech;
-  if (stage === "planned" && f.may("RecordAttendance")) return desk.run({ command: toggleAttendance(f, person) });
+  if (stage === "planned" && mayTick(f)) return desk.run({ command: toggleAttendance(f, person) });
   if (stage !== "open" || !f.may("GiveFloorTo")) return desk.show("person", person.id);
   if (speech?.person === person.id) return desk.run({ command: { do: "EndSpeech", speech: speech.id } });
   const request = queueOf(f).find((waiting) => waiting.person === person.id);
@@ -50,6 +57,9 @@ function choose(desk: Desk, person: PersonShape): void {
 function Row({ desk, person }: { desk: Desk; person: PersonShape }): JSX.Element {
   const f = desk.facts.value;
   const raised = queueOf(f).some((request) => request.person === person.id);
+  const attendance = f.attendance?.people[person.id];
+  const excuse = attendance?.kind === "absent_excused" ? [say("desk.attends.absent_excused"), attendance.reason ?? ""] : [];
+  const capacity = person.represents ? say("desk.stands_in", { name: nameOf(f, person.represents) }) : say("laptop.guest");
   const tick = (event: Event): void => {
     event.preventDefault(); // the box shows only what the hub has recorded
     desk.run({ command: toggleAttendance(f, person) });
@@ -59,11 +69,11 @@ function Row({ desk, person }: { desk: Desk; person: PersonShape }): JSX.Element
       <label class="pick">
         <input
           type="checkbox" checked={isPresent(f, person.id)} aria-label={say("laptop.is_present", { name: person.name })}
-          disabled={!f.may("RecordAttendance") || sittingOf(f)?.stage === "closed"} onClick={tick}
+          disabled={!mayTick(f)} onClick={tick}
         />
       </label>
       <Key look="plain" pressed={f.floor?.speech?.person === person.id} onPress={() => choose(desk, person)}>
-        <span><b>{person.name}</b><small>{joined([raised ? ["laptop.raised"] : "", person.mandate ? "" : ["laptop.guest"], person.title])}</small></span>
+        <span><b>{person.name}</b><small>{joined([raised ? ["laptop.raised"] : "", ...excuse, person.mandate ? "" : capacity, person.title])}</small></span>
         {raised && <Icon name="hand" />}
       </Key>
     </li>

@@ -11,6 +11,8 @@ from hub.meeting.conditions import refuse_closed_session, require_sitting, requi
 from hub.meeting.kinds import AttendanceKind, Stage
 from hub.meeting.memo import memoize_last
 from hub.meeting.people import Person, Role
+from hub.meeting.rules import thresholds
+from hub.meeting.sitting.check_in_day import refuse_before_day
 from hub.meeting.sitting.membership import known_person
 from hub.meeting.state.host_state import Threshold
 from hub.meeting.state.meeting import Attendance, Sitting
@@ -31,12 +33,12 @@ REMOTE = "remote"
 
 def quorum_needed(total: int) -> int:
     """Return how many of `total` delegates make two thirds."""
-    return -(-2 * total // 3)
+    return thresholds.needed(thresholds.QUORUM, total)
 
 
 def is_quorate(present: int, total: int) -> bool:
     """Say whether at least two thirds of all delegates are present."""
-    return total > 0 and 3 * present >= 2 * total
+    return total > 0 and present >= quorum_needed(total)
 
 
 def quorum_of(meeting: Meeting, total: int) -> int:
@@ -105,7 +107,7 @@ def _attending(
 
 
 class CheckIn(Command, frozen=True):
-    """Check in oneself on the tablet, before the sitting opens or while it lasts."""
+    """Check in oneself on the tablet, on the sitting's day or while it lasts."""
 
     allowed: ClassVar = COMING
     sitting: str
@@ -137,6 +139,7 @@ class RecordAttendance(Command, frozen=True):
     """Enter how people attend a sitting: at the roll call, from a letter, or as a correction.
 
     Leave may be entered for any sitting ahead; a sitting that is over is corrected with a reason.
+    The roll may be called for a sitting that is held early. It expires unless that opens that day.
     """
 
     allowed: ClassVar = ROLL
@@ -229,6 +232,7 @@ def _arrival(
 ) -> Event:
     """Return that somebody has come, or raise UserError: one rule for tablet and card."""
     _refuse_not_at_hand(meeting, sitting)
+    refuse_before_day(meeting, meeting.sittings[sitting], now)
     earlier = meeting.attendance.get(sitting, {}).get(person.id)
     if earlier is not None and earlier.kind in ATTENDING:
         raise UserError("already_checked_in")

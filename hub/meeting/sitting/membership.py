@@ -53,8 +53,8 @@ class ChangePerson(Command, frozen=True):
 
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
         known = known_person(meeting, self.person.id)
-        person = _completed(self.person, known)
-        if _completed(self.was, known) != known:
+        person = completed(self.person, known)
+        if completed(self.was, known) != known:
             raise UserError("changed_meanwhile")
         if person == known:
             raise UserError("nothing_changed")
@@ -88,7 +88,7 @@ def known_person(meeting: Meeting, person: str) -> Person:
     return known
 
 
-def _completed(person: Person, known: Person) -> Person:
+def completed(person: Person, known: Person) -> Person:
     """Keep what a form or an older client leaves out."""
     constituency = known.constituency if person.constituency is None else person.constituency
     return replace(person, sex=person.sex or known.sex, constituency=constituency)

@@ -28,14 +28,19 @@ def refuse_wrong_plan(plan: Plan) -> None:
         ids = [entry.id for entry in listed]
         if len(set(ids)) < len(ids) or "" in ids:
             raise UserError("plan_same_id_twice")
-    _check_rooms(plan)
-    _check_people(plan)
+    refuse_wrong_list(plan)
     _check_items(plan)
     _check_not_begun(plan)
     refuse_wrong_questioning(plan)
     refuse_wrong_seats(plan.seats)
     refuse_wrong_settings(plan.settings)
     refuse_wrong_rules(plan.rules)
+
+
+def refuse_wrong_list(plan: Plan) -> None:
+    """Raise UserError when a plan's people do not fit its rooms, groups and seats."""
+    _check_rooms(plan)
+    _check_people(plan)
 
 
 def _check_rooms(plan: Plan) -> None:

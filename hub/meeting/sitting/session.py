@@ -19,7 +19,8 @@ from hub.meeting.shapes import RoomShape, SessionPart, SittingShape
 from hub.meeting.sitting.attendance import present_delegates, total_delegates
 from hub.meeting.sitting.closed import private_from
 from hub.meeting.sitting.hours import hour_shapes
-from hub.meeting.sitting.plan_checks import refuse_wrong_plan
+from hub.meeting.sitting.plan_checks import refuse_wrong_list, refuse_wrong_plan
+from hub.meeting.sitting.roll_updates import cleared_by_list
 from hub.meeting.state.host_state import Host
 from hub.meeting.state.meeting import Item, Room, SeatPlan, Session, Sitting
 from hub.meeting.state.question_state import IssueGroup, OfficeHolder
@@ -70,11 +71,11 @@ class PlanSession(Command, frozen=True):
             raise UserError("only_for_council")
         refuse_wrong_plan(self.plan)
         refuse_raised_rights(meeting, self.plan, context)
-        return [SessionPlanned(plan=self.plan)]
+        return [*cleared_by_list(meeting, self.plan.people), SessionPlanned(plan=self.plan)]
 
 
 class ReplanMeeting(Command, frozen=True):
-    """Replace the plan of a body's unopened meeting, if its last event is still number `after`.
+    """Replace the plan of an unopened meeting, if its last event is still number `after`.
 
     The plan says who is a member, so no role in the meeting itself is enough to send it.
     """
@@ -84,14 +85,17 @@ class ReplanMeeting(Command, frozen=True):
     after: int
 
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
-        if not (meeting.host and self.plan.host):
+        if (meeting.host is None) != (self.plan.host is None):
             raise UserError("only_for_bodies")
         if meeting.session.stage is not Stage.PLANNED:
             raise UserError("session_begun")
         if meeting.number != self.after:
             raise UserError("changed_meanwhile")
-        refuse_wrong_plan(self.plan)
-        return [SessionPlanned(plan=self.plan)]
+        if meeting.host:
+            refuse_wrong_plan(self.plan)
+        else:  # its programme is carried over, with changes that a new plan may not have
+            refuse_wrong_list(self.plan)
+        return [*cleared_by_list(meeting, self.plan.people), SessionPlanned(plan=self.plan)]
 
 
 GUARDED = frozenset({Role.ADMINISTRATOR, Role.TECHNICIAN})

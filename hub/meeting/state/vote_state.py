@@ -173,6 +173,14 @@ class Halt(Struct, frozen=True, kw_only=True):
     continued_at: int | None = None
 
 
+class Turnover(Struct, frozen=True):
+    """How many voters had left, and how many others had come, when a vote ended."""
+
+    number: int  # of the event that ended it
+    left: int
+    came: int
+
+
 class Vote(Struct, frozen=True, kw_only=True):
     """One vote from preparing to declaring; a repeat is a new vote that names the old one.
 
@@ -203,6 +211,7 @@ class Vote(Struct, frozen=True, kw_only=True):
     closed_by: str = ""  # hand, clock, count
     interrupted_at: int | None = None  # the hub was away, or the quorum lost, while it was open
     halts: tuple[Halt, ...] = ()
+    turnover: Turnover | None = None  # if it was halted, or somebody left
     frozen: Frozen | None = None
     ballots: dict[str, Press] = {}
     given: dict[str, Given] = {}

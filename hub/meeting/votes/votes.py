@@ -10,7 +10,7 @@ from hub.meeting.base import UserError
 from hub.meeting.kinds import Choice, VoteStage
 from hub.meeting.memo import memoize_last
 from hub.meeting.sitting.attendance import present_delegates
-from hub.meeting.state.vote_state import Tally
+from hub.meeting.state.vote_state import Tally, Turnover
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -47,7 +47,16 @@ def just_annulled(vote: Vote, item: Item | None) -> bool:
 def with_vote(meeting: Meeting, vote: str, **changes: object) -> Meeting:
     """Return the meeting with one vote replaced."""
     changed = replace(meeting.votes[vote], **changes)
+    if meeting.votes[vote].stage is VoteStage.OPEN and changed.stage is not VoteStage.OPEN:
+        changed = replace(changed, turnover=_turnover(meeting, changed))
     return replace(meeting, votes={**meeting.votes, vote: changed})
+
+
+def _turnover(meeting: Meeting, vote: Vote) -> Turnover | None:
+    roll = set(frozen_of(vote).roll)
+    present = set(present_delegates(meeting))
+    turnover = Turnover(meeting.number + 1, len(roll - present), len(present - roll))
+    return turnover if vote.halts or turnover.left else None
 
 
 def frozen_of(vote: Vote) -> Frozen:

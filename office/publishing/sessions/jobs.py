@@ -16,14 +16,12 @@ from office.documents.redaction.audit import audit
 from office.documents.redaction.copies import make_copy
 from office.documents.redaction.remarks import still_hides
 from office.kit.demo_hooks import demo_hooks
-from office.kit.derived_columns import text_key
 from office.kit.files.content import save_file
 from office.kit.jobs import Job, JobKind, Outcome, Retry
-from office.kit.tables.words import normalize_text
-from office.places.queries import gazetteer
 from office.publishing.editions import Draft, prepare
 from office.publishing.sessions.choices import Choice, keep_choice, on_offer, predecessors
-from office.publishing.sessions.public import SESSIONS, Delegate, Document, Notice, Session, Speech
+from office.publishing.sessions.members import with_communes
+from office.publishing.sessions.public import SESSIONS, Document, Notice, Session, Speech
 from office.publishing.sessions.serializers import Telling
 from office.publishing.sessions.shapes import Minutes
 from office.record.archive.secrecy import secrets_of
@@ -75,7 +73,7 @@ def draft_of(job: Job, account: Account, choice: Choice) -> Draft:
             notice=_notice(connection, session.id),
             documents=tuple(map(_document, papers, earlier)),
             speeches=tuple(_with_words(connection, session, choice)),
-            delegates=tuple(_with_communes(connection, session, day)),
+            delegates=tuple(with_communes(connection, session.delegates, day)),
             minutes=_minutes(connection, account, session) if choice.minutes else None,
         )
     if choice.sound:
@@ -152,22 +150,6 @@ def _with_words(connection: Connection, session: Session, choice: Choice) -> Ite
             yield replace(speech, text=speech_text.text, confirmed=speech_text.confirmed)
         else:
             yield speech
-
-
-def _with_communes(connection: Connection, session: Session, day: date) -> Iterator[Delegate]:
-    met: dict[str, list[str]] = {}
-    for commune in sorted(
-        gazetteer(connection).by_id.values(), key=lambda entry: text_key(entry.name)
-    ):
-        if commune.group_name and commune.exists(day):
-            met.setdefault(normalize_text(commune.group_name), []).append(commune.title)
-    return (
-        replace(
-            delegate,
-            constituency=tuple(met.get(normalize_text(delegate.group), delegate.constituency)),
-        )
-        for delegate in session.delegates
-    )
 
 
 def _with_sound(job: Job, session: Session) -> Iterator[Speech]:

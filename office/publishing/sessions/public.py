@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from hashlib import sha256
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
@@ -10,6 +9,7 @@ from sqlalchemy import select
 
 from hub.clock import localtime
 from office.publishing import editions
+from office.publishing.sessions.members import by_roster, delegate_key, public_roster
 from office.publishing.sessions.removals import within, without_overturned
 from office.publishing.sessions.shapes import (
     CHOICES,
@@ -27,6 +27,7 @@ from office.publishing.sessions.shapes import (
     Vote,
 )
 from office.publishing.tables import annulled_votes
+from office.roster.rules import Roster, is_same_term
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -36,8 +37,9 @@ if TYPE_CHECKING:
 
 __all__ = [
     "CHOICES", "SESSIONS", "Candidate", "Delegate", "Document", "Item", "Notice", "Promise",
-    "Question", "Session", "Sitting", "Speech", "Topic", "Vote", "annulled_results", "delegate_key",
-    "delegates", "session", "sessions", "versions", "was_annulled",
+    "Question", "Session", "Sitting", "Speech", "Topic", "Vote", "annulled_results",
+    "current_delegates", "current_term", "delegate_key", "delegates", "session", "sessions",
+    "versions", "was_annulled",
 ]  # fmt: skip
 
 SESSIONS = "sessions"
@@ -108,9 +110,25 @@ def delegates(published: Sequence[Session]) -> list[Delegate]:
     return list(result.values())
 
 
-def delegate_key(person: str) -> str:
-    """Return a person's key in addresses. Their id names their account, so it is not shown."""
-    return sha256(f"delegate {person}".encode()).hexdigest()[:10]
+def current_delegates(connection: Connection, now: int) -> list[Delegate]:
+    """Return `delegates()` with today's members and posts. Nobody, until a roll is published."""
+    published = sessions(connection, now)
+    roster = _roster(connection, published, now)
+    known = delegates(published)
+    return by_roster(connection, known, roster) if roster else known
+
+
+def current_term(connection: Connection, now: int) -> str:
+    """Return the term of the `current_delegates()` who are in office."""
+    published = sessions(connection, now)
+    stated = next((session.term for session in published if session.delegates), "")
+    roster = _roster(connection, published, now)
+    return roster.term.label if roster and not is_same_term(stated, roster.term.label) else stated
+
+
+def _roster(connection: Connection, published: Sequence[Session], now: int) -> Roster | None:
+    latest = next((session for session in published if session.delegates), None)
+    return public_roster(connection, latest, localtime(now).date()) if latest else None
 
 
 def _read(edition: editions.Edition[Session], annulled: dict[int, set[str]]) -> Session:

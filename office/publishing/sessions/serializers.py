@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 from hub.meeting.base import HALL
 from hub.meeting.kinds import AttendanceKind, ResultStatus
 from hub.meeting.sitting.attendance import HERE
+from hub.meeting.state.question_state import QuestionStage
 from hub.meeting.verifiable.hashes import grouped
 from office.kit.derived_columns import name_key, text_key
 from office.publishing.sessions import public
@@ -192,6 +193,7 @@ class Telling:
             body=question.body,
             asked=self._said(*question.asked),
             answered=self._said(*question.answered),
+            answered_in_private=question.stage is QuestionStage.ANSWERED and not question.answered,
             in_writing=question.in_writing is not None,
             due=question.due,
             received=question.received,

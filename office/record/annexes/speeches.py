@@ -32,7 +32,7 @@ def speaking(told: Telling) -> Subject | None:
     delegates = (
         person.id
         for person in told.account.export.people
-        if person.mandate and person.id in speeches
+        if person.id in told.account.delegates and person.id in speeches
     )
     members = told.groups(delegates).items()
     groups = _summed({name: [s for value in own for s in speeches[value]] for name, own in members})

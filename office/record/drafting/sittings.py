@@ -9,7 +9,7 @@ from hub.meeting.kinds import AttendanceKind
 from hub.meeting.sitting.attendance import quorum_needed
 from office.kit.text import capfirst
 from office.official.document import Style
-from office.record.account import Part, to_local_time
+from office.record.account import Part, substitutes_at, to_local_time
 from office.record.drafting.lines import DraftLine, as_clause, join_clauses, sentence
 
 if TYPE_CHECKING:
@@ -64,6 +64,7 @@ def opening(account: Account, wording: Wording, sitting: SittingRecord) -> Itera
     text = wording.block(block, present=sitting.present, total=sitting.total, needed=needed)
     yield DraftLine(key=f"quorum:{key}", text=text, events=opened, figures=True)
     yield from _attendance(account, wording, sitting, opened)
+    yield from _mandate_changes(account, wording, sitting, opened)
     for place, stretch in enumerate(sitting.private):
         hours = {"start": wording.hour(stretch.since), "end": "…"}
         hours |= {"end": wording.hour(stretch.until)} if stretch.until else {}
@@ -77,17 +78,18 @@ def _attendance(
     account: Account, wording: Wording, sitting: SittingRecord, opened: tuple[int, ...]
 ) -> Iterator[DraftLine]:
     """Name everybody who was not simply there; the annex lists all."""
-    delegates = [person.id for person in account.export.people if person.mandate]
+    delegates = [key for key in account.people if key in account.rolls[sitting.id].delegates]
     own = (happening for happening in account.happenings if happening.sitting == sitting.id)
     entered = (*opened, *(entry.number for entry in own if entry.name == "AttendanceRecorded"))
+    substitutes = substitutes_at(sitting)
     counted = [
         attendance
         for attendance in sitting.attendance
-        if attendance.person in delegates or attendance.kind is AttendanceKind.BEHALF
+        if attendance.person in delegates or attendance.person in substitutes
     ]
     named = {
         kind: [
-            _name_with_reason(account, attendance)
+            _attendee(account, wording, sitting, attendance)
             for attendance in counted
             if attendance.kind is kind
         ]
@@ -101,9 +103,28 @@ def _attendance(
             yield DraftLine(key=f"{kind}:{sitting.id}", text=text, events=entered, figures=True)
 
 
-def _name_with_reason(account: Account, entry: AttendanceRecord) -> str:
+def _attendee(
+    account: Account, wording: Wording, sitting: SittingRecord, entry: AttendanceRecord
+) -> str:
     name = account.name_of(entry.person)
+    if whom := account.represented_by(entry.person, sitting.id):
+        name = wording.word("record.stands_in", name=name, whom=whom)
     return f"{name} ({as_clause(entry.reason)})" if entry.reason.strip() else name
+
+
+def _mandate_changes(
+    account: Account, wording: Wording, sitting: SittingRecord, opened: tuple[int, ...]
+) -> Iterator[DraftLine]:
+    """Explain each new total. The time of a change made in private is left out."""
+    for change in account.rolls[sitting.id].changes:
+        key = "record.mandate_began" if change.began else "record.mandate_ended"
+        text = wording.word(key, name=account.name_of(change.person), total=change.total)
+        events = opened
+        if event := account.by_number.get(change.number):
+            when = {"hour": wording.hour(event.at), "day": wording.day(event.at)}
+            text = wording.word("record.mandate_from", change=text, **when)
+            events = (*opened, change.number)
+        yield DraftLine(key=f"mandate:{change.number}", text=text, events=events, figures=True)
 
 
 def interruptions(account: Account, wording: Wording) -> Iterator[DraftLine]:

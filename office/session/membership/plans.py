@@ -12,8 +12,8 @@ from hub.meeting.sitting.schedule import JOBS
 from hub.meeting.sitting.session import Plan
 from hub.meeting.state.meeting import Meeting, Session, Sitting
 from office.kit.derived_columns import text_key
-from office.kit.tables.words import normalize_text
 from office.roster.rules import LEADER_TITLES, Delegate, Roster, find_group, parse_group
+from office.roster.titles import shown_title
 from office.session.seats.rules import generated
 
 
@@ -85,18 +85,11 @@ def as_person(delegate: Delegate, groups: Mapping[str, Group]) -> Person:
         name=delegate.name,
         roles=tuple(roles),
         mandate=True,
-        title=_title(delegate),
+        title=shown_title(delegate),
         group=groups[delegate.group].id if delegate.group else None,
         sex=Sex(delegate.sex) if delegate.sex else None,
         constituency=delegate.constituency or None,
     )
-
-
-def _title(delegate: Delegate) -> str:
-    """A chair or vice-chair who was entered as a plain delegate is shown with the post."""
-    if normalize_text(delegate.title) in ("", "dai bieu"):
-        return LEADER_TITLES.get(delegate.role, delegate.title)
-    return delegate.title
 
 
 def plan_of_meeting(meeting: Meeting) -> Plan:

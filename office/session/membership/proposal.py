@@ -11,9 +11,6 @@ from starlette.responses import Response
 from db.summaries import read_outline_rows
 from hub.auth import accounts
 from hub.meeting.base import UserError
-from hub.meeting.kinds import Convener
-from hub.meeting.sitting.bodies import names_a_body
-from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.session import Plan
 from hub.record.sketch import sketch_in
 from hub.web.requests import PageRequest
@@ -32,6 +29,7 @@ from office.roster.rules import (
 )
 from office.roster.views import PATH, to_roster
 from office.session.access import require_unchanged
+from office.session.membership.following import is_councils
 from office.session.membership.plans import plan_of_meeting, session_day
 from office.session.membership.queries import stored_delegates
 from office.session.membership.rules import merge_list
@@ -47,20 +45,13 @@ class Step(NamedTuple):
     differences: Differences
 
 
-def is_councils(request: PageRequest, number: int, outline: Outline) -> bool:
-    """Whether a meeting is the whole council's, also while it has no delegates yet."""
-    if outline.convener:
-        return outline.convener is Convener.COUNCIL
-    plenary = number in request.site.sessions.schedule().plenary
-    return (plenary or not outline.delegates) and not names_a_body(outline.session)
-
-
 def sources(request: PageRequest) -> dict[date, int]:
     """Return the council's sessions that list delegates, by day."""
+    schedule = request.site.sessions.schedule()
     return {
         session_day(outline.session, outline.timetable, request.today): number
-        for number, outline in sorted(request.site.sessions.schedule().outlines.items())
-        if outline.delegates and is_councils(request, number, outline)
+        for number, outline in sorted(schedule.outlines.items())
+        if outline.delegates and is_councils(schedule, number)
     }
 
 

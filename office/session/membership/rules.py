@@ -1,7 +1,7 @@
 """Turn the people of a file or a session into the roster's delegates."""
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 
 from msgspec.structs import replace
 
@@ -10,22 +10,9 @@ from hub.meeting.sitting.session import Plan
 from office.kit.tables.words import normalize_text
 from office.roster import rules
 from office.roster.rules import Delegate, Position
+from office.roster.titles import clauses_of, committee_named, positions_in
 
-COMMITTEES = {
-    "Ban Pháp chế": "pc",
-    "Ban Kinh tế - Ngân sách": "kt ?ns",
-    "Ban Văn hóa - Xã hội": "vh ?xh",
-    "Ban Kinh tế - Xã hội": "kt ?xh",
-    "Ban Dân tộc": "dt",
-    "Ban Đô thị": "do thi",
-}
-_LEVEL = "tinh|thanh pho|huyen|quan|thi xa|thi tran|dac khu|phuong|xa"
-_POST = re.compile(
-    r"(?:^| )(?P<post>pho truong|truong|pho|uy vien|uv|thanh vien)"
-    r"(?: ban)?(?: chuyen trach| kiem nhiem)? (?P<body>ban .*)"
-)
 _CHAIR = re.compile(r"(nguyen )?(pho )?chu tich (hdnd|hoi dong nhan dan)")
-_HEADS = {"truong": "Trưởng ban", "pho truong": "Phó Trưởng ban", "pho": "Phó Trưởng ban"}
 
 
 def delegate_of(person: Person, plan: Plan) -> Delegate:
@@ -102,52 +89,9 @@ def _with_committees(
     stated = list(
         positions_in(replace(delegate, title=f"{delegate.title}; {cell}"), bodies, council)
     )
-    keys = (f"ban {clause.removeprefix('ban ')}" for clause in _clauses(cell))
-    named = {_committee(key, bodies, council) for key in keys} - {""}
+    keys = (f"ban {clause.removeprefix('ban ')}" for clause in clauses_of(cell))
+    named = {committee_named(key, bodies, council) for key in keys} - {""}
     kept = [held for held in delegate.positions if held.kind != "committee" or held.body in named]
     joined = named - {held.body for held in kept}
     added = [Position("committee", name, "Ủy viên") for name in joined]
     return _with_all(rules.with_positions(delegate, kept + added), stated)
-
-
-def positions_in(delegate: Delegate, bodies: Mapping[str, str], council: str) -> Iterator[Position]:
-    """Yield the posts in this council that a delegate's title names."""
-    standing = Position("standing", rules.standing_name(bodies), "Ủy viên")
-    for clause in _clauses(delegate.title):
-        leader = re.fullmatch(r"to (truong|pho)( to( (dai bieu|db|so|\d+)\b.*)?)?", clause)
-        match = _POST.search(clause)
-        if leader and delegate.group:
-            title = "Tổ trưởng" if leader[1] == "truong" else "Tổ phó"
-            yield Position("group", delegate.group, title, "head")
-        elif re.match("(uy vien|uv) (thuong truc|tt) hdnd", clause) and _is_ours(clause, council):
-            yield standing
-        elif match and (name := _committee(match["body"], bodies, council)):
-            head = _HEADS.get(match["post"])
-            yield Position("committee", name, head or "Ủy viên", "head" if head else "member")
-            # The committees' heads sit on the Standing Committee.
-            yield from [standing] if match["post"] == "truong" else []
-
-
-def _clauses(title: str) -> list[str]:
-    parts = (normalize_text(part) for part in re.split(r"[,;\n()/]|\bkiêm\b(?! nhiệm)", title))
-    held = (part for part in parts if not re.search(r"\b(nguyen|cuu) (pho|truong|uy|thanh)", part))
-    return [part.replace("hoi dong nhan dan", "hdnd") for part in held]
-
-
-def _committee(words: str, bodies: Mapping[str, str], council: str) -> str:
-    """Return the committee of this council that the words name, or ""."""
-    if not _is_ours(words, council):
-        return ""
-    key = rules.committee_key(words)
-    for name, initials in COMMITTEES.items():
-        if re.fullmatch(f"ban {initials}", key):
-            key = rules.committee_key(name)
-    known = (*(name for name, kind in bodies.items() if kind == "committee"), *COMMITTEES)
-    return next((name for name in known if rules.committee_key(name) == key), "")
-
-
-def _is_ours(clause: str, council: str) -> bool:
-    """A province's delegate may also sit on a committee of a commune's council."""
-    stated = re.search(rf"hdnd ({_LEVEL})\b", clause)
-    own = re.search(rf"\b({_LEVEL})\b", normalize_text(council))
-    return not (stated and own) or stated[1] == own[1]

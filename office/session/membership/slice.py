@@ -1,4 +1,4 @@
-"""Registers the import of a list, the proposed roster, and the update of a planned session."""
+"""Registers the import of a list, the proposed roster, and warnings about differing lists."""
 
 from office.kit.hooks import Section, Slot
 from office.kit.slice import SESSION, Page, Slice
@@ -13,7 +13,7 @@ SLICE = Slice(
         Page(PATH, KEEPERS, import_views.index, import_views.hand_in, file=True),
         Page(f"{PATH}/{{upload}}", KEEPERS, import_views.preview, import_views.send, fields=FIELDS),
         Page("/office/roster/proposal", KEEPERS, proposal.show, proposal.confirm),
-        Page(f"{SESSION}/roster", READERS, views.show, views.apply),
+        Page(f"{SESSION}/roster", READERS, views.to_people, views.to_people),
     ],
     sections=[
         Section(Slot.ROSTER, "membership/parts.html", "offers", views.offers),

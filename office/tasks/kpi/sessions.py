@@ -98,7 +98,7 @@ def _read(office: Engine, settings: Settings, session: int) -> dict[str, Any] | 
 def counts_of(account: Account) -> dict[str, Share]:
     export = account.export
     sittings = [sitting for sitting in export.sittings if sitting.opened_at]
-    delegates = {person.id for person in export.people if person.mandate}
+    delegates = account.delegates
     questions = [question for question in export.questions if question.asked]
     answered = [
         question

@@ -14,7 +14,7 @@ from hub.meeting.people import Person, Role
 from hub.meeting.registry import COMMANDS
 from hub.meeting.rules.citations import Citation
 from hub.meeting.rules.setting_table import TABLE
-from hub.meeting.sitting import notes
+from hub.meeting.sitting import notes, roll_updates
 from hub.meeting.sitting.session import PlanSession, ReplanMeeting
 from hub.meeting.sitting.session_changes import DeleteSession, SetConvener
 from hub.meeting.speaking.floor_shapes import undo_shape
@@ -39,11 +39,9 @@ FITTED = personnel_crowd.FITTED | procedure_wishes.FITTED
 # Nobody guesses a proof: `tests/hub/verifiable/test_anything.py` plays these with real keys.
 PROVEN = (*key_ceremony.COMMANDS, *encrypted_ballots.COMMANDS, *decryption.COMMANDS)
 FOR_BODIES = (ReplanMeeting, *notes.COMMANDS, *call.COMMANDS)  # the council refuses these
-KINDS = tuple(
-    command
-    for command in COMMANDS
-    if command not in (PlanSession, DeleteSession, SetConvener, *PROVEN, *FOR_BODIES)
-)
+# The hub sends these by the calendar and the replies; see `sitting/test_roll_updates.py`.
+UNPLAYED = (PlanSession, DeleteSession, SetConvener, *roll_updates.COMMANDS)
+KINDS = tuple(command for command in COMMANDS if command not in (*UNPLAYED, *PROVEN, *FOR_BODIES))
 FIELDS = {kind: [one for one in fields(kind) if one.name != "verifiable"] for kind in KINDS}
 WORDS = ("Ý kiến", "Đề nghị", "Lý do", "Nội dung", "Bổ sung")
 

@@ -40,8 +40,12 @@ def hosted(*bodies: Body, kind: ItemKind = ItemKind.DRAFT_RESOLUTION, **fields: 
 def meet(planned: Plan, present: int = 7) -> Written:
     """Return a meeting at its first item, with the first members and the guests present."""
     people = (*(f"A{n}" for n in range(1, present + 1)), "K1", "K2")
-    return Written(planned).given(
-        *((person, CheckIn(sitting="B1")) for person in people),
-        (CHAIR, OpenSitting(sitting="B1")),
-        (CHAIR, StartItem(item="1")),
+    return (
+        Written(planned)
+        .on_the_day()
+        .given(
+            *((person, CheckIn(sitting="B1")) for person in people),
+            (CHAIR, OpenSitting(sitting="B1")),
+            (CHAIR, StartItem(item="1")),
+        )
     )

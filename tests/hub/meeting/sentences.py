@@ -122,6 +122,11 @@ class Sitting85:
         self.now += round(seconds * SECOND)
         return self
 
+    def on_the_day(self) -> Self:
+        """Go to 07:53 on 8 December, when check-in for the first sitting is open."""
+        self.now = START + 8 * 24 * 3600 * SECOND
+        return self
+
     def when(self, who: str, command: Command) -> Self:
         """Ask what the test is about."""
         self.ask(who, command)

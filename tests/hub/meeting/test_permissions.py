@@ -51,7 +51,7 @@ GRANTED = {
     "presidium": "TakePresiding",
     "secretary clerk": """
         RecordAttendance EnterCorrection EnterHands EnterPaper EnterSheets ReceiveAnswer
-        CapturePromise RewordPromise WithdrawPromise""",
+        DeliverQuestion CapturePromise RewordPromise WithdrawPromise""",
     "secretary clerk room_operator": "CheckInCard",
     "room_operator": "ReportHands AskInRoom WithdrawInRoom",
     "secretary clerk technician": "AnswerCall",
@@ -74,7 +74,7 @@ GRANTED = {
         AskToJoin
         CloseVoteByClock CompareClocks MarkInterrupted RecordCopies RecordCount RecordSheets
         ReportBoxLost AutoPauseClock AutoResumeClock ReleaseFloor Present
-        DeleteSession SetConvener RecordVoteTexts ReplanMeeting""",
+        DeleteSession SetConvener RecordVoteTexts ReplanMeeting RecordExcuses ExpireCheckIns""",
     "presiding secretary clerk group_secretary delegate behalf invitee": "ShowPage BlankWall",
     "presiding secretary clerk group_secretary delegate behalf invitee hub": "StopPresenting",
     "delegate behalf invitee presidium secretary": "YieldFloor",

@@ -151,6 +151,8 @@ def test_once_the_session_has_begun_nobody_is_urged_and_nothing_is_overdue(offic
     assert "Kỳ họp đã khai mạc" in page(delegate, OWN)
     assert "key gold" not in delegate.page
     delegate.follow(delegate.send(OWN, attends="no", reason="Ốm buổi chiều"))
+    (excuse,) = office.meeting().attendance["B2"].values()
+    assert (excuse.kind, excuse.reason) == ("absent_excused", "")
     assert "Đã trả lời: xin vắng" in delegate.text()
 
 

@@ -156,6 +156,8 @@ def test_replies_with_card_and_pin(office: Secretariat) -> None:
     send(member, OWN, reply="substitute", colleague="A21")
     substitute = office.meeting(2).people["A21"]
     assert (substitute.roles, substitute.mandate) == ((Role.BEHALF,), False)
+    excuse = office.meeting(2).attendance["B1"]["A12"]
+    assert (excuse.kind, excuse.reason) == ("absent_excused", "")
     other = office.visitor("A21", Door.SEAT)
     send(other, OWN, 400, reply="substitute", name="Vũ Hà")
     send(member, OWN, reply="declined", note="Đi công tác")
@@ -169,6 +171,9 @@ def test_replies_with_card_and_pin(office: Secretariat) -> None:
     for page in ("edit", "cancel", "people/A12"):
         assert is_refused(colleague, f"{MEETING}/{page}", "doors.not_allowed")
         assert is_refused(office.visitor(ADMIN), f"{MEETING}/{page}")
+    assert list(office.meeting(2).attendance["B1"]) == ["A12"]
+    send(head, f"{MEETING}/edit", day="27/03/2041")  # which asks everybody again
+    assert office.meeting(2).attendance["B1"] == {}
 
 
 def test_guest_reads_only_what_is_shared(office: Secretariat) -> None:

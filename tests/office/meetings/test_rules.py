@@ -68,13 +68,13 @@ def test_a_meeting_is_outdated_by_members_and_clerks() -> None:
     assert rules.is_outdated(outline, {body().key: body()}, ["C2"])
 
 
-def test_a_new_plan_keeps_rooms_observers_and_the_roll() -> None:
+def test_a_new_plan_keeps_rooms_and_observers_but_no_leaver() -> None:
     observer = Person(id="Q", name="Q", roles=(Role.OBSERVER,), room="remote1")
-    room = Sitting85(hosted(body()))
+    room = Sitting85(hosted(body())).on_the_day()
     room.given(("A7", CheckIn(sitting="B1")), (CLERK, AddPerson(person=observer)))
     plan = hosted(body(1, 5))
     plan = replace(plan, rooms=plan.rooms[:1], sittings=plan.sittings[:1])
     meeting = Sitting85(rules.keep_arrangements(plan, room.meeting)).meeting
-    assert (meeting.people["Q"], meeting.people["A7"].roles) == (observer, ())
-    assert "A6" not in meeting.people
+    assert meeting.people["Q"] == observer
+    assert not {"A6", "A7"} & meeting.people.keys()
     assert list(meeting.sittings) == ["B1", "B2"]

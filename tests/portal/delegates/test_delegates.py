@@ -14,6 +14,8 @@ from office.petitions.meetings import store
 from office.petitions.meetings.rules import Stage
 from office.places.tables import communes
 from office.publishing.sessions.public import delegate_key
+from office.roster import operations
+from office.roster.rules import Delegate, Position
 
 BOX = "//*[@class='pn you']"
 OVERVIEW = "/office/publishing?kind=meetings"
@@ -30,6 +32,27 @@ def publish_all(clerk) -> None:
     action = page.get_element_by_id("publish").action
     chosen = page.xpath("//*[@name='chosen']/@value")
     assert clerk.fill_in(action, chosen=chosen).status_code == 303
+
+
+def test_the_list_has_todays_members_and_posts(reader):
+    known = {delegate_key(person) for person in ("A5", "A6")}
+    reader.publish(delegates=tuple(it for it in reader.session.delegates if it.key in known))
+    legal = (Position("committee", "Ban Pháp chế", "Ủy viên"),)
+    budget = (Position("committee", "Ban Kinh tế - Ngân sách", "Trưởng ban", "head"),)
+    mover = Delegate(person="A6", name="Lò Mai", title="Ủy viên Ban Pháp chế", positions=legal)
+    leaver = Delegate(person="A5", name="Vi Khoát")
+    today = [replace(mover, positions=budget), Delegate(person="N1", name="Hà Duyên")]
+    with reader.street.change() as tx:
+        term = operations.begin_term(tx, "XI", "2026-2031", date(2026, 1, 1))
+        operations.save_list(tx, term, term.first_day, [leaver, mover])
+        operations.save_list(tx, term, date(2026, 1, 2), today)
+        operations.add_delegate(tx, term, date(2099, 1, 1), Delegate(person="N2", name="Mã Sau"))
+    rows = reader.read("/delegates", "//tr[.//a/b]")
+    assert reader.all("//tr//a/b/text()") == ["Hà Duyên", "Lò Mai"]
+    assert "Lò Mai Trưởng Ban Kinh tế - Ngân sách" in rows
+    assert "Pháp chế" not in rows
+    assert reader.read(f"/delegates/{delegate_key('N1')}", "//h1") == "Hà Duyên"
+    assert reader.read(ASKER, "//p[@class='lead']/b")  # marked as a former delegate
 
 
 def test_delegates_are_found_by_commune_former_commune_address_or_name(reader):

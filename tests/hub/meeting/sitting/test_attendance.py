@@ -84,7 +84,7 @@ def test_the_sitting_at_hand_is_the_one_under_way_else_the_next_else_the_last() 
 
 
 def test_a_delegate_checks_in_before_the_sitting_opens() -> None:
-    world = Sitting85().when("A5", IN)
+    world = Sitting85().on_the_day().when("A5", IN)
     world.then(CheckedIn(sitting="B1", person="A5", kind=PRESENT))
     assert present_delegates(world.meeting) == ("A5",)
     assert list(world.events[0].touches(world.meeting)) == ["A5"]
@@ -117,11 +117,11 @@ def test_in_a_remote_room_one_is_online_there_and_counts() -> None:
 
 
 def test_whom_a_closed_sitting_shuts_out_is_not_present_at_it() -> None:
-    world = Sitting85().given(("A5", IN), ("A85", IN))
+    world = Sitting85().on_the_day().given(("A5", IN), ("A85", IN))
     world.given((CHAIR, OpenSitting(sitting="B1", closed=True)))
     assert present_delegates(world.meeting) == ("A5",)
     open_to_remote = plan(settings=Settings(closed_stops_remote=False))
-    world = Sitting85(open_to_remote).given(("A85", IN))
+    world = Sitting85(open_to_remote).on_the_day().given(("A85", IN))
     world.given((CHAIR, OpenSitting(sitting="B1", closed=True)))
     assert present_delegates(world.meeting) == ("A85",)
 
@@ -296,5 +296,5 @@ def test_a_mandate_that_ended_no_longer_counts() -> None:
     gone = tuple(
         replace(person, mandate=False) if person.id == "A5" else person for person in people()
     )
-    world = Sitting85(plan(people=gone)).given(("A5", IN))
+    world = Sitting85(plan(people=gone)).on_the_day().given(("A5", IN))
     assert present_delegates(world.meeting) == ()

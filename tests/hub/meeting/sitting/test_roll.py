@@ -29,7 +29,7 @@ def test_before_anything_is_planned_there_is_an_empty_roll() -> None:
 
 
 def test_the_roll_can_be_taken_before_the_opening() -> None:
-    world = Sitting85().given(("A5", CheckIn(sitting="B1")))
+    world = Sitting85().on_the_day().given(("A5", CheckIn(sitting="B1")))
     assert list(attendance_part(world.meeting).people) == ["A5"]
 
 

@@ -9,7 +9,6 @@ from office.submissions.codes import code_of
 MARKED = {
     "delegate_message": "delegate name state question",
     "delegate_message_step": "kind name",
-    "roster_mandate": "person",  # who is in office
 }
 NOT_CRAWLED = {}
 SENT = store.Content(text="Cầu hỏng zzthu", name="Lê zznguoigui", address="Xóm zzdiachi")

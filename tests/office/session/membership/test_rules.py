@@ -4,8 +4,9 @@ import pytest
 
 from office.kit.tables.review import Decisions
 from office.roster.rules import Delegate
+from office.roster.titles import positions_in
 from office.session.membership.reader import read_list
-from office.session.membership.rules import merge_list, positions_in
+from office.session.membership.rules import merge_list
 from office.session.reading.commands import plan_of
 from tests.office.session.reading.office_files import real
 from tests.office.session.reading.test_trial_files import SAME

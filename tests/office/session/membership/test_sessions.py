@@ -1,14 +1,22 @@
 """Sessions take their delegates from the roster, and an older installation's roster from them."""
 
+import re
+
 import pytest
 from msgspec.structs import replace
 
+from hub.meeting.agenda.programme import InsertItem
+from hub.meeting.kinds import AttendanceKind
 from hub.meeting.people import Role
+from hub.meeting.sitting.attendance import RecordAttendance, total_delegates
 from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.state.question_state import OfficeHolder
 from nghitruong.__main__ import main
 from tests.hub.meeting.sentences import CHAIR, CLERK, people, plan
-from tests.office.roster.lists import FIRST, ROSTER, SECOND, import_list, panel, serving, submit
+from tests.office.roster.lists import FIRST, ROSTER, SECOND, import_list, serving, submit
 from tests.office.session.importing.lists import PROGRAMME, Preview
+from tests.pace import PATIENCE
+from tests.servers import wait_until
 
 
 def voters(meeting):
@@ -30,22 +38,15 @@ def clerk(office):
     return clerk
 
 
-def test_a_planned_session_takes_the_roster_of_its_day_and_is_offered_its_changes(office, clerk):
+def test_a_planned_session_takes_the_roster_of_its_day_and_follows_its_changes(office, clerk):
     assert by_hand(clerk, "01/01/2020").status_code == 400
     path = clerk.follow(by_hand(clerk, "09/07/2077"))
-    assert f"{path}/roster" not in clerk.page
     before = office.meeting(2)
     assert [one.seat for one in voters(before).values()] == ["CT1", "A01", "A02", "A03", "TK1"]
     assert (before.rooms["hall"].presiding, before.session.term) == ("DB001", "X (2021-2026)")
     import_list(clerk, SECOND, "2077-07-09")
-    for page in ("/office", path, f"{path}/people"):
-        assert f"{path}/roster" in clerk.open(page).text
-    assert office.meeting(2) == before
-    clerk.open(f"{path}/roster")
-    assert "DB003" in panel(clerk, "gone")
-    assert clerk.fill_in(f"{path}/roster", seen="old").status_code == 400
-    assert submit(clerk, f"{path}/roster")
-    assert f"{path}/roster" not in clerk.page
+    wait_until(lambda: "DB006" in office.meeting(2).people, PATIENCE)
+    assert clerk.follow(clerk.open(f"{path}/roster")) == f"{path}/people"
     after = voters(office.meeting(2))
     assert {id: one.seat for id, one in after.items()} == {
         "DB001": "CT1",
@@ -65,15 +66,44 @@ def test_a_programme_takes_the_roster_in_the_browser_and_in_the_shell(office, cl
     assert "takes 5 delegates from the roster as of 09/07/2027" in clerk.page
     assert preview.press() == "/office/sessions/2"
     import_list(clerk, SECOND, "2027-07-01")
+    Preview(clerk, PROGRAMME, FIRST)
+    assert "differs from the roster in: Kiều Đình Toại, Đoàn Mỹ Duyên." in clerk.page
     file = tmp_path / "programme.csv"
     file.write_text(PROGRAMME, encoding="utf-8")
     command = ["import", str(file), "--data", str(office.hub.data), "--separate"]
     assert main(command) == 0
-    assert main([*command, "--people-from", "2", "--accept"]) == 0
-    lists = [voters(office.meeting(number)).keys() & {"DB003", "DB006"} for number in (2, 3, 4)]
-    assert lists == [{"DB003"}, {"DB006"}, {"DB003"}]
-    Preview(clerk, PROGRAMME, FIRST)
-    assert "differs from the roster in: Kiều Đình Toại, Đoàn Mỹ Duyên." in clerk.page
+    assert voters(office.meeting(3)).keys() & {"DB003", "DB006"} == {"DB006"}
+    clerk.follow(by_hand(clerk, "09/07/2022"))  # a past session keeps its list
+    office.hub.stop()  # or it would bring the copy up to date
+    assert main([*command, "--people-from", "4", "--accept"]) == 0
+    assert voters(office.meeting(5)).keys() & {"DB003", "DB006"} == {"DB003"}
+
+
+@pytest.mark.slow
+def test_a_chair_who_leaves_is_off_the_roll_and_can_still_be_questioned(office):
+    sittings = tuple(replace(one, starts="", ends="") for one in plan().sittings)
+    holder = OfficeHolder(person=CHAIR, office="Chủ tịch", body="HĐND")
+    here = RecordAttendance(sitting="B1", people=(CHAIR, "A5"), kind=AttendanceKind.PRESENT)
+    added = InsertItem(title="Bổ sung", sitting="B1", reason="Theo tờ trình")
+    planned = plan(sittings=sittings, office_holders=(holder,))
+    clerk = office.opens(planned, (CLERK, here), (CLERK, added)).visitor(CLERK)
+    agenda = office.meeting().agenda
+    assert submit(clerk, f"{ROSTER}/proposal")
+    person = "/office/sessions/1/people/A9"
+    assert not submit(clerk, person, title="Giám đốc")
+    assert "follows the roster" in clerk.page
+    assert submit(clerk, person, room="remote1")
+    assert submit(clerk, f"{ROSTER}/1/leave")
+    wait_until(lambda: total_delegates(office.meeting()) == 84, PATIENCE)
+    meeting = office.meeting()
+    assert (meeting.rooms["hall"].presiding, meeting.roles_of(CHAIR)) == ("A2", set())
+    assert list(meeting.attendance["B1"]) == ["A5"]
+    assert list(meeting.questioning.office_holders) == [CHAIR]
+    assert (meeting.agenda, meeting.people["A9"].room) == (agenda, "remote1")
+    undo = re.search(r'action="([^"]*undo[^"]*)"', clerk.page)[1]
+    assert clerk.fill_in(undo).status_code == 303
+    wait_until(lambda: total_delegates(office.meeting()) == 85, PATIENCE)
+    assert office.meeting().rooms["hall"].presiding == CHAIR
 
 
 @pytest.mark.slow
@@ -82,7 +112,7 @@ def test_an_opened_session_keeps_its_list_and_its_delegates_their_accounts(offic
     assert submit(clerk, f"{ROSTER}/proposal")
     assert "left_open" in submit(clerk, f"{ROSTER}/9/leave", close="A9")
     assert "84 delegates" in clerk.page
-    assert "legal record" in clerk.open("/office/sessions/1/roster").text
+    assert "legal record" in clerk.open("/office/sessions/1/people").text
     assert (len(voters(office.meeting())), office.account("A9").closed) == (85, False)
 
 

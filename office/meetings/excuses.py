@@ -1,0 +1,20 @@
+"""Puts the replies of those who cannot come onto a meeting's roll."""
+
+import secrets
+
+from hub.meeting.base import HUB_ACTOR, CommandContext, UserError
+from hub.meeting.sitting.roll_updates import RecordExcuses
+from hub.web.users import OPEN_SECONDS, Site
+
+
+def record_excuses(site: Site, number: int, people: list[str]) -> None:
+    """`people` are all who are excused now, so that it can safely be sent again."""
+    context = CommandContext(HUB_ACTOR, site.now())
+    command = RecordExcuses(people=tuple(people))
+    try:
+        # Nearly always nothing has changed, which needs no turn at the journal's lock.
+        command.decide(site.sessions.meeting(number, OPEN_SECONDS), context)
+        site.sessions.ask(number, context, [(secrets.token_hex(16), command)])
+    except UserError as error:
+        if error.reason != "nothing_changed":
+            raise

@@ -1,0 +1,113 @@
+"""Reads the posts that a delegate's title names, and rewords it when they have changed."""
+
+import re
+from collections.abc import Collection, Iterator, Mapping
+
+from msgspec.structs import replace
+
+from office.kit.tables.words import normalize_text
+from office.roster import rules
+from office.roster.rules import Delegate, Position
+
+COMMITTEES = {
+    "Ban Pháp chế": "pc",
+    "Ban Kinh tế - Ngân sách": "kt ?ns",
+    "Ban Văn hóa - Xã hội": "vh ?xh",
+    "Ban Kinh tế - Xã hội": "kt ?xh",
+    "Ban Dân tộc": "dt",
+    "Ban Đô thị": "do thi",
+}
+_LEVEL = "tinh|thanh pho|huyen|quan|thi xa|thi tran|dac khu|phuong|xa"
+_POST = re.compile(
+    r"(?:^| )(?P<post>pho truong|truong|pho|uy vien|uv|thanh vien)"
+    r"(?: ban)?(?: chuyen trach| kiem nhiem)? (?P<body>ban .*)"
+)
+_HEADS = {"truong": "Trưởng ban", "pho truong": "Phó Trưởng ban", "pho": "Phó Trưởng ban"}
+
+
+def shown_title(delegate: Delegate) -> str:
+    """A chair or vice-chair who was entered as a plain delegate is shown with the post."""
+    if normalize_text(delegate.title) in ("", "dai bieu"):
+        return rules.LEADER_TITLES.get(delegate.role, delegate.title)
+    return delegate.title
+
+
+def current_title(delegate: Delegate, ended: Collection[Position]) -> str:
+    """Replace the posts in a title that have `ended` with the present ones that it lacks."""
+    if not ended:
+        return delegate.title
+    bodies = {post.body: post.kind for post in (*ended, *delegate.positions)}
+    held = {_key(post.kind, _wording(post)): post for post in delegate.positions}
+    gone = {_key(post.kind, _wording(post)) for post in ended} - held.keys()
+    parts = re.split(r"(\s*[,;]\s*| kiêm (?!nhiệm))", delegate.title)
+    named = [_named(replace(delegate, title=part), bodies) for part in parts[::2]]
+    if gone.isdisjoint(named):
+        return delegate.title
+    clauses = zip((", ", *parts[1::2]), parts[::2], named, strict=True)
+    kept = [piece for before, part, key in clauses if key not in gone for piece in (before, part)]
+    added = (
+        _wording(post)
+        for key, post in held.items()
+        if key not in named and (post.kind == "committee" or post.rank == "head")
+    )
+    return ", ".join(filter(None, ("".join(kept[1:]), *added)))
+
+
+def _named(delegate: Delegate, bodies: Mapping[str, str]) -> tuple[str, str]:
+    """Return the key of the post that one clause names. A chair's title is its own key."""
+    post = next(positions_in(delegate, bodies, ""), None)
+    return _key(post.kind, _wording(post)) if post else _key("standing", delegate.title)
+
+
+def _key(kind: str, wording: str) -> tuple[str, str]:
+    words = normalize_text(wording).replace("hoi dong nhan dan", "hdnd")
+    return kind, re.sub(r"(?<=hdnd) .*| chuyen trach| kiem nhiem", "", words)
+
+
+def _wording(post: Position) -> str:
+    if post.kind == "group" or (post.kind == "standing" and post.rank == "head"):
+        return post.title
+    return f"{re.sub('(?i) ban$', '', post.title)} {post.body}"
+
+
+def positions_in(delegate: Delegate, bodies: Mapping[str, str], council: str) -> Iterator[Position]:
+    """Yield the posts in this council that a delegate's title names."""
+    standing = Position("standing", rules.standing_name(bodies), "Ủy viên")
+    for clause in clauses_of(delegate.title):
+        leader = re.fullmatch(r"to (truong|pho)( to( (dai bieu|db|so|\d+)\b.*)?)?", clause)
+        match = _POST.search(clause)
+        if leader and delegate.group:
+            title = "Tổ trưởng" if leader[1] == "truong" else "Tổ phó"
+            yield Position("group", delegate.group, title, "head")
+        elif re.match("(uy vien|uv) (thuong truc|tt) hdnd", clause) and _is_ours(clause, council):
+            yield standing
+        elif match and (name := committee_named(match["body"], bodies, council)):
+            head = _HEADS.get(match["post"])
+            yield Position("committee", name, head or "Ủy viên", "head" if head else "member")
+            # The committees' heads sit on the Standing Committee.
+            yield from [standing] if match["post"] == "truong" else []
+
+
+def clauses_of(title: str) -> list[str]:
+    parts = (normalize_text(part) for part in re.split(r"[,;\n()/]|\bkiêm\b(?! nhiệm)", title))
+    held = (part for part in parts if not re.search(r"\b(nguyen|cuu) (pho|truong|uy|thanh)", part))
+    return [part.replace("hoi dong nhan dan", "hdnd") for part in held]
+
+
+def committee_named(words: str, bodies: Mapping[str, str], council: str) -> str:
+    """Return the committee of this council that the words name, or ""."""
+    if not _is_ours(words, council):
+        return ""
+    key = rules.committee_key(words)
+    for name, initials in COMMITTEES.items():
+        if re.fullmatch(f"ban {initials}", key):
+            key = rules.committee_key(name)
+    known = (*(name for name, kind in bodies.items() if kind == "committee"), *COMMITTEES)
+    return next((name for name in known if rules.committee_key(name) == key), "")
+
+
+def _is_ours(clause: str, council: str) -> bool:
+    """A province's delegate may also sit on a committee of a commune's council."""
+    stated = re.search(rf"hdnd ({_LEVEL})\b", clause)
+    own = re.search(rf"\b({_LEVEL})\b", normalize_text(council))
+    return not (stated and own) or stated[1] == own[1]

@@ -1,0 +1,147 @@
+"""Until it opens, a session of the council has the delegates that the roster has on its day."""
+
+import secrets
+from datetime import date
+
+from msgspec import json
+from msgspec.structs import replace
+from sqlalchemy import Connection
+
+from db.summaries import read_outline_rows
+from hub.clock import localtime
+from hub.meeting.base import HUB_ACTOR, CommandContext, UserError
+from hub.meeting.kinds import Convener
+from hub.meeting.people import Person
+from hub.meeting.sitting.bodies import names_a_body
+from hub.meeting.sitting.membership import without_mandate
+from hub.meeting.sitting.schedule import JOBS, Schedule, Timing
+from hub.meeting.sitting.session import Plan, ReplanMeeting
+from hub.meeting.state.meeting import Meeting
+from hub.record.sketch import sketch_in
+from hub.web.users import OPEN_SECONDS, Site
+from office.roster.queries import is_complete, roster_on, term_on
+from office.roster.rules import Delegate, Roster, is_same_term
+from office.session.membership.plans import plan_of_meeting, session_day, with_roster
+from office.session.membership.rules import delegate_of
+
+
+def is_councils(schedule: Schedule, number: int) -> bool:
+    """Whether a meeting is the whole council's, also while it has no delegates yet."""
+    outline = schedule.outlines[number]
+    if outline.convener:
+        return outline.convener is Convener.COUNCIL
+    listed = number in schedule.plenary or not outline.delegates
+    return listed and not names_a_body(outline.session)
+
+
+def roster_for(
+    connection: Connection, schedule: Schedule, number: int, today: date
+) -> Roster | None:
+    """Return the roster of the day on which a session of the council can next sit, if it will."""
+    outline = schedule.outlines.get(number)
+    if outline is None or not is_councils(schedule, number):
+        return None
+    day = session_day(outline.session, outline.timetable, today)
+    if schedule.timing[number] > Timing.UPCOMING:
+        late = number == schedule.current and not outline.begun
+        if not late or term_on(connection, day) != term_on(connection, today):
+            return None
+    return roster_on(connection, max(day, today))
+
+
+def followed_roster(site: Site, number: int) -> Roster | None:
+    """Return the roster that a session follows."""
+    schedule = site.sessions.schedule()
+    outline = schedule.outlines.get(number)
+    if outline is None or outline.begun:
+        return None
+    with site.office.connect() as connection:
+        roster = roster_for(connection, schedule, number, localtime(site.now()).date())
+        if roster and is_complete(connection, roster, outline.session.term, outline.delegates):
+            return roster
+    return None
+
+
+def is_behind(site: Site, number: int) -> bool:
+    """Say whether a session differs from the roster that it follows, without loading it."""
+    roster = followed_roster(site, number)
+    if roster is None or (meeting := sketch_of(site, number)) is None:
+        return False
+    return bool(_differing(meeting, _plan_by_roster(meeting, roster)))
+
+
+def follow_roster(site: Site, number: int) -> None:
+    """Give an unopened session the roster's delegates."""
+    meeting = site.sessions.meeting(number, OPEN_SECONDS)
+    roster = followed_roster(site, number)
+    if roster and _differing(meeting, plan := _plan_by_roster(meeting, roster)):
+        command = ReplanMeeting(plan=plan, after=meeting.number)
+        context = CommandContext(HUB_ACTOR, site.now())
+        site.sessions.ask(number, context, [(secrets.token_hex(16), command)])
+
+
+def refuse_off_roster(site: Site, number: int, meeting: Meeting, person: Person) -> None:
+    """Refuse a change to a person that the roster would undo a moment later."""
+    roster = followed_roster(site, number)
+    if roster is None:
+        return
+    changed = replace(meeting, people={**meeting.people, person.id: person})
+    edited = person.id in _differing(meeting, plan_of_meeting(changed))
+    if edited and person.id in _differing(changed, _plan_by_roster(changed, roster)):
+        raise UserError("follows_roster")
+
+
+def sketch_of(site: Site, number: int) -> Meeting | None:
+    """Return a session with at least its people."""
+    if loaded := site.sessions.meetings().get(number):
+        return loaded
+    with site.auth.engine.connect() as connection:
+        return sketch_in(read_outline_rows(connection, number))
+
+
+def _plan_by_roster(meeting: Meeting, roster: Roster) -> Plan:
+    plan = plan_of_meeting(meeting)
+    kept = _leavers_with_business(meeting, roster)
+    same_term = is_same_term(plan.session.term, roster.term.label)
+    plan = replace(
+        plan,
+        session=plan.session if same_term else replace(plan.session, term=roster.term.label),
+        people=tuple((meeting.people | kept).values()),
+        presiding=None if plan.presiding in kept else plan.presiding,
+        rooms=tuple(
+            replace(
+                room,
+                presiding=None if room.presiding in kept else room.presiding,
+                secretary=None if room.secretary in kept else room.secretary,
+            )
+            for room in plan.rooms
+        ),
+    )
+    return with_roster(plan, roster, keep_duties=True)
+
+
+def _leavers_with_business(meeting: Meeting, roster: Roster) -> dict[str, Person]:
+    """Return the leavers whom a question, an amendment or the like names. They stay listed."""
+    serving = {delegate.person for delegate in roster.delegates}
+    business = json.encode(
+        (
+            *(meeting.questioning, meeting.procedure, meeting.requests, meeting.notices),
+            *(meeting.votes, meeting.elections, meeting.committee, meeting.sealing),
+        )
+    )
+    return {
+        key: replace(without_mandate(person), roles=tuple(sorted(JOBS.intersection(person.roles))))
+        for key, person in meeting.people.items()
+        if person.mandate and key not in serving and json.encode(key) in business
+    }
+
+
+def _differing(meeting: Meeting, after: Plan) -> set[str]:
+    """Return the delegates whom a plan adds, changes or drops. A group's spelling is no change."""
+    names = {group.id: group for group in after.groups}
+    before = replace(plan_of_meeting(meeting), groups=tuple((meeting.groups | names).values()))
+    return {delegate.person for delegate in _delegates(before) ^ _delegates(after)}
+
+
+def _delegates(plan: Plan) -> set[Delegate]:
+    return {delegate_of(person, plan) for person in plan.people if person.mandate}
