@@ -33,10 +33,10 @@ export function AfarPanel({ desk }: { desk: Desk }): JSX.Element {
   const films = new Map(media.slots.value?.faces.map((key, place) => [key, receiver.incoming.value.faces[place]]));
   const waiting = list.filter(({ waits }) => waits);
   const word = linkWord(link);
-  const frozen = inside.filter((one) => one.frozen).map(({ name }) => name);
+  const frozen = inside.filter((one) => one.frozen && !one.excluded).map(({ name }) => name);
   return (
     <Side
-      desk={desk} class="afar" title={say("desk.afar")} note={say("desk.afar_count", { inside: inside.filter(({ own }) => own === undefined).length, waiting: waiting.length })}
+      desk={desk} class="afar" title={say("desk.afar")} note={say("desk.afar_count", { inside: inside.filter(({ own, excluded }) => !own && !excluded).length, waiting: waiting.length })}
       foot={waiting.length > 1 && f.fresh && f.may("Admit") && <Key icon="done" onPress={() => desk.run({ command: admitting(waiting) })}>{say("desk.admit_all", { count: waiting.length })}</Key>}
     >
       {word && <p class={`foot note${word === "desk.media_settling" ? "" : " loss"}`} role="status">{say(word)}</p>}
@@ -76,13 +76,13 @@ function AfarRow({ desk, one, film }: { desk: Desk; one: Afar; film: MediaStream
   const out = !one.waits && !one.own && f.fresh && f.may("SendOut") && (
     <Key look="bare" icon="refuse" label={say("desk.send_out", { name: one.name })} onPress={() => send(true)} />
   );
-  const lead = film && !one.waits && !one.soundOnly && !one.frozen ? <Film stream={film} label={one.name} muted /> : <Icon name={one.waits ? "clock" : one.frozen ? "lost" : one.soundOnly ? "microphone" : "screen"} />;
+  const lead = film && !one.waits && !one.excluded && !one.soundOnly && !one.frozen ? <Film stream={film} label={one.name} muted /> : <Icon name={one.waits ? "clock" : one.excluded ? "lock" : one.frozen ? "lost" : one.soundOnly ? "microphone" : "screen"} />;
   return <PersonLine lead={lead} name={one.name} facts={factsOf(one)} trail={admit || out} />;
 }
 
 function factsOf(one: Afar): string[] {
   const count = one.total === undefined ? "" : say("desk.afar_room_count", { present: one.present ?? 0, total: one.total });
-  const stands = one.waits ? "desk.afar_waits" : one.frozen ? "desk.afar_frozen" : one.own ? "desk.afar_hall" : one.heard ? "desk.afar_heard" : "desk.afar_inside";
+  const stands = one.waits ? "desk.afar_waits" : one.excluded ? "desk.shut_out" : one.frozen ? "desk.afar_frozen" : one.own ? "desk.afar_hall" : one.heard ? "desk.afar_heard" : "desk.afar_inside";
   return [one.place, count, say(stands), one.soundOnly ? say("desk.afar_sound_only") : ""].filter((fact) => fact !== "");
 }
 

@@ -10,7 +10,7 @@ import type { SpeechShape } from "../../hub/client/protocol.ts";
 import { heard } from "../../hub/client/questioning.ts";
 import { Verdict } from "./Audibility.tsx";
 import type { Desk } from "./desk.ts";
-import { type Facts, MINUTE, groupOf, nameOf, seatOf } from "./facts.ts";
+import { type Facts, MINUTE, groupOf, isExcluded, nameOf, seatOf } from "./facts.ts";
 import { isFault, placeOf, roomOf, speakerAfar } from "./hearing.ts";
 import { hasRemote } from "./room.ts";
 import { offWhileStale } from "./why-not.ts";
@@ -22,13 +22,15 @@ export function Speaking({ desk }: { desk: Desk }): JSX.Element | null {
   if (speech === undefined) return null;
   const afar = speakerAfar(f);
   const invited = afar?.state === "called" || afar?.state === "left" || isFault(afar);
+  const excluded = isExcluded(f, `person/${speech.person}`);
   return (
     <div class="now">
       <Clock desk={desk} speech={speech} />
       <div>
         <div class="say">
-          <span>{joined([invited ? ["desk.voice.invited"] : [`desk.speaks.${speech.kind}`, { attempt: speech.attempt }], afar ? placeOf(f, afar) : ""])}</span>
-          {!afar && hasRemote(f) && <Heard f={f} speech={speech} />}
+          <span>{joined([invited || excluded ? ["desk.voice.invited"] : [`desk.speaks.${speech.kind}`, { attempt: speech.attempt }], afar ? placeOf(f, afar) : ""])}</span>
+          {excluded && <span class="live cut"><Icon name="lock" />{say("desk.shut_out")}</span>}
+          {!afar && !excluded && hasRemote(f) && <Heard f={f} speech={speech} />}
         </div>
         <div class="name serif">{nameOf(f, speech.person)}</div>
         {(!afar || f.floor?.interrupted) && <div class="sub">{about(f, speech)}</div>}

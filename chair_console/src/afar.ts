@@ -2,7 +2,7 @@
 
 import { sorted } from "../../hub/client/names.ts";
 import type { Link } from "../../hub/client/protocol.ts";
-import { type Facts, nameOf, personOf } from "./facts.ts";
+import { type Facts, isExcluded, nameOf, personOf } from "./facts.ts";
 import type { Key } from "./words.ts";
 
 export interface Afar {
@@ -12,6 +12,7 @@ export interface Afar {
   readonly name: string;
   readonly place: string;
   readonly waits: boolean;
+  readonly excluded: boolean;
   readonly heard: boolean;
   /** Nothing has come for seconds. */
   readonly frozen: boolean;
@@ -25,7 +26,7 @@ export interface Afar {
 
 const ATTENDS: ReadonlySet<string | undefined> = new Set(["present", "late", "online", "behalf"]);
 
-export function afarOf(f: Pick<Facts, "people" | "session" | "attendance" | "floor">, link: Link | undefined): readonly Afar[] {
+export function afarOf(f: Pick<Facts, "people" | "session" | "attendance" | "floor" | "desk">, link: Link | undefined): readonly Afar[] {
   const waits = new Set(link?.waiting);
   const frozen = new Set(link?.frozen);
   const soundOnly = new Set(link?.sound_only);
@@ -33,7 +34,7 @@ export function afarOf(f: Pick<Facts, "people" | "session" | "attendance" | "flo
   const lines = [...new Set([...link?.connected ?? [], ...link?.listening ?? [], ...waits])].map((key): Afar => {
     const id = key.slice(key.indexOf("/") + 1);
     const rooms = f.session?.rooms ?? {};
-    const common = { key, id, waits: waits.has(key), frozen: frozen.has(key), soundOnly: soundOnly.has(key) };
+    const common = { key, id, waits: waits.has(key), excluded: isExcluded(f, key), frozen: frozen.has(key), soundOnly: soundOnly.has(key) };
     const roomOf = (person: string): string => f.attendance?.people[person]?.room ?? personOf(f as Facts, person)?.room ?? "";
     if (!key.startsWith("room/")) {
       return { ...common, kind: "person", name: nameOf(f as Facts, id), place: rooms[roomOf(id)]?.name ?? "", heard: open.has(id) };

@@ -98,6 +98,11 @@ export function isAway(f: Shown, person: string): boolean {
   return f.desk?.ahead?.away.includes(person) === true;
 }
 
+/** Whether a closed sitting excludes a party: `person/ID` or `room/ID`. */
+export function isExcluded(f: Pick<Facts, "desk">, party: string): boolean {
+  return f.desk?.ahead?.excluded?.includes(party) === true;
+}
+
 /** Whoever is not there keeps their place until they are back. */
 export function waitingOf(f: Shown): readonly QueueShape[] {
   return queueOf(f).filter(({ shut_out, person }) => !shut_out && !isAway(f, person));

@@ -6,8 +6,8 @@ import { moment } from "../../hub/client/format.ts";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import { type NextAct, DUE, NOT_DUE } from "./act.ts";
 import type { Doing } from "./asking.ts";
-import { type Facts, nameOf } from "./facts.ts";
-import { type Speaker, isFault, minderOf, placeOf, speakerAfar, verdictWords, wallTrouble } from "./hearing.ts";
+import { type Facts, isExcluded, nameOf } from "./facts.ts";
+import { type Speaker, isFault, isWallExcluded, minderOf, placeOf, speakerAfar, verdictWords, wallTrouble } from "./hearing.ts";
 import { type Phrase, type Words, say } from "./words.ts";
 
 /** How long somebody who is called has to open their microphone. */
@@ -23,6 +23,10 @@ export interface Cure {
 
 /** The gold key during a speech; `usual` is what it would be if the hall heard. */
 export function hearingAct(f: Facts, usual: NextAct): NextAct {
+  const person = f.floor?.speech?.person;
+  if (person !== undefined && isExcluded(f, `person/${person}`)) {
+    return { ...postponing(f, usual), reason: ["desk.speaker_excluded", { name: nameOf(f, person) }], small: DUE, bold: ["desk.off.private"] };
+  }
   const speaker = speakerAfar(f);
   if (speaker === undefined) return usual;
   const later = postponing(f, usual);
@@ -58,6 +62,7 @@ function mending(f: Facts, speaker: Speaker): Act | undefined {
     const command = { do: "Admit", ...(room ? { places: [room] } : { people: [person] }) } as const;
     return f.link?.waiting?.includes(party) ? { mode: "now", act: `admit:${party}`, icon: "door", reason: name, label: ["desk.cure.admit"], does: { command } } : undefined;
   }
+  if (isWallExcluded(f)) return undefined;
   const shared = { icon: "bell", reason: ["words.wall_silent"] } as const;
   // The key stays where it is: a second press must not take the speaker's floor.
   if (technicianCalled(f, speaker.since)) return { ...shared, mode: "locked", act: "technician:called", label: ["desk.cure.technician_called"] };
@@ -80,6 +85,7 @@ export function cures(f: Facts, speaker: Speaker, usual: NextAct): readonly Cure
 
 function firstCure(f: Facts, speaker: Speaker): Cure {
   const name = minderOf(f, speaker);
+  if (speaker.state === "loudspeaker" && isWallExcluded(f)) return { what: ["desk.wall_excluded"], how: ["desk.wall_excluded_cure"] };
   if (speaker.state === "loudspeaker") return { what: ["desk.cure.technician"], how: wallTrouble(f)?.[1] ?? ["words.wall_cure_unconnected"] };
   if (speaker.state === "line") {
     return f.link?.waiting?.includes(speaker.party) ? { what: ["desk.cure.admit"], how: ["desk.chain.at_door"] } : { what: ["desk.cure.phone", { name }], how: ["desk.cure.reconnects"] };

@@ -3,7 +3,7 @@
 import { hour, moment } from "../../hub/client/format.ts";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import type { VoiceShape } from "../../hub/client/protocol.ts";
-import { type Facts, SECOND, nameOf, personOf } from "./facts.ts";
+import { type Facts, SECOND, isExcluded, nameOf, personOf } from "./facts.ts";
 import type { Phrase } from "./words.ts";
 
 export interface Speaker extends VoiceShape {
@@ -66,9 +66,19 @@ export function chain(f: Facts, { state, since, party, room }: Speaker): readonl
   ];
 }
 
+/** The hall display plays remote voices, so the hall hears none while it is excluded. */
+export function isWallExcluded(f: Facts): boolean {
+  return isExcluded(f, "room/hall");
+}
+
 /** What is wrong with the wall while it matters, and its cure. */
-export function wallTrouble({ audibility }: Facts): readonly [what: Phrase, cure: Phrase] | undefined {
+export function wallTrouble(f: Facts): readonly [what: Phrase, cure: Phrase] | undefined {
+  const { audibility } = f;
   if (!audibility?.needed) return undefined;
+  if (isWallExcluded(f)) {
+    const remoteAllowed = Object.values(f.session?.rooms ?? {}).some(({ id, kind }) => kind === "remote" && !isExcluded(f, `room/${id}`));
+    return remoteAllowed ? [["desk.wall_excluded"], ["desk.wall_excluded_cure"]] : undefined;
+  }
   const { loudspeaker, frozen = [] } = audibility;
   if (loudspeaker !== "plays") return [[loudspeaker === "unknown" ? "words.wall_unproven" : "words.wall_silent"], [`words.wall_cure_${loudspeaker}`]];
   return frozen.length > 0 ? [["words.wall_frozen"], ["words.wall_cure_unconnected"]] : undefined;

@@ -14,6 +14,7 @@ from hub.meeting.agenda.progress import failed_programme, progress, undecided_dr
 from hub.meeting.agenda.purposes import Purpose
 from hub.meeting.base import HALL
 from hub.meeting.conditions import has_begun
+from hub.meeting.media.gates import excluded
 from hub.meeting.personnel.sheet_views import committee_shape
 from hub.meeting.shapes import DeskPart
 from hub.meeting.sitting.hours import clock_shape
@@ -70,6 +71,7 @@ def _ahead(meeting: Meeting, room: str, steps: list[StepShape]) -> AheadShape:
         drafts=tuple(key for key in undecided_drafts(meeting) if key not in listed) or None,
         failed_programme=failed.id if failed else None,
         opening_vote=_opening_vote(meeting, room),
+        excluded=tuple(party.key for party in excluded(meeting)) or None,
     )
 
 

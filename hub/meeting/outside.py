@@ -51,6 +51,17 @@ def without_closed_periods(meeting: Meeting, periods: frozenset[int]) -> Meeting
     return visible
 
 
+def without_any_closed_period(meeting: Meeting) -> Meeting:
+    """Remove all closed periods, including those that excluded no screen."""
+    veils, airings = meeting.privacy
+    if any(not veil.eyes for veil in veils):
+        aired = tuple(
+            airing for airing in airings if not any(veil.covers(airing.number) for veil in veils)
+        )
+        meeting = replace(meeting, privacy=meeting.privacy._replace(airings=aired))
+    return without_closed_periods(meeting, frozenset(range(len(veils))))
+
+
 def _reuse_unchanged(filtered: Meeting, earlier: Meeting) -> Meeting:
     """Reuse the earlier meeting's objects where they are equal, so that cached parts stay valid."""
     names = (name for name in Meeting.__struct_fields__ if name not in STANDING)

@@ -28,6 +28,7 @@ from hub.meeting.sitting.attendance import AttendanceRecorded, CheckedIn
 from hub.meeting.sitting.closed import PrivacyDecided
 from hub.meeting.sitting.membership import PersonAdded, PersonChanged
 from hub.meeting.sitting.notices import CallAnswered, CallMade, MessageSent
+from hub.meeting.sitting.roll_updates import AttendanceCleared
 from hub.meeting.sitting.rooms import PresidingHandedOver, RoomAdded
 from hub.meeting.sitting.session import SessionPlanned, SittingOpened
 from hub.meeting.sitting.session_changes import SessionCorrected, SittingCorrected
@@ -130,6 +131,7 @@ class Chronicle:
         self.changes: list[Act] = []
         self.attendance: dict[tuple[str, str], list[Act]] = {}
         self.turns: dict[str, Turn] = {}
+        self.privacy_changes: list[tuple[int, dict[str, Turn]]] = []  # with the turns at that time
         self.opinions: dict[str, int] = {}
         self.notices: dict[str, Notice] = {}
         self.elections: dict[str, list[Act]] = {}
@@ -142,6 +144,9 @@ class Chronicle:
                 people = (came.person,) if isinstance(came, CheckedIn) else came.people
                 for person in people:
                     self.attendance.setdefault((came.sitting, person), []).append(action)
+            case AttendanceCleared() as cleared:
+                for person in cleared.people:
+                    del self.attendance[cleared.sitting, person]
             case CallMade() | MessageSent() | CallAnswered():
                 self.notices |= step.after.notices
             case PresidingHandedOver():
@@ -155,6 +160,8 @@ class Chronicle:
                 self.opinions[opinion.request or step.stamp.id] = step.stamp.at
             case _:
                 self._see_programme(action, step)
+        if isinstance(step.event, PrivacyDecided):
+            self.privacy_changes.append((step.stamp.at, dict(self.turns)))
         if step.before.rooms is not step.after.rooms:
             self._see_floor(step)
 

@@ -68,7 +68,7 @@ def export(
         **floor_export.sums(meeting, reader),
         votes=_votes(meeting, reader),
         notices=_notices(chronicle, reader),
-        **question_export.of_session(meeting, chronicle, reader),
+        **question_export.of_session(meeting, reader),
         elections=elections(meeting, chronicle, reader),
     )
 

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, TypedDict
+from typing import TYPE_CHECKING, NamedTuple, TypedDict
 
+from hub.meeting.speaking.clocks import spoken
 from hub.meeting.speaking.floor_shapes import groups_speaking, speaking_times
 from hub.record.moments import milliseconds
 from hub.record.shapes import RequestRecord, SpeakingRecord, SpeechRecord
@@ -45,15 +46,35 @@ def _request(request: Request, opinions: Mapping[str, int], reader: Reader) -> R
 def speeches(chronicle: Chronicle, reader: Reader) -> tuple[SpeechRecord, ...]:
     """Return every speech, in the order they began."""
     turns = sorted(chronicle.turns.values(), key=lambda turn: int(turn.speech.id))
-    return tuple(_speech(turn, reader) for turn in turns if _may_be_told(turn, reader))
+    parts = ((turn, _visible_parts(turn, chronicle, reader)) for turn in turns)
+    return tuple(_speech(turn, visible, reader) for turn, visible in parts if visible)
 
 
-def _may_be_told(turn: Turn, reader: Reader) -> bool:
-    return reader.may_know_span(turn.speech.started_at, turn.ended_at)
+class SpeechPart(NamedTuple):
+    """A part of a speech that is wholly public or wholly closed."""
+
+    since: int
+    until: int | None
+    spoken: int
 
 
-def _speech(turn: Turn, reader: Reader) -> SpeechRecord:
-    speech, spoken = turn.speech, turn.spoken
+def _visible_parts(turn: Turn, chronicle: Chronicle, reader: Reader) -> list[SpeechPart]:
+    """Split a speech where the sitting closed or reopened, and return what the reader may know."""
+    speech, end = turn.speech, turn.ended_at
+    total = spoken(speech, reader.known.at) if turn.spoken is None else turn.spoken
+    parts, since, counted = [], speech.started_at, 0
+    for at, turns in chronicle.privacy_changes:
+        if speech.id in turns and (end is None or at < end):
+            # The hub may stop a clock retroactively, so an earlier reading can be too high.
+            so_far = max(counted, min(total, spoken(turns[speech.id].speech, at)))
+            parts.append(SpeechPart(since, at, so_far - counted))
+            since, counted = at, so_far
+    parts.append(SpeechPart(since, end, total - counted))
+    return [part for part in parts if reader.may_know(part.since)]
+
+
+def _speech(turn: Turn, parts: list[SpeechPart], reader: Reader) -> SpeechRecord:
+    speech, ended_at = turn.speech, parts[-1].until
     return SpeechRecord(
         id=speech.id,
         person=speech.person,
@@ -62,10 +83,10 @@ def _speech(turn: Turn, reader: Reader) -> SpeechRecord:
         kind=speech.kind,
         attempt=speech.attempt,
         request=speech.request,
-        started_at=reader.moment(speech.started_at),
-        ended_at=reader.moment_or_none(turn.ended_at),
+        started_at=reader.moment(parts[0].since),
+        ended_at=reader.moment_or_none(ended_at),
         allowed_ms=milliseconds(speech.allowed),
-        spoken_ms=None if spoken is None else milliseconds(spoken),
+        spoken_ms=None if ended_at is None else milliseconds(sum(part.spoken for part in parts)),
     )
 
 

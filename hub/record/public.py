@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from hub.meeting.agenda.agenda import ItemStarted
 from hub.meeting.agenda.programme import ItemChanged, ItemInserted
-from hub.meeting.outside import without_closed_periods
+from hub.meeting.public_record import public_record
 from hub.meeting.rules.day_count import day_of
 from hub.meeting.sitting.closed import PrivacyDecided, kept_from_export
 from hub.meeting.sitting.sittings import SittingClosed
@@ -34,7 +34,7 @@ class Reader:
         self._chronicle = chronicle
         kept = public and meeting.settings.closed_stops_export
         self._veils = meeting.privacy.veils if kept else ()
-        self.known = without_closed_periods(meeting, frozenset(range(len(self._veils))))
+        self.known = public_record(meeting) if kept else meeting
         self._hidden = {key for key in meeting.agenda if self._hides(meeting.items[key])}
 
     def may_know(self, *moments: int | None) -> bool:
@@ -92,7 +92,7 @@ class Reader:
         over = vote.declared_at is not None or (
             vote.annulled_at is not None and vote.opened_at is not None
         )
-        moments = (vote.opened_at, vote.closed_at, vote.declared_at, vote.annulled_at)
+        moments = (vote.opened_at, vote.closed_at, vote.declared_at or vote.annulled_at)
         return over and vote.id in self.known.votes and self.may_know(*moments)
 
     def as_told(self, item: Item) -> Item:

@@ -10,7 +10,6 @@ from hub.catalogue import text
 from hub.meeting.kinds import RequestKind, RequestStage
 from hub.meeting.questioning.question_stages import ASKS, stage_of, turns_by_question
 from hub.meeting.questioning.written_answers import words_of
-from hub.meeting.sitting.privacy_filter import among
 from hub.meeting.state.question_state import GroupStage, QuestionStage
 from hub.record.question_shapes import (
     IssueGroupRecord,
@@ -26,7 +25,6 @@ if TYPE_CHECKING:
 
     from hub.meeting.state.meeting import Meeting, Request
     from hub.meeting.state.question_state import Promise, Question, Wording
-    from hub.record.chronicle import Chronicle
     from hub.record.public import Reader
 
 HEARD = frozenset({RequestStage.SPOKEN, RequestStage.SPEAKING})
@@ -42,20 +40,18 @@ class QuestionLists(TypedDict):
     promises: tuple[PromiseRecord, ...]
 
 
-def of_session(meeting: Meeting, chronicle: Chronicle, reader: Reader) -> QuestionLists:
+def of_session(meeting: Meeting, reader: Reader) -> QuestionLists:
     """Return the groups of issues, the questions and the promises this reader may know."""
     return QuestionLists(
         issue_groups=groups(reader.known, reader),
-        questions=questions(reader.known, chronicle, reader),
-        promises=promises(meeting, reader),
+        questions=questions(meeting, reader),
+        promises=promises(reader.known, reader),
     )
 
 
-def followed_up(
-    meeting: Meeting, chronicle: Chronicle, reader: Reader, language: str, today: date
-) -> Questions:
+def followed_up(meeting: Meeting, reader: Reader, language: str, today: date) -> Questions:
     """Return all that is followed up after the session as of a day, as a file of its own."""
-    result, day = of_session(meeting, chronicle, reader), today.isoformat()
+    result, day = of_session(meeting, reader), today.isoformat()
     return Questions(
         schema=SCHEMA,
         mark=text(language, f"cli.export_mark_{meeting.mark}") if meeting.mark else "",
@@ -107,29 +103,17 @@ def groups(meeting: Meeting, reader: Reader) -> tuple[IssueGroupRecord, ...]:
     )
 
 
-def questions(meeting: Meeting, chronicle: Chronicle, reader: Reader) -> tuple[QuestionRecord, ...]:
-    """Return the questions; the public learns of those that were heard in public."""
-    turns, told = turns_by_question(meeting), visible_turns(chronicle, reader)
-    records = (
-        (question, [turn for turn in turns.get(question.id, []) if turn.stage in HEARD])
-        for question in meeting.questioning.questions.values()
-    )
-    return tuple(
-        _question(meeting, question, heard, reader, stage_of(meeting, question, turns))
-        for question, heard in records
-        if not reader.public or (heard and all(turn.id in told for turn in heard))
-    )
-
-
-def visible_turns(chronicle: Chronicle, reader: Reader) -> frozenset[str]:
-    """Return the requests whose speeches may be told of: nothing of them was in private."""
-    turns = chronicle.turns.values()  # a postponed request has several
-    return frozenset(turn.speech.request for turn in turns).difference(
-        turn.speech.request
-        for turn in turns
-        if not reader.may_know_span(turn.speech.started_at, turn.ended_at)
-        or not reader.sees_item(turn.item)
-    )
+def questions(meeting: Meeting, reader: Reader) -> tuple[QuestionRecord, ...]:
+    """Return the questions; the public learns of those heard in public, and how they ended."""
+    known = reader.known
+    turns, known_turns = turns_by_question(meeting), turns_by_question(known)
+    records = []
+    for key, question in known.questioning.questions.items():
+        heard = [turn for turn in known_turns.get(key, []) if turn.stage in HEARD]
+        if not reader.public or (heard and reader.sees_item(question.item)):
+            stage = stage_of(meeting, meeting.questioning.questions[key], turns)
+            records.append(_question(known, question, heard, reader, stage))
+    return tuple(records)
 
 
 def _question(
@@ -165,13 +149,8 @@ def promises(meeting: Meeting, reader: Reader) -> tuple[PromiseRecord, ...]:
     return tuple(
         _promise(promise, reader)
         for promise in meeting.questioning.promises.values()
-        if not reader.public or (not promise.withdrawn and _public(promise, reader))
+        if not reader.public or not promise.withdrawn
     )
-
-
-def _public(promise: Promise, reader: Reader) -> bool:
-    known = reader.may_know(promise.said_at, *(wording.at for wording in promise.wordings))
-    return known and promise.answer in reader.known.requests and reader.sees_item(promise.item)
 
 
 def _promise(promise: Promise, reader: Reader) -> PromiseRecord:
@@ -182,8 +161,8 @@ def _promise(promise: Promise, reader: Reader) -> PromiseRecord:
         person=promise.person,
         text=promise.wording.text,
         due=promise.wording.due,
-        question=among(promise.question, reader.known.questioning.questions),
-        item=promise.item,
+        question=promise.question,
+        item=promise.item if reader.sees_item(promise.item) else None,
         room=promise.room,
         answer=promise.answer,
         answer_number=int(promise.answer),

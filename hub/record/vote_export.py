@@ -42,7 +42,6 @@ PLAIN = (
     "visibility",
     "names_shown",
     "closed_by",
-    "reason",
     "repeat_reason",
     "box_lost",
     "verifiable",
@@ -57,6 +56,7 @@ def vote_record(vote: Vote, reader: Reader, seen: frozenset[str], results: Resul
     return VoteRecord(
         **{name: getattr(vote, name) for name in PLAIN},
         item=vote.item if reader.sees_item(vote.item) else None,
+        reason=reader.known.votes[vote.id].reason,
         rule=_rule(vote.rule),
         **_repeats(vote, seen, results),
         prepared_at=reader.moment(vote.prepared_at),

@@ -14,7 +14,7 @@ from hub.meeting.agenda.next_items import waiting
 from hub.meeting.base import HALL, SECOND
 from hub.meeting.kinds import ItemStage, VoteStage
 from hub.meeting.memo import memoize_last
-from hub.meeting.outside import without_closed_periods
+from hub.meeting.outside import without_any_closed_period
 from hub.meeting.rules.day_count import HALL_ZONE
 from hub.meeting.sitting.closed import UNDER_WAY
 from hub.meeting.sitting.disclosure import matters_of
@@ -69,7 +69,7 @@ def public_summary(meeting: Meeting) -> tuple[Sitting, Business | None]:
 
 
 def _business(meeting: Meeting) -> Business:
-    public = _public_state(meeting)
+    public = without_any_closed_period(meeting)
     hour = meeting.hours.of
     agenda = agenda_part(public, HALL)
     attendance = attendance_part(public, reasons=False)
@@ -107,17 +107,6 @@ def _planned_end(starts: str, ends: str, opened: int) -> int | None:
     moved = localtime(opened).date() - date.fromisoformat(starts[:10])
     end = datetime.fromisoformat(ends).replace(tzinfo=HALL_ZONE) + moved
     return int(end.timestamp()) * SECOND
-
-
-def _public_state(meeting: Meeting) -> Meeting:
-    """Remove all closed periods, including those that excluded no screen."""
-    veils, airings = meeting.privacy
-    if any(not veil.eyes for veil in veils):
-        aired = tuple(
-            airing for airing in airings if not any(veil.covers(airing.number) for veil in veils)
-        )
-        meeting = replace(meeting, privacy=meeting.privacy._replace(airings=aired))
-    return without_closed_periods(meeting, frozenset(range(len(veils))))
 
 
 def _topic(public: Meeting, key: str) -> Topic:

@@ -70,7 +70,7 @@ def render_file(
     language, meeting = terminal_language(), proven.meeting
     reader = Reader(meeting, chronicle, public=arguments.public)
     today = localtime(Clock().now()).date()
-    questions = followed_up(meeting, chronicle, reader, language, today)
+    questions = followed_up(meeting, reader, language, today)
     questions = with_verdicts(questions, load_verdicts(arguments.data, number, today, language))
     match format_of(arguments):
         case "csv":

@@ -8,7 +8,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.meeting.kinds import ItemStage
-from hub.meeting.outside import UNNAMED, without_closed_periods
+from hub.meeting.outside import UNNAMED, without_any_closed_period
 from hub.meeting.people import Person
 from hub.meeting.state.meeting import Meeting
 from office.documents.rules import item_behind_closed_doors
@@ -104,7 +104,7 @@ def signer_fields(person: Person) -> dict[str, str]:
 
 def lines_of(meeting: Meeting, on_paper: Iterable[str]) -> tuple[AgendaLine, ...]:
     """Return the agenda as it may leave the building."""
-    known = without_closed_periods(meeting, frozenset(range(len(meeting.privacy.veils)))).items
+    known = without_any_closed_period(meeting).items
     unnamed = (key for key, item in known.items() if item.title == UNNAMED)
     lines = (
         AgendaLine(

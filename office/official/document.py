@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Literal, NamedTuple
 
 from msgspec import Struct
 
@@ -149,6 +149,7 @@ class Printout(Official, frozen=True, kw_only=True):
     signing_hint: str = ""  # below each signer's capacity
     footnote: str = ""  # below the signatures
     ballots: Ballots | None = None  # printed in place of letterhead and blocks; not in a DOCX
+    closed_business: Literal["none", "omitted", "included"] = "none"
 
 
 def fact_lines(facts: Iterable[tuple[str, str]]) -> tuple[Paragraph, ...]:

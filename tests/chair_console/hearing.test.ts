@@ -31,6 +31,23 @@ test("each broken link has its own gold key, and muting is no fault", () => {
   assert.deepEqual(nextAct(afar("muted"))?.does, NEXT);
 });
 
+function excluding(f: Facts, ...excluded: string[]): Facts {
+  const rooms = { home: { id: "home", kind: "remote" } };
+  return { ...f, session: { ...f.session, rooms }, desk: { ...f.desk, ahead: { steps: [], items: [], in_groups: [], away: [], excluded } } } as unknown as Facts;
+}
+
+test("an excluded display is named as the cause, and no technician is called", () => {
+  const f = excluding(afar("loudspeaker"), "room/hall");
+  assert.deepEqual(wallTrouble(f), [["desk.wall_excluded"], ["desk.wall_excluded_cure"]]);
+  assert.deepEqual(nextAct(f)?.does, LATER);
+  assert.equal(wallTrouble(excluding(f, "room/hall", "room/home")), undefined);
+});
+
+test("a speaker whom a closed sitting excludes keeps the turn", () => {
+  const act = nextAct(excluding(afar("heard"), PARTY));
+  assert.deepEqual([act?.reason?.[0], act?.does], ["desk.speaker_excluded", LATER]);
+});
+
 test("a speech over its time is not postponed, and who is at the door is let in", () => {
   assert.deepEqual(nextAct(afar("line", 61))?.does, NEXT);
   const link = { say: "link", in_force: 1, away: false, lapsed: false, connected: [], waiting: [PARTY] } as const;

@@ -78,7 +78,8 @@ class Overheard(House):
             inside, whole = (
                 views.ViewContext(one, HALL, ViewerKind.FLOOR) for one in (meeting, plain)
             )
-            assert unmarked(views.part_json(name, inside)) == unmarked(views.part_json(name, whole))
+            expected = without_closed_figures(views.part_json(name, whole), meeting)
+            assert unmarked(views.part_json(name, inside)) == unmarked(expected)
         desk, wall = (
             views.ViewContext(meeting, HALL, eyes) for eyes in (ViewerKind.DESK, ViewerKind.HALL)
         )
@@ -102,11 +103,25 @@ class Overheard(House):
             assert not told, f"betrayed in the export's {name}: {told}"
 
 
+def without_closed_figures(shown: object, meeting) -> object:
+    """A vote's `standing` results are read to the hall, so a closed one has no figures there."""
+    if not isinstance(shown, dict):
+        return shown
+    result = {key: without_closed_figures(value, meeting) for key, value in shown.items()}
+    for vote, standing in result.get("standing", {}).items() if "form" in shown else ():
+        if any(period.held(vote) for period in meeting.privacy.veils):
+            for field in ("texts", "passed", "in_favour", "base"):
+                standing.pop(field, None)
+    return result
+
+
 def unmarked(shown: object) -> object:
     """Return a part without the marks on its votes, which only remembered closed times can give."""
     if not isinstance(shown, dict):
         return shown
     mark = "private" if "form" in shown else None
+    if mark and "amendments" in shown:
+        shown = shown | {"amendments": [one["id"] for one in shown["amendments"]]}
     return {key: unmarked(value) for key, value in shown.items() if key != mark}
 
 

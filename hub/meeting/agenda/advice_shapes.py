@@ -34,6 +34,8 @@ class AheadShape(Shape, frozen=True):
     items whose drafts can still go into a common list. `failed_programme` is the id of the rejected
     or annulled vote that leaves the session without an adopted programme. `opening_vote` is the id
     of the item that adopts the programme, if the desk may offer its vote with the first opening.
+    `excluded` are those whom a closed sitting excludes now, as `person/ID` or `room/ID`. A room's
+    key stands for its displays and its sound.
     """
 
     steps: tuple[StepShape, ...]
@@ -45,3 +47,4 @@ class AheadShape(Shape, frozen=True):
     drafts: tuple[str, ...] | None = None
     failed_programme: str | None = None
     opening_vote: str | None = None
+    excluded: tuple[str, ...] | None = None

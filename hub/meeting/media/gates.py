@@ -98,9 +98,7 @@ def _call_gates(meeting: Meeting) -> Iterator[Gate]:
 
 def lobby_gates(meeting: Meeting) -> frozenset[Gate]:
     """Return the small pictures of those not let in yet, for whoever has to recognise them."""
-    people = (Party(person=who) for who in meeting.people)
-    parties = (*people, *(Party(room=room) for room in meeting.rooms))
-    waiting = (party for party in parties if not is_admitted(meeting, party))
+    waiting = (party for party in _everybody(meeting) if not is_admitted(meeting, party))
     return frozenset(Gate(party, Track.THUMBNAIL, LOBBY) for party in waiting)
 
 
@@ -108,15 +106,26 @@ def listening(meeting: Meeting) -> frozenset[Party]:
     """Return who may receive: those inside whom no closed sitting shuts out."""
     if meeting.online:
         return frozenset(Party(person=person) for person in active_callers(meeting))
-    people = (Party(person=who) for who in meeting.people if not _shut_out(meeting, who))
+    inside = (party for party in _everybody(meeting) if _is_inside(meeting, party))
+    return frozenset(inside).difference(excluded(meeting))
+
+
+def excluded(meeting: Meeting) -> tuple[Party, ...]:
+    """Return the people and rooms that a closed sitting excludes just now."""
+    if not sits_in_private(meeting):
+        return ()
+    people = (Party(person=who) for who in meeting.people if _shut_out(meeting, who))
     rooms = (
         Party(room=room.id)
         for room in meeting.rooms.values()
-        if not hidden_from_eyes(
-            meeting, ViewerKind.REMOTE if room.kind == REMOTE else ViewerKind.HALL
-        )
+        if hidden_from_eyes(meeting, ViewerKind.REMOTE if room.kind == REMOTE else ViewerKind.HALL)
     )
-    return frozenset(party for party in (*people, *rooms) if _is_inside(meeting, party))
+    return (*people, *rooms)
+
+
+def _everybody(meeting: Meeting) -> Iterator[Party]:
+    yield from (Party(person=who) for who in meeting.people)
+    yield from (Party(room=room) for room in meeting.rooms)
 
 
 def _is_inside(meeting: Meeting, party: Party) -> bool:

@@ -12,6 +12,7 @@ from hub.meeting.kinds import RequestKind, RequestStage
 from hub.meeting.people import Role
 from hub.meeting.questioning.question_stages import with_questioning
 from hub.meeting.rules.day_count import day_of, read_day
+from hub.meeting.sitting.closed import sits_in_private, was_private
 from hub.meeting.state.question_state import Promise, Wording
 
 if TYPE_CHECKING:
@@ -171,7 +172,11 @@ class WithdrawPromise(Command, frozen=True):
     reason: str
 
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
-        promise = standing_promise(meeting, self.promise)
+        refuse_closed_session(meeting)
+        promise = meeting.questioning.promises.get(self.promise)
+        # A withdrawal in private leaves the public record as it was, so it can be repeated there.
+        if not (promise and withdrawn_in_private(meeting, promise)) or sits_in_private(meeting):
+            promise = standing_promise(meeting, self.promise)
         reason = require_text(self.reason, "reason_needed")
         return [PromiseWithdrawn(promise=promise.id, reason=reason)]
 
@@ -184,10 +189,14 @@ class PromiseWithdrawn(Event, frozen=True, kw_only=True):
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
         promise = meeting.questioning.promises[self.promise]
-        return with_promise(meeting, replace(promise, withdrawn=self.reason))
+        return with_promise(meeting, replace(promise, withdrawn=self.reason, withdrawn_at=stamp.at))
 
     def touches(self, meeting: Meeting) -> Iterable[str]:
         return ()
+
+
+def withdrawn_in_private(meeting: Meeting, promise: Promise) -> bool:
+    return promise.withdrawn_at is not None and was_private(meeting, promise.withdrawn_at)
 
 
 def standing_promise(meeting: Meeting, promise: str) -> Promise:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from hub.meeting.kinds import RequestKind, RequestStage
 from hub.meeting.questioning.question_stages import stage_of, times_asked, turns_by_question
@@ -59,12 +60,20 @@ class Report(Struct, frozen=True, kw_only=True):
     promises: tuple[Promise, ...]
 
 
-def report(meeting: Meeting, today: date) -> Report:
-    """Return what was asked, answered, is owed as of today, and was promised."""
-    turns = turns_by_question(meeting)
+def report(meeting: Meeting, today: date, whole: Meeting | None = None) -> Report:
+    """Return what was asked, answered, is owed as of today, and was promised.
+
+    If `meeting` is the public part of `whole`, each question still shows how it really ended.
+    """
+    whole = whole or meeting
+    turns = turns_by_question(whole)
     lines = tuple(
-        _line(meeting, question, turns, today)
-        for question in meeting.questioning.questions.values()
+        replace(
+            _line(whole, whole.questioning.questions[key], turns, today),
+            question=question,
+            text=words_of(meeting, question),
+        )
+        for key, question in meeting.questioning.questions.items()
     )
     promises = standing_promises(meeting)
     groups = meeting.questioning.groups.values()

@@ -40,7 +40,10 @@ def _veiled(
 ) -> tuple[ClosedPeriod, ...]:
     # Without their own memory, or every state of a closed time would be kept through the next.
     after = replace(after, privacy=NO_PRIVACY)
-    if veils and veils[-1].eyes == viewer and veils[-1].after.number == before.number:
+    follows = veils and veils[-1].eyes == viewer and veils[-1].after.number == before.number
+    # Somebody may have spoken in public between two closed periods, without any event.
+    closes_again = sits_in_private(after) and not sits_in_private(before)
+    if follows and not closes_again:
         return (*veils[:-1], veils[-1]._replace(after=after))
     return (*veils, ClosedPeriod(viewer, replace(before, privacy=NO_PRIVACY), after))
 

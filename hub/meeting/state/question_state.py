@@ -163,6 +163,7 @@ class Promise(Struct, frozen=True, kw_only=True):
     said_at: int
     wordings: tuple[Wording, ...]
     withdrawn: str = ""  # why
+    withdrawn_at: int | None = None
 
     @property
     def wording(self) -> Wording:

@@ -176,6 +176,7 @@ class Question(Struct, frozen=True, kw_only=True):
     body: str
     asked: tuple[str, ...]  # speeches: the question, then those that press it
     answered: tuple[str, ...]
+    answered_in_private: bool = False
     in_writing: bool = False
     due: str = ""  # these two: ISO days of the written answer
     received: str = ""

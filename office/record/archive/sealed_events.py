@@ -77,7 +77,8 @@ class _Sieve:
             body["item"] = new_item_id(row.number)
         vote = self.meeting.votes.get(body.get("vote") or "")
         if vote and row.name not in CITING:
-            return _is_unseen(vote) or (self.guarded and vote.id not in self.told["vote"])
+            closed = any(veil.held(vote.id) for veil in self.veils)
+            return closed or _is_unseen(vote) or (self.guarded and vote.id not in self.told["vote"])
         return self.guarded and not self._is_open(row, body)
 
     def _is_open(self, row: Row, body: dict[str, Any]) -> bool:

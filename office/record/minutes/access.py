@@ -23,7 +23,6 @@ if TYPE_CHECKING:
 
 OPEN, CLOSED = f"{SESSION}/minutes", f"{SESSION}/minutes/closed"
 SECRETARY = frozenset({Role.SECRETARY})
-BEHIND_DOORS = SECRETARY | {Role.PRESIDING, Role.PRESIDIUM}
 
 
 class MinutesContext(Struct, frozen=True):

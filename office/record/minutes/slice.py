@@ -2,10 +2,10 @@
 
 from sqlalchemy import select
 
-from office.kit.roles import RECORD_KEEPERS, RECORD_READERS
+from office.kit.roles import CLOSED_RECORD_READERS, RECORD_KEEPERS, RECORD_READERS
 from office.kit.slice import Area, Entry, Page, Slice
 from office.record.minutes import next_session, settings_views, submission, views, word_views
-from office.record.minutes.access import BEHIND_DOORS, CLOSED, OPEN, SECRETARY
+from office.record.minutes.access import CLOSED, OPEN, SECRETARY
 from office.record.minutes.checklist import checklist
 from office.record.minutes.secrecy import forget
 from office.record.minutes.tables import editions
@@ -19,7 +19,7 @@ SLICE = Slice(
             page
             for path, readers, writers in (
                 (OPEN, RECORD_READERS, RECORD_KEEPERS),
-                (CLOSED, BEHIND_DOORS, SECRETARY),
+                (CLOSED, CLOSED_RECORD_READERS, SECRETARY),
             )
             for page in (
                 # A long speech is more than a plain form may hold.

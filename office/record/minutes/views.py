@@ -16,10 +16,12 @@ from office.kit.download import download
 from office.kit.fingerprints import fingerprint_of
 from office.kit.jobs.display import recent_jobs
 from office.kit.rendering import render
+from office.kit.roles import CLOSED_RECORD_READERS
 from office.official.document import Paragraph
 from office.record.account import Part
+from office.record.item_states import ItemState, item_state
 from office.record.minutes import margin_notes, next_session, operations
-from office.record.minutes.access import BEHIND_DOORS, part_asked, read, visit
+from office.record.minutes.access import part_asked, read, visit
 from office.record.minutes.adoption import warnings_of
 from office.record.minutes.queries import course_of
 from office.record.minutes.rules import is_over
@@ -65,7 +67,9 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     values |= _side(request, context, chosen) | {"refusal": refusal, "typed": request.form}
     if "side" in request.query:
         return render(request, "minutes/side.html", 200, **values)
+    export = context.account.export
     values |= _around(request, context, minutes) | {
+        "left": sum(item_state(export, item) is ItemState.UNFINISHED for item in export.agenda),
         "progress": progress,
         "asked": bool(key),
     }
@@ -94,7 +98,8 @@ def _around(request: PageRequest, context: MinutesContext, minutes: Minutes) -> 
         "over": is_over(context.account),
         "jobs": job_summaries,
         "following": next_session.following(request, minutes.course),
-        "behind_doors": context.account.has_closed_part and bool(context.held.roles & BEHIND_DOORS),
+        "behind_doors": context.account.has_closed_part
+        and bool(context.held.roles & CLOSED_RECORD_READERS),
     }
 
 

@@ -10,6 +10,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from hub.clock import localtime
 from hub.meeting.base import HALL, SECOND
@@ -17,6 +18,7 @@ from hub.meeting.conditions import business_room
 from hub.meeting.kinds import Stage
 from hub.meeting.media.clips import Film, Plan, Progress, Span, Subject, Wanted
 from hub.meeting.people import Party
+from hub.meeting.public_record import public_record
 from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.sitting.roll import party_of
 from hub.meeting.speaking.floor_return import never_held
@@ -133,7 +135,7 @@ def plan_of(meeting: Meeting, number: int, heard: AudioTimeline) -> Plan:
     speeches = (_speech(meeting, turn) for turn in heard.turns.values())
     votes = (_vote(meeting, vote, spans) for vote in meeting.votes.values() if vote.room == HALL)
     wanted = (entry for entry in (*speeches, *votes) if entry.spans and entry.length >= LEAST)
-    return Plan(
+    plan = Plan(
         meeting=number,
         sitting=sitting.id,
         session=meeting.session.name,
@@ -145,6 +147,18 @@ def plan_of(meeting: Meeting, number: int, heard: AudioTimeline) -> Plan:
         wanted=tuple(sorted(wanted, key=lambda entry: entry.began)),
         hours=hours,
     )
+    return public_plan(plan, public_record(meeting))
+
+
+def public_plan(plan: Plan, public: Meeting) -> Plan:
+    """Return a plan with the votes and titles of the public record only."""
+    titles = {key: item.title for key, item in public.items.items()}
+    wanted = (
+        replace(entry, item_title=titles.get(entry.item, entry.item_title))
+        for entry in plan.wanted
+        if entry.subject is not Subject.VOTE or entry.of in public.votes
+    )
+    return replace(plan, wanted=tuple(wanted))
 
 
 def _speech(meeting: Meeting, turn: Turn) -> Wanted:

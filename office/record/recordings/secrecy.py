@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.meeting.media.clips import Span
+from hub.meeting.public_record import public_record
 from office.documents.tables import paper_items
 from office.record.account_builder import with_children
 from office.record.recordings.storage import Shelf
@@ -25,6 +26,8 @@ def open_shelf(request: PageRequest, context: SessionContext, sitting: str) -> S
     shelf = Shelf.of(request.site.auth.settings, context.number, sitting)
     if not shelf.is_there:
         return shelf
+    if context.meeting.privacy.veils:
+        shelf = replace(shelf, public=public_record(context.meeting))
     with request.site.office.connect() as connection:
         marks = connection.scalars(select(paper_items.c.item).filter_by(session=context.number))
         secret = with_children(context.meeting, frozenset(marks))

@@ -18,8 +18,11 @@ from hub.meeting.media.clips import (
     Made,
     Plan,
     Progress,
+    Subject,
     folder_name,
 )
+from hub.meeting.state.meeting import Meeting
+from office.record.recordings.rules import public_plan
 
 if TYPE_CHECKING:
     from hub.settings import Settings
@@ -34,6 +37,7 @@ class Shelf(Struct, frozen=True):
 
     folder: Path
     only: frozenset[str] | None = None  # beside a state secret: what may be shown, without endings
+    public: Meeting | None = None  # a plan that an earlier release stored may name closed business
 
     @classmethod
     def of(cls, settings: Settings, meeting: int, sitting: str) -> Shelf:
@@ -53,6 +57,8 @@ class Shelf(Struct, frozen=True):
     def plan(self) -> Plan | None:
         """Return what is made of it, once that has begun."""
         plan = read(self.folder / MADE / PLAN, Plan)
+        if plan and self.public:
+            plan = public_plan(plan, self.public)
         if plan is None or self.only is None:
             return plan
         return replace(plan, wanted=tuple(entry for entry in plan.wanted if self._shows(entry.id)))
@@ -76,7 +82,11 @@ class Shelf(Struct, frozen=True):
         return file if FILE.fullmatch(name) and self._shows(name) and file.is_file() else None
 
     def _shows(self, name: str) -> bool:
-        return self.only is None or name.partition(".")[0] in self.only
+        stem = name.partition(".")[0]
+        subject, _, key = stem.partition("-")
+        if self.public and subject == Subject.VOTE and key not in self.public.votes:
+            return False
+        return self.only is None or stem in self.only
 
     def request_clips(self) -> None:
         """Ask the hub on this machine to make it, again if need be."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.outside import without_closed_periods
+from hub.meeting.outside import without_any_closed_period
 from office.record.account_builder import OF_ITEMS, OF_THE_SITTING, with_children
 from office.record.replay.secrecy import Secrets
 
@@ -35,8 +35,7 @@ class Sight:
 
     def known(self, meeting: Meeting) -> Meeting:
         """Return a meeting without the closed times that the visitor has no part in."""
-        missed = range(len(meeting.privacy.veils) if self._veils else 0)
-        return without_closed_periods(meeting, frozenset(missed))
+        return without_any_closed_period(meeting) if self._veils else meeting
 
     def veiled(self, number: int) -> bool:
         return any(veil.covers(number) for veil in self._veils)

@@ -10,9 +10,9 @@ from sqlalchemy import Row, select
 from db.engine import write
 from hub.meeting.base import UserError
 from office.kit.jobs.tables import ACTIVE, jobs
+from office.kit.roles import CLOSED_RECORD_READERS
 from office.record.account import Account, Part
 from office.record.loader import account_for
-from office.record.minutes.access import BEHIND_DOORS
 from office.record.resolutions.resolution import Resolution, resolutions_of
 from office.record.resolutions.store import WRITERS, lacks_details, rows_in
 from office.record.resolutions.submission import SUBMIT
@@ -45,7 +45,7 @@ class ResolutionsContext(Struct, frozen=True):
     def anew(self, request: PageRequest, connection: Connection) -> Resolution:
         """Return the page's resolution as a change finds it, if it has a row to change."""
         resolution = picked(request, resolutions_of(connection, self.account))
-        if resolution.closed and not self.held.roles & BEHIND_DOORS:
+        if resolution.closed and not self.held.roles & CLOSED_RECORD_READERS:
             raise UserError("resolutions.none_here")
         if resolution.row is None or resolution.behind or not resolution.decided.passed:
             raise UserError("resolutions.not_now")
@@ -62,7 +62,7 @@ def picked(request: PageRequest, among: list[Resolution]) -> Resolution:
 def visit(request: PageRequest) -> ResolutionsContext:
     """Nobody waits for the job's next look at the journal: a page that is ahead calls it."""
     context = get_session(request)
-    account, entitled = account_for(request, context.number), context.roles & BEHIND_DOORS
+    account, entitled = account_for(request, context.number), context.roles & CLOSED_RECORD_READERS
     if entitled and account.has_closed_part:
         account = account_for(request, context.number, Part.WHOLE)
     with request.site.office.connect() as connection:

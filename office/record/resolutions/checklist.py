@@ -8,9 +8,9 @@ from sqlalchemy import select
 from hub.catalogue import text
 from hub.web.requests import PageRequest
 from office.kit.hooks import ChecklistItem, Phase
+from office.kit.roles import CLOSED_RECORD_READERS
 from office.outgoing.operations import STANDING
 from office.outgoing.tables import outgoing
-from office.record.minutes.access import BEHIND_DOORS
 from office.record.resolutions.store import KEPT, READERS, list_path
 from office.record.resolutions.tables import resolutions, texts
 from office.session.access import SessionContext
@@ -20,7 +20,7 @@ def checklist(request: PageRequest, context: SessionContext) -> Iterator[Checkli
     t = partial(text, request.user.language)
     query = select(outgoing.c.state).select_from(KEPT)
     query = query.where(resolutions.c.session == context.number, texts.c.basis != "")
-    if not context.roles & BEHIND_DOORS:
+    if not context.roles & CLOSED_RECORD_READERS:
         query = query.where(~resolutions.c.closed)
     with request.site.office.connect() as connection:
         states = connection.scalars(query).all()

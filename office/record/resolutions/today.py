@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.catalogue import text
+from office.kit.roles import CLOSED_RECORD_READERS
 from office.kit.today import Todo
 from office.outgoing.operations import STANDING, State
 from office.outgoing.tables import outgoing
-from office.record.minutes.access import BEHIND_DOORS
 from office.record.resolutions.store import KEPT, WRITERS, list_path, path_of
 from office.record.resolutions.tables import resolutions, texts
 
@@ -29,7 +29,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     fallen = outgoing.c.state.in_(STANDING) & (resolutions.c.submitted_on != texts.c.basis)
     concerning = (resolutions.c.session == session) | (outgoing.c.state == State.RETURNED) | fallen
     every = select(*facts, *outgoing.c["state", "reason"]).select_from(KEPT).where(concerning)
-    entitled = session if request.user.roles_in(session) & BEHIND_DOORS else None
+    entitled = session if request.user.roles_in(session) & CLOSED_RECORD_READERS else None
     every = every.where(~resolutions.c.closed | (resolutions.c.session == entitled))
     with request.site.office.connect() as connection:
         rows = connection.execute(every).all()

@@ -41,7 +41,7 @@ def speeches_of(account: Account) -> dict[str, Speech]:
         for speech in (
             _speech(account, speech) for speech in account.export.speeches if speech.ended_at
         )
-        if not any(a <= speech.began and (b is None or speech.began <= b) for a, b in closed)
+        if not any(a <= speech.began and (b is None or speech.began < b) for a, b in closed)
     }
 
 

@@ -36,6 +36,7 @@ from office.official.document import (
     fact_lines,
     hand_signers,
 )
+from office.session.paper.closed_business import filtered_report, marked_form
 from office.session.paper.minutes import minutes_of
 from office.session.paper.procedure import Annex
 from office.session.paper.results import Results
@@ -50,6 +51,7 @@ if TYPE_CHECKING:
 MOST_COPIES = 500
 KEYS = ("roll", "named", "ballots", "minutes", "results", "series", "programme")
 ANNEXES = frozenset({"results", "series", "programme"})
+VOTING_FORMS = frozenset({"named", "ballots", "minutes"})
 
 
 class PrintRequest(Struct, frozen=True, kw_only=True):
@@ -64,6 +66,7 @@ class PrintRequest(Struct, frozen=True, kw_only=True):
     vote: Vote | None = None
     copies: int = 0
     counts: bool = False  # whether figures not declared yet may stand on it
+    with_closed: bool = False  # whether a report includes closed business
 
     def say(self, key: str, **values: object) -> str:
         """Return words of the paper."""
@@ -91,7 +94,9 @@ def sheet(key: str, print_request: PrintRequest) -> Printout:
     }.get(key)
     if maker is None:
         raise UserError("doors.no_page")
-    return maker(print_request)
+    if key in VOTING_FORMS:
+        return marked_form(maker(print_request), print_request)
+    return filtered_report(maker, print_request)
 
 
 def blank(key: str, print_request: PrintRequest) -> Printout:

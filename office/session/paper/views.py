@@ -13,7 +13,7 @@ from hub.meeting.sitting.attendance import present_delegates, sitting_at_hand, t
 from hub.meeting.votes.votes import put_by
 from office.kit.download import download, make_file
 from office.kit.rendering import render
-from office.kit.roles import VOTE_COUNT_ROLES
+from office.kit.roles import CLOSED_RECORD_READERS, VOTE_COUNT_ROLES
 from office.official.files import official_docx, official_pdf
 from office.session.access import SessionContext, get_session
 from office.session.paper.rounds import heading_of
@@ -71,11 +71,32 @@ def one(request: PageRequest) -> Response:
     """Show one sheet to be printed; opened for that, it prints by itself."""
     context = get_session(request)
     printout = _build_printout(request, context)
-    query = urlencode(_choice(request))
+    vote = _vote(context, request.query.get("vote", ""))
+    return render_printout(request, context, printout, page="paper", vote=vote)
+
+
+def render_printout(
+    request: PageRequest, context: SessionContext, printout: Printout, **values: Any
+) -> Response:
+    """Show a printout. It does not print by itself over a notice about closed business."""
     return render(
-        request, "paper/sheet.html", held=context, page="paper", sheet=printout, query=query,
-        at_once="print" in request.query, vote=_vote(context, request.query.get("vote", "")),
-    )  # fmt: skip
+        request,
+        "paper/sheet.html",
+        held=context,
+        sheet=printout,
+        query=urlencode(_choice(request)),
+        at_once="print" in request.query and printout.closed_business == "none",
+        may_include_closed=bool(context.roles & CLOSED_RECORD_READERS),
+        **values,
+    )
+
+
+def includes_closed(request: PageRequest, context: SessionContext) -> bool:
+    """Say whether closed business was asked for. Only readers of the closed minutes may ask."""
+    asked = bool(request.query.get("closed"))
+    if asked and not context.roles & CLOSED_RECORD_READERS:
+        raise UserError("doors.not_allowed")
+    return asked
 
 
 def pdf(request: PageRequest) -> Response:
@@ -119,6 +140,7 @@ def _build_printout(request: PageRequest, context: SessionContext) -> Printout:
             vote=_vote(context, choice.get("vote", "")),
             copies=int(copies[:9]) if copies.isascii() and copies.isdecimal() else 0,
             counts=bool(VOTE_COUNT_ROLES & context.roles),
+            with_closed=includes_closed(request, context),
         ),
     )
     with write(request.site.auth.engine) as connection:
@@ -142,7 +164,7 @@ def _vote(context: SessionContext, name: str) -> Vote | None:
 
 def _choice(request: PageRequest) -> dict[str, str]:
     """Return what the sheet is to be about, as far as anything was chosen."""
-    names = ("sitting", "item", "vote", "copies")
+    names = ("sitting", "item", "vote", "copies", "closed")
     chosen = {name: request.query.get(name, "") for name in names}
     return {name: value for name, value in chosen.items() if value}
 

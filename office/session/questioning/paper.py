@@ -13,6 +13,7 @@ from hub.meeting.sitting.namesakes import told_apart
 from hub.web.rendering import format_timestamp
 from office.kit.rendering import format_iso_date
 from office.official.document import Paragraph, Printout, Style, Table, fact_lines
+from office.session.paper.closed_business import filtered_report
 from office.session.paper.sheets import PrintRequest, blank
 
 if TYPE_CHECKING:
@@ -28,8 +29,12 @@ FIGURES = ("groups", "forms", "asked", "aloud", "received", "owed", "overdue", "
 
 def paper(print_request: PrintRequest, results: PromiseResults) -> Printout:
     """Return the report as it stands now, ready to be printed."""
-    told = report(print_request.meeting, day_of(print_request.now))
-    return replace(blank(KEY, print_request), blocks=_blocks(print_request, told, results))
+
+    def make(request: PrintRequest) -> Printout:
+        told = report(request.meeting, day_of(request.now), whole=print_request.meeting)
+        return replace(blank(KEY, request), blocks=_blocks(request, told, results))
+
+    return filtered_report(make, print_request)
 
 
 def _blocks(

@@ -11,6 +11,7 @@ from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
 from hub.meeting.base import UserError
 from hub.meeting.kinds import ItemKind, ItemStage
+from hub.meeting.public_record import public_record
 from hub.meeting.questioning.question_groups import AdoptGroups
 from hub.meeting.questioning.question_report import report
 from hub.meeting.questioning.written_answers import SETTLED, ReceiveAnswer
@@ -25,7 +26,7 @@ from office.kit.registry import active_slices, load_sections
 from office.kit.rendering import render
 from office.session.access import SessionContext, get_session, run_commands
 from office.session.paper.sheets import PrintRequest
-from office.session.paper.views import send_pdf
+from office.session.paper.views import includes_closed, render_printout, send_pdf
 from office.session.questioning.paper import FIGURES, KEY, form_day, name_of, paper, result, who
 from office.session.questioning.rules import parse_command
 
@@ -62,10 +63,9 @@ def one(request: PageRequest) -> Response:
     context = get_session(request)
     printout = _build_report(request, context)
     place = f"{context.path}/questioning"
-    return render(
-        request, "paper/sheet.html", held=context, page="questioning", sheet=printout, query="",
-        at_once="print" in request.query, place=f"{place}/report", overview=place,
-    )  # fmt: skip
+    return render_printout(
+        request, context, printout, page="questioning", place=f"{place}/report", overview=place
+    )
 
 
 def pdf(request: PageRequest) -> Response:
@@ -77,7 +77,11 @@ def _report_context(request: PageRequest, context: SessionContext) -> PrintReque
     digest = request.site.sessions.head(context.number)
     now = request.site.sessions.hour(context.number)
     return PrintRequest(
-        meeting=context.meeting, language=request.user.language, now=now, digest=digest
+        meeting=context.meeting,
+        language=request.user.language,
+        now=now,
+        digest=digest,
+        with_closed=includes_closed(request, context),
     )
 
 
@@ -122,6 +126,7 @@ def _front(
         sections=load_sections(request, Slot.PROMISES, f"promise:{context.number}"),
         contest_by=_contest_days(request, meeting),
         figures=FIGURES,
+        public=public_record(meeting).questioning,
         results=_promise_results(request, context),
         people=[(person.id, person.name) for person in people],
         delegates=[(person.id, person.name) for person in people if person.mandate],

@@ -65,7 +65,7 @@ def proven(sitting: Written) -> tuple[VerifiedSession, Chronicle]:
 def told(sitting: Written, *, public: bool = False, today: date = SOON) -> Questions:
     found, chronicle = proven(sitting)
     reader = Reader(found.meeting, chronicle, public=public)
-    made = followed_up(found.meeting, chronicle, reader, "vi", today)
+    made = followed_up(found.meeting, reader, "vi", today)
     return msgspec.json.decode(msgspec.json.encode(made), type=Questions)
 
 
@@ -118,14 +118,14 @@ def test_the_public_learns_nothing_of_what_was_asked_in_private() -> None:
     assert (made.questions, made.promises) == ((), ())
 
 
-def test_a_question_is_private_if_the_doors_close_while_it_is_asked() -> None:
+def test_a_question_stays_public_if_the_doors_close_while_it_is_asked() -> None:
     sitting = Written(questioning_plan())
     questioning("A5", sitting=sitting)
     sitting.given((CHAIR, GiveFloor(request=question(sitting, "A5").request))).after(5)
     assert len(told(sitting, public=True).questions) == 1
     sitting.given((CHAIR, DecidePrivacy(sitting="B1", closed=True, reason="Bí mật")))
     ends(sitting.after(5))
-    assert told(sitting, public=True).questions == ()
+    assert [one.person for one in told(sitting, public=True).questions] == ["A5"]
 
 
 def test_the_whole_sessions_export_has_it_too() -> None:

@@ -1,0 +1,65 @@
+"""Keep closed business out of a printout, or mark every page of it."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from hub.meeting.kinds import ResultStatus, VoteStage
+from hub.meeting.public_record import public_record
+from hub.meeting.sitting.closed import sits_in_private
+from hub.meeting.votes.effective_results import results_of
+from office.official.document import Paragraph
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from hub.meeting.state.meeting import Meeting
+    from office.official.document import Printout
+    from office.session.paper.sheets import PrintRequest
+
+
+def filtered_report(make: Callable[[PrintRequest], Printout], request: PrintRequest) -> Printout:
+    """Return a report's public part, or the marked whole if the request asks for it."""
+    whole = make(request)
+    if not request.meeting.privacy.veils:
+        return whole
+    public = make(replace(request, meeting=_printable(request.meeting)))
+    if public == whole:
+        return whole
+    if request.with_closed:
+        return _marked(whole, request)
+    note = Paragraph(request.say("closed_omitted"))
+    return replace(public, blocks=(*public.blocks, note), closed_business="omitted")
+
+
+def marked_form(printout: Printout, request: PrintRequest) -> Printout:
+    """Mark a ballot or counting form on closed business. Its vote cannot be held without it."""
+    meeting, public = request.meeting, public_record(request.meeting)
+    vote, item = request.vote, meeting.items.get(request.item or "")
+    if vote:
+        closed = vote.id not in public.votes or public.votes[vote.id].reason != vote.reason
+    else:
+        closed = item is not None and public.items[item.id].title != item.title
+    pending = vote is None or vote.declared_at is None
+    return (
+        _marked(printout, request) if closed or (pending and sits_in_private(meeting)) else printout
+    )
+
+
+def _marked(printout: Printout, request: PrintRequest) -> Printout:
+    mark = " · ".join(filter(None, (request.say("mark_closed"), printout.mark)))
+    return replace(printout, mark=mark, closed_business="included")
+
+
+def _printable(meeting: Meeting) -> Meeting:
+    """Without its closed repeat, a replaced result would seem to stand. Treat it as annulled."""
+    public, results = public_record(meeting), results_of(meeting)
+    replaced = {
+        key: replace(vote, stage=VoteStage.ANNULLED)
+        for key, vote in public.votes.items()
+        if results.status.get(key) is ResultStatus.REPLACED
+        or not public.votes.keys() >= set(results.replaced_by(key))
+    }
+    return replace(public, votes=public.votes | replaced)
