@@ -10,7 +10,6 @@ from hub.meeting.state.meeting import Item
 from hub.meeting.votes.effective_results import is_adopted
 from hub.meeting.votes.vote_results import AnnulVote
 from hub.meeting.votes.votes import declared_votes
-from tests.chair_console.gold.key import gold_key
 from tests.chair_console.gold.walk import Walk
 from tests.hub.meeting.sentences import plan
 
@@ -20,12 +19,6 @@ ITEMS = (
     Item(id="election", title="Bầu Ủy viên UBND", kind=ItemKind.PERSONNEL, sitting="B1"),
     Item(id="end", title="Bế mạc", kind=ItemKind.CLOSING, sitting="B1"),
 )
-
-
-@pytest.fixture(scope="module")
-def key():
-    with gold_key() as made:
-        yield made
 
 
 @pytest.mark.parametrize("moment", ["ballot prepared", "closing"])

@@ -20,13 +20,10 @@ from office.record.archive.akoma import debate_xml
 from office.record.drafting.minutes import draft
 from office.record.resolutions.decided import draft_decisions
 from portal.sessions.teaser import count_verdicts
-from tests.chair_console.gold.key import gold_key
 from tests.chair_console.gold.troubled import DRAFTS, PROGRAMME, TroubledSession, trouble
 from tests.office.record.accounts import account_of_rows
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-
     from office.record.account import Account
     from tests.chair_console.gold.key import GoldKey, Json
 
@@ -41,12 +38,6 @@ IN_MINUTES = {
     "rejected": "không",
     "adopted": "thông qua",
 }
-
-
-@pytest.fixture(scope="module")
-def key() -> Iterator[GoldKey]:
-    with gold_key() as made:
-        yield made
 
 
 @pytest.mark.parametrize("seed", SEEDS)

@@ -17,25 +17,16 @@ from nghitruong.demo.story import demonstration_plan
 from office.session.reading import read_session
 from office.session.reading.commands import plan_of
 from tests.chair_console.gold.detours import ASIDE, detour
-from tests.chair_console.gold.key import gold_key
 from tests.chair_console.gold.programmes import random_plan
 from tests.chair_console.gold.walk import Walk
 from tests.office.session.reading.office_files import real
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-
     from hub.meeting.state.meeting import Meeting
     from hub.meeting.state.vote_state import Vote
     from tests.chair_console.gold.key import GoldKey
 
 pytestmark = pytest.mark.slow
-
-
-@pytest.fixture(scope="module")
-def key() -> Iterator[GoldKey]:
-    with gold_key() as made:
-        yield made
 
 
 def declared(meeting: Meeting) -> list[Vote]:

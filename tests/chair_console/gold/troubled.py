@@ -31,6 +31,7 @@ if TYPE_CHECKING:
     from random import Random
 
     from hub.meeting.base import Command, Event
+    from hub.meeting.sitting.session import Plan
     from hub.meeting.state.vote_state import Vote
     from tests.chair_console.gold.key import GoldKey
 
@@ -63,10 +64,15 @@ class TroubledSession(Walk):
         self.annulled: set[str] = set()
         self.versions = dict.fromkeys(DRAFTS, 1)
         self.voted_versions: dict[str, list[int]] = {}
+        super().__init__(self.make_plan(chance), key, chance)
+
+    def make_plan(self, chance: Random) -> Plan:
         few = tuple(one for one in people() if one.id in COUNCIL)
-        super().__init__(
-            plan(people=few, items=_items(chance), sittings=plan().sittings[:1]), key, chance
-        )
+        return plan(people=few, items=_items(chance), sittings=plan().sittings[:1])
+
+    @property
+    def needed(self) -> int:
+        return NEEDED
 
     @property
     def standing(self) -> dict[str, str]:
@@ -98,7 +104,7 @@ class TroubledSession(Walk):
         vote = self.current
         match event:
             case ResultDeclared():
-                self.book[vote.id] = self._matters(vote), event.in_favour >= NEEDED
+                self.book[vote.id] = self._matters(vote), event.in_favour >= self.needed
             case VoteAnnulled():
                 self.annulled.add(event.vote)
             case VoteOpened():
@@ -107,7 +113,7 @@ class TroubledSession(Walk):
                 self._record_texts(vote)
             case VoteContinued():
                 able = {*vote.frozen.roll} - self.gone | vote.ballots.keys()
-                assert len(able) >= NEEDED, "advised to go on with a vote that cannot pass"
+                assert len(able) >= self.needed, "advised to go on with a vote that cannot pass"
 
     def _matters(self, vote: Vote) -> list[str]:
         match vote.about and vote.about.kind:

@@ -90,7 +90,7 @@ class Walk(Sitting85):
         return msgspec.convert({**does["command"], "room": room}, BY_NAME[does["command"]["do"]])
 
     def attend(self, people: tuple[str, ...], kind: AttendanceKind) -> None:
-        sitting = self.meeting.sitting or ""
+        sitting = self.meeting.sitting or next(iter(self.meeting.sittings))
         self.ask(OFFICE, RecordAttendance(sitting=sitting, people=people, kind=kind))
 
     def come_back(self) -> None:
