@@ -6,6 +6,8 @@ import re
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
+from sqlalchemy.exc import SQLAlchemyError
+
 from hub.catalogue import text
 from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import ItemKind, ItemStage, Mark
@@ -42,9 +44,12 @@ def section(request: PageRequest, subject: str) -> list[Due] | None:
     context = get_session(request)
     if not context.roles & ORGANIZERS or context.meeting.host:
         return None
-    with request.site.office.connect() as connection:
-        find = after_votes if has_begun(context.meeting) else before_opening
-        return sorted(find(connection, context.meeting), key=lambda due: due.day) or None
+    find = after_votes if has_begun(context.meeting) else before_opening
+    try:
+        with request.site.office.connect() as connection:
+            return sorted(find(connection, context.meeting), key=lambda due: due.day) or None
+    except SQLAlchemyError:  # pages needed in a sitting must work without the office database
+        return None
 
 
 def todos(connection: Connection, request: PageRequest, context: SessionContext) -> Iterator[Todo]:

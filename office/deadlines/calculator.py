@@ -105,7 +105,8 @@ def _packaged(year: int, language: str = "vi") -> HolidayBase:
 
 def has_announced_swaps(year: int) -> bool:
     """Say whether this release knows which days the government swaps in a year."""
-    return year <= max([LAST_CHECKED_YEAR, *getattr(national(year), "special_public_holidays", ())])
+    packaged = getattr(national(year), "special_public_holidays", ())
+    return year <= LAST_CHECKED_YEAR or any(year <= known for known in packaged)
 
 
 def describe_deadline(language: str, due: Due) -> str:

@@ -52,8 +52,8 @@ def too_little_time(
     applies = row["kind"] in TEAMS and announced >= usual.rule.first_day
     if not (applies and row["answers_due"] and row["answers_due"] < earliest):
         return None
-    values = {"days": law.days, "basis": citation_of(law, language)}
-    return UserError("supervision.too_little_time", day=format_value(earliest), **values)
+    day, basis = format_value(earliest), citation_of(law, language)
+    return UserError("supervision.too_little_time", day=day, days=law.days, basis=basis)
 
 
 def replies_due(deadlines: Deadlines, issued: Mapping[str, date]) -> list[Due]:
