@@ -53,7 +53,8 @@ def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
         rows = rows_where(connection, resolutions.c.paper == paper)
     unsigned = (*UNISSUED, State.NUMBERED)  # on paper, the number may come first
     for row in (entry for entry in rows if entry.state in unsigned and entry.locked):
-        if not row.closed and not is_council_chair(convert(row.locked["signers"][0], Signer)):
+        signers = convert(row.locked["signers"], list[Signer])
+        if not row.closed and not all(map(is_council_chair, signers)):
             yield SigningNote(
                 text(request.user.language, "resolutions.other_signer"),
                 f"{path_of(row.session, row.item)}#details",
