@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 from sqlalchemy import Connection, Row, select
 
 from hub.meeting.kinds import ItemStage, Stage
-from hub.meeting.outside import without_closed_periods
+from hub.meeting.outside import without_any_closed_period
 from hub.meeting.state.host_state import BodyKind, MeetingPurpose, NoteKind
 from hub.meeting.state.meeting import Item, Meeting
 from office.documents.tables import paper_items
@@ -69,15 +69,11 @@ def is_over(meeting: Meeting) -> bool:
     return all(sitting.stage is Stage.CLOSED for sitting in meeting.sittings.values())
 
 
-def in_the_open(meeting: Meeting) -> Meeting:
-    return without_closed_periods(meeting, frozenset(range(len(meeting.privacy.veils))))
-
-
 def open_items(connection: Connection, session: int, meeting: Meeting) -> dict[str, Item]:
     """Return the agenda without secret and dropped items, and without titles given in private."""
     marked = connection.scalars(select(paper_items.c.item).filter_by(session=session))
     secret = with_children(meeting, frozenset(marked))
-    items = in_the_open(meeting).items
+    items = without_any_closed_period(meeting).items
     return {
         key: items[key]
         for key in meeting.agenda
@@ -117,7 +113,7 @@ def list_papers(
         for item in appraisable_items(connection, session, meeting)
         if item.id in linked or host.purpose is MeetingPurpose.APPRAISAL
     ]
-    kinds = {note.kind for note in in_the_open(meeting).notes.values()}
+    kinds = {note.kind for note in without_any_closed_period(meeting).notes.values()}
     if host.purpose is MeetingPurpose.HEARING or NoteKind.PROMISE in kinds:
         papers.append(Paper(session, Kind.HEARING))
     papers += [Paper(session, Kind.CONCLUSIONS), Paper(session, Kind.MINUTES)]
