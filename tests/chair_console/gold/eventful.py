@@ -191,9 +191,7 @@ def incident(walk):
         answering = walk.hall.speech and walk.hall.speech.kind is RequestKind.ANSWER
         kinds = IN_AN_ANSWER if answering else IN_QUESTIONING
         if walk.hall.registration and not walk.meeting.questioning.questions:
-            for _ in range(6):
-                with suppress(UserError):
-                    question(walk)
+            first_questions(walk)
     elif walk.current and walk.current.stage not in OVER:
         kinds = (switch_privacy, *[None] * 9)
     else:
@@ -215,6 +213,12 @@ def speech(walk):
 
 def question(walk):
     walk.ask(walk.backbencher(), RegisterQuestion(topic=walk.mark()))
+
+
+def first_questions(walk):
+    for _ in range(6):
+        with suppress(UserError):
+            question(walk)
 
 
 def promise(walk):
