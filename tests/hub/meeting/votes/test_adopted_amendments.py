@@ -72,3 +72,9 @@ def test_the_excluded_are_not_told_what_a_closed_sitting_adopted(viewer: ViewerK
     assert seen(world)["amendments"] == (public, {"id": world.second, "private": True})
     assert seen(world, viewer=viewer)["amendments"] == (public,)
     assert seen(world, "scene")["vote"]["amendments"] == (public,)
+
+
+def test_a_repeat_that_is_never_declared_changes_nothing() -> None:
+    world = first_adopted()
+    world.opened(repeats=world.vote_id).pressed(PRESENT_80, AGAINST).annulled()
+    assert seen(world.after(1).opened(item="3"))["amendments"] == ({"id": world.first},)
