@@ -71,7 +71,7 @@ test("a failed vote is explained by its numbers and its rule", () => {
   const why = explainFailed(RULE, ruleName(RULE), 43, 85, 40);
   assert.equal(why.fact, "The number in favour that the rule asks for was not reached: More than half of all delegates. 43 of 85 needed, 40 given.");
   assert.equal(why.citation, "72/2025/QH15");
-  assert.equal(explainFailed({ ...RULE, article: "35(2)" }, "", 43, 85, 40).citation, "72/2025/QH15, khoản 2 Điều 35");
+  assert.equal(explainFailed({ ...RULE, article: "35(2)" }, "", 43, 85, 40).citation, "72/2025/QH15, Art. 35(2)");
   assert.equal(why.since, "16/06/2025");
 });
 
