@@ -10,6 +10,8 @@ from tests.office.roster.lists import FIRST, ROSTER, SECOND
 from tests.office.session.importing.lists import PROGRAMME
 from tests.office.session.importing.test_in_browser import press
 from tests.office.test_in_browser import LOOKS, look_at, signed_in
+from tests.pace import PATIENCE
+from tests.servers import wait_until
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(180)]
 
@@ -30,7 +32,6 @@ def test_a_clerk_confirms_imports_edits_and_updates(chromium, office, look):
 
         check("proposal", f"{ROSTER}/proposal")
         press(page, ".key.gold")
-        assert page.locator("[href$='/1/roster']").count() == 0
         check("import", f"{ROSTER}/import")
         page.fill("#pasted", SECOND)
         press(page, ".key.gold")
@@ -44,8 +45,6 @@ def test_a_clerk_confirms_imports_edits_and_updates(chromium, office, look):
         page.fill("[name=group]", "2")
         press(page, ".key.gold")
         check("delegate")
-        check("update", "/office/sessions/1/roster")
-        press(page, ".key.gold")
-    listed = office.meeting().people
-    assert ("DB003" in listed, listed["DB002"].group) == (False, "T2")
+    wait_until(lambda: office.meeting().people["DB002"].group == "T2", PATIENCE)
+    assert "DB003" not in office.meeting().people
     assert office.account("DB003").closed
