@@ -16,6 +16,7 @@ from office.kit.confirm import confirm_dependents
 from office.kit.council.modules import routes_off
 from office.kit.council.profile import call_with_profile
 from office.kit.council.store import last_profile, load_profile
+from office.kit.forms.safety import handle_safely
 from office.kit.meeting_pages import for_meeting
 from office.kit.registry import pages, slices
 from office.kit.rendering import STATIC
@@ -68,8 +69,10 @@ def _route(page: Page) -> Route:
     if page.get:
         endpoints["GET"] = endpoints["HEAD"] = get_endpoint(partial(_serve, page, page.get))
     if page.post:
-        handler = partial(_serve, page, partial(confirm_dependents, page.post))
-        endpoints["POST"] = post_endpoint(handler, page.fields, file=page.file)
+        safe_post = partial(handle_safely, partial(confirm_dependents, page.post))
+        handler = partial(_serve, page, safe_post)
+        # One field more, for the kit's own.
+        endpoints["POST"] = post_endpoint(handler, page.fields + 1, file=page.file)
 
     async def dispatch(request: Request) -> Response:
         # Otherwise the router would fall through to another matching page, with other permissions.

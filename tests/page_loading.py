@@ -6,6 +6,7 @@ scripts. The private `Frame` is the one class behind pages and locators, both sy
 """
 
 from functools import wraps
+from urllib.parse import urlsplit
 
 from playwright._impl.frame import Frame
 from playwright._impl.locator import Locator
@@ -14,6 +15,8 @@ ACTIONS = (
     *("click", "dblclick", "tap", "check", "uncheck", "select_option"),
     *("focus", "fill", "type", "press", "set_input_files"),
 )
+MAY_SUBMIT = ("click", "dblclick", "tap", "press", "set_input_files")
+SCREENS = ("/desk", "/tablet", "/display", "/call/")
 READY = "domcontentloaded"
 
 
@@ -31,10 +34,18 @@ def after_scripts(action):
         await scripts_have_run(frame, timeout)
         result = await action(frame, selector, *args, **options)
         if not options.get("no_wait_after"):
+            if action.__name__ in MAY_SUBMIT:
+                await form_has_left(frame, timeout)
             await scripts_have_run(frame, timeout)  # of the page that the action has opened
         return result
 
     return act
+
+
+async def form_has_left(frame, timeout_ms):
+    """Playwright waits for the page that a click opens, but not for the kit's check before it."""
+    if not urlsplit(frame.url).path.startswith(SCREENS):
+        await Locator(frame, "form[aria-busy]").first.wait_for(timeout_ms, "detached")
 
 
 async def scripts_have_run(frame, timeout_ms):

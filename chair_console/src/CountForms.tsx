@@ -77,7 +77,7 @@ export function CorrectForm({ desk, person }: { desk: Desk; person: string }): J
         ))}
       </fieldset>
       <label class="inp"><span>{say("words.reason_required", { label: say("desk.reason") })}</span>
-        <textarea rows={2} required maxLength={300} value={reason} onInput={(event) => write(event.currentTarget.value)} />
+        <textarea rows={2} required data-chars={300} value={reason} onInput={(event) => write(event.currentTarget.value)} />
       </label>
     </FormFrame>
   );

@@ -52,7 +52,7 @@ function CardAndPin({ shown, show, fields }: { shown: Shown; show: (next: Shown)
   return (
     <div class="side-by-side">
       <label class="inp"><span>{say("desk.counter_card")}</span>
-        <input ref={fields.card} required autocomplete="off" maxLength={64} value={shown.card} onKeyDown={onwards} onInput={(event) => show({ ...shown, card: event.currentTarget.value })} />
+        <input ref={fields.card} required autocomplete="off" data-chars={64} value={shown.card} onKeyDown={onwards} onInput={(event) => show({ ...shown, card: event.currentTarget.value })} />
       </label>
       <label class="inp"><span>{say("desk.counter_pin")}</span>
         <input ref={fields.pin} required type="password" inputMode="numeric" autocomplete="one-time-code" value={shown.pin} onInput={(event) => show({ ...shown, pin: event.currentTarget.value })} />

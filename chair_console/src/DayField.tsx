@@ -19,5 +19,5 @@ export function DayField({ word, value, required, onDay }: DayProps): JSX.Elemen
     setTyped(field.value);
     onDay(iso ?? field.value.trim());
   };
-  return <label class="inp"><span>{word}</span><input ref={input} type="text" placeholder="dd/mm/yyyy" maxLength={14} autocomplete="off" required={required === true} value={shown} onInput={read} /></label>;
+  return <label class="inp"><span>{word}</span><input ref={input} type="text" placeholder="dd/mm/yyyy" data-chars={14} autocomplete="off" required={required === true} value={shown} onInput={read} /></label>;
 }

@@ -40,14 +40,14 @@ export function Text({ word, value, required, onText, type }: TextProps): JSX.El
   const shared = { value, required: required === true, onInput: (event: { currentTarget: HTMLInputElement }) => onText(event.currentTarget.value) };
   return (
     <label class="inp"><span>{word}</span>
-      {type === "number" ? <input type="number" min={1} max={60} {...shared} /> : <input type="text" maxLength={300} {...shared} />}
+      {type === "number" ? <input type="number" min={1} max={60} {...shared} /> : <input type="text" data-chars={300} {...shared} />}
     </label>
   );
 }
 
 /** A title is read aloud and stands on the ballot: all of it shows. */
 function LongText({ word, value, onText }: Pick<TextProps, "word" | "value" | "onText">): JSX.Element {
-  return <label class="inp"><span>{word}</span><textarea rows={3} required maxLength={1000} value={value} onInput={(event) => onText(event.currentTarget.value)} /></label>;
+  return <label class="inp"><span>{word}</span><textarea rows={3} required data-chars={1000} value={value} onInput={(event) => onText(event.currentTarget.value)} /></label>;
 }
 
 function Plan({ desk, item }: { desk: Desk; item: string | undefined }): JSX.Element {

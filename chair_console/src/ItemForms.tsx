@@ -23,7 +23,7 @@ function Reason({ f, reason, write }: ReasonProps): JSX.Element {
   const required = isAdopted(f);
   return (
     <label class="inp"><span>{required ? say("words.reason_required", { label: say("desk.reason") }) : say("desk.reason")}</span>
-      <textarea rows={2} required={required} maxLength={300} value={reason} onInput={(event) => write(event.currentTarget.value)} />
+      <textarea rows={2} required={required} data-chars={300} value={reason} onInput={(event) => write(event.currentTarget.value)} />
     </label>
   );
 }
@@ -114,7 +114,7 @@ function Fields({ draft, change }: { draft: Draft; change: (changes: Partial<Dra
   return (
     <>
       <label class="inp"><span>{say("desk.item_title")}</span>
-        <textarea rows={3} required maxLength={1000} value={draft.title} onInput={(event) => change({ title: event.currentTarget.value })} />
+        <textarea rows={3} required data-chars={1000} value={draft.title} onInput={(event) => change({ title: event.currentTarget.value })} />
       </label>
       <div class="side-by-side">
         <label class="inp"><span>{say("desk.item_kind")}</span>
@@ -127,7 +127,7 @@ function Fields({ draft, change }: { draft: Draft; change: (changes: Partial<Dra
         </label>
       </div>
       <label class="inp"><span>{say("desk.presents")}</span>
-        <input value={draft.presenter} maxLength={300} onInput={(event) => change({ presenter: event.currentTarget.value })} />
+        <input value={draft.presenter} data-chars={300} onInput={(event) => change({ presenter: event.currentTarget.value })} />
       </label>
     </>
   );

@@ -69,7 +69,7 @@ function Compose({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
         </select>
       </label>
       <label class="inp"><span>{say("desk.message")}</span>
-        <textarea rows={2} value={text} maxLength={500} onInput={(event) => write(event.currentTarget.value)} />
+        <textarea rows={2} value={text} data-chars={500} onInput={(event) => write(event.currentTarget.value)} />
       </label>
       <Key icon="bell" {...(text.trim() === "" ? { off: say("desk.write_first") } : {})} onPress={() => void send()}>{say("desk.send")}</Key>
     </div>

@@ -105,7 +105,7 @@ function Attendance({ desk, f, id }: { desk: Desk; f: Facts; id: string }): JSX.
         </select>
       </label>
       <label class="inp"><span>{say("desk.reason")}</span>
-        <input value={reason} maxLength={300} onInput={(event) => write(event.currentTarget.value)} />
+        <input value={reason} data-chars={300} onInput={(event) => write(event.currentTarget.value)} />
       </label>
       <Key icon="done" onPress={() => desk.run({ command: { do: "RecordAttendance", sitting, people: [id], kind, reason } })}>{say("desk.record")}</Key>
     </div>
@@ -120,7 +120,7 @@ function Message({ desk, id }: { desk: Desk; id: string }): JSX.Element {
   return (
     <div class="part">
       <label class="inp"><span>{say("desk.message_to_one")}</span>
-        <textarea rows={2} value={text} maxLength={500} onInput={(event) => write(event.currentTarget.value)} />
+        <textarea rows={2} value={text} data-chars={500} onInput={(event) => write(event.currentTarget.value)} />
       </label>
       <Key icon="bell" {...(text.trim() === "" ? { off: say("desk.write_first") } : {})} onPress={() => void send()}>{say("desk.send")}</Key>
     </div>

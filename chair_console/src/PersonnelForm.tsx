@@ -49,7 +49,7 @@ export function PersonnelForm({ desk, kind = "confidence_rating", persons = "", 
     <FormFrame desk={desk} title={say("desk.prepare_personnel")} submit={say("desk.prepare")} lacks={unchosen(meant(draft.persons, f.people, draft.others))} onSubmit={() => desk.ask(commandOf(f, draft, item))} wide>
       <Kinds desk={desk} chosen={draft.kind} choose={(kind) => change({ kind, title: draft.title === titleOf(draft.kind) ? titleOf(kind) : draft.title })} />
       <label class="inp"><span>{sayBallot("ballots.form.title")}</span>
-        <textarea rows={2} required maxLength={1000} value={draft.title} onInput={(event) => change({ title: event.currentTarget.value })} />
+        <textarea rows={2} required data-chars={1000} value={draft.title} onInput={(event) => change({ title: event.currentTarget.value })} />
       </label>
       <How f={f} draft={draft} change={change} />
       <Lists f={f} draft={draft} change={change} />

@@ -85,7 +85,7 @@ export function PrepareForm({ desk, from, question }: { desk: Desk; from: VotePa
   return (
     <FormFrame desk={desk} title={say("desk.prepare_vote")} submit={say("desk.prepare")} onSubmit={submit} wide>
       <label class="inp"><span>{say("desk.question")}</span>
-        <textarea rows={4} required maxLength={2000} value={draft.title} onInput={(event) => change({ title: event.currentTarget.value })} />
+        <textarea rows={4} required data-chars={2000} value={draft.title} onInput={(event) => change({ title: event.currentTarget.value })} />
       </label>
       {mayChooseSubject(f, from, question) && <About f={f} draft={draft} change={change} />}
       <Takings f={f} chosen={draft.form} choose={(form) => change({ form, seconds: secondsFor(form, draft.seconds) })} />

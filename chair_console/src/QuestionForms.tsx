@@ -119,15 +119,15 @@ export function PromiseForm({ desk, answer, saidAt, before }: PromiseFormProps):
       about={say("desk.promise_moment", { time: moment(saidAt / 1000) })}
     >
       <label class="inp"><span>{say("desk.promise_text")}</span>
-        <textarea rows={3} required maxLength={2000} autofocus value={draft.text} onInput={(event) => change({ text: event.currentTarget.value })} />
+        <textarea rows={3} required data-chars={2000} autofocus value={draft.text} onInput={(event) => change({ text: event.currentTarget.value })} />
       </label>
       <div class="side-by-side">
-        <label class="inp"><span>{say("desk.promise_body")}</span><input required maxLength={1000} value={draft.body} onInput={(event) => change({ body: event.currentTarget.value })} /></label>
+        <label class="inp"><span>{say("desk.promise_body")}</span><input required data-chars={1000} value={draft.body} onInput={(event) => change({ body: event.currentTarget.value })} /></label>
         <DayField word={say("desk.promise_due")} value={draft.due} onDay={(due) => change({ due })} />
       </div>
       {before && (
         <label class="inp"><span>{say("words.reason_required", { label: say("desk.reason") })}</span>
-          <textarea rows={2} required maxLength={1000} value={draft.reason} onInput={(event) => change({ reason: event.currentTarget.value })} />
+          <textarea rows={2} required data-chars={1000} value={draft.reason} onInput={(event) => change({ reason: event.currentTarget.value })} />
         </label>
       )}
     </FormFrame>

@@ -60,7 +60,7 @@ function More({ kind, style, dress, text, write }: MoreProps): JSX.Element {
     <>
       {kind === "notice" && (
         <label class="inp"><span>{say("desk.message")}</span>
-          <textarea rows={2} required maxLength={500} value={text} onInput={(event) => write(event.currentTarget.value)} />
+          <textarea rows={2} required data-chars={500} value={text} onInput={(event) => write(event.currentTarget.value)} />
         </label>
       )}
       {(kind === "result" || kind === FOLLOW) && (

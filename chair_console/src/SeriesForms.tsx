@@ -19,7 +19,7 @@ export function IssuesForm({ desk, item }: { desk: Desk; item: ItemShape }): JSX
   return (
     <FormFrame desk={desk} title={say("desk.series_issues_title")} about={say("desk.series_issues_about")} submit={say("desk.series_record")} onSubmit={submit} wide>
       <label class="inp"><span>{say("desk.series_title")}</span>
-        <textarea rows={2} required maxLength={1000} value={title} onInput={(event) => name(event.currentTarget.value)} />
+        <textarea rows={2} required data-chars={1000} value={title} onInput={(event) => name(event.currentTarget.value)} />
       </label>
       <label class="inp"><span>{say("desk.series_parts")}</span>
         <textarea rows={6} required value={lines} onInput={(event) => write(event.currentTarget.value)} />
@@ -41,7 +41,7 @@ export function ConsentForm({ desk }: { desk: Desk }): JSX.Element {
   return (
     <FormFrame desk={desk} title={say("desk.series_consent_title")} about={say("desk.series_consent_about")} submit={say("desk.series_record")} onSubmit={submit} wide>
       <label class="inp"><span>{say("desk.series_title")}</span>
-        <input required maxLength={1000} value={title} onInput={(event) => name(event.currentTarget.value)} />
+        <input required data-chars={1000} value={title} onInput={(event) => name(event.currentTarget.value)} />
       </label>
       <fieldset class="drafts">
         <legend>{say("desk.series_drafts")}</legend>
@@ -67,16 +67,16 @@ export function AmendmentForm({ desk, item }: { desk: Desk; item: ItemShape }): 
   return (
     <FormFrame desk={desk} title={say("desk.amendment_title", { number: numberOf(f.agenda, item.id) ?? "" })} about={item.title} submit={say("desk.record")} onSubmit={submit} wide>
       <label class="inp"><span>{say("desk.amendment_text")}</span>
-        <textarea rows={4} required maxLength={4000} value={draft.text} onInput={(event) => change({ text: event.currentTarget.value })} />
+        <textarea rows={4} required data-chars={4000} value={draft.text} onInput={(event) => change({ text: event.currentTarget.value })} />
       </label>
       <label class="inp"><span>{say("desk.amendment_place")}</span>
-        <input maxLength={300} value={draft.place} onInput={(event) => change({ place: event.currentTarget.value })} />
+        <input data-chars={300} value={draft.place} onInput={(event) => change({ place: event.currentTarget.value })} />
       </label>
       <div class="side-by-side">
         <Person f={f} label={say("desk.amendment_by")} none={say("desk.amendment_by_body")} person={draft.person} choose={(person) => change({ person, body: "" })} all />
         {draft.person === "" && (
           <label class="inp"><span>{say("desk.amendment_body")}</span>
-            <input required maxLength={300} value={draft.body} onInput={(event) => change({ body: event.currentTarget.value })} />
+            <input required data-chars={300} value={draft.body} onInput={(event) => change({ body: event.currentTarget.value })} />
           </label>
         )}
       </div>

@@ -28,7 +28,7 @@ export function SuspendForm({ desk }: { desk: Desk }): JSX.Element | null {
       <Breaks now={f.now} minutes={minutes} choose={choose} />
       {!again && (
         <label class="inp"><span>{say("desk.reason")}</span>
-          <input value={reason} maxLength={300} onInput={(event) => write(event.currentTarget.value)} />
+          <input value={reason} data-chars={300} onInput={(event) => write(event.currentTarget.value)} />
         </label>
       )}
     </FormFrame>

@@ -1,6 +1,7 @@
 /** The desk from which a sitting is chaired; presidium, secretaries, clerks and technicians see the same page with narrower rights. */
 
 import { render } from "preact";
+import { watchLimits } from "../../hub/client/forms/limits.ts";
 import { unlockSound, watchAlarms } from "../../hub/client/alarm.ts";
 import "../../hub/client/fonts.css";
 import { pageOptions, startLive } from "../../hub/client/live.ts";
@@ -22,6 +23,7 @@ import { Screen } from "./Screen.tsx";
 import "./style/desk.css";
 
 const council = document.documentElement.lang === "en" ? "en" : "vi";
+watchLimits();
 dress("desk", council);
 
 const room = new URLSearchParams(location.search).get("room");

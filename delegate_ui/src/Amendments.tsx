@@ -111,9 +111,9 @@ export function AmendView({ tablet }: { tablet: Tablet }): JSX.Element {
       <div class="form">
         {item && number !== undefined && <p class="k">{say("tablet.writing_on", { number, title: item.title })}</p>}
         <label for="place">{say("tablet.amend_place")}</label>
-        <input id="place" class="field line" autocomplete="off" maxLength={LONGEST_PLACE} value={place} onInput={(event) => change({ place: event.currentTarget.value })} />
+        <input id="place" class="field line" autocomplete="off" data-chars={LONGEST_PLACE} value={place} onInput={(event) => change({ place: event.currentTarget.value })} />
         <label for="amendment">{say("tablet.amend_text")}</label>
-        <textarea id="amendment" class="field" maxLength={LONGEST_AMENDMENT} value={words} onInput={(event) => change({ text: event.currentTarget.value })} />
+        <textarea id="amendment" class="field" data-chars={LONGEST_AMENDMENT} value={words} onInput={(event) => change({ text: event.currentTarget.value })} />
         <p class="k">{say("tablet.writing_kept", { count: words.length, most: LONGEST_AMENDMENT })}</p>
       </div>
     </Panel>

@@ -18,7 +18,7 @@ export function Leaving({ tablet }: { tablet: Tablet }): JSX.Element {
       <div class="form">
         <p>{say("tablet.leave_consequence")}</p>
         <label for="reason">{say("tablet.leave_reason")}</label>
-        <textarea id="reason" class="field short" maxLength={LONGEST} value={leaving.value} onInput={(event) => { leaving.value = event.currentTarget.value; }} />
+        <textarea id="reason" class="field short" data-chars={LONGEST} value={leaving.value} onInput={(event) => { leaving.value = event.currentTarget.value; }} />
       </div>
     </Panel>
   );

@@ -104,11 +104,11 @@ function Outside({ tablet }: { tablet: Tablet }): JSX.Element {
   return (
     <>
       <label for="name">{sayBallot("ballots.election.name")}</label>
-      <input id="name" class="field line" autocomplete="off" maxLength={LONGEST_NAME} value={name} onInput={(event) => change({ name: event.currentTarget.value })} />
+      <input id="name" class="field line" autocomplete="off" data-chars={LONGEST_NAME} value={name} onInput={(event) => change({ name: event.currentTarget.value })} />
       <label for="posts">{sayBallot("ballots.election.now")}</label>
-      <input id="posts" class="field line" autocomplete="off" maxLength={LONGEST_POSTS} value={posts} onInput={(event) => change({ posts: event.currentTarget.value })} />
+      <input id="posts" class="field line" autocomplete="off" data-chars={LONGEST_POSTS} value={posts} onInput={(event) => change({ posts: event.currentTarget.value })} />
       <label for="born">{say("tablet.nominate_born")}</label>
-      <input id="born" class="field line day" inputMode="numeric" autocomplete="off" maxLength={10} value={born} onInput={(event) => change({ born: event.currentTarget.value })} />
+      <input id="born" class="field line day" inputMode="numeric" autocomplete="off" data-chars={10} value={born} onInput={(event) => change({ born: event.currentTarget.value })} />
     </>
   );
 }

@@ -69,7 +69,7 @@ function Topic({ tablet }: { tablet: Tablet }): JSX.Element {
   return (
     <div class="form">
       <label for="topic">{say("tablet.register_topic")}</label>
-      <input id="topic" class="field line" maxLength={LONGEST_TOPIC} value={topic.value} onInput={(event) => { topic.value = event.currentTarget.value; }} />
+      <input id="topic" class="field line" data-chars={LONGEST_TOPIC} value={topic.value} onInput={(event) => { topic.value = event.currentTarget.value; }} />
     </div>
   );
 }
@@ -145,9 +145,9 @@ export function AskView({ tablet }: { tablet: Tablet }): JSX.Element {
           {holders.map((one) => <option key={one.person} value={one.person}>{`${nameOf(people.value, one.person)}, ${postOf(one).join(", ")}`}</option>)}
         </select>
         <label for="topic">{say("tablet.question_topic")}</label>
-        <input id="topic" class="field line" maxLength={LONGEST_TOPIC} value={draft.value.topic} onInput={(event) => change({ topic: event.currentTarget.value })} />
+        <input id="topic" class="field line" data-chars={LONGEST_TOPIC} value={draft.value.topic} onInput={(event) => change({ topic: event.currentTarget.value })} />
         <label for="question">{say("tablet.question_text")}</label>
-        <textarea id="question" class="field" maxLength={LONGEST_QUESTION} value={draft.value.text} onInput={(event) => change({ text: event.currentTarget.value })} />
+        <textarea id="question" class="field" data-chars={LONGEST_QUESTION} value={draft.value.text} onInput={(event) => change({ text: event.currentTarget.value })} />
         <p class="k">{say("tablet.writing_kept", { count: draft.value.text.length, most: LONGEST_QUESTION })}</p>
       </div>
     </Panel>

@@ -54,7 +54,7 @@ export function TakingBack({ tablet }: { tablet: Tablet }): JSX.Element {
           <p class="serif taken"><b>{taken.name}</b></p>
           <p>{taken.then}</p>
           <label for="reason">{say("tablet.take_back_reason")}</label>
-          <textarea id="reason" class="field short" maxLength={LONGEST} value={reason.value} onInput={(event) => { reason.value = event.currentTarget.value; }} />
+          <textarea id="reason" class="field short" data-chars={LONGEST} value={reason.value} onInput={(event) => { reason.value = event.currentTarget.value; }} />
         </div>
       )}
     </Panel>

@@ -1,6 +1,7 @@
 /** An opinion in writing, as it is being written; nothing that happens in the hall takes a letter of it away. */
 
 import type { JSX } from "preact";
+import { lengthOf } from "../../hub/client/forms/limits.ts";
 import { numberOf } from "../../hub/client/figures.ts";
 import { DeskEdge } from "../../hub/client/parts/DeskEdge.tsx";
 import { GoldKey } from "../../hub/client/parts/GoldKey.tsx";
@@ -23,10 +24,10 @@ export function Writing({ tablet }: { tablet: Tablet }): JSX.Element {
         {item && number !== undefined && <p class="k">{say("tablet.writing_on", { number, title: item.title })}</p>}
         <label for="opinion">{say("tablet.writing_label")}</label>
         <textarea
-          id="opinion" class="field" maxLength={LONGEST} value={draft?.text ?? ""}
+          id="opinion" class="field" data-chars={LONGEST} value={draft?.text ?? ""}
           onInput={(event) => tablet.drafts.type(event.currentTarget.value)}
         />
-        <p class="k">{say("tablet.writing_kept", { count: draft?.text.length ?? 0, most: LONGEST })}</p>
+        <p class="k">{say("tablet.writing_kept", { count: lengthOf(draft?.text ?? ""), most: LONGEST })}</p>
       </div>
     </Panel>
   );

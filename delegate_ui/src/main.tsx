@@ -2,6 +2,7 @@
 
 import { effect } from "@preact/signals";
 import { render } from "preact";
+import { watchLimits } from "../../hub/client/forms/limits.ts";
 import { unlockSound, watchAlarms } from "../../hub/client/alarm.ts";
 import "../../hub/client/fonts.css";
 import { pageOptions, startLive } from "../../hub/client/live.ts";
@@ -38,6 +39,7 @@ import { createTablet, ownerOf } from "./tablet.ts";
 import { guest } from "./words.ts";
 
 const council = document.documentElement.lang === "en" ? "en" : "vi";
+watchLimits();
 dress("tablet", council);
 
 const room = new URLSearchParams(location.search).get("room");

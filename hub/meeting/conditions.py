@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
+from unicodedata import normalize
 
 from hub.meeting.base import HALL, UserError
 from hub.meeting.kinds import RequestKind, Stage, SubjectKind, VoteStage
@@ -102,7 +103,7 @@ def require_text(text: str, missing: str, most: int = MAX_TITLE_LENGTH) -> str:
     text = text.strip()
     if not text:
         raise UserError(missing)
-    if len(text) > most:
+    if len(normalize("NFC", text)) > most:
         raise UserError("text_too_long", most=most)
     return text
 

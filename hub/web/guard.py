@@ -26,7 +26,7 @@ from hub.web.access import ACCOUNT_HOLDERS, ANYBODY, BEARER_PATHS, FILES, Access
 from hub.web.rendering import render_page, with_cookies
 from hub.web.security import BodyLimitMiddleware, SecurityHeadersMiddleware, TrustedOriginMiddleware
 from hub.web.unavailable import StorageErrorMiddleware
-from hub.web.users import Site, User, authenticate, page_exists, remember_next_path
+from hub.web.users import Site, User, authenticate, csrf_token, page_exists, remember_next_path
 
 # A desk never switches to another session by itself.
 DELETED_SESSION_REDIRECTS = {
@@ -160,7 +160,7 @@ class GuardMiddleware:
             return user, with_cookies(self._site, user, RedirectResponse(target, 303))
         if user.may(rule.allowed, session):
             if page_exists(self._site, user, rule, session):
-                return user, None
+                return user, self._answer_form_check(user, connection)
             # As a handler answers for a number that no session has.
             error = UserError("doors.no_page")
             return user, render_page(self._site, user, "refused.html", 400, refusal=error)
@@ -172,6 +172,16 @@ class GuardMiddleware:
         has_no_rights = rights.grants_posts(user.session) and not user.may(ACCOUNT_HOLDERS)
         error = UserError("doors.no_rights" if has_no_rights else "doors.not_allowed")
         return user, render_page(self._site, user, "refused.html", 403, refusal=error)
+
+    def _answer_form_check(self, user: User, connection: HTTPConnection) -> Response | None:
+        """Tell a script that its form may be sent here, with which token and up to what size."""
+        if connection.scope["method"] != "HEAD" or "x-form-check" not in connection.headers:
+            return None
+        headers = {
+            "x-form-token": csrf_token(self._site, user),
+            "x-form-bytes": str(connection.scope["body_limit"]),
+        }
+        return with_cookies(self._site, user, Response(status_code=204, headers=headers))
 
     def _leader_with_pin(self, connection: HTTPConnection) -> User | None:
         """Return who leads the requested body's meeting, though signed in only as a delegate."""

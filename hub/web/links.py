@@ -11,6 +11,7 @@ from hub.meeting.people import Role
 from hub.web.rehearsal import join_rehearsal
 from hub.web.requests import PageRequest, get_endpoint, post_endpoint
 from hub.web.sign_in import complete_sign_in
+from hub.web.typed_text import within
 
 SECRET = "totp"
 NAME_LENGTH = 100
@@ -76,7 +77,7 @@ def _first_account(request: PageRequest, link: LinkInfo) -> first_run.FirstAccou
     """Read the fields that only a new installation's administrator may send."""
     if "name" not in request.form or not _is_first(request, link):
         return None
-    name = " ".join(request.form["name"].split())[:NAME_LENGTH]
+    name = within(" ".join(request.form["name"].split()), NAME_LENGTH)
     if not name or not name.isprintable():
         raise UserError("doors.first_name_needed")
     devices.record_seen(request.site.auth, request.user.visit, request.now)

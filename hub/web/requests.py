@@ -47,6 +47,7 @@ class PageRequest(Struct, frozen=True, kw_only=True):
     form: dict[str, str] = {}
     form_lists: dict[str, list[str]] = {}
     uploads: tuple[Upload, ...] = ()
+    form_opened: int = 0  # when the page with the submitted form was made, if known
 
     @property
     def upload(self) -> Upload | None:

@@ -118,6 +118,7 @@ class BodyLimitMiddleware:
         if not declared.isdecimal() or int(declared) > limit:
             await _refuse(scope, receive, send, 413, "too large")
             return
+        scope["body_limit"] = limit
         with suppress(ClientDisconnect):  # a tablet that lost Wi-Fi mid-form is not an error
             await self._app(scope, limit_body(receive, limit), send)
 

@@ -14,6 +14,7 @@ from hub.meeting.people import Role
 from hub.meeting.sitting import names
 from hub.web.links import qr_data_uri
 from hub.web.requests import PageRequest
+from hub.web.typed_text import within
 from hub.web.users import roles_expected
 from office.accounts.lookup import accounts_apart, find_by_seat
 from office.accounts.reauthentication import reauthenticated
@@ -35,7 +36,7 @@ def people(request: PageRequest) -> Response:
 
 def add(request: PageRequest) -> Response:
     """Make an account for a member of staff; how they get in is the next step."""
-    name = " ".join(request.form.get("name", "").split())[:NAME_LENGTH]
+    name = within(" ".join(request.form.get("name", "").split()), NAME_LENGTH)
     login = request.form.get("login", "").strip().lower()
     try:
         if not name or not LOGIN.fullmatch(login):

@@ -5,6 +5,7 @@ from starlette.responses import Response
 from hub.auth import pairing, sessions
 from hub.meeting.base import HALL, UserError
 from hub.web.requests import PageRequest
+from hub.web.typed_text import within
 from office.kit.rendering import render
 
 NAME_LENGTH = 60
@@ -17,7 +18,7 @@ def displays(request: PageRequest) -> Response:
 
 def type_in(request: PageRequest) -> Response:
     """Take the code somebody reads off the wall."""
-    name = " ".join(request.form.get("name", "").split())[:NAME_LENGTH]
+    name = within(" ".join(request.form.get("name", "").split()), NAME_LENGTH)
     digits, room = request.form.get("digits", ""), request.form.get("room") or HALL
     try:
         if not name:

@@ -7,6 +7,7 @@ from hub.auth.audit import AuditAction, record_audit
 from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.sitting.session_changes import DeleteSession
 from hub.web.requests import PageRequest
+from hub.web.typed_text import within
 from office.deleting.related import withdraw
 from office.invitations.access import get_unopened
 from office.invitations.notifications import announce_cancellation
@@ -30,7 +31,7 @@ def cancel(request: PageRequest) -> Response:
     numbers = [get_unopened(request).number]
     if request.form.get("scope") == "following":
         numbers += [row.session for row in following(request, numbers[0])]
-    reason = tidy(request.form.get("reason", ""))[:MAX_REASON]
+    reason = within(tidy(request.form.get("reason", "")), MAX_REASON)
     key = command_id(request)
     # This meeting's journal goes last, so that its page is still there after a failure.
     with change(request.site.office, request.acting_user, request.now) as tx:

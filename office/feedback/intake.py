@@ -30,7 +30,6 @@ if TYPE_CHECKING:
 CITIZEN = ActingUser("citizen", "")  # the log keeps no reporter's address
 KINDS = ("road", "power", "waste", "water", "land", "other")
 MOST_PHOTOS, LONGEST_WORDS = 3, 2000
-LONGEST_FROM_APPS = 4000  # as Open311 allows
 SHORT_TRIES = 8  # then seven digits are crowded, and the code gets eight
 _BY_KEYS = select(reporters.c.key, reporters.c.feedback).where(
     reporters.c.key.in_(bindparam("keys", expanding=True))
@@ -150,9 +149,9 @@ def add_photos(tx: Change, case: int, digests: tuple[str, ...], **more: object) 
         )
 
 
-def clean_input(words: str, longest: int = LONGEST_WORDS) -> str:
+def clean_input(words: str) -> str:
     """PostgreSQL refuses NUL."""
-    return words.replace("\0", "")[:longest]
+    return words.replace("\0", "")
 
 
 def _add_reporters(
@@ -170,8 +169,7 @@ def _add_reporters(
 def _reporter_of(seal: Key, report: Report) -> dict[str, object]:
     row = empty_text_values(reporters) | {"consents": report.consents, "language": report.language}
     row |= {"key": identity.digest_of(report.key), "contact": identity.sealed(seal, report.contact)}
-    longest = LONGEST_FROM_APPS if report.channel is Channel.OPEN311 else LONGEST_WORDS
     return row | {
-        "said": clean_input(report.said, longest),
+        "said": clean_input(report.said),
         "landmark": clean_input(report.landmark),
     }

@@ -22,6 +22,7 @@ from hub.meeting.base import UserError
 from office.kit.database.migrate import load_metadata
 from office.kit.database.rows import Values, change_digest, decode, encode, primary_key_of
 from office.kit.database.tables import changed_rows, changes
+from office.kit.edit_conflicts import check_overwrite, editing
 from office.kit.registry import slices
 from office.kit.search.index import index, index_new
 
@@ -108,6 +109,7 @@ class Change:
     def update(self, table: Table, id: Id, /, **values: object) -> None:
         """Update a row. Raise Stale if it no longer exists."""
         before = self._read(table, id)
+        self._check_conflict(table, id, before, values)
         statement = table.update().where(primary_key_of(table) == id).values(_strip_nul(values))
         row = self.connection.execute(statement.returning(table)).mappings().one()
         self._log_and_index(table, id, before, encode(row))
@@ -140,6 +142,21 @@ class Change:
             raise Stale("data.changed_since") from conflict
         self._undoes = change_id
         return undone
+
+    def _check_conflict(self, table: Table, id: Id, stored: str, values: Values) -> None:
+        if (edit := editing.get()) is None:
+            return
+        # The hub's own changes have no address.
+        by_others = (changes.c.actor != self.by.actor) & (changes.c.address != "")
+        since = _row_condition(table, id) & by_others & (changes.c.at > edit.opened)
+        columns = {
+            column
+            for revision in _load_revisions(self.connection, since)
+            for column in values
+            if (revision.before or {}).get(column) != (revision.after or {}).get(column)
+        }
+        if columns:
+            check_overwrite(edit.form, sorted(columns), decode(table, stored), values)
 
     def _revert(self, revision: Revision) -> None:
         table = load_metadata().tables[revision.table]

@@ -52,6 +52,8 @@ def render(
         office_file=static_url,
         load_dependents=partial(load_dependents, request),
         now=request.now,
+        # A refused form comes back with its old values.
+        form_opened=(status >= 400 and request.form_opened) or request.now,
         # Pages opened from a mailed link have no account.
         shell=build_shell(request) if request.user.session else None,
     )

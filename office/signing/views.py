@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import func, select
 
 from hub.meeting.base import UserError
+from hub.web.typed_text import within
 from office.kit.changes import change
 from office.kit.download import download, make_file
 from office.kit.files.content import hash_chunks, read_stored_file, send_file
@@ -94,14 +95,14 @@ def as_picture(request: PageRequest) -> Response:
 
 def send_back(request: PageRequest) -> Response:
     """Ask for the reason, and return the paper with it."""
-    paper, reason = paper_of(request, request.path["id"]), request.form.get("reason", "")[:REASON]
+    paper, reason = paper_of(request, request.path["id"]), request.form.get("reason", "")
     if not paper.may_return:
         raise UserError("signing.not_your_turn", title=paper.title)
     if not request.form:
         return page(request, "return", paper=paper, typed="", longest=REASON)
     try:
         with change(request.site.office, request.acting_user, request.now) as tx:
-            give_back(tx, paper.row.id, reason)
+            give_back(tx, paper.row.id, within(reason, REASON))
             if paper.row.owner != paper.person:
                 notify(
                     tx.connection,

@@ -21,5 +21,5 @@ if (chooser && hasDraft) {
   chooser.labels[0].classList.add("key");
 }
 chooser?.addEventListener("change", sendFiles);
-form.addEventListener("input", () => addEventListener("beforeunload", warn));
+for (const type of ["input", "unsent"]) form.addEventListener(type, () => addEventListener("beforeunload", warn));
 form.addEventListener("submit", () => removeEventListener("beforeunload", warn));

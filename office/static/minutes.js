@@ -144,7 +144,11 @@ desk.addEventListener("input", () => { typed = true; });
 desk.addEventListener("toggle", ({ target }) => target.open && target.querySelector("textarea")?.focus(), true);
 desk.addEventListener("submit", () => {
   typed = false;
-  setTimeout(() => { part("reading").hidden = false; }, SLOW);
+  setTimeout(() => { part("reading").hidden = typed; }, SLOW);
+});
+desk.addEventListener("unsent", () => {
+  typed = true;
+  part("reading").hidden = true;
 });
 addEventListener("beforeunload", (event) => { if (typed) event.preventDefault(); });
 addEventListener("pageshow", () => { part("reading").hidden = true; });

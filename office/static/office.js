@@ -36,6 +36,10 @@ function printNow() {
 function sendOnce() {
   for (const form of document.querySelectorAll("form[data-once]")) {
     let sent = false;
+    form.addEventListener("unsent", () => {
+      sent = false;
+      form.querySelector("[data-sent]")?.setAttribute("hidden", "");
+    });
     form.addEventListener("submit", (event) => {
       if (sent) event.preventDefault();
       sent = true;
@@ -106,7 +110,7 @@ function showBusy() {
       timer = setTimeout(() => { sign.hidden = false; }, 400);
     });
     // The browser may bring the page back just as it was left.
-    addEventListener("pagehide", () => { clearTimeout(timer); sign.hidden = true; });
+    for (const type of ["pagehide", "unsent"]) addEventListener(type, () => { clearTimeout(timer); sign.hidden = true; });
   }
 }
 
@@ -114,7 +118,7 @@ function showBusy() {
 function guardUnsent() {
   const form = document.querySelector("[data-unsent]");
   const ask = (event) => event.preventDefault();
-  form?.addEventListener("input", () => addEventListener("beforeunload", ask));
+  for (const type of ["input", "unsent"]) form?.addEventListener(type, () => addEventListener("beforeunload", ask));
   form?.addEventListener("submit", () => removeEventListener("beforeunload", ask));
 }
 

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.base import UserError
+from hub.web.typed_text import within
 from office.consultations import public as consultations
 from office.feedback.intake import clean_input
 from office.kit.formats import parse_id
@@ -53,7 +54,7 @@ class Directory:
 
     def find(self, kind: str, key: str) -> Subject:
         """Return the subject that a link or a form names, or raise `UserError`."""
-        key = " ".join(clean_input(key, 500).split())
+        key = " ".join(within(clean_input(key), 500).split())
         if kind == TOPIC:
             fields = Kind.FIELD if key in self.fields else Kind.WORDS
             kind = Kind.CATEGORY if key in CATEGORIES else fields

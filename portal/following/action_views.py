@@ -8,9 +8,10 @@ from sqlalchemy import select
 
 from db.engine import write
 from hub.meeting.base import UserError
+from hub.web.typed_text import within
 from office.deadlines.calculator import Deadlines
 from office.feedback import answers, dispatch, identity, store
-from office.feedback.intake import CITIZEN, MOST_PHOTOS, add_photos, clean_input
+from office.feedback.intake import CITIZEN, LONGEST_WORDS, MOST_PHOTOS, add_photos, clean_input
 from office.feedback.links import holder, key_in
 from office.feedback.photos.storage import store_photo
 from office.feedback.public import ViewerKind, public_case
@@ -73,6 +74,7 @@ def _choose_zalo(request: PortalRequest, reporter: RowMapping, key: str, name: s
 
 def _do(request: PortalRequest, row: RowMapping, name: str) -> str:
     request.limit("acting", ACTS_AN_HOUR)
+    within(request.form.get("words", ""), LONGEST_WORDS)
     photos = _store_photos(request) if name == "object" and may_judge(row) else ()
     with change(request.office, CITIZEN, request.now) as tx:
         if ACTS[name](tx, request.form, store.read(tx.connection, row["id"])):

@@ -6,6 +6,7 @@ import secrets
 from typing import TYPE_CHECKING
 
 from hub.meeting.base import UserError
+from hub.web.typed_text import within
 from office.feedback import identity
 from office.feedback.intake import Report
 from office.feedback.public import public_case
@@ -50,7 +51,7 @@ def join(request: PortalRequest) -> Response:
 
 
 def _contact(request: PortalRequest) -> identity.Contact:
-    raw_value = request.form.get("contact", "").strip()[:254]
+    raw_value = within(request.form.get("contact", "").strip(), 254)
     contact = identity.Contact(phone=normalize_phone(raw_value), email=normalize_email(raw_value))
     if raw_value and contact == identity.Contact():
         raise UserError("following.no_contact")

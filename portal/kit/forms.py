@@ -52,7 +52,7 @@ def clean_text(typed: str) -> str:
 def read_line(request: PortalRequest, field: str, longest: int = MAX_LINE) -> str:
     line = " ".join(clean_text(request.form.get(field, "")).split())
     if len(line) > longest:
-        raise FieldError(field, "kit.line_too_long", count=longest)
+        raise FieldError(field, "kit.line_too_long", count=longest, over=len(line) - longest)
     return line
 
 
@@ -62,7 +62,7 @@ def read_content(request: PortalRequest, max_text: int = MAX_TEXT, **details: st
     if not text:
         raise FieldError("text", "kit.need_text")
     if len(text) > max_text:
-        raise FieldError("text", "kit.text_too_long", count=max_text)
+        raise FieldError("text", "kit.text_too_long", count=max_text, over=len(text) - max_text)
     name, address, phone, email = (
         read_line(request, field) for field in ("name", "address", "phone", "email")
     )

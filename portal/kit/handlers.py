@@ -19,6 +19,7 @@ from starlette.formparsers import MultiPartException
 from hub.meeting.base import UserError
 from hub.web.requests import parse_form
 from hub.web.security import limit_body
+from hub.web.typed_text import normalized, with_unsent
 from office.kit.council.profile import call_with_profile
 from portal.kit.modules import link_on
 from portal.kit.page import MAX_PHOTO_FORM_BYTES
@@ -37,6 +38,7 @@ if TYPE_CHECKING:
     from portal.kit.portal import Portal
 
 log = logging.getLogger(__name__)
+LONG_FIELDS = ("text", "words", "said")  # the names of all text areas
 MAX_FIELDS = 60
 MAX_FILES = 40  # more than any form takes, so that it can refuse and keep what was typed
 MAX_PENDING_FORM_BYTES = 256 << 20
@@ -140,11 +142,22 @@ async def handle_post(
             async with bounded.form(
                 max_files=MAX_FILES * page.photos, max_fields=MAX_FIELDS
             ) as form:
-                return await pool.run(page.post, replace(portal_request, **await parse_form(form)))
+                sent = replace(portal_request, **await parse_form(form))
+                return await _run_form(pool, page.post, sent)
     except HTTPException:
         raise UserError("kit.too_large", megabytes=MAX_PHOTO_FORM_BYTES >> 20) from None
     except (MultiPartException, FormParserError):
         raise UserError("kit.unreadable") from None
+
+
+async def _run_form(pool: HandlerPool, handler: Handler, request: PortalRequest) -> Response:
+    """Run a form's handler. Whatever refuses the form, the citizen gets the text back."""
+    form = {name: normalized(value) for name, value in request.form.items()}
+    try:
+        response = await pool.run(handler, replace(request, form=form))
+    except UserError as error:
+        response = error_response(request, error)
+    return with_unsent(response, request.language, (form.get(name, "") for name in LONG_FIELDS))
 
 
 def _is_same_origin(request: PortalRequest) -> bool:

@@ -9,6 +9,7 @@ import msgspec
 
 from hub.auth.limits import address_key
 from hub.meeting.base import UserError
+from hub.web.typed_text import within
 from office.centre.api_keys import keys
 from office.feedback.identity import Contact
 from office.feedback.intake import Report
@@ -122,11 +123,11 @@ def _commune(request: PortalRequest, connection: Connection, at: Point | None) -
 
 def _contact(request: PortalRequest) -> Contact:
     """A contact that can't be used does not cost the report."""
-    name = f"{_line(request, 'last_name')} {_line(request, 'first_name')}".strip()[:200]
-    email = _line(request, "email")[:200]
+    name = f"{_line(request, 'last_name')} {_line(request, 'first_name')}".strip()
+    email = _line(request, "email")
     usable = email.count("@") == 1 and " " not in email
     return Contact(name=name, phone=normalize_phone(_line(request, "phone")), email=email * usable)
 
 
 def _line(request: PortalRequest, name: str) -> str:
-    return tidy(request.form.get(name, "")[:LONGEST_LINE])
+    return within(tidy(request.form.get(name, "")), LONGEST_LINE)

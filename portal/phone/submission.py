@@ -8,6 +8,7 @@ from starlette.responses import JSONResponse
 
 from hub.clock import localtime
 from hub.meeting.base import UserError
+from hub.web.typed_text import within
 from office.feedback import identity, store
 from office.feedback.intake import KINDS, LONGEST_WORDS, Report
 from office.feedback.public import ViewerKind, main_case, public_head
@@ -94,7 +95,7 @@ def _report(connection: Connection, request: PortalRequest) -> Report:
         village=village if village in listed else "",
         at=at,
         said=_normalize_newlines(form.get("said", "")),
-        landmark=landmark,
+        landmark=within(landmark, LONGEST_WORDS),
         contact=_contact(form.get("telephone", "").strip()),
         language=request.language,
     )

@@ -113,7 +113,7 @@ function NoteForm({ desk }: { desk: Desk }): JSX.Element {
       </div>
       <div class="inp">
         <textarea
-          rows={3} required maxLength={MAX_LENGTH} aria-label={say(`laptop.text_${draft.kind}`)} placeholder={say(`laptop.text_${draft.kind}`)}
+          rows={3} required data-chars={MAX_LENGTH} aria-label={say(`laptop.text_${draft.kind}`)} placeholder={say(`laptop.text_${draft.kind}`)}
           value={draft.text} onInput={(event) => notebook.change({ text: event.currentTarget.value })}
         />
       </div>
@@ -137,7 +137,7 @@ function Assignment({ desk, draft }: { desk: Desk; draft: Draft }): JSX.Element 
       <div class="pair">
         <label class="inp"><span>{say("laptop.assignee")}</span>
           <input
-            list="assignees" maxLength={200} autocomplete="off" required={draft.due !== "" || draft.kind === "promise"}
+            list="assignees" data-chars={200} autocomplete="off" required={draft.due !== "" || draft.kind === "promise"}
             value={draft.assignee} onInput={(event) => desk.notebook.change({ assignee: event.currentTarget.value })}
           />
         </label>

@@ -2,6 +2,7 @@
 
 import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
+import { NoteField } from "./notes/NoteField.tsx";
 import { say } from "../../../hub/client/documents/words.ts";
 import { Key } from "../../../hub/client/parts/Key.tsx";
 import { setting } from "../../../hub/client/storage.ts";
@@ -48,7 +49,7 @@ function Editor({ tablet: { notes: { speech } } }: { tablet: Tablet }): JSX.Elem
   return (
     <main class="form">
       <h1><label for="speech">{say("reader.speech_hint")}</label></h1>
-      <textarea id="speech" class="field" maxLength={MOST.speech} value={speech.text.value} onInput={(event) => speech.write(event.currentTarget.value)} />
+      <NoteField id="speech" limit={MOST.speech} saved={speech.text.value} save={(text) => speech.write(text)} />
     </main>
   );
 }

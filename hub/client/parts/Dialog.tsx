@@ -2,6 +2,7 @@
 
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
+import { lengthOf } from "../forms/limits.ts";
 import { text } from "../catalogue.ts";
 import { Icon } from "./Icon.tsx";
 
@@ -43,7 +44,8 @@ export function Dialog(props: DialogProps): JSX.Element {
   const dialog = useModal();
   const id = useId();
   const [reason, setReason] = useState("");
-  const wanting = props.reason?.required === true && reason.trim() === "";
+  const longest = props.reason?.longest ?? LONGEST;
+  const wanting = (props.reason?.required === true && reason.trim() === "") || lengthOf(reason) > longest;
   return (
     <dialog
       ref={dialog}
@@ -69,7 +71,7 @@ export function Dialog(props: DialogProps): JSX.Element {
             rows={2}
             value={reason}
             required={props.reason.required}
-            maxLength={props.reason.longest ?? LONGEST}
+            data-chars={longest}
             onInput={(event) => setReason(event.currentTarget.value)}
           />
         </label>

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, ClassVar
+from unicodedata import normalize
 
 from msgspec.structs import replace
 
@@ -185,7 +186,7 @@ def early_registrations(meeting: Meeting) -> list[Event]:
 
 
 def _short(text: str) -> str:
-    if len(text) > 5 * MAX_TITLE_LENGTH:
+    if len(normalize("NFC", text)) > 5 * MAX_TITLE_LENGTH:
         raise UserError("text_too_long", most=5 * MAX_TITLE_LENGTH)
     return text.strip()
 

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from db.engine import write
 from hub.catalogue import text
 from hub.meeting.base import UserError
+from hub.web.typed_text import within
 from office.documents.intake.agenda import points_of
 from office.documents.intake.auto_file import queue_sorting
 from office.documents.intake.proposals import (
@@ -95,7 +96,7 @@ def _accept(request: PageRequest, context: SessionContext, file: Arrival) -> Non
 
 
 def _accept_version(request: PageRequest, context: SessionContext, file: Arrival) -> None:
-    reason = tidy(request.form.get("reason", ""))[:LONGEST_REASON]
+    reason = within(tidy(request.form.get("reason", "")), LONGEST_REASON)
     with request.site.office.connect() as connection:
         proposal = propose(connection, file, points_of(context.meeting))
     usual = text(request.site.auth.settings.language, proposal.reason)

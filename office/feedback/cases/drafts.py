@@ -51,8 +51,8 @@ class CaseTexts:
         return AnswerForm(language, {"text": start["text"], "team": start["team"], "claim": claim})
 
     def save(self, tx: Change, form: AnswerForm) -> RowMapping:
-        """Keep a validated form, and as much as fits of a text that is too long."""
-        said = {entry.name: entry.typed[: entry.longest] for entry in (form.text, form.team)}
+        """Keep a validated form, even a text that is too long to send."""
+        said = {entry.name: entry.typed for entry in (form.text, form.team)}
         # Answers follow each other by their ids, so a draft that one has overtaken begins anew.
         is_last = self.draft and all(row["id"] < self.draft["id"] for row in self.given)
         draft = self.draft["id"] if self.draft and is_last else self._begin(tx)

@@ -11,6 +11,7 @@ from sqlalchemy import select
 from hub.auth.service import DAY
 from hub.clock import localtime
 from hub.meeting.base import SECOND, UserError
+from hub.web.typed_text import within
 from office.feedback import dispatch, identity, store
 from office.feedback.counter import slips
 from office.feedback.counter.rules import kind_in, village_in
@@ -39,7 +40,7 @@ _SENDING = re.compile(r"[0-9a-f]{16,40}")
 
 
 def line(request: PageRequest, name: str) -> str:
-    return tidy(clean_input(request.form.get(name, ""))[:LONGEST_LINE])
+    return within(tidy(clean_input(request.form.get(name, ""))), LONGEST_LINE)
 
 
 def take(request: PageRequest) -> tuple[RowMapping, UserError | None]:

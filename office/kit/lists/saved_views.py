@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import Select, select
 
 from hub.meeting.base import UserError
+from hub.web.typed_text import within
 from office.kit.changes import change
 from office.kit.council.cached_sql import cached_sql
 from office.kit.lists.tables import saved_views
@@ -60,7 +61,7 @@ def update_saved_views(request: PageRequest, listing: Listing) -> Response:
 def _save_view(
     tx: Change, request: PageRequest, path: str, query: str, views: list[RowMapping]
 ) -> None:
-    name = tidy(request.form.get("name", ""))[:60]
+    name = within(tidy(request.form.get("name", "")), 60)
     owner = request.session.person
     values = {"query": query, "shared": "shared" in request.form and may_share_views(request)}
     if not name:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 from msgspec.structs import replace
 
+from hub.web.typed_text import within
 from office.kit.tables.review import KEEP, SKIP
 
 if TYPE_CHECKING:
@@ -138,5 +139,5 @@ def _corrected(
     for name, value in _changed(form, "cell:"):
         field, _, row = name.partition(":")
         if field in fields.get(row, ()):
-            cells[row] = cells.get(row, {}) | {field: value.strip()[:MAX_CELL_LENGTH]}
+            cells[row] = cells.get(row, {}) | {field: within(value.strip(), MAX_CELL_LENGTH)}
     return cells

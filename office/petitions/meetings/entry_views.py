@@ -12,6 +12,7 @@ from starlette.responses import FileResponse
 from hub.catalogue import text
 from hub.meeting.base import UserError
 from hub.web.rendering import error_message
+from hub.web.typed_text import within
 from hub.web.users import csrf_token
 from office.kit.acts import submission_key
 from office.kit.changes import change
@@ -115,8 +116,8 @@ def _sending(request: PageRequest) -> lines.Sending:
         key=key,
         revision=int(revision),
         text="\n".join(filter(None, map(tidy, request.form.get("text", "").splitlines()))),
-        body=tidy(request.form.get("body", "")[:200]),
-        field=tidy(request.form.get("field", "")[:200]),
+        body=within(tidy(request.form.get("body", "")), 200),
+        field=within(tidy(request.form.get("field", "")), 200),
         same=parse_id(request.form.get("same", "")),
         removed=bool(request.form.get("removed")),
     )

@@ -9,6 +9,7 @@ from sqlalchemy import select
 from hub.auth.posts import PostRole
 from hub.clock import localtime
 from hub.meeting.base import UserError
+from hub.web.typed_text import within
 from office.kit.acts import get_action_summary, run_idempotent, submission_key
 from office.kit.formats import parse_id
 from office.kit.notices import notify
@@ -85,7 +86,7 @@ def _confirm(tx: Change, request: PageRequest) -> bool:
     store.move(tx, row, Stage.DECLINED if declines else Stage.CONFIRMED)
     facts = {"place": row.place, "when": store.when_of(row), "link": f"{PATH}/{row.id}"}
     key = "meetings.notice_declined" if declines else "meetings.notice_confirmed"
-    if declines and (reason := tidy(request.form.get("why", "")[:200])):
+    if declines and (reason := within(tidy(request.form.get("why", "")), 200)):
         key, facts["why"] = "meetings.notice_declined_why", reason
     notify(tx.connection, row.owner, key, tx.now, **facts)
     return True

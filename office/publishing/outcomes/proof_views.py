@@ -8,6 +8,7 @@ from sqlalchemy import select
 
 from db.engine import write
 from hub.meeting.base import UserError
+from hub.web.typed_text import within
 from office.kit.files.attachments import AttachmentPanel
 from office.kit.files.evidence import send_attachment
 from office.kit.rendering import render
@@ -105,7 +106,9 @@ def look(request: PageRequest) -> Response:
 
 
 def _row(request: PageRequest, offered: ProofChoices, attached: Row[Any]) -> dict[str, object]:
-    title = mask_personal_data(tidy(request.form.get(f"title-{attached.id}", "")))[:LONGEST_TITLE]
+    title = mask_personal_data(
+        within(tidy(request.form.get(f"title-{attached.id}", "")), LONGEST_TITLE)
+    )
     if attached.type not in FIT:
         raise UserError("outcomes.unfit_proof", name=attached.name)
     if not title:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.meeting.base import UserError
+from hub.web.typed_text import within
 from office.documents.access import findable, reader_of
 from office.kit.acts import run_idempotent
 from office.kit.formats import parse_id, parse_list, to_iso_date
@@ -176,7 +177,7 @@ def _recipients(
 ) -> list[str] | None:
     """Return None for the usual ones, so that they follow the series and the office's custom."""
     lines = parse_list(map(tidy, request.form.get("recipients", "").splitlines()))
-    names = [line[:LONGEST_REASON] for line in lines]
+    names = [within(line, LONGEST_REASON) for line in lines]
     if len(names) > MOST_RECIPIENTS:
         raise UserError("outgoing.too_many_recipients", limit=MOST_RECIPIENTS)
     if resolution.withheld or not (names and request.form.get("usual")):

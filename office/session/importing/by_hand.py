@@ -14,6 +14,7 @@ from hub.meeting.people import Role
 from hub.meeting.sitting.home import HOME
 from hub.meeting.sitting.session import Plan
 from hub.meeting.state.meeting import Room, Session, Sitting
+from hub.web.typed_text import within
 from office.kit.formats import to_iso_date
 
 if TYPE_CHECKING:
@@ -32,7 +33,9 @@ def parse_plan_form(form: Mapping[str, str], before: Meeting | None, language: s
     starts, ends = _day(form, "starts"), _day(form, "ends")
     if not starts <= ends < starts + timedelta(days=MOST_DAYS):
         raise UserError("office.session_days_wrong", most=MOST_DAYS)
-    written = {name: " ".join(form.get(name, "").split())[:MAX_TITLE_LENGTH] for name in FIELDS}
+    written = {
+        name: within(" ".join(form.get(name, "").split()), MAX_TITLE_LENGTH) for name in FIELDS
+    }
     kind = form.get("kind", "")
     if not written["name"] or not written["council"] or kind not in KINDS:
         raise UserError("office.session_needs")

@@ -10,6 +10,7 @@ from hub.meeting.people import Person, Role
 from hub.meeting.sitting import names
 from hub.meeting.sitting.discussion import roles_anywhere
 from hub.meeting.sitting.membership import STAFF
+from hub.web.typed_text import within
 from office.accounts.lookup import find_by_seat
 
 if TYPE_CHECKING:
@@ -68,10 +69,10 @@ def parse_person_form(
     roles = {role for role in person.roles if role not in GIVEN} if person else set()
     return Person(
         id=person.id if person else "".join(form.get("id", "").split()),
-        name=" ".join(form.get("name", "").split())[:MAX_TITLE_LENGTH],
+        name=within(" ".join(form.get("name", "").split()), MAX_TITLE_LENGTH),
         roles=_ordered(offered | roles, person),
         mandate=form.get("mandate") == "on",
-        title=" ".join(form.get("title", "").split())[:MAX_TITLE_LENGTH],
+        title=within(" ".join(form.get("title", "").split()), MAX_TITLE_LENGTH),
         group=form.get("group") or None,
         seat=form.get("seat") or None,
         room=form.get("room") or "hall",

@@ -20,6 +20,7 @@ from hub.meeting.rules.thresholds import (
 )
 from hub.meeting.sitting.attendance import total_delegates
 from hub.meeting.state.vote_state import Rule
+from hub.web.typed_text import within
 from office.kit.formats import to_iso_date
 
 if TYPE_CHECKING:
@@ -60,7 +61,7 @@ def rule_lines(meeting: Meeting) -> tuple[RuleLine, ...]:
 
 def parse_rule_form(form: Mapping[str, str], meeting: Meeting) -> Rule:
     """Return the rule a form asks for; a new one is named after its name."""
-    own = " ".join(form.get("name", "").split())[:NAME]
+    own = within(" ".join(form.get("name", "").split()), NAME)
     chosen = form.get("rule", "")
     if chosen not in OF_THE_LAW and chosen not in {rule.id for rule in meeting.rules}:
         chosen = _free_id(meeting)
@@ -73,7 +74,7 @@ def parse_rule_form(form: Mapping[str, str], meeting: Meeting) -> Rule:
         denominator=_whole(form, "denominator"),
         at_least=form.get("reached", "") == "at_least",
         base=Base(form["base"]),
-        citation=" ".join(form.get("citation", "").split())[:CITATION],
+        citation=within(" ".join(form.get("citation", "").split()), CITATION),
         effective_from=to_iso_date(form.get("effective_from", "")),
     )
 

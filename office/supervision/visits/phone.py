@@ -13,6 +13,7 @@ from starlette.responses import Response
 from db.engine import write
 from hub.auth import accounts
 from hub.meeting.base import UserError
+from hub.web.typed_text import within
 from hub.web.users import csrf_token
 from office.kit.acts import submission_key
 from office.kit.changes import change
@@ -165,7 +166,7 @@ def _sending(request: PageRequest) -> Sending:
         revision=int(revision),
         kind=kind,
         at=min(request.now, int(at) * MILLISECOND) if _NUMBER.fullmatch(at) else request.now,
-        site=tidy(request.form.get("site", "")[:1000]),
+        site=within(tidy(request.form.get("site", "")), 1000),
         text="\n".join(filter(None, map(tidy, request.form.get("text", "").splitlines()))),
         removed=bool(request.form.get("removed")),
     )

@@ -1,5 +1,6 @@
 // Improves the forms of kit/form.html, which also work without it: a proof of work for the wider limits,
 // smaller photos, and progress while sending.
+import { probe } from "../../../hub/client/forms/sending.ts";
 import { device, prove } from "../../kit/static/pow.js";
 import { offerPrinting, switchTextSizeInPlace } from "./page.ts";
 import { shrink } from "./photos.ts";
@@ -89,6 +90,7 @@ function improve(form: HTMLFormElement, key: string): void {
     if (button instanceof HTMLButtonElement && button.name !== "") setField(form, button.name, button.value);
     const chooser = form.querySelector<HTMLInputElement>("input[type=file]");
     if (chooser !== null && chooser.value !== "") await sendWithFiles(form, chooser, progress);
+    else if ((await probe("/robots.txt")) === undefined) say(form, "alert", settings.failed);
     else HTMLFormElement.prototype.submit.call(form);
   }
 

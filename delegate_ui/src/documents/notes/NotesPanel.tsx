@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { NoteField } from "./NoteField.tsx";
 import { Key } from "../../../../hub/client/parts/Key.tsx";
 import { exportNotes } from "./Export.tsx";
 import type { Shown } from "./moving.ts";
@@ -88,8 +89,7 @@ function Editor({ notes, pad, own }: PadProps & { own: Address & { note: Note } 
       <SavingNotice notes={notes} />
       <div class="nt-editor">
         {note.quote && <q>{note.quote}</q>}
-        <textarea ref={field} id="note" class="field" maxLength={MOST.text} placeholder={say("notebook.hint")} value={note.text ?? ""} onInput={(event) => pad.type(event.currentTarget.value)} />
-        {note.text?.length === MOST.text && <p role="alert">{say("notebook.longest", { count: MOST.text })}</p>}
+        <NoteField key={pad.typing.value?.id} fieldRef={field} id="note" limit={MOST.text} placeholder={say("notebook.hint")} saved={note.text ?? ""} save={(text) => pad.type(text)} />
       </div>
     </>
   );

@@ -4,6 +4,7 @@ import { effect } from "@preact/signals";
 import { render } from "preact";
 import "../../../../hub/client/fonts.css";
 import "../../../../hub/client/style/parts.css";
+import { watchLimits } from "../../../../hub/client/forms/limits.ts";
 import { dress } from "../../../../hub/client/theme.ts";
 import "../../tablet.css";
 import "../reader.css";
@@ -18,6 +19,7 @@ import { OfflinePage, missingOf } from "./OfflinePage.tsx";
 import { returnWithHub } from "./returning.ts";
 import { copiesAlone, ledger } from "./sources.ts";
 
+watchLimits();
 dress("tablet", document.documentElement.lang === "en" ? "en" : "vi");
 
 // It also stands in for `/`, which would lose the open page on the way back to the live screen.

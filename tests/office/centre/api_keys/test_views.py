@@ -24,7 +24,7 @@ def test_a_key_is_made_once_and_revoked(backoffice) -> None:
     admin.open(PATH)
     assert admin.fill_in(PATH, name="Nền <b>", purpose="data", an_hour="0").status_code == 400
     form = admin.page
-    assert "forms.js" not in form  # it would swallow the answer that shows the key
+    assert "/forms.js" not in form  # it would swallow the answer that shows the key
     secret = re.search("nt_[0-9a-f]+", admin.fill_in(PATH, an_hour="1.200").text)[0]
     assert (opens("data"), opens("open311")) == (True, False)
     admin.page = form

@@ -1,0 +1,43 @@
+/** Protects every form of the office. `office/kit/forms/safety.py` is the server's half. */
+
+import { type Field, watchLimits } from "../forms/limits.ts";
+import { guardSending, type Obstacle, probe, textFields } from "../forms/sending.ts";
+
+const opened = Number(document.currentScript?.dataset.opened);
+const newId = () => crypto.getRandomValues(new Uint32Array(4)).join("-");
+let id = newId();
+
+/** A lower bound of the request's size in bytes. */
+function sizeOf(form: HTMLFormElement): number {
+  let size = 0;
+  new FormData(form).forEach((value, name) => {
+    if (form.enctype === "multipart/form-data") size += new Blob([value]).size;
+    else if (typeof value === "string") size += new URLSearchParams({ [name]: value }).toString().length;
+  });
+  return size;
+}
+
+async function check(form: HTMLFormElement, action: string): Promise<Obstacle> {
+  const answer = await probe(action, { "x-form-check": "1" });
+  if (answer === undefined) return "offline";
+  if (answer.type === "opaqueredirect" || answer.status === 403) return "refused";
+  // Whoever has signed in again in another tab needs the new session's token.
+  const token = form.querySelector<HTMLInputElement>("[name=token]");
+  if (token !== null) token.value = answer.headers.get("x-form-token") ?? token.value;
+  return sizeOf(form) > Number(answer.headers.get("x-form-bytes") ?? Infinity) ? "too_large" : undefined;
+}
+
+/** Adds `_sending` for this submission only. */
+function describe(form: HTMLFormElement): void {
+  const isTyped = (field: Field) => field.value !== field.defaultValue && field.autocomplete !== "one-time-code";
+  const typed = textFields(form).filter((field) => isTyped(field)).map((field) => field.name);
+  const input = Object.assign(document.createElement("input"), { type: "hidden", name: "_sending" });
+  input.value = JSON.stringify({ id, opened, typed, page: location.pathname + location.search });
+  form.append(input);
+  setTimeout(() => { input.remove(); });
+}
+
+watchLimits();
+guardSending(check, describe);
+// A press after coming back to the page is a new request.
+addEventListener("pagehide", () => { id = newId(); });

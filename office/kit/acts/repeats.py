@@ -1,0 +1,73 @@
+"""Answer a repeated submission with the first one's redirect, whatever its handler does."""
+
+from __future__ import annotations
+
+import time
+from contextlib import suppress
+from hashlib import sha256
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+from sqlalchemy.exc import DBAPIError
+
+from db.engine import write
+from hub.meeting.base import UserError
+from office.kit.acts.idempotency import RETENTION, submission_key
+from office.kit.acts.tables import action_batches
+from office.kit.fingerprints import fingerprint_of
+
+if TYPE_CHECKING:
+    from starlette.responses import Response
+
+    from hub.web.requests import PageRequest
+    from office.kit.slice import Handler
+
+WAIT_SECONDS = 60
+POLL_SECONDS = 0.2
+
+
+def handle_once(handler: Handler, request: PageRequest, page_id: str) -> Response:
+    """Run the handler, unless this page has already sent the same values with success."""
+    files = [sha256(upload.content).hexdigest() for upload in request.uploads]
+    key = fingerprint_of((page_id, submission_key(request), request.query, files))
+    try:
+        location = _claim(request, key)
+    except DBAPIError:  # the forms that free a full disk must still work
+        return handler(request)
+    if location:
+        return request.redirect(location)
+    try:
+        response = handler(request)
+        location = response.headers.get("location", "")
+        return response
+    finally:
+        with suppress(DBAPIError):  # the handler's answer is true all the same
+            _finish(request, key, location)
+
+
+def _claim(request: PageRequest, key: str) -> str:
+    """Return where the first submission led, waiting for it if need be, or "" for the first."""
+    deadline = time.monotonic() + WAIT_SECONDS
+    while time.monotonic() < deadline:
+        with write(request.site.office) as connection:
+            first = connection.execute(select(action_batches.c.result).filter_by(act=key)).first()
+            if first is None:
+                expired = action_batches.c.at < request.now - RETENTION
+                connection.execute(action_batches.delete().where(expired))
+                row = {"act": key, "number": 0, "at": request.now}
+                connection.execute(action_batches.insert(), row)
+                return ""
+        if first.result:
+            return request.site.auth.key.unseal(bytes.fromhex(first.result)).decode()
+        time.sleep(POLL_SECONDS)  # it may be running on another hub
+    raise UserError("parts.still_saving")
+
+
+def _finish(request: PageRequest, key: str, location: str) -> None:
+    with write(request.site.office) as connection:
+        if location:
+            sealed = request.site.auth.key.seal(location.encode())  # it may hold a link's key
+            done = action_batches.update().values(result=sealed.hex())
+            connection.execute(done.filter_by(act=key))
+        else:  # a refusal, a preview or a download may be asked for again
+            connection.execute(action_batches.delete().filter_by(act=key))
