@@ -41,6 +41,7 @@ function PromiseRow({ desk, promise }: { desk: Desk; promise: PromiseShape }): J
           {[nameOf(f, promise.person), dated(promise.said_at / 1000), promise.due ? say("desk.due_on", { day: day(promise.due) }) : say("desk.no_due")].join(" · ")}
         </div>
         <p>{off ? <s>{promise.text}</s> : promise.text}</p>
+        {promise.private && <p class="mt"><b>{say("desk.private_short")}</b></p>}
         {off && <p class="mt">{say("desk.promise_withdrawn", { reason: promise.withdrawn ?? "" })}</p>}
       </div>
       <span class="tl">{f.fresh && !off && f.may("RewordPromise") && <Menu look="bare" acts={acts} label={say("words.other_acts_with", { name: promise.body })} />}</span>

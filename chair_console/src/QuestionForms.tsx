@@ -9,7 +9,7 @@ import type { Command, PromiseShape } from "../../hub/client/protocol.ts";
 import { postOf, roundOf, topicOf } from "../../hub/client/questioning.ts";
 import { DayField } from "./DayField.tsx";
 import type { Desk } from "./desk.ts";
-import { type Facts, groupOf, nameOf } from "./facts.ts";
+import { type Facts, groupOf, nameOf, sittingOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
 import { candidates, usualRound } from "./questioning.ts";
 import { joined, say } from "./words.ts";
@@ -118,6 +118,7 @@ export function PromiseForm({ desk, answer, saidAt, before }: PromiseFormProps):
       desk={desk} title={say(before ? "desk.reword_promise" : "desk.capture_promise")} submit={say("desk.record")} onSubmit={submit}
       about={say("desk.promise_moment", { time: moment(saidAt / 1000) })}
     >
+      {before?.private && !sittingOf(f)?.closed && <p role="alert"><b>{say("desk.promise_closed_wording")}</b></p>}
       <label class="inp"><span>{say("desk.promise_text")}</span>
         <textarea rows={3} required data-chars={2000} autofocus value={draft.text} onInput={(event) => change({ text: event.currentTarget.value })} />
       </label>

@@ -11,16 +11,19 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
+from hub.meeting.agenda.progress import progress
 from hub.meeting.kinds import RequestStage
 from hub.meeting.outside import UNNAMED, without_any_closed_period
 from hub.meeting.questioning.promises import withdrawn_in_private
 from hub.meeting.questioning.question_stages import turns_by_question, with_questioning
 from hub.meeting.sitting.closed import was_private
 from hub.meeting.sitting.privacy_filter import among
+from hub.meeting.votes.drafts import drafts
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
+    from hub.meeting.state.course_state import Progress
     from hub.meeting.state.meeting import Meeting, Request
     from hub.meeting.state.question_state import Promise, Question, Wording
     from hub.meeting.state.vote_state import Vote
@@ -32,6 +35,7 @@ def public_record(meeting: Meeting) -> Meeting:
         return meeting
     public = without_any_closed_period(meeting)
     public = replace(public, votes=_votes(meeting, public), requests=_requests(meeting, public))
+    public = replace(public, progress_told=_progress(meeting, public))
     questions = _questions(meeting, public)
     promises = {
         key: replace(
@@ -44,6 +48,20 @@ def public_record(meeting: Meeting) -> Meeting:
         if promise.answer in public.requests and _promised_in_public(meeting, promise)
     }
     return with_questioning(public, questions=questions, promises=promises)
+
+
+def has_closed_wording(meeting: Meeting, promise: Promise) -> bool:
+    """Say whether any part of a promise's current wording was given in private."""
+    edited = _wordings(meeting, promise)[-1] != promise.wording
+    return edited or not _promised_in_public(meeting, promise)
+
+
+def _progress(meeting: Meeting, public: Meeting) -> Progress:
+    """An item whose public result was annulled is seen to need its vote again."""
+    annulled = (vote for vote in public.votes.values() if vote.declared_at and vote.annulled_at)
+    items = {item for vote in annulled for item in drafts(meeting, vote)}
+    known = progress(public)
+    return known._replace(owed=known.owed | (progress(meeting).owed & items))
 
 
 def _votes(meeting: Meeting, public: Meeting) -> dict[str, Vote]:

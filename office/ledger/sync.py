@@ -35,6 +35,7 @@ if TYPE_CHECKING:
 
 Values = dict[str, Any]
 RECENT = 2  # sessions whose proposals follow new petitions and resolutions
+FILTER_VERSION = 2  # raise it when the public record changes, so that sessions are read again
 UNASKED = (QuestionStage.WITHDRAWN, QuestionStage.REJECTED)
 _OF_QUESTIONING = ("Question", "Promise", "Answer", "Round")
 _ENDS = ("ItemFinished", "SittingClosed", "PrivacyDecided")
@@ -51,7 +52,7 @@ def follow(office: Engine, settings: Settings) -> set[int]:
                 meeting: journal.head(journals, meeting).number
                 for meeting in council_journals(journals)
             }
-            secrets = {value: secrets_of(connection, value) for value in heads}
+            secrets = {value: _filter_key(connection, value) for value in heads}
             since = {
                 entry: row.number
                 for entry, row in seen.items()
@@ -72,6 +73,10 @@ def follow(office: Engine, settings: Settings) -> set[int]:
                 _note(connection, session, number=head, secrets=secrets[session])
     propose(office)
     return set(heads)
+
+
+def _filter_key(connection: Connection, session: int) -> str:
+    return f"{FILTER_VERSION}:{secrets_of(connection, session)}"
 
 
 def _has_news(journals: Connection, office: Connection, session: int, after: int) -> bool:
@@ -96,7 +101,7 @@ def _copy(office: Engine, settings: Settings, session: int, head: int, secrets: 
     asked = list(_questions(session, export))
     with change(office, HUB, machine_time()) as tx:
         connection = tx.connection
-        if secrets_of(connection, session) != secrets:  # marked while the journal was read
+        if _filter_key(connection, session) != secrets:  # marked while the journal was read
             return
         _forget(connection, session)
         tx.touch(promises)

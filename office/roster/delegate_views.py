@@ -179,6 +179,16 @@ def leave(request: PageRequest) -> Response:
     return to_roster(request, form.day.data, left_open=close_leavers(request, people, people))
 
 
+def resume(request: PageRequest) -> Response:
+    def work(tx: Change) -> int:
+        mandate = _get_mandate(tx.connection, request)
+        term = or_404(queries.term_on(tx.connection, mandate.first_day))
+        operations.resume_mandate(tx, mandate, term)
+        return int(mandate.id)
+
+    return request.redirect(f"{PATH}/{change_roster(request, work)}?done={submission_key(request)}")
+
+
 def _submit(
     request: PageRequest,
     form: DatedForm,

@@ -139,6 +139,18 @@ def end_mandate(tx: Change, mandate: Row[Any], day: date, reason: str = "") -> N
         tx.update(mandates, mandate.id, last_day=day - ONE_DAY, reason=reason)
 
 
+def resume_mandate(tx: Change, mandate: Row[Any], term: Term) -> None:
+    """Take back a departure, and continue the posts that ended with it."""
+    later = select(mandates.c.id).filter_by(term=term.id, person=mandate.person)
+    rejoined = tx.connection.scalar(later.where(mandates.c.first_day > mandate.first_day))
+    if rejoined or mandate.last_day == term.last_day:
+        raise UserError("roster.serves_already", name=mandate.name)
+    day = mandate.last_day + ONE_DAY
+    as_left = queries.delegates_on(tx.connection, mandate.last_day)[mandate.person]
+    tx.update(mandates, mandate.id, last_day=term.last_day, reason="")
+    update_delegate(tx, day, queries.delegates_on(tx.connection, day)[mandate.person], as_left)
+
+
 def end_post(tx: Change, row: Row[Any], day: date) -> None:
     if day <= row.first_day:
         appointments.remove(tx, appointments.POST, row.id)

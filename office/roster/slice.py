@@ -24,6 +24,7 @@ SLICE = Slice(
         Page(f"{PATH}/close", KEEPERS, post=views.close, fields=2000),
         Page(f"{PATH}/undo", KEEPERS, post=views.undo),
         Page(f"{PATH}/{{id}}", READERS, get=delegate_views.detail),
+        Page(f"{PATH}/{{id}}/resume", KEEPERS, post=delegate_views.resume),
         *(Page(PATH + path, KEEPERS, get=view, post=view) for path, view in _FORMS.items()),
     ],
     entries=[Entry(Area.PREPARE, "roster.title", PATH)],

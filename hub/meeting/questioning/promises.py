@@ -172,7 +172,6 @@ class WithdrawPromise(Command, frozen=True):
     reason: str
 
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
-        refuse_closed_session(meeting)
         promise = meeting.questioning.promises.get(self.promise)
         # A withdrawal in private leaves the public record as it was, so it can be repeated there.
         if not (promise and withdrawn_in_private(meeting, promise)) or sits_in_private(meeting):

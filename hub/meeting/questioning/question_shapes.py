@@ -94,7 +94,10 @@ class QuestionTextShape(Shape, frozen=True):
 
 
 class PromiseShape(Shape, frozen=True):
-    """A promise made in the answer `answer`; `due` is an ISO day, `wordings` how often written."""
+    """A promise made in the answer `answer`; `due` is an ISO day, `wordings` how often written.
+
+    `private`: its wording comes from a closed sitting, wholly or in part.
+    """
 
     id: str
     answer: str
@@ -106,6 +109,7 @@ class PromiseShape(Shape, frozen=True):
     question: str | None = None
     due: str | None = None
     withdrawn: str | None = None
+    private: bool | None = None
 
 
 class QuestionsPart(Shape, frozen=True):

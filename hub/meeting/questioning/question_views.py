@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.meeting.conditions import business_room
+from hub.meeting.public_record import has_closed_wording
 from hub.meeting.questioning.question_shapes import (
     IssueGroupShape,
     MyQuestionShape,
@@ -109,7 +110,7 @@ def questions_part(meeting: Meeting) -> QuestionsPart:
             question.id: _in_full(meeting, question, turns) for question in now.questions.values()
         },
         order=tuple(now.questions),
-        promises={promise.id: _promise(promise) for promise in now.promises.values()},
+        promises={promise.id: _promise(meeting, promise) for promise in now.promises.values()},
         promises_order=tuple(now.promises),
     )
 
@@ -133,7 +134,7 @@ def _in_full(meeting: Meeting, question: Question, turns: _Turns) -> QuestionTex
     )
 
 
-def _promise(promise: Promise) -> PromiseShape:
+def _promise(meeting: Meeting, promise: Promise) -> PromiseShape:
     wording = promise.wording
     return PromiseShape(
         id=promise.id,
@@ -146,6 +147,7 @@ def _promise(promise: Promise) -> PromiseShape:
         question=promise.question,
         due=wording.due or None,
         withdrawn=promise.withdrawn or None,
+        private=has_closed_wording(meeting, promise) or None,
     )
 
 

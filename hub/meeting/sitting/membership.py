@@ -186,7 +186,12 @@ class PersonChanged(Event, frozen=True):
     reason: str = ""
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
-        return replace(meeting, people={**meeting.people, self.person.id: self.person})
+        key, leavers = self.person.id, meeting.leavers
+        if self.person.mandate:
+            leavers -= {key}
+        elif meeting.people[key].mandate:
+            leavers |= {key}
+        return replace(meeting, people={**meeting.people, key: self.person}, leavers=leavers)
 
     def touches(self, meeting: Meeting) -> Iterable[str]:
         return (self.person.id,)

@@ -246,6 +246,7 @@ class Meeting(Struct, frozen=True, kw_only=True):
     rules: tuple[Rule, ...] = ()  # the council's own, put before the law's
     citations: dict[str, tuple[Citation, ...]] = {}  # the council's own, by setting or ground
     people: dict[str, Person] = {}
+    leavers: frozenset[str] = frozenset()  # whose mandate was ended in this session
     groups: dict[str, Group] = {}
     plan: SeatPlan = SeatPlan()
     sittings: dict[str, Sitting] = {}

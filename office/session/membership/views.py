@@ -2,14 +2,18 @@
 
 import logging
 from collections.abc import Iterable, Iterator
+from datetime import timedelta
 
 from sqlalchemy.exc import SQLAlchemyError
 from starlette.responses import Response
 
 from hub.catalogue import text
+from hub.meeting.rules.day_count import day_of
 from hub.web.requests import PageRequest
+from office.kit.rights.actors import covers
 from office.kit.today import Todo
 from office.roster.permissions import KEEPERS, READERS
+from office.roster.tables import mandates
 from office.session.access import get_session
 from office.session.importing.operations import roster_days
 from office.session.membership import following, proposal
@@ -48,6 +52,37 @@ def _warnings(request: PageRequest, numbers: Iterable[int]) -> Iterator[Todo]:
             )
 
 
+def _leavers(request: PageRequest) -> Iterator[Todo]:
+    """Name those who left office during the last session, and whom the roster still counts."""
+    schedule = request.site.sessions.schedule()
+    opened = {
+        number: max(sitting.opened_at or 0 for sitting in outline.timetable)
+        for number, outline in schedule.outlines.items()
+        if outline.over and following.is_councils(schedule, number)
+    }
+    if not (opened and request.user.may(KEEPERS)):
+        return
+    last = max(opened, key=opened.__getitem__)
+    meeting = following.sketch_of(request.site, last)
+    if not (meeting and meeting.leavers):
+        return
+    query = mandates.select().where(
+        mandates.c.person.in_(meeting.leavers),
+        covers(mandates, day_of(opened[last])),
+        covers(mandates, request.today + timedelta(days=1)),
+    )
+    with request.site.office.connect() as connection:
+        rows = connection.execute(query).all()
+    for row in rows:
+        yield Todo(
+            title=text(request.user.language, "membership.still_counted", name=row.name),
+            detail=meeting.session.name,
+            path=f"/office/roster/{row.id}/leave",
+            act=text(request.user.language, "roster.form_leave"),
+            due=request.today,
+        )
+
+
 def session_offers(request: PageRequest, subject: str) -> list[Todo] | None:
     """A session's own pages must open even while the office's database fails."""
     try:
@@ -62,7 +97,7 @@ def offers(request: PageRequest, subject: str = "") -> list[Todo]:
     if not request.user.may(READERS):
         return []
     if roster_days(request).spans:
-        return list(_warnings(request, request.site.sessions.schedule().order))
+        return [*_warnings(request, request.site.sessions.schedule().order), *_leavers(request)]
     if not (request.user.may(KEEPERS) and proposal.sources(request)):
         return []
     title = text(request.user.language, "membership.proposed")

@@ -138,6 +138,11 @@ def _roll(print_request: PrintRequest) -> Printout:
         )
         for number, person in enumerate(_delegates(meeting), 1)
     )
+    for person in _former_delegates(meeting):
+        if person.id in roll:
+            *boxes, _ = _attends(print_request, roll[person.id])
+            note = print_request.say("mandate_ended")
+            rows += (("", person.name, group_of(meeting, person), *boxes, note, ""),)
     total = total_delegates(meeting)
     present = len(present_delegates(meeting, print_request.sitting)) if sitting else 0
     figures = print_request.say(
@@ -275,6 +280,10 @@ def _annex(printout: Printout, blocks: tuple[Block, ...], empty_key: str) -> Pri
 def _delegates(meeting: Meeting) -> list[Person]:
     people = (person for person in told_apart(meeting).values() if person.mandate)
     return sorted(people, key=lambda person: sort_key(person.name))
+
+
+def _former_delegates(meeting: Meeting) -> list[Person]:
+    return [person for person in told_apart(meeting).values() if person.id in meeting.leavers]
 
 
 def _heads(print_request: PrintRequest, *names: str) -> tuple[str, ...]:

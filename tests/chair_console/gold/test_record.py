@@ -43,8 +43,10 @@ class Record:
         self.annexes = {one.key: one for one in subjects_of(self.account, "vi")}
         self.portal = Telling(self.account, names=True).session()
         self.recordings = plan_of(verify_journal(rows, {}, audio.see).meeting, 1, audio)
-        request = PrintRequest(meeting=walk.meeting, language="vi", now=walk.now, digest="")
-        self.reports = {name: sheet(name, request) for name in ANNEXES}
+        request = PrintRequest(
+            meeting=walk.meeting, language="vi", now=walk.now, digest="", sitting=SITTING
+        )
+        self.reports = {name: sheet(name, request) for name in (*ANNEXES, "roll")}
         self.reports["questioning"] = paper(request, PromiseResults())
         lines = self.paper(Kind.MINUTES) if walk.meeting.host else draft(self.account)
         self.minutes = {line.key: line.text for line in lines}
@@ -95,6 +97,9 @@ def check_votes_in_minutes(walk, record):
 
 
 def check_standing_results(walk, record):
+    voided = {walk.meeting.votes[vote].item for vote in walk.annulled - walk.private_votes}
+    for item in voided:
+        assert record.account.items[item].left_open == record.whole.items[item].left_open
     standing = set(walk.standing.values()) - walk.private_votes
     assert record.portal.vote_by_id.keys() == standing
     tables = [one for one in record.reports["results"].blocks if isinstance(one, Table)]
@@ -123,6 +128,9 @@ def check_members(walk, record):
 def check_attendance(walk, record):
     listed = {row[1] for row in record.annexes["attendance"].data[0].rows}
     assert listed == {walk.name(one) for one in (*walk.members, *walk.left, SUBSTITUTE)}
+    assert {row[1] for row in record.reports["roll"].blocks[1].rows} == listed - {
+        walk.name(SUBSTITUTE)
+    }
     changes = " ".join(text for key, text in record.minutes.items() if key.startswith("mandate:"))
     assert {one for one in walk.members | walk.left if walk.name(one) in changes} == (
         walk.left | walk.joined

@@ -3,7 +3,7 @@
 import pytest
 
 from hub.meeting.desk_part import desk_part
-from hub.meeting.public_record import public_record
+from hub.meeting.public_record import has_closed_wording, public_record
 from hub.meeting.questioning.promises import CapturePromise, RewordPromise, WithdrawPromise
 from hub.meeting.questioning.question_report import standing_promises
 from hub.meeting.sitting.closed import DecidePrivacy
@@ -58,6 +58,7 @@ def test_correcting_the_date_in_public_does_not_disclose_a_closed_wording():
     switch(sitting, closed=False)
     sitting.ask(SECRETARY, RewordPromise(**wording, due="2027-06-30"))
     assert public_promises(sitting) == [("Xây kè", "2027-06-30")]
+    assert has_closed_wording(sitting.meeting, sitting.meeting.questioning.promises[key])
 
 
 def test_a_promise_leaves_the_public_record_only_by_a_public_withdrawal():

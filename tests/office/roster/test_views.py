@@ -9,6 +9,7 @@ from hub.auth.posts import PostRole
 from office.kit.rights.actors import posts_of
 from office.kit.rights.tables import unit
 from office.roster.queries import bodies_on, members_on
+from office.roster.tables import mandates
 from office.tasks.giving.bodies import Bodies
 from office.units.forms import UnitForm
 from tests.hub.auth.hall import CLERK, THE_HUB
@@ -63,6 +64,21 @@ def test_a_second_list_names_its_changes_and_closes_the_leavers_account(backoffi
     assert [one[0] for one in members(backoffice, "group", "2024-06-01")] == ["DB001", "DB002"]
     preview(clerk, SECOND)
     assert "0 mới, 0 thay đổi, 0 không còn" in clerk.page
+
+
+@pytest.mark.slow
+def test_a_mistaken_departure_is_taken_back_with_its_posts(backoffice, clerk):
+    with backoffice.office.connect() as connection:
+        mandate = connection.execute(mandates.select().filter_by(person="DB002")).one()
+    path = f"/office/roster/{mandate.id}"
+    clerk.open(f"{path}/leave")
+    clerk.follow(clerk.fill_in(f"{path}/leave", day="01/06/2024", reason="Chuyển công tác"))
+    assert "DB002" not in serving(backoffice.office, "2024-06-01")
+    clerk.open(path)
+    clerk.follow(clerk.fill_in(f"{path}/resume"))
+    assert "DB002" in serving(backoffice.office, "2024-06-01")
+    assert members(backoffice, "committee", "2024-06-01") == [("DB002", "Trưởng ban")]
+    assert "/resume" not in clerk.page
 
 
 @pytest.mark.slow
@@ -180,3 +196,11 @@ def test_the_usual_bodies_are_added_once_and_known_by_short_names(backoffice, cl
 def test_a_units_kind_is_read_as_offices_write_it(name, typed, kind):
     form = UnitForm("vi", {"name": name, "kind": typed})
     assert (form.accepted(), form.data["kind"]) == (True, kind)
+
+
+def test_the_preview_asks_about_a_mistyped_committee(backoffice):
+    clerk = backoffice.clerk
+    path = preview(clerk, "Họ và tên;Ban\nLê Văn An;Ban Pháp chếê (Trưởng ban)\n", "2026-01-01")
+    assert "“Ban Pháp chếê” là Ban nào?" in clerk.page
+    clerk.follow(clerk.fill_in(path))
+    assert members(backoffice, "committee", "2026-11-30") == [("DB001", "Trưởng ban")]

@@ -9,7 +9,9 @@ from hub.meeting.agenda.programme import InsertItem
 from hub.meeting.kinds import AttendanceKind
 from hub.meeting.people import Role
 from hub.meeting.sitting.attendance import RecordAttendance, total_delegates
+from hub.meeting.sitting.membership import EndMandate
 from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.sitting.sittings import CloseSitting
 from hub.meeting.state.question_state import OfficeHolder
 from nghitruong.__main__ import main
 from tests.hub.meeting.sentences import CHAIR, CLERK, people, plan
@@ -114,6 +116,22 @@ def test_an_opened_session_keeps_its_list_and_its_delegates_their_accounts(offic
     assert "84 delegates" in clerk.page
     assert "legal record" in clerk.open("/office/sessions/1/people").text
     assert (len(voters(office.meeting())), office.account("A9").closed) == (85, False)
+
+
+@pytest.mark.slow
+def test_a_mandate_ended_at_the_desk_is_a_to_do_until_the_roster_has_it(office):
+    ended = CLERK, EndMandate(person="A9", reason="Chuyển công tác")
+    script = (CHAIR, OpenSitting(sitting="B1")), ended, (CHAIR, CloseSitting(sitting="B1"))
+    clerk = office.opens(plan(), *script).visitor(CLERK)
+    assert submit(clerk, f"{ROSTER}/proposal")
+    reminder = "Nguyễn Văn A9 left office during a session"
+    assert reminder not in clerk.open(ROSTER).text
+    clerk.open(f"{ROSTER}/new")
+    clerk.fill_in(f"{ROSTER}/new", name="Nguyễn Văn A9")
+    path = clerk.follow(clerk.fill_in(f"{ROSTER}/new", person="A9")).partition("?")[0]
+    assert reminder in clerk.open(ROSTER).text
+    assert submit(clerk, f"{path}/leave")
+    assert reminder not in clerk.open(ROSTER).text
 
 
 @pytest.mark.slow
