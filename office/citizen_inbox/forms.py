@@ -4,14 +4,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from hub.catalogue import LANGUAGES, text
 from office.citizen_inbox.operations import without_sender
 from office.citizen_inbox.rules import Kind, Way
 from office.delegate_messages.queries import recipients
 from office.feedback.intake import LONGEST_WORDS
 from office.feedback.screening.forms import KIND_WORDS, YES_NO
 from office.kit.forms import ChoiceField, Form, LongTextField, TextField
+from office.letters.forms import LONGEST_TEXT, NeutralSummaryField
 from office.letters.labels import KIND
+from office.letters.sealing import placeholder
 from office.petitions.online import OnlinePetitionForm
 from office.tasks.detail.forms import NameField
 
@@ -24,7 +25,15 @@ if TYPE_CHECKING:
 
 class LetterForm(Form):
     kind = ChoiceField(KIND.label, KIND.choices, required=True, width=6)
-    summary = LongTextField("letters.summary", required=True)
+    summary = LongTextField("letters.summary", required=True, longest=LONGEST_TEXT)
+    neutral = NeutralSummaryField()
+
+
+class SealedLetterForm(Form):
+    """A clerk without a permit cannot read the denunciation, and leaves its summary to another."""
+
+    kind = ChoiceField(KIND.label, KIND.choices, required=True, width=6)
+    summary = LongTextField("letters.neutral_shown", required=True)
 
 
 class ReportForm(Form):
@@ -54,7 +63,8 @@ def form_for(
     if way == Way.PETITION:
         return OnlinePetitionForm(connection, request, without_sender(content, content.text), place)
     if way == Way.LETTER:
-        return LetterForm(language, sent, None if sent else _letter_values(item, content))
+        letter_form = SealedLetterForm if item.kind == Kind.DENUNCIATION else LetterForm
+        return letter_form(language, sent, None if sent else _letter_values(item, content))
     if way == Way.REPORT:
         return ReportForm(language, sent, None if sent else {"said": content.text, "place": place})
     if way == Way.DELEGATE:
@@ -67,6 +77,6 @@ def form_for(
 def _letter_values(item: Row[Any], content: Content) -> dict[str, str]:
     """A denunciation may describe its writer, so its words are not proposed as the summary."""
     if item.kind == Kind.DENUNCIATION:
-        return {"kind": item.kind, "summary": text(LANGUAGES[0], "citizen_inbox.sealed_summary")}
-    summary = without_sender(content, content.text)[: LongTextField.longest]
+        return {"kind": item.kind, "summary": placeholder()}
+    summary = without_sender(content, content.text)
     return {"kind": item.kind if item.kind == Kind.COMPLAINT else "", "summary": summary}

@@ -119,6 +119,7 @@ def enter_letter(
     kind: str,
     summary: str,
     copies: Sequence[Mapping[str, object]],
+    neutral: str = "",
 ) -> None:
     """The letter's deadline counts from the day on which it was sent."""
     writer = writer_of(content_of(settings, item))
@@ -128,6 +129,7 @@ def enter_letter(
         writer=item.writer or writer,
         kind=kind,
         summary=mask_personal_data(summary),
+        neutral=mask_personal_data(neutral),
         received=localtime(item.at).date(),
         source=Source.ONLINE,
         eligibility=first_eligibility(Source.ONLINE, writer.name),

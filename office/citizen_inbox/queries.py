@@ -9,6 +9,8 @@ from sqlalchemy import func, select
 from office.citizen_inbox.rules import State
 from office.citizen_inbox.tables import items, switches
 from office.citizen_inbox.trail import follow
+from office.delegate_messages import queries as messages
+from office.delegate_messages.rules import State as MessageState
 from office.letters.tables import writers
 from office.submissions.tables import submissions
 
@@ -42,3 +44,11 @@ def protected_writer(connection: Connection, item: Row[Any]) -> int | None:
     ids = [writer for writer in found if writer]
     protected = select(writers.c.id).where(writers.c.protected, writers.c.id.in_(ids))
     return connection.scalar(protected.order_by(writers.c.id).limit(1))
+
+
+def is_protected(connection: Connection, submission: int) -> bool:
+    """Return whether a submission is a denunciation now, or is set aside as a possible one."""
+    if message := messages.find(connection, submission):
+        return bool(message.state == MessageState.PROTECTED)
+    item = find(connection, submission)
+    return item is not None and protected_writer(connection, item) is not None

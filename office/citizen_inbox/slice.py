@@ -1,6 +1,6 @@
 """Registers the inbox's pages and tracks."""
 
-from office.citizen_inbox import item_views, views
+from office.citizen_inbox import erasure, item_views, senders, views
 from office.citizen_inbox.jobs import CLOSE_ENDED
 from office.citizen_inbox.operations import erase_secrets
 from office.citizen_inbox.rules import PATH
@@ -31,5 +31,8 @@ SLICE = Slice(
         for slot in (Slot.PETITION, Slot.LETTER, Slot.CASE)
     ],
     subjects_erased=erase_secrets,
+    petition_writer=senders.petition_writer,
+    letter_entered=senders.letter_entered,
+    reporter_erased=erasure.reporter_erased,
     manual="citizen-inbox",
 )

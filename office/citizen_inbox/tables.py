@@ -16,6 +16,7 @@ items = Table(
     Column("kind", Text, nullable=False),  # as what it came
     Column("state", Text, nullable=False, index=True),
     # While a denunciation is in no register, the looks at it are logged for this empty writer.
+    # For one that came through the petitions or the reports, this is its letter's writer.
     Column("writer", ForeignKey(writers.c.id), index=True),
     Column("handled_by", Text),
     Column("handled_at", BigInteger),

@@ -7,6 +7,9 @@ from typing import TYPE_CHECKING, Any
 from msgspec import Struct
 from sqlalchemy import RowMapping, select
 
+from office.citizen_inbox.rules import State
+from office.citizen_inbox.tables import items
+from office.delegate_messages.tables import messages
 from office.feedback import store as cases
 from office.feedback.public import main_case
 from office.feedback.rules import OPEN
@@ -31,6 +34,10 @@ class Trail(Struct):
     shared_letters: set[int] = set()  # reached through a merge, so written by somebody else
 
     @property
+    def own_letters(self) -> list[RowMapping]:
+        return [row for row in self.letters if row["id"] not in self.shared_letters]
+
+    @property
     def ended(self) -> bool:
         return (
             (self.case is None or self.case["state"] not in OPEN)
@@ -50,14 +57,31 @@ def follow(connection: Connection, item: Row[Any]) -> Trail:
     return trail
 
 
+def follow_submission(connection: Connection, submission: int) -> Trail:
+    """Return where a submission is now. The trail is empty while no register has it."""
+    entered = select(items).filter_by(id=submission, state=State.ENTERED)
+    if item := connection.execute(entered).first():
+        return follow(connection, item)
+    petition = connection.scalar(select(messages.c.petition).filter_by(id=submission))
+    return follow_petition(connection, petition) if petition else Trail()
+
+
+def follow_petition(connection: Connection, petition: int) -> Trail:
+    trail = Trail()
+    _add_petition(connection, trail, petition)
+    return trail
+
+
 def follow_case(connection: Connection, case: int) -> Trail:
     trail = Trail()
-    if letter := connection.scalar(select(moved.c.letter).filter_by(feedback=case)):
-        trail.letters.append(letters.read(connection, letter))
-    elif petition := petition_of_case(connection, case):
-        _add_petition(connection, trail, petition)
+    main = main_case(connection, cases.read(connection, case))
+    merged = main["id"] != case
+    if petition := petition_of_case(connection, main["id"]):
+        _add_petition(connection, trail, petition, merged=merged)
+    elif letter := connection.scalar(select(moved.c.letter).filter_by(feedback=main["id"])):
+        _add_letter(connection, trail, letter, merged=merged)
     else:
-        trail.case = main_case(connection, cases.read(connection, case))
+        trail.case = main
     return trail
 
 
@@ -74,7 +98,15 @@ def _add_petition(connection: Connection, trail: Trail, id: int, *, merged: bool
         for part in connection.scalars(parts).all():
             _add_petition(connection, trail, part, merged=merged)
     elif letter := connection.scalar(select(from_petitions.c.letter).filter_by(petition=id)):
-        trail.letters.append(letters.read(connection, letter))
-        trail.shared_letters |= {letter} if merged else set()
+        _add_letter(connection, trail, letter, merged=merged)
     elif row not in trail.petitions:
         trail.petitions.append(row)
+
+
+def _add_letter(connection: Connection, trail: Trail, id: int, *, merged: bool) -> None:
+    """Two parts of a split petition may reach the same letter."""
+    if all(row["id"] != id for row in trail.letters):
+        trail.letters.append(letters.read(connection, id))
+        trail.shared_letters.add(id)
+    if not merged:
+        trail.shared_letters.discard(id)

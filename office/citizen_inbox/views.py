@@ -9,10 +9,12 @@ from sqlalchemy import func, select
 
 from hub.catalogue import text
 from hub.meeting.base import UserError
-from office.citizen_inbox import operations, queries
+from office.citizen_inbox import operations, origins, queries
 from office.citizen_inbox.rules import PATH, Kind, State
 from office.citizen_inbox.tables import items
-from office.feedback.screening.tables import moved, moved_to_petitions
+from office.citizen_inbox.trail import follow_case, follow_submission
+from office.feedback import store as cases
+from office.feedback.rules import code_in
 from office.kit.changes import change
 from office.kit.council.profile import MODULES_PAGE, module_on
 from office.kit.formats import parse_id
@@ -20,7 +22,8 @@ from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.kit.rights.groups import OFFICE_ONLY
 from office.kit.today import Todo
-from office.letters.tables import from_petitions
+from office.letters import store as letters
+from office.petitions import store as petitions
 from office.publishing.look.public import look_of
 from office.publishing.look.views import PATH as LOOK_PAGE
 from office.submissions.codes import submission_in
@@ -72,10 +75,27 @@ def find(request: PageRequest) -> Response:
     """The code is posted, so that it stays out of the browser's history."""
     digits = re.sub("[^0-9]", "", request.form.get("code", ""))
     with request.site.office.connect() as connection:
-        item = queries.find(connection, submission_in(request.site.auth.settings, digits))
-    if item is None or item.state == State.DELIVERED:
+        path = _path_of_code(connection, request, digits)
+    if path is None:
         return index(request, UserError("citizen_inbox.unknown_code"))
-    return request.redirect(f"{PATH}/{item.id}")
+    return request.redirect(path)
+
+
+def _path_of_code(connection: Connection, request: PageRequest, digits: str) -> str | None:
+    """Return the page of the matter behind a submission's or a report's code."""
+    if case := cases.by_code(connection, code_in(digits)):
+        trail = follow_case(connection, case["id"])
+    else:
+        submission = submission_in(connection, request.site.auth.settings, digits)
+        item = queries.find(connection, submission)
+        if item and item.state != State.DELIVERED:
+            return f"{PATH}/{item.id}"
+        trail = follow_submission(connection, submission)
+    if trail.letters:
+        return f"{letters.PATH}/{trail.letters[0]['id']}"
+    if trail.petitions:
+        return f"{petitions.PATH}/{trail.petitions[0]['id']}"
+    return f"{cases.PATH}/{trail.case['id']}" if trail.case else None
 
 
 def _excerpt(request: PageRequest, item: Row[Any]) -> str:
@@ -109,15 +129,14 @@ def origin_of(request: PageRequest, subject: str) -> int | None:
         return None
     kind, _, number = subject.partition(":")
     id = int(number)
-    if kind == "case":
-        made = items.c.feedback == id
-    elif kind == "petition":
-        case = select(moved_to_petitions.c.feedback).filter_by(petition=id)
-        made = (items.c.petition == id) | items.c.feedback.in_(case)
-    else:
-        petition = select(from_petitions.c.petition).filter_by(letter=id)
-        case = select(moved.c.feedback).filter_by(letter=id)
-        made = (items.c.letter == id) | items.c.petition.in_(petition) | items.c.feedback.in_(case)
     with request.site.office.connect() as connection:
-        submission: int | None = connection.scalar(select(func.min(items.c.id)).where(made))
+        if kind == "case":
+            made = items.c.feedback == id
+        elif kind == "petition":
+            made = items.c.id.in_(origins.of_petition(connection, id).submissions)
+        else:
+            own = origins.of_letter(connection, id, merged=False).submissions
+            made = items.c.id.in_(own or origins.of_letter(connection, id, merged=True).submissions)
+        first = select(func.min(items.c.id)).where(made, items.c.state == State.ENTERED)
+        submission: int | None = connection.scalar(first)
     return submission

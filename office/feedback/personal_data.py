@@ -9,20 +9,19 @@ from sqlalchemy import select
 from office.feedback import identity, store
 from office.feedback.messages.tables import mails, texts, zalo_news
 from office.feedback.screening.erasure import FINISH
-from office.feedback.screening.tables import moved, moved_to_petitions
+from office.feedback.screening.tables import moved_to_petitions
 from office.feedback.tables import TYPED, photos, reporters
 from office.kit.jobs import enqueue
 from office.kit.zalo.consent import stop
-from office.letters.personal_data import erase_unfiled
+from office.letters.personal_data import erase_statement
 
 if TYPE_CHECKING:
     from sqlalchemy import RowMapping
 
-    from hub.settings import Settings
     from office.kit.changes import Change
 
 
-def erase_reporter(tx: Change, settings: Settings, reporter_id: int) -> list[str]:
+def erase_reporter(tx: Change, reporter_id: int) -> list[str]:
     """Erase a reporter's contact, words and photos. Return the keys that explain what is kept.
 
     The digest of their key stays, so that a phone that sends the report again does not restore it.
@@ -39,10 +38,7 @@ def erase_reporter(tx: Change, settings: Settings, reporter_id: int) -> list[str
     case, kept = reporter["feedback"], ["feedback.kept_case"]
     if connection.scalar(select(moved_to_petitions.c.id).filter_by(feedback=case)):
         kept.append("petitions.kept_text")
-    letter = connection.scalar(select(moved.c.letter).filter_by(feedback=case))
-    if letter and reporter["decides"]:
-        kept.append(erase_unfiled(tx, settings, letter))
-    return kept
+    return [*kept, *erase_statement(tx, reporter_id)]
 
 
 def _erase_photos(tx: Change, reporter: RowMapping) -> None:

@@ -125,6 +125,8 @@ class Slice(Struct, frozen=True, kw_only=True):
     issued: Callable[[Change, Row[Any]], None] | None = None
     # The same, inside the change that annuls its number.
     annulled: Callable[[Change, Row[Any]], None] | None = None
+    # The same, inside the change that withdraws or returns it before it has a number.
+    withdrawn: Callable[[Change, Row[Any]], None] | None = None
     # Called with a unit and its successor, inside the change that merges them, which may be undone.
     # Transfers the unit's open work, and returns the counts by catalogue key.
     merged: Callable[[Change, Row[Any], Row[Any]], Mapping[str, int]] | None = None
@@ -167,3 +169,11 @@ class Slice(Struct, frozen=True, kw_only=True):
     subjects_erased: Callable[[Change, Collection[str]], None] | None = None
     # Selects the ids of outgoing papers whose PDF nobody may see.
     withheld_papers: Select[Any] | None = None
+
+    # The hooks below keep a citizen's matter together as it moves between registers.
+    # Called with a petition that is about to become a letter. Returns the id of its sealed writer.
+    petition_writer: Callable[[Change, Settings, int], int | None] | None = None
+    # Called with a letter that is new, or whose writer has become protected.
+    letter_entered: Callable[[Change, Settings, int], None] | None = None
+    # Called with a reporter who is erased on request. Returns the keys that explain what stays.
+    reporter_erased: Callable[[Change, Settings, int], Sequence[str]] | None = None

@@ -80,6 +80,7 @@ def _about_writer(
         "steps": identities.masked(step._asdict() | {"writer": shown.id} for step in taken),
         "letter": identities.masked([row])[0],
         "shown": shown,
+        "originals": identities.originals(shown.id) if shown.writer else [],
         "permitted": has_permit(connection, request.session.person),
         "looks": connection.scalar(select(func.count()).where(looks.c.writer == shown.id)),
         "scans": scans_of(connection, row["id"], None if shown.protected else identities.key),

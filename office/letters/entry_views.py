@@ -6,10 +6,11 @@ from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING
 
+from hub.catalogue import text
 from hub.clock import localtime
 from office.kit.changes import change
 from office.kit.forms.views import save_form
-from office.letters import store
+from office.letters import sealing, store
 from office.letters.form_privacy import (
     form_with_withheld_fields,
     hold_back,
@@ -58,7 +59,9 @@ def _new_form(request: PageRequest, connection: Connection) -> NewLetterForm:
 def _receive(request: PageRequest, tx: Change, form: NewLetterForm) -> int:
     values = form.data | {"earlier": form.earlier_id}
     writer = Writer(**{field: values.pop(field) for field in FIELDS})
-    return store.receive(tx, request.site.auth.settings, NewLetter(writer=writer, **values))
+    letter = store.receive(tx, request.site.auth.settings, NewLetter(writer=writer, **values))
+    sealing.letter_entered(tx, request.site.auth.settings, letter)
+    return letter
 
 
 def edit(request: PageRequest) -> Response:
@@ -70,7 +73,7 @@ def edit(request: PageRequest) -> Response:
             form.accepted()
         elif "earlier" in request.query:
             form.earlier.data = request.query["earlier"][:30]
-    scrub_form(request, form, row["writer"], ("summary", "earlier"))
+    scrub_form(request, form, row["writer"], ("summary", "neutral", "earlier"))
     return show_filled(request, form, "edit", f"{PATH}/{row['id']}", letter=row)
 
 
@@ -82,6 +85,9 @@ def _edit_form(request: PageRequest, connection: Connection) -> LetterForm:
     form.first = date(row["year"], 1, 1)
     form.today = min(localtime(request.now).date(), date(row["year"], 12, 31))
     form.connection, form.own = connection, row["id"]
+    if Identities(connection, request.site.auth.settings).one(row["writer"]).protected:
+        del form["neutral"]  # its summary is the neutral one already
+        form.summary.label.text = text(form.language, "letters.neutral_shown")
     return form
 
 
@@ -89,11 +95,19 @@ def _amend(request: PageRequest, tx: Change, form: LetterForm) -> int:
     row = store.get_letter(tx.connection, request, KEEP)
     identities = Identities(tx.connection, request.site.auth.settings)
     values = form.data | {"earlier": form.earlier_id}
+    neutral = values.pop("neutral", "")
+    if neutral and values["kind"] in PROTECTED:
+        identities.keep_originals(row["writer"], [values["summary"]])
+        values["summary"] = neutral
     values["summary"] = identities.scrub(tx, row["writer"], values["summary"])
     if start := _new_start(row, values["kind"], values["received"]):
         values |= store.limit(tx.connection, values["kind"], row["state"], start)
     store.amend(tx, row["id"], **values)
     store.protect_alike(tx.connection, identities, row["id"])
+    if neutral:
+        sealing.letter_entered(tx, request.site.auth.settings, row["id"])
+    else:
+        sealing.seal_queued(tx, request.site.auth.settings)
     return int(row["id"])
 
 

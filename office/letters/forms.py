@@ -7,6 +7,7 @@ from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
+from wtforms.validators import StopValidation
 
 from hub.catalogue import text
 from office.kit.council.workspace_sql import in_workspace
@@ -22,20 +23,34 @@ from office.kit.forms import (
 )
 from office.kit.tables.cells import format_value
 from office.letters import labels
-from office.letters.rules import CROWD, Eligibility, Originals, Source
+from office.letters.rules import CROWD, PROTECTED, Eligibility, Originals, Source
 from office.letters.tables import letters
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
+    from wtforms.form import BaseForm
 
     from office.kit.forms.fields import Field
     from office.kit.lists import ListColumn
 
 MOST_PEOPLE = 100_000
+LONGEST_TEXT = 30_000  # a moved letter starts with the whole text of every merged petition
 
 
 def _choice(column: ListColumn, **more: Any) -> ChoiceField:
     return ChoiceField(column.label, column.choices, width=2, **more)
+
+
+class NeutralSummaryField(LongTextField):
+    """Required if the form's `kind` is protected. It never starts with the citizen's words."""
+
+    def __init__(self, **kwargs: Any) -> None:
+        super().__init__("letters.neutral", **kwargs)
+
+    def pre_validate(self, form: BaseForm) -> None:
+        if form["kind"].data in PROTECTED and not (self.data or self.process_errors):
+            raise StopValidation(text(self.language, "letters.neutral_needed"))
+        super().pre_validate(form)
 
 
 class _Dated(Form):
@@ -68,7 +83,8 @@ class CorrectionForm(WriterForm):
 class LetterForm(_Start, _Dated):
     """Without the writer, who is never put into a form that may become a denunciation's."""
 
-    summary = LongTextField("letters.summary", required=True)
+    summary = LongTextField("letters.summary", required=True, longest=LONGEST_TEXT)
+    neutral = NeutralSummaryField()
     people = NumberField("letters.people", default=1, width=2)
     eligibility = _choice(labels.ELIGIBILITY, default=Eligibility.ELIGIBLE)
     originals = _choice(labels.ORIGINALS, default=Originals.NONE)

@@ -17,11 +17,11 @@ from office.kit.shortcuts import or_404
 from office.kit.tables.cells import tidy
 from office.kit.tables.words import normalize_text
 from office.letters.permissions import has_permit
-from office.letters.tables import looks, writers
+from office.letters.tables import letters, looks, statements, to_seal, writers
 from office.privacy.redaction import FIELDS, Writer, mask_writer, names_of
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Callable, Iterable, Mapping
 
     from sqlalchemy import Connection, Select
 
@@ -71,6 +71,11 @@ class Identities:
         """Complete a writer who was sealed empty, only so that looks could be logged."""
         self._write(id, self._values(writer, self._row(id).protected))
 
+    def complete(self, id: int, more: Writer) -> None:
+        """Fill a writer's empty fields. Changing the others is for `correct`."""
+        known = structs.asdict(self._opened(self._row(id)))
+        self.fill(id, Writer(**{name: known[name] or getattr(more, name) for name in FIELDS}))
+
     def erase(self, id: int) -> None:
         """Forget a writer's details. The looks at them stay."""
         self._write(id, self._values(Writer(), self._row(id).protected) | {"originals": None})
@@ -79,8 +84,18 @@ class Identities:
         writer = self._unsealed(self._row(id))
         return bool(writer and writer.name)
 
+    def compare(self, id: int, agreeing: Callable[[Writer], list[str]]) -> list[str]:
+        """Return the fields that agree with a search. Showing a match needs `open` first."""
+        writer = self._unsealed(self._row(id))
+        return agreeing(writer) if writer else []
+
     def protect(self, id: int) -> None:
         """Hide a writer wherever the id is kept. No undo takes this back: only `lift` does."""
+        if not self._row(id).protected:
+            theirs = select(letters.c.id).filter_by(writer=id)
+            unqueued = theirs.where(letters.c.id.not_in(select(to_seal.c.id)))
+            for letter in self._connection.scalars(unqueued).all():
+                self._connection.execute(to_seal.insert().values(id=letter))
         self._write(id, {"protected": True, "marks": ""})
 
     def lift(self, tx: Change, id: int, reason: str) -> None:
@@ -148,18 +163,34 @@ class Identities:
             self._write(id, {"texts_masked": True})
         return writer
 
+    def mask_again(self, id: int) -> None:
+        self._write(id, {"texts_masked": False})
+
     def keep_originals(self, id: int, texts: Iterable[str]) -> None:
-        """Seal texts that were masked, because a mask may also have hit somebody else's name."""
-        if originals := sorted({*self.originals(id), *texts}):
+        """Seal texts that were masked or replaced by a neutral summary."""
+        self._opened(self._row(id))  # refuses under another key
+        if originals := sorted({*self._kept_texts(id), *filter(None, texts)}):
             self._write(id, {"originals": self.key.seal(json.encode(originals))})
 
+    def keep_statement(self, letter: int, reporter: int, words: str) -> None:
+        row = {"letter": letter, "reporter": reporter, "sealed": self.key.seal(words.encode())}
+        self._connection.execute(statements.insert().values(row))
+
     def originals(self, id: int) -> list[str]:
-        """Return the texts from before masking. For a protected writer, `open` must come first."""
+        """Return the sealed texts. For a protected writer, `open` must come first."""
+        said = (self.key.unseal(sealed).decode() for sealed in self._statements(id))
+        return list(dict.fromkeys([*said, *self._kept_texts(id)]))
+
+    def has_originals(self, id: int) -> bool:
+        return self._row(id).originals is not None or bool(self._statements(id))
+
+    def _kept_texts(self, id: int) -> list[str]:
         sealed = self._row(id).originals
         return json.decode(self.key.unseal(sealed), type=list[str]) if sealed else []
 
-    def has_originals(self, id: int) -> bool:
-        return self._row(id).originals is not None
+    def _statements(self, id: int) -> list[bytes]:
+        query = select(statements.c.sealed).join(letters).where(letters.c.writer == id)
+        return list(self._connection.scalars(query.order_by(statements.c.id)))
 
     def named(self, words: str) -> Select[Any]:
         """Select the ids of ordinary writers by a name or its end, a telephone or an ID number."""

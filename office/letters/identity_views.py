@@ -63,7 +63,7 @@ def look(request: PageRequest) -> Response:
     reason = mask_writer(writer, request.form.get("reason", ""), protected=True)
     if field == "originals":
         with request.site.office.connect() as connection:
-            value = " • ".join(_identities(request, connection).originals(id))
+            value = "\n\n".join(_identities(request, connection).originals(id))
     else:
         value = getattr(writer, field)
     return _page(request, id, "", field=field, value=value, why=reason)

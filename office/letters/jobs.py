@@ -1,15 +1,35 @@
-"""Masks a denouncer in texts stored by an earlier release, or before they were protected."""
+"""Seals and masks texts stored by an earlier release, or before their writer was protected."""
 
 from datetime import timedelta
 
+from sqlalchemy import select
+
 from db.engine import write
 from hub.auth.audit import ActingUser
-from hub.meeting.base import HUB_ACTOR
+from hub.meeting.base import HUB_ACTOR, UserError
 from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, enqueue
-from office.letters.from_petition import OVERWRITE
 from office.letters.identity import UNMASKED, Identities
+from office.letters.sealing import OVERWRITE, seal
+from office.letters.tables import to_seal
 from office.letters.traces import mask_stored_texts
+
+
+def _protect_stored(job: Job) -> None:
+    """A letter whose key or file is missing stays queued, and must not hold up the others."""
+    with job.office.connect() as connection:
+        queued = connection.scalars(select(to_seal.c.id).order_by(to_seal.c.id)).all()
+    failure = None
+    for done, letter in enumerate(queued, 1):
+        try:
+            with change(job.office, ActingUser(HUB_ACTOR, ""), job.now) as tx:
+                seal(tx, job.settings, letter)
+        except UserError as error:
+            failure = error
+        job.progress(done, len(queued))
+    _mask_names(job)
+    if failure:
+        raise failure
 
 
 def _mask_names(job: Job) -> None:
@@ -28,4 +48,4 @@ def _mask_names(job: Job) -> None:
             enqueue(connection, OVERWRITE, {})
 
 
-MASK_NAMES = JobKind("letters.masking", _mask_names, every=timedelta(seconds=30))
+MASK_NAMES = JobKind("letters.masking", _protect_stored, every=timedelta(seconds=30))

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from sqlalchemy import select
+
 from hub.catalogue import LANGUAGES, text
 from office.documents.pipeline.erasure import FINISH_ERASING
 from office.kit.jobs import enqueue
@@ -12,9 +14,11 @@ from office.letters import store
 from office.letters.identity import Identities
 from office.letters.rules import PROTECTED, Eligibility, awaits_signature
 from office.letters.scans import LETTER
-from office.letters.tables import letters, scans
+from office.letters.tables import letters, scans, statements
 
 if TYPE_CHECKING:
+    from sqlalchemy import RowMapping
+
     from hub.settings import Settings
     from office.kit.changes import Change
 
@@ -22,10 +26,12 @@ if TYPE_CHECKING:
 def erase_unfiled(tx: Change, settings: Settings, letter: int) -> str:
     """Erase what the law allows of a letter, and return the key that explains what is kept.
 
-    A letter that is filed, or that has gone to another body, is a record and stays whole.
+    A letter that is filed, or that has gone to another body, is a record and stays whole. So do
+    the other letters that were split from the same submission, since they share their writer.
     """
     row = store.read(tx.connection, letter)
-    if not awaits_signature(row) or row["body"]:
+    theirs = tx.connection.execute(select(letters).filter_by(writer=row["writer"])).mappings()
+    if any(map(_is_record, theirs.all())):
         return "letters.kept_filed"
     Identities(tx.connection, settings).erase(row["writer"])
     files = tx.connection.execute(LETTER.files(letter)).all()
@@ -36,3 +42,16 @@ def erase_unfiled(tx: Change, settings: Settings, letter: int) -> str:
     store.amend(tx, letter, eligibility=Eligibility.ANONYMOUS)
     enqueue(tx.connection, FINISH_ERASING, {"whole": [file.file for file in files], "pictures": []})
     return "letters.kept_entry"
+
+
+def erase_statement(tx: Change, reporter: int) -> list[str]:
+    """Erase what one reporter of a moved report said, unless its letter is a record."""
+    query = select(letters).join(statements).where(statements.c.reporter == reporter)
+    if any(map(_is_record, tx.connection.execute(query).mappings().all())):
+        return ["letters.kept_filed"]
+    tx.connection.execute(statements.delete().filter_by(reporter=reporter))
+    return []
+
+
+def _is_record(letter: RowMapping) -> bool:
+    return bool(letter["body"]) or not awaits_signature(letter)

@@ -113,7 +113,7 @@ def awaits_signature(letter: Mapping[Any, Any]) -> bool:
     return letter["source"] == Source.ONLINE and letter["eligibility"] in lacking
 
 
-def first_eligibility(source: str, name: str) -> Eligibility:
+def first_eligibility(source: str, name: str | bool) -> Eligibility:
     """Return how a letter starts that another register hands over. A web form has no signature."""
     if not name:
         return Eligibility.ANONYMOUS

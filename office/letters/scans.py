@@ -19,6 +19,7 @@ from office.kit.files.encryption import decrypt_file
 from office.kit.files.file_types import detect_type, with_extension
 from office.kit.files.quota import require_quota
 from office.kit.files.store import open_store, store_errors
+from office.kit.files.tables import files
 from office.kit.formats import parse_id
 from office.kit.rights import actor_of, require
 from office.letters import store
@@ -36,6 +37,7 @@ if TYPE_CHECKING:
 
     from hub.auth.audit import ActingUser
     from hub.auth.keys import Key
+    from hub.settings import Settings
     from hub.web.requests import PageRequest
     from hub.web.users import Site
     from office.kit.changes import Change
@@ -110,6 +112,31 @@ def keep(
         enter(
             tx, holder, id, file=digest, name=sealed_name(key, name), type=type, size=len(content)
         )
+
+
+def take_over(tx: Change, settings: Settings, letter: int, digest: str, name: str) -> None:
+    """Seal another register's file with a letter, in the change that removes it there.
+
+    No limit on the number of files applies: this may be the only evidence.
+    """
+    if tx.connection.scalar(select(files.c.damaged).filter_by(digest=digest)):
+        return
+    key, content = key_of(settings), kept.read_stored_file(settings, digest)
+    sealed = BytesIO(key.seal(content))
+    info = kept.inspect_file(sealed, tx.now)
+    kept.register_files(tx.connection, [info])
+    kept.put_file(settings, info.digest, sealed)
+    kept.mark_intact(tx.connection, info.digest)
+    tx.insert(
+        scans,
+        letter=letter,
+        file=info.digest,
+        name=sealed_name(key, name),
+        type=detect_type(BytesIO(content)),
+        size=len(content),
+        added_at=tx.now,
+        removed=False,
+    )
 
 
 def sealed_name(key: Key, name: str) -> bytes:

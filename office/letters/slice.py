@@ -3,6 +3,7 @@
 from office.kit.search.sources import OwnSearch, TableSearch
 from office.kit.slice import Area, Entry, Page, Slice
 from office.letters import (
+    annulment,
     detail_views,
     entry_views,
     figures,
@@ -18,6 +19,7 @@ from office.letters import (
 from office.letters.jobs import MASK_NAMES
 from office.letters.mergers import merged
 from office.letters.permissions import GRANT, KEEP, READ, REVIEW
+from office.letters.sealing import OVERWRITE
 from office.letters.store import PATH
 from office.letters.tables import letters
 from office.petitions.permissions import KEEP as KEEP_PETITIONS
@@ -37,6 +39,7 @@ SLICE = Slice(
         Page(f"{ONE}/undo", KEEPERS, post=step_views.undo),
         Page(f"{ONE}/papers/{{step}}/{{format}}", READERS, step_views.paper, step_views.paper),
         Page(f"{ONE}/slip", KEEPERS, slip.page),
+        Page(f"{ONE}/reissue", KEEPERS, slip.reissue, slip.reissue),
         Page(f"{ONE}/scans", KEEPERS, post=scans.add, file=True),
         Page(f"{ONE}/scans/{{scan}}", READERS, scans.one, scans.one),
         Page(f"{PATH}/writers/{{id}}", READERS, identity_views.look, identity_views.look),
@@ -57,7 +60,7 @@ SLICE = Slice(
         Entry(Area.LETTERS, "letters.looks", oversight.LOOKS),
         Entry(Area.REPORTS, "letters.figures", f"{PATH}/figures"),
     ],
-    jobs=[lists.EXPORTER.job, from_petition.OVERWRITE, MASK_NAMES],
+    jobs=[lists.EXPORTER.job, OVERWRITE, MASK_NAMES, annulment.RETURN_MISSED],
     search=[
         TableSearch("letters.title", letters, today.hit_of, today.visible),
         OwnSearch("letters.by_writer", today.by_writer, {}),
@@ -65,4 +68,7 @@ SLICE = Slice(
     today=today.today,
     manual="letters",
     merged=merged,
+    annulled=annulment.paper_voided,
+    withdrawn=annulment.paper_voided,
+    dependents=annulment.dependents,
 )

@@ -34,6 +34,7 @@ class NewLetter(Struct, frozen=True, kw_only=True):
     writer: Writer | int
     kind: str
     summary: str
+    neutral: str = ""  # shown in place of a denunciation's `summary`, which is then sealed
     received: date
     source: str = Source.POST
     people: int = 1
@@ -46,18 +47,23 @@ class NewLetter(Struct, frozen=True, kw_only=True):
 def receive(tx: Change, settings: Settings, new: NewLetter) -> int:
     """Give a letter the next number of its year, seal its writer and start its limit."""
     identities, protected = Identities(tx.connection, settings), new.kind in PROTECTED
+    shown = new.neutral if protected and new.neutral else new.summary
     if isinstance(new.writer, Writer):
         writer = identities.seal(new.writer, protected=protected)
-        summary = mask_writer(new.writer, new.summary, protected=protected)
+        summary = mask_writer(new.writer, shown, protected=protected)
     else:
-        writer, summary = new.writer, identities.scrub(tx, new.writer, new.summary)
+        writer = new.writer
         if protected:
             identities.protect(writer)
+        summary = identities.scrub(tx, writer, shown)
+    if shown != new.summary:
+        identities.keep_originals(writer, [new.summary])
     year = new.received.year
     number = (
         tx.connection.scalar(select(func.max(letters.c.number)).filter_by(year=year)) or 0
     ) + 1
     row = structs.asdict(new) | {"writer": writer, "summary": summary, "owner": tx.by.actor}
+    del row["neutral"]
     row |= {"year": year, "number": number, "code": f"{number}/{year}"}
     row |= {"code_order": f"{year}{number:08}", "state": State.RECEIVED, "outcome": "", "body": ""}
     row |= limit(tx.connection, new.kind, State.RECEIVED, new.received)

@@ -119,6 +119,26 @@ from_petitions = Table(
     sqlite_autoincrement=True,
 )
 
+# What each reporter of a moved report said. Not logged, so that one of them can be erased.
+statements = Table(
+    "letter_statement",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("letter", ForeignKey(letters.c.id), nullable=False, index=True),
+    Column("reporter", Integer, nullable=False),
+    Column("sealed", LargeBinary, nullable=False),
+    sqlite_autoincrement=True,
+)
+
+# The queue of `sealing.py`. A migration has no key, so it leaves its letters to a job.
+to_seal = Table(
+    "letter_to_seal",
+    office,
+    Column("id", Integer, primary_key=True, autoincrement=False),  # the letter
+    Column("has_summary", Boolean, nullable=False, default=False),  # a neutral one
+    Column("upgraded", Boolean, nullable=False, default=False),
+)
+
 permits = Table(
     "letter_permit",
     office,

@@ -17,6 +17,7 @@ from office.kit.today import Todo
 from office.letters.identity import Identities
 from office.letters.permissions import KEEP, READ
 from office.letters.rules import OURS, State
+from office.letters.sealing import placeholder
 from office.letters.store import PATH
 from office.letters.tables import letters
 
@@ -55,6 +56,18 @@ def today(request: PageRequest) -> Iterator[Todo]:
         path = f"{PATH}?state={state}{late}&sort=due"
         title = t(f"letters.todo_{state}", count=count)
         yield Todo(title=title, path=path, act=t("letters.open_list"), due=due)
+    if ids := _without_summary(request):
+        title = t("letters.todo_summary", count=len(ids))
+        yield Todo(title=title, path=f"{PATH}/{ids[0]}", act=t("letters.open_first"))
+
+
+def _without_summary(request: PageRequest) -> list[int]:
+    if not may(actor_of(request), KEEP, None):
+        return []
+    is_open = letters.c.state.in_((*OURS, State.MONITORING))
+    query = select(letters.c.id).filter_by(summary=placeholder())
+    with request.site.office.connect() as connection:
+        return sorted(connection.scalars(query.where(is_open, in_workspace(letters))))
 
 
 def visible(request: PageRequest) -> ColumnElement[bool]:

@@ -62,6 +62,20 @@ def mask_stored_texts(tx: Change, id: int, writer: Writer) -> set[str]:
     return originals
 
 
+def replace_summaries(tx: Change, letter: RowMapping, summary: str) -> set[str]:
+    """Put one summary in a letter, its visit and their past. Return the texts that it replaced."""
+    originals = set()
+
+    def replace(original: str) -> str:
+        originals.add(original)
+        return summary
+
+    for table, row in _rows_of(tx.connection, letter["writer"]):
+        if table is not letters or row["id"] == letter["id"]:
+            redact_texts(tx, table, row["id"], ("summary", "subject"), replace)
+    return originals - {summary}
+
+
 def _rows_and_steps(connection: Connection, writer: int) -> list[tuple[Table, RowMapping]]:
     query = select(steps).join(letters).where(letters.c.writer == writer)
     taken = connection.execute(query).mappings().all()

@@ -9,6 +9,7 @@ from msgspec import Struct
 MASK = "[…]"
 _MAIL = re.compile(r"://\S*|(?<![\w.+-])([\w.+-]+)@(?:[\w-]+\.)+[A-Za-z]{2,}")
 _HOUSE = re.compile(r"(?i)^(?:(?:số|so|nhà|nha|sn)\W+)+(?=\d.* .* )")
+_STREET = "(?:duong|pho|ngo|ngach|hem|kiet|d)"
 _FAMILY_NAME = re.compile(
     "nguyen|tran|le|pham|hoang|huynh|phan|vu|vo|dang|bui|ho|ngo|duong|ly|dinh|trinh|truong"
 )
@@ -80,10 +81,19 @@ def _patterns(writer: Writer) -> Iterator[str]:
     for phrase in (*places, *names_of(writer)):
         if len(words := re.findall(r"\w+", _folded(phrase))) > 1:
             yield r"(?<![^\W_])" + r"[\W_]*".join(words) + r"(?![^\W_])"
+    yield from _house_pattern(writer.address)
     for number in (writer.phone, writer.id_number, *_NUMBER.findall(writer.representatives)):
         figures = re.sub(r"\W", "", _folded(number)).lstrip("0")
         if len(figures) >= SHORTEST_NUMBER:
             yield r"(?:\+?84[ .-]?)?(?:0[ .-]?)*" + r"[\s.()-]{0,2}".join(figures)
+
+
+def _house_pattern(address: str) -> Iterator[str]:
+    """Match `7 Lê Lợi` and `7, đường Lê Lợi`, whichever of them was registered."""
+    house = rf"(?:(?:so|nha|sn)\W+)*(\d[\w/]*)\W+(?:{_STREET}\W+)?(\w[^,;]*)"
+    if match := re.match(house, _folded(address)):
+        street = r"[\W_]*".join(re.findall(r"\w+", match[2]))
+        yield rf"(?<![^\W_])0*{match[1].lstrip('0')}\W+(?:{_STREET}\W+)?{street}(?![^\W_])"
 
 
 def _without_mail(writer: Writer, text: str) -> str:

@@ -17,6 +17,7 @@ from office.feedback.links import holder
 from office.feedback.personal_data import erase_reporter
 from office.feedback.rules import OPEN, code_in
 from office.feedback.tables import reporters
+from office.kit.registry import secrecy_slices
 from office.submissions import store
 from office.submissions.codes import submission_in
 from office.submissions.retention import erase_content
@@ -73,7 +74,7 @@ def find(connection: Connection, settings: Settings, typed: str, *, in_person: b
     code = code_in(linked[1] if linked else typed)
     case = cases.by_code(connection, code) if code else None
     if case is None:
-        subject = load(connection, name_of(SUBMISSION, submission_in(settings, typed)))
+        subject = load(connection, name_of(SUBMISSION, submission_in(connection, settings, typed)))
         if subject is None:
             raise UserError("submissions.unknown_code")
         return subject
@@ -89,7 +90,9 @@ def find(connection: Connection, settings: Settings, typed: str, *, in_person: b
 def erase(tx: Change, settings: Settings, subject: Subject) -> list[str]:
     """Erase it, and return the catalogue keys that explain what must stay."""
     if subject.kind == REPORTER:
-        kept = erase_reporter(tx, settings, subject.id)
+        kept = erase_reporter(tx, subject.id)
+        for hook in filter(None, (entry.reporter_erased for entry in secrecy_slices())):
+            kept += hook(tx, settings, subject.id)
     else:
         row = store.get(tx.connection, subject.id)
         assert row is not None

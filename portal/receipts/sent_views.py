@@ -7,15 +7,17 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 from msgspec.structs import replace
 
+from office.citizen_inbox.queries import is_protected
 from office.citizen_inbox.status import status_of_moved_case
+from office.citizen_inbox.trail import follow_case
 from office.feedback import identity
 from office.feedback import store as cases
 from office.feedback.links import holder, key_in
 from office.feedback.public import ViewerKind, public_head
 from office.feedback.rules import format_code
-from office.kit.text import format_timestamp
+from office.kit.text import format_timestamp, gist
 from office.submissions import erasure, store, subjects
-from office.submissions.codes import code_of, submission_in
+from office.submissions.codes import current_code, submission_in
 from office.submissions.tracks import tracks
 from portal.council.layout import render_page
 from portal.kit.modules import link_on
@@ -59,8 +61,10 @@ def change_list(request: PortalRequest) -> Response:
         if request.form.get("forget") in ("all", item.cookie):
             cookies.forget(response, item.cookie)
     typed = request.form.get("remember", "")[:500]
-    if typed and (submission := submission_in(request.settings, typed)):
-        cookies.remember_submission(request, response, submission, chosen=True)
+    with request.office.connect() as connection:
+        if typed and (submission := submission_in(connection, request.settings, typed)):
+            code = current_code(connection, request.settings, submission)
+            cookies.remember_submission(request, response, submission, code, chosen=True)
     return response
 
 
@@ -93,16 +97,18 @@ def _entries(request: PortalRequest, remembered: list[Remembered]) -> list[Entry
 
 def _submission(connection: Connection, request: PortalRequest, item: Remembered) -> Entry | None:
     """A clerk may have moved it to a confidential track since the phone remembered it."""
-    row = store.get(connection, submission_in(request.settings, item.secret))
+    row = store.get(connection, submission_in(connection, request.settings, item.secret))
     track = tracks().get(row.track) if row else None
-    if row is None or track is None or (track.confidential and not item.chosen):
+    if row is None or track is None:
+        return None
+    if not item.chosen and (track.confidential or is_protected(connection, row.id)):
         return None
     status = track.status(connection, request.settings, row, request.language, request.now)
     return Entry(
         remembered=item,
         at=row.at,
-        title=request.t(f"{track.words}_title"),
-        code=code_of(request.settings, row.id),
+        title=": ".join(filter(None, (request.t(f"{track.words}_title"), gist(status.subject)))),
+        code=current_code(connection, request.settings, row.id),
         state=status.headline,
         asked=erasure.latest(connection, subjects.name_of(subjects.SUBMISSION, row.id)),
     )
@@ -113,12 +119,11 @@ def _report(connection: Connection, request: PortalRequest, item: Remembered) ->
     if row is None:
         return None
     reporter = holder(connection, identity.key_of(request.settings), row["id"], item.secret)
-    if reporter is None:
+    if reporter is None or follow_case(connection, row["id"]).letters:
         return None
     viewer = ViewerKind.REPORTER if reporter["decides"] else ViewerKind.PUBLIC
     case = public_head(row, request.today, viewer)
     what = case.title or request.t(f"feedback.kind_{case.kind}")
-    # As a stranger sees it: the list must not tell that a report has become a denunciation.
     moved = status_of_moved_case(
         connection, row["id"], request.language, request.now, for_reporter=False
     )

@@ -81,7 +81,10 @@ async def test_letters_a_denunciation_is_registered_and_its_writer_hidden(backof
     await user.select("Loại đơn", "Tố cáo")
     await user.fill("Họ tên", WRITER["name"])
     await user.fill("Địa chỉ", WRITER["address"])
-    await user.fill("Nội dung", "Thu phí trái quy định.")
+    await user.fill("Nội dung", "Tôi là y tá của thôn, bị thu phí.")
+    await user.fill(
+        "Nếu là tố cáo: tóm tắt trung tính, không để nhận ra người gửi", "Thu phí trái quy định."
+    )
     await user.follow("Vào sổ")
     await user.sees("Đơn tố cáo số 1/2026", "Thu phí trái quy định.")
     assert WRITER["name"] not in await user.page.content()

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Any
 from hub.meeting.base import UserError
 from office.feedback.permissions import SCREEN
 from office.feedback.rules import Reason, State
-from office.feedback.screening import erasure, forms
 from office.feedback.screening.actions import ACTS
 from office.feedback.screening.queries import Leads, Voices, get_case, steps_of
 from office.feedback.store import PATH, WORK
@@ -73,7 +72,6 @@ def page(name: str, request: PageRequest) -> Response:
 
 def _do(name: str, request: PageRequest) -> str | None:
     action = ACTS[name]
-    scans = erasure.sealed_photos(request) if name == "letter" and request.form.get("kind") else ()
 
     def work(tx: Change) -> str | None:
         case = get_case(tx.connection, request, SCREEN)
@@ -82,8 +80,6 @@ def _do(name: str, request: PageRequest) -> str | None:
             raise UserError("screening.changed")
         if not (form := action.form(tx.connection, request, case)).accepted():
             return None
-        if isinstance(form, forms.LetterForm):
-            form.scans = scans
         action.do(tx, case, form)
         if action.final:
             return f"{PATH}/{case['id']}"

@@ -105,6 +105,10 @@ def _elsewhere_form(
     return forms.ElsewhereForm(connection, request, begun)
 
 
+def _letter_form(connection: Connection, request: PageRequest, _: RowMapping) -> forms.LetterForm:
+    return forms.LetterForm(connection, request, {"kind": request.query.get("kind", "")})
+
+
 def _empty(
     form: type[forms.CaseForm],
 ) -> Callable[[Connection, PageRequest, RowMapping], forms.CaseForm]:
@@ -157,7 +161,7 @@ def _restore(tx: Change, case: RowMapping, _: forms.CaseForm) -> None:
 
 def _to_letters(tx: Change, case: RowMapping, form: forms.LetterForm) -> None:
     settings = form.ask.site.auth.settings
-    erasure.move_to_letters(tx, settings, case, form.kind.data, form.scans)
+    erasure.move_to_letters(tx, settings, case, form.kind.data, form.neutral.data)
 
 
 ACTS = {
@@ -196,9 +200,7 @@ ACTS = {
     "petition": Act(
         petition_form, move_to_petitions, OPEN, lambda *_: module_on("petitions"), final=True
     ),
-    "letter": Act(
-        _empty(forms.LetterForm), _to_letters, (*OPEN, State.REJECTED), _is_still_here, final=True
-    ),
+    "letter": Act(_letter_form, _to_letters, (*OPEN, State.REJECTED), _is_still_here, final=True),
     "secret": Act(
         _empty(forms.SecretForm),
         lambda tx, case, _: erasure.erase_secret(tx, case),

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from io import BytesIO
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select
@@ -16,10 +15,6 @@ from office.feedback.screening.tables import moved
 from office.feedback.store import PATH, WORK
 from office.feedback.tables import TYPED, answers, cases, photos, reporters, steps
 from office.kit.changes import history, revisions
-from office.kit.files.attachments import MAX_ATTACHMENTS
-from office.kit.files.content import read_stored_file, save_file
-from office.kit.files.file_types import detect_type
-from office.kit.formats import parse_id
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.notices.tables import notice
 from office.kit.redaction import redact_rows
@@ -27,20 +22,18 @@ from office.kit.registry import erase_subjects
 from office.kit.zalo.consent import stop
 from office.letters import scans
 from office.letters import store as letters
-from office.letters.identity import Writer, key_of
-from office.letters.rules import Source, first_eligibility
+from office.letters.identity import Identities, Writer
+from office.letters.rules import PROTECTED, Source, first_eligibility
+from office.letters.sealing import letter_entered
 from office.privacy.reporters import extract_reporter_name, mask_personal_data, numbers_in
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Sequence
 
-    from sqlalchemy import RowMapping
+    from sqlalchemy import Connection, RowMapping
 
     from hub.settings import Settings
-    from hub.web.requests import PageRequest
     from office.kit.changes import Change
-
-    Scans = Sequence[Mapping[str, object]]
 
 
 def _finish(job: Job) -> None:
@@ -52,68 +45,89 @@ FINISH = JobKind("screening.erasing", _finish, attempts=30, quiet=True)
 
 
 def erase_secret(tx: Change, case: RowMapping) -> None:
-    _erase(tx, case["id"], Reason.SECRET, "screening.told_secret")
+    _erase_words(tx, case["id"])
+    _close(tx, case["id"], Reason.SECRET, "screening.told_secret")
     erase_subjects(tx, [f"case:{case['id']}"])
 
 
-def sealed_photos(request: PageRequest) -> Scans:
-    """Copy a case's photos for the register of letters. Call it outside a change."""
-    office, settings = request.site.office, request.site.auth.settings
-    query = (
-        select(photos.c.file).filter_by(feedback=parse_id(request.path["id"])).order_by(photos.c.id)
-    )
-    with office.connect() as connection:
-        digests = connection.scalars(query.limit(MAX_ATTACHMENTS)).all()
-    key = key_of(settings)
-    result: list[Mapping[str, object]] = []
-    for number, content in enumerate((read_stored_file(settings, digest) for digest in digests), 1):
-        file = save_file(office, settings, BytesIO(key.seal(content)), request.now)
-        facts = {"type": detect_type(BytesIO(content)), "size": len(content)}
-        result.append({"file": file, "name": scans.sealed_name(key, f"{number}.jpg"), **facts})
-    return result
-
-
 def move_to_letters(
-    tx: Change, settings: Settings, case: RowMapping, kind: str, kept: Scans
+    tx: Change, settings: Settings, case: RowMapping, kind: str, neutral: str
 ) -> None:
     """What stays here is the same for a complaint and a denunciation, so no page can tell which."""
-    writer, words = _letter_of(tx, settings, case)
+    writer = writer_of_report(tx.connection, settings, case["id"])
+    rows = _reporters(tx.connection, case["id"])
+    said = _words_of(rows[0]) if rows else ""
+    words = mask_personal_data(_lines(said or _lines(case["title"], case["text"]), case["place"]))
+    summary = words or text(LANGUAGES[0], f"feedback.kind_{case['kind']}")
     source = Source.COUNTER if case["channel"] == Channel.COUNTER else Source.ONLINE
     new = letters.NewLetter(
         writer=writer,
         kind=kind,
-        summary=mask_personal_data(words) or text(LANGUAGES[0], f"feedback.kind_{case['kind']}"),
+        summary=neutral if kind in PROTECTED else summary,
         received=case["received_on"],
         source=source,
         eligibility=first_eligibility(source, writer.name),
     )
     letter = letters.receive(tx, settings, new)
-    for scan in kept:
-        scans.enter(tx, scans.LETTER, letter, **scan)
-    _erase(tx, case["id"], Reason.OUT_OF_SCOPE, "screening.told_letter")
-    tx.insert(moved, feedback=case["id"], letter=letter)
+    seal_report(tx, settings, case["id"], letter, is_own=True)
+    letter_entered(tx, settings, letter)
 
 
-def _letter_of(tx: Change, settings: Settings, case: RowMapping) -> tuple[Writer, str]:
+def writer_of_report(connection: Connection, settings: Settings, case: int) -> Writer:
     """A name or number that was only typed into the words is sealed with the writer."""
-    query = select(reporters).filter_by(feedback=case["id"]).order_by(reporters.c.id)
-    rows, seal = tx.connection.execute(query).mappings().all(), identity.key_of(settings)
-    typed = [row[part] for row in rows for part in TYPED if row[part]] or [
-        case["title"],
-        case["text"],
-    ]
-    words = "\n".join(filter(None, (*typed, case["place"])))
-    contacts = [identity.unsealed(seal, row["contact"]) for row in rows]
-    first, *others = contacts or [identity.Contact()]
-    more = [
-        ", ".join(filter(None, (contact.name, contact.phone, contact.email))) for contact in others
-    ]
-    lines = "\n".join(filter(None, (*more, *numbers_in(words))))
-    name = first.name or extract_reporter_name(words)
-    return Writer(name=name, phone=first.phone, address=first.email, representatives=lines), words
+    rows = _reporters(connection, case)
+    if not rows:
+        return Writer()
+    words = _words_of(rows[0])
+    contact = identity.unsealed(identity.key_of(settings), rows[0]["contact"])
+    return Writer(
+        name=contact.name or extract_reporter_name(words),
+        phone=contact.phone,
+        address=contact.email,
+        representatives=_lines(*numbers_in(words)),
+    )
 
 
-def _erase(tx: Change, case: int, reason: Reason, message: str) -> None:
+def seal_report(tx: Change, settings: Settings, case: int, letter: int, *, is_own: bool) -> None:
+    """Move a report's words, contacts and photos to a letter.
+
+    `is_own` says that its first reporter is the letter's writer, who has their contact already.
+    """
+    connection, row = tx.connection, store.read(tx.connection, case)
+    done = connection.scalar(select(moved.c.id).filter_by(feedback=case))
+    if done or row["reason"] == Reason.SECRET:
+        return
+    identities = Identities(connection, settings)
+    for position, reporter in enumerate(_reporters(connection, case)):
+        sealed = None if is_own and position == 0 else reporter["contact"]
+        contact = identity.unsealed(identity.key_of(settings), sealed)
+        if words := _lines(contact.name, contact.phone, contact.email, _words_of(reporter)):
+            identities.keep_statement(letter, reporter["id"], words)
+    edited = _lines(row["title"], row["text"], row["village"], row["place"])
+    identities.keep_originals(letters.read(connection, letter)["writer"], [edited])
+    taken = select(photos.c.file).filter_by(feedback=case).order_by(photos.c.id)
+    for number, digest in enumerate(connection.scalars(taken).all(), 1):
+        scans.take_over(tx, settings, letter, digest, f"{number}.jpg")
+    _erase_words(tx, case)
+    if not row["same_as"]:
+        _close(tx, case, Reason.OUT_OF_SCOPE, "screening.told_letter")
+    tx.insert(moved, feedback=case, letter=letter)
+
+
+def _reporters(connection: Connection, case: int) -> Sequence[RowMapping]:
+    query = select(reporters).filter_by(feedback=case).order_by(reporters.c.id)
+    return connection.execute(query).mappings().all()
+
+
+def _words_of(reporter: RowMapping) -> str:
+    return _lines(*(reporter[part] for part in TYPED))
+
+
+def _lines(*lines: str) -> str:
+    return "\n".join(filter(None, lines))
+
+
+def _erase_words(tx: Change, case: int) -> None:
     """The key stays, so that a phone that sends the report again does not bring it back."""
     _strike_past(tx, case)
     blank = dict.fromkeys(TYPED, "") | {"contact": None}
@@ -124,12 +138,15 @@ def _erase(tx: Change, case: int, reason: Reason, message: str) -> None:
     tx.connection.execute(
         notice.delete().where(notice.c.link.in_([f"{value}/{case}" for value in (PATH, WORK)]))
     )
+    enqueue(tx.connection, FINISH, {"files": sorted(files)})
+
+
+def _close(tx: Change, case: int, reason: Reason, message: str) -> None:
     language = tx.connection.scalar(select(reporters.c.language).filter_by(feedback=case))
     remark = text(language if language in LANGUAGES else LANGUAGES[0], message)
     ended = {"state": State.REJECTED, "reason": reason, "remark": remark, "public": False}
     nobody = {"body": "", "unit": None, "person": "", "urgent": False}
     store.move(tx, case, Step.REJECTED, remark, **ended, **nobody, stopped_on=None, asked_due=None)
-    enqueue(tx.connection, FINISH, {"files": sorted(files)})
 
 
 def _strike_past(tx: Change, case: int) -> None:

@@ -16,6 +16,7 @@ from office.kit.derived_columns import text_key
 from office.kit.formats import parse_id
 from office.kit.forms import ChoiceField, Field, Form, Invalid, LongTextField, TextField
 from office.kit.rights.bodies import Body
+from office.letters.forms import NeutralSummaryField
 from office.letters.rules import Kind
 from office.petitions.directory import Directory
 from office.privacy.reporters import numbers_in
@@ -182,7 +183,7 @@ class RemindForm(CaseForm):
 
 class LetterForm(CaseForm):
     kind = ChoiceField("triage.kind", LETTERS, required=True)
-    scans: Sequence[Mapping[str, object]] = ()  # the photos, sealed before the change begins
+    neutral = NeutralSummaryField()
 
 
 class SecretForm(CaseForm):

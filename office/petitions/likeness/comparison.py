@@ -11,7 +11,7 @@ from office.petitions.likeness.places import Places
 from office.petitions.likeness.rules import Verdict, common_terms, other_hamlets
 from office.petitions.likeness.suggestions import earlier_answer
 from office.petitions.likeness.terms import USUAL, Wording, analyze_text
-from office.petitions.rules import UNCOUNTED
+from office.petitions.rules import UNCOUNTED, State
 from office.places.queries import gazetteer
 from office.similarity.topics import shared_topic
 
@@ -72,7 +72,7 @@ def _ordered(*rows: RowMapping) -> tuple[RowMapping, RowMapping]:
 
 def _acts(first: RowMapping, other: RowMapping, text: str) -> list[str]:
     if text == Verdict.MERGED:
-        return ["unmerged"]
+        return [] if other["state"] == State.MOVED else ["unmerged"]
     if first["state"] in UNCOUNTED or other["state"] in UNCOUNTED:
         return []
     same = Verdict.REPEAT if lineage.is_again(first, other) else Verdict.MERGED

@@ -104,7 +104,7 @@ def _hand_over_pairs(connection: Connection, petition: int, head: int) -> None:
 def unmerge(tx: Change, petition: int) -> None:
     """Count a merged petition on its own again, with those that were merged into it."""
     head = store.read(tx.connection, petition)["merged_into"]
-    if not head:
+    if not head or store.read(tx.connection, head)["state"] == State.MOVED:
         raise UserError("petitions.moved_on")
     for follower in _brought(tx.connection, petition):
         store.amend(tx, follower, merged_into=petition)

@@ -130,7 +130,9 @@ def test_a_mistaken_denunciation_can_go_another_way_once_its_protection_ends(cit
 def test_a_petition_that_proves_a_denunciation_is_protected_in_the_inbox_too(citizen, house):
     item, clerk = citizen.send("petition", text="Trạm bán thuốc bảo hiểm.", **SENDER), house.clerk
     took(clerk, item, "petition")
-    clerk.follow(fill(clerk, "/office/petitions/1/letter", kind="denunciation", **SENDER))
+    clerk.follow(
+        fill(clerk, "/office/petitions/1/letter", kind="denunciation", neutral="Bán thuốc.")
+    )
     assert "Xuyến" not in clerk.open(item).text
     status = citizen.status()
     assert (MOVED in status, UNFILED in status) == (True, True)

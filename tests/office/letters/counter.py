@@ -1,6 +1,7 @@
 """What a clerk does with letters, for tests. The hall's day is Monday 30 November 2026."""
 
 from hub.auth.service import Door
+from office.letters.rules import PROTECTED
 from tests.hub.auth.hall import ADMIN, CLERK
 from tests.office.registers.desk import fill
 
@@ -16,6 +17,8 @@ WHY = "Gọi để hỏi thêm chứng cứ"
 
 def receive(clerk, kind="complaint", **more):
     typed = {"kind": kind, "summary": "Chậm cấp giấy chứng nhận.", **WRITER, **more}
+    if kind in PROTECTED:
+        typed.setdefault("neutral", typed["summary"])
     return fill(clerk, f"{PATH}/new", **typed)
 
 

@@ -61,7 +61,7 @@ def test_a_letter_that_becomes_a_denunciation_leaves_nothing_behind(backoffice, 
         assert f'{PATH}/1"' in clerk.open(f"{PATH}?q=Kiều+Thị+Xuyến").text
         assert clerk.fill_in(action, **typed).status_code == 303
     backoffice.work()
-    clerk.follow(fill(clerk, f"{PATH}/1/edit", kind="denunciation"))
+    clerk.follow(fill(clerk, f"{PATH}/1/edit", kind="denunciation", neutral="Có sai phạm."))
     assert backoffice.rows(writers, "protected", "marks") == [(True, "")] * 2
     assert len(backoffice.rows(scans, "id")) == 1
     assert_no_page_tells(clerk)
@@ -169,8 +169,8 @@ def test_another_key_opens_nothing_and_the_old_one_brings_it_back(backoffice):
     file.write_bytes(bytes(32))
     assert WRITER["name"] in read(clerk, f"{PATH}/1")  # by the old key's spare
     assert clerk.open(f"{PATH}/1/scans/1").status_code == 200
-    assert letter_in(backoffice.doors.settings, code) == 1
     with backoffice.office.connect() as connection:
+        assert letter_in(connection, backoffice.doors.settings, code) == 1
         named = Identities(connection, backoffice.doors.settings).named(WRITER["name"])
         assert connection.scalars(named).all() == [1]
     for spare in file.parent.glob("installation-*.key"):

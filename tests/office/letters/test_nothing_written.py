@@ -124,7 +124,7 @@ def a_day_at(office: Secretariat, postbox: Postbox) -> Written:
     enter_letters(clerk, written)
     receive_visitors(clerk, written)
     export(office, clerk)  # while the complaint is still one
-    fill(clerk, f"{PATH}/2/edit", kind="denunciation", summary=told_by(RECLASSED))
+    fill(clerk, f"{PATH}/2/edit", kind="denunciation", summary=told_by(RECLASSED), neutral=MATTER)
     fill(clerk, f"{VISITS}/2/edit", kind="denunciation", reason=f"{CORRECTED.name} tố cáo")
     look(office, clerk)
     export(office, clerk)
@@ -172,7 +172,7 @@ def enter_letters(clerk: Visitor, written: Written) -> None:
     ).content
     kinds = (BY_LETTER, "denunciation"), (RECLASSED, "complaint"), (ORDINARY, "feedback")
     for id, (one, kind) in enumerate(kinds, 1):
-        fill(clerk, new, **one._asdict(), kind=kind, summary=told_by(one))
+        fill(clerk, new, **one._asdict(), kind=kind, summary=told_by(one), neutral=told_by(one))
         scan = f"Đơn của {one.name} {one.phone}.txt", told_by(one).encode()
         assert clerk.hand_in(f"{PATH}/{id}/scans", *scan).status_code == 303
         step = {"body": BODY, "signer": "Trần Đức Lưu", "text": f"Theo đơn của {one.name}"}

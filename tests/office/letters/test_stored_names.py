@@ -91,7 +91,7 @@ def test_a_stored_name_leaves_search_history_forms_reception_and_the_slip(backof
     assert verify_tables(backoffice.office, backoffice.doors.settings.data_dir).redacted
 
     assert "Xuyến" not in clerk.open(f"{PATH}/writers/1").text
-    assert "Nội dung trước khi che" in clerk.page
+    assert "Nguyên văn" in clerk.page
     assert "Xuyến" not in fill(clerk, f"{PATH}/writers/1", field="originals", reason="").text
     shown = fill(clerk, f"{PATH}/writers/1", field="originals", reason="Đối chiếu với đơn gốc")
     assert "Thị Xuyến kể về kè." in shown.text
@@ -105,7 +105,7 @@ def test_a_text_is_masked_again_when_its_letter_becomes_a_denunciation(backoffic
     receive(backoffice.clerk, summary="Nhà họ Kiều kể.")
     mask_names(backoffice)
     assert backoffice.rows(letters, "summary") == [("Nhà họ Kiều kể.",)]
-    fill(backoffice.clerk, f"{PATH}/1/edit", kind="denunciation")
+    fill(backoffice.clerk, f"{PATH}/1/edit", kind="denunciation", neutral="Nhà họ Kiều kể.")
     mask_names(backoffice)
     assert backoffice.rows(letters, "summary") == [("Nhà họ […] kể.",)]
 

@@ -104,14 +104,18 @@ def test_letters_and_secrets_leave_nothing_here(street):
     house, photo = street.house, street.photo()
     denounced = street.reported(said="Tôi tố cáo ông Ba.", contact=HOA, photos=(photo,))
     complained, secret = street.reported(said="Khiếu nại, 0987654321"), street.routed(village="Kho")
-    for case in (denounced, complained):
-        house.clerk.open(f"{PATH}/{case}/screen")
-        assert press(house.clerk, "/letter") == 303
+    move = f"{PATH}/{denounced}/letter?kind=denunciation"
+    assert f'href="{move}"' in house.clerk.open(f"{PATH}/{denounced}/screen").text
+    house.clerk.open(move)
+    assert press(house.clerk, "/letter") == 400
+    assert press(house.clerk, "/letter", neutral="Về một cán bộ.") == 303
+    house.clerk.open(f"{PATH}/{complained}/screen")
+    assert press(house.clerk, "/letter") == 303
     assert act(street, secret, "secret") == 400
     assert act(street, secret, "secret", sure="yes") == 303
     house.work()
 
-    told = [("denunciation", "Tôi tố cáo ông Ba."), ("complaint", "Khiếu nại, […]")]
+    told = [("denunciation", "Về một cán bộ."), ("complaint", "Khiếu nại, […]")]
     assert house.rows(letters, "kind", "summary") == told
     assert house.rows(writers, "protected") == [(True,), (False,)]
     assert house.rows(scans, "letter") == [(1,)]

@@ -16,7 +16,7 @@ from office.kit.files.content import save_file
 from office.kit.files.tables import attachments
 from office.kit.notices.tables import notice
 from office.kit.rights.tables import post
-from office.letters.tables import letters
+from office.letters.tables import letters, scans
 from office.petitions import store
 from office.petitions.answering.tables import declined
 from office.petitions.directory import Directory
@@ -180,7 +180,7 @@ def test_a_denunciation_leaves_no_word_with_the_petitions(backoffice, tmp_path):
     own = f"/office/petitions/{part}"
     assert "có thể là đơn thư" in clerk.open(f"{own}/triage").text
     assert clerk.follow(clerk.fill_in(f"{own}/triage")) == f"{own}/letter"  # as proposed
-    typed = {"kind": "denunciation", "name": "Lý Thị Quyên", "summary": "Lý Thị Quyên tố cáo."}
+    typed = {"kind": "denunciation", "name": "Lý Thị Quyên", "neutral": "Lý Thị Quyên tố cáo."}
     for _ in range(2):
         assert where(clerk.fill_in(f"{own}/letter", **typed)) == "/office/letters/1"
     assert backoffice.rows(letters, "kind", "received") == [("denunciation", SAID["received"])]
@@ -193,17 +193,17 @@ def test_a_denunciation_leaves_no_word_with_the_petitions(backoffice, tmp_path):
 
 
 @pytest.mark.slow
-def test_a_denunciation_waits_until_its_files_are_taken_off(backoffice):
+def test_a_denunciation_takes_its_files_to_the_letter(backoffice):
     clerk, path = given(backoffice, "Tố cáo cán bộ thôn."), "/office/petitions/1/letter"
     digest = save_file(backoffice.office, backoffice.doors.settings, BytesIO(b"%PDF-1.4"), 0)
     with change(backoffice.office, THE_HUB, backoffice.now) as tx:
         attach(tx, petitions.name, 1, digest, "Đơn bà Quyên.pdf")
     clerk.open(path)
     assert clerk.fill_in(path, kind="mixed").status_code == 400
-    assert "Đơn bà Quyên.pdf" in clerk.refusal()
-    with change(backoffice.office, THE_HUB, backoffice.now) as tx:
-        tx.update(attachments, 1, removed_at=tx.now)
-    assert clerk.fill_in(path).status_code == 303
+    assert "Nguyên văn sẽ được niêm phong" in clerk.text()
+    assert clerk.fill_in(path, neutral="Về một cán bộ.").status_code == 303
+    assert backoffice.rows(attachments, "id") == []
+    assert backoffice.rows(scans, "letter", "type", "size") == [(1, "pdf", 8)]
     assert holders(backoffice, "bà quyên") == set()
 
 

@@ -1,0 +1,85 @@
+"""Erases a sender in every register that their matter has reached, whichever code they bring."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from office.citizen_inbox import operations, queries
+from office.citizen_inbox.rules import State
+from office.citizen_inbox.tables import items
+from office.citizen_inbox.trail import Trail, follow, follow_case
+from office.delegate_messages import operations as messages
+from office.feedback import store as cases
+from office.feedback.personal_data import erase_reporter
+from office.feedback.tables import reporters
+from office.kit.changes import history, version
+from office.letters.personal_data import erase_unfiled
+from office.letters.tables import letters
+from office.submissions import erasure, subjects
+from office.submissions.retention import erase_content
+from office.submissions.tables import erasure_requests
+from office.voter_questions import operations as voter_questions
+from office.voter_questions.tables import questions
+
+if TYPE_CHECKING:
+    from hub.settings import Settings
+    from office.citizen_inbox.origins import Origins
+    from office.kit.changes import Change
+
+
+def erase_submission(tx: Change, settings: Settings, submission: int) -> list[str]:
+    """Return the keys that explain what must stay."""
+    kept = _erase_earlier_tracks(tx, settings, submission)
+    item = queries.find(tx.connection, submission)
+    if item is None:
+        return kept
+    operations.update(tx, item, reply=None, reporter_key=None)
+    if item.state == State.WAITING:
+        operations.update(tx, item, state=State.WITHDRAWN, handled_at=tx.now)
+    if item.feedback:
+        own = select(reporters.c.id).filter_by(feedback=item.feedback, decides=True)
+        kept += erase_reporter(tx, tx.connection.scalars(own).one())
+    kept += ["petitions.kept_text"] if item.petition else []
+    return [*kept, *_erase_letters(tx, settings, follow(tx.connection, item))]
+
+
+def reporter_erased(tx: Change, settings: Settings, reporter: int) -> list[str]:
+    """Erase the submission that a report came from, and the letters that it became."""
+    row = cases.read(tx.connection, reporter, reporters)
+    if not row["decides"]:
+        return []
+    submission = tx.connection.scalar(select(items.c.id).filter_by(feedback=row["feedback"]))
+    if submission is None:
+        return _erase_letters(tx, settings, follow_case(tx.connection, row["feedback"]))
+    kept = erase_submission(tx, settings, submission)
+    erase_content(tx.connection, [submission], tx.now)
+    return kept
+
+
+def erase_again(tx: Change, settings: Settings, letter: int, own: Origins) -> None:
+    """Finish an erasure that an earlier release did not carry as far as this letter."""
+    connection = tx.connection
+    first = select(reporters.c.id).where(reporters.c.decides, reporters.c.feedback.in_(own.cases))
+    names = [subjects.name_of(subjects.SUBMISSION, id) for id in own.submissions]
+    names += [subjects.name_of(subjects.REPORTER, id) for id in connection.scalars(first)]
+    granted = select(erasure_requests.c.id).filter_by(state=erasure.State.ERASED)
+    for request in connection.scalars(granted.where(erasure_requests.c.subject.in_(names))).all():
+        entered = history(connection, letters, letter)[0].change
+        if version(connection, erasure_requests, request) > entered:
+            erase_unfiled(tx, settings, letter)
+            return
+
+
+def _erase_letters(tx: Change, settings: Settings, trail: Trail) -> list[str]:
+    kept = [erase_unfiled(tx, settings, row["id"]) for row in trail.own_letters]
+    return [*kept, "letters.kept_shared"] if trail.shared_letters else kept
+
+
+def _erase_earlier_tracks(tx: Change, settings: Settings, submission: int) -> list[str]:
+    """It may have been a message to a delegate or a question before it came here."""
+    kept = list(messages.erase(tx, settings, submission))
+    if tx.connection.scalar(select(questions.c.id).filter_by(id=submission)):
+        kept += voter_questions.erase(tx, settings, submission)
+    return kept

@@ -1,0 +1,92 @@
+"""The petitions behind a letter. Every delegate reads them, so a denunciation's words leave."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from msgspec import json
+from sqlalchemy import select
+
+from hub.catalogue import LANGUAGES, text
+from office.kit.database.tables import changed_rows
+from office.kit.files.tables import attachments
+from office.kit.notices.tables import notice
+from office.kit.redaction import redact_rows
+from office.kit.registry import erase_subjects
+from office.letters import scans
+from office.letters.tables import from_petitions
+from office.petitions import store
+from office.petitions.answering.tables import declined
+from office.petitions.likeness.tables import compared, vectors
+from office.petitions.tables import answers, petitions
+from office.petitions.triage.tables import questions
+from office.registers.secrecy import erase_entry
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
+    from hub.settings import Settings
+    from office.kit.changes import Change
+
+
+def with_parents(connection: Connection, petition: int) -> set[int]:
+    """Return a petition and those that it was split from."""
+    parent = store.read(connection, petition)["parent"]
+    return {petition, *(with_parents(connection, parent) if parent else ())}
+
+
+def petitions_behind(connection: Connection, letter: int) -> set[int]:
+    """Return the petition that became a letter, those merged into it, and their parents."""
+    moved = connection.scalar(select(from_petitions.c.petition).filter_by(letter=letter))
+    if moved is None:
+        return set()
+    merged = connection.scalars(select(petitions.c.id).filter_by(merged_into=moved)).all()
+    return {id for petition in (moved, *merged) for id in with_parents(connection, petition)}
+
+
+def seal_petitions(tx: Change, settings: Settings, letter: int) -> set[str]:
+    """Erase the petitions' words and move their files to the letter. Return their texts.
+
+    The mark of an imported line stays, so that the same file does not bring it back.
+    """
+    connection, struck = tx.connection, text(LANGUAGES[0], "triage.struck")
+    rows = [store.read(connection, id) for id in petitions_behind(connection, letter)]
+    if not rows:
+        return set()
+    ids = _with_rejoined_parts(connection, {row["id"] for row in rows})
+    # A place that is no listed commune may be the sender's address.
+    unlisted = [row for row in rows if not row["commune"]]
+    texts = {row["text"] for row in rows} | {row["place"] for row in unlisted}
+    texts |= set(connection.scalars(select(answers.c.text).where(answers.c.petition.in_(ids))))
+    erase_subjects(tx, [f"petition:{id}" for id in ids])
+    redact_rows(tx, petitions.c.id, ids, text=struck)
+    redact_rows(tx, petitions.c.id, [row["id"] for row in unlisted], place="", place_order="")
+    redact_rows(tx, answers.c.petition, ids, text="", claim_reason="", verdict="")
+    redact_rows(tx, declined.c.petition, ids, reason="")
+    _move_files(tx, settings, ids, letter)
+    for table in (compared, vectors, questions):
+        connection.execute(table.delete().where(table.c.petition.in_(ids)))
+    for path in (f"{store.PATH}/{id}" for id in ids):
+        about = (notice.c.link == path) | notice.c.link.startswith(f"{path}/")
+        connection.execute(notice.delete().where(about))
+    return texts - {struck, ""}
+
+
+def _move_files(tx: Change, settings: Settings, ids: set[int], letter: int) -> None:
+    query = select(attachments).filter_by(table_name=petitions.name).order_by(attachments.c.id)
+    files = tx.connection.execute(query.where(attachments.c.row_id.in_([*map(str, ids)]))).all()
+    for file in files:
+        if not file.removed_at:
+            scans.take_over(tx, settings, letter, file.file, file.name)
+    for id in {int(file.row_id) for file in files}:
+        erase_entry(tx, petitions, id)
+
+
+def _with_rejoined_parts(connection: Connection, ids: set[int]) -> set[int]:
+    """Such parts are deleted, but the change log still has their words."""
+    logged = select(changed_rows.c.before).filter_by(table_name=petitions.name, after=None)
+    deleted = [json.decode(entry) for entry in connection.scalars(logged)]
+    for part in sorted(deleted, key=lambda entry: entry["id"]):
+        if part["parent"] in ids:
+            ids = ids | {part["id"]}
+    return ids

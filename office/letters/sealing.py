@@ -1,0 +1,83 @@
+"""Seals all that a matter said before it became a denunciation.
+
+Whole texts are replaced, so nothing depends on finding a name in them. A move, a new class and an
+upgrade all queue the letter in `to_seal`, and end in `seal`.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from hub.catalogue import LANGUAGES, text
+from office.documents.pipeline.traces import overwrite_deleted
+from office.kit.changes import history
+from office.kit.jobs import JobKind, enqueue
+from office.kit.registry import secrecy_slices
+from office.letters import store
+from office.letters.earlier_petitions import seal_petitions
+from office.letters.identity import Identities
+from office.letters.rules import PROTECTED
+from office.letters.tables import letters, to_seal
+from office.letters.traces import replace_summaries
+
+if TYPE_CHECKING:
+    from hub.settings import Settings
+    from office.kit.changes import Change
+
+OVERWRITE = JobKind(
+    "triage.overwriting", lambda job: overwrite_deleted(job.office), attempts=30, quiet=True
+)
+
+
+def placeholder() -> str:
+    """Return what stands in the lists until a person has written a neutral summary."""
+    return text(LANGUAGES[0], "letters.no_summary")
+
+
+def letter_entered(tx: Change, settings: Settings, letter: int) -> None:
+    """Call this when a form has made a letter or given it its class."""
+    has_summary = store.read(tx.connection, letter)["kind"] in PROTECTED
+    tx.connection.execute(to_seal.delete().filter_by(id=letter))
+    tx.connection.execute(to_seal.insert().values(id=letter, has_summary=has_summary))
+    seal_queued(tx, settings)
+
+
+def seal_queued(tx: Change, settings: Settings) -> None:
+    """Seal in this transaction but after this change, which cannot redact its own log entry."""
+
+    def seal_next(following: Change) -> None:
+        waiting = select(to_seal.c.id).filter_by(upgraded=False).order_by(to_seal.c.id)
+        if letter := following.connection.scalar(waiting.limit(1)):
+            seal(following, settings, letter)
+            tx.follow_ups.append(seal_next)
+
+    tx.follow_ups.append(seal_next)
+
+
+def seal(tx: Change, settings: Settings, letter: int) -> None:
+    """Take a letter off the queue, and bring its earlier forms in line with it."""
+    connection = tx.connection
+    queued = connection.execute(to_seal.delete().filter_by(id=letter).returning(to_seal)).first()
+    row = connection.execute(select(letters).filter_by(id=letter)).mappings().first()
+    if queued is None or row is None:
+        return
+    identities = Identities(connection, settings)
+    if identities.one(row["writer"]).protected:
+        has_summary = queued.has_summary and not (queued.upgraded and _was_ordinary(tx, letter))
+        texts = replace_summaries(tx, row, row["summary"] if has_summary else placeholder())
+        texts |= seal_petitions(tx, settings, letter)
+        identities.keep_originals(row["writer"], texts - {placeholder()})
+        if queued.upgraded:
+            identities.mask_again(row["writer"])
+        if texts:
+            enqueue(connection, OVERWRITE, {})
+    for office_slice in secrecy_slices():
+        if office_slice.letter_entered:
+            office_slice.letter_entered(tx, settings, letter)
+
+
+def _was_ordinary(tx: Change, letter: int) -> bool:
+    past = history(tx.connection, letters, letter)
+    return any(revision.after and revision.after["kind"] not in PROTECTED for revision in past)
