@@ -80,6 +80,7 @@ SLICES = (
     "office.letters",
     "office.letters.reception",
     "office.citizen_inbox",
+    "office.lost_codes",
     "office.delegate_messages",
     "office.voter_questions",
     "office.tasks",

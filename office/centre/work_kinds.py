@@ -33,7 +33,9 @@ from office.incoming.tables import State as PaperState
 from office.incoming.tables import incoming
 from office.kit.council.workspace_sql import in_workspace
 from office.letters import rules as letter_rules
+from office.letters.progress import VOID
 from office.letters.tables import letters, steps
+from office.outgoing.tables import outgoing
 from office.petitions import rules as petition_rules
 from office.petitions import store as petition_records
 from office.petitions.tables import petitions
@@ -125,8 +127,16 @@ def _letters() -> Shape:
     """
     it, action, state = letters.c, letter_rules.Act, letter_rules.State
 
+    # A step whose paper was annulled set no deadline, if the letter was then handled again.
+    later = steps.alias()
+    void = select(outgoing.c.id).where(outgoing.c.id == steps.c.paper, outgoing.c.state.in_(VOID))
+    redone = select(later.c.id).where(
+        later.c.letter == steps.c.letter, later.c.id > steps.c.id, later.c.act == action.REOPEN
+    )
+    counts = (steps.c.letter == it.id) & ~(void.exists() & redone.exists())
+
     def of_steps(value: Value, *acts: str) -> Value:
-        return select(value).where(steps.c.letter == it.id, steps.c.act.in_(acts)).scalar_subquery()
+        return select(value).where(counts, steps.c.act.in_(acts)).scalar_subquery()
 
     handled = of_steps(func.min(steps.c.day), *letter_rules.OUTCOMES)
     of_body = of_steps(func.min(steps.c.due), action.TRANSFER, action.URGE)

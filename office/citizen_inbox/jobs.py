@@ -5,10 +5,11 @@ from datetime import timedelta
 from sqlalchemy import select
 
 from db.engine import write
-from office.citizen_inbox.queries import ITEMS
 from office.citizen_inbox.rules import State
 from office.citizen_inbox.tables import items
-from office.citizen_inbox.trail import follow
+from office.citizen_inbox.trail import follow_submission
+from office.delegate_messages.rules import State as MessageState
+from office.delegate_messages.tables import messages
 from office.kit.jobs import Job, JobKind
 from office.submissions import store
 from office.submissions.mail import tell_sender
@@ -17,13 +18,20 @@ from office.submissions.tables import submissions
 
 def close_ended(job: Job) -> None:
     """Also erase the replies and keys of submissions whose retention period is over."""
-    unclosed = ITEMS.where(items.c.state == State.ENTERED, submissions.c.closed_at.is_(None))
+    entered = submissions.c.id.in_(select(items.c.id).filter_by(state=State.ENTERED))
+    taken_up = submissions.c.id.in_(select(messages.c.id).filter_by(state=MessageState.PETITION))
+    intact = select(*submissions.c["id", "closed_at"]).filter_by(erased_at=None)
     with job.office.connect() as connection:
-        rows = connection.execute(unclosed).all()
-        ended = [row.id for row in rows if follow(connection, row).ended]
+        rows = connection.execute(intact.where(entered | taken_up)).all()
+        over = {row.id for row in rows if follow_submission(connection, row.id).ended}
+    ended = [row.id for row in rows if row.id in over and not row.closed_at]
+    # A returned answer or an annulled paper opens a matter again.
+    resumed = [row.id for row in rows if row.id not in over and row.closed_at]
     erased = items.c.id.in_(select(submissions.c.id).filter_by(content=None))
     has_copy = items.c.reply.is_not(None) | items.c.reporter_key.is_not(None)
     with write(job.office) as connection:
+        for submission in resumed:
+            store.reopen(connection, submission)
         for submission in ended:
             store.close(connection, submission, job.now)
             tell_sender(connection, job.settings, submission, job.now)

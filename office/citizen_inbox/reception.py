@@ -8,7 +8,7 @@ from hub.catalogue import text
 from hub.clock import localtime
 from office.kit.formats import format_weekday
 from office.publishing.look.public import look_of
-from office.publishing.meetings.public import upcoming_meetings
+from office.publishing.meetings.public import meetings_not_over
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
@@ -28,7 +28,7 @@ def reception(connection: Connection, language: str, now: int) -> Reception:
     address = text(language, "citizen_inbox.address", address=look.address)
     upcoming = [
         day
-        for day in upcoming_meetings(connection, now)
+        for day in meetings_not_over(connection, now)
         if day.kind == "reception" and day.venue and not day.cancelled
     ]
     days = [

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import select
+from msgspec.structs import replace
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -14,26 +14,19 @@ from office.citizen_inbox.reception import reception
 from office.citizen_inbox.rules import TRACK_OF, Kind, State, TrackName
 from office.citizen_inbox.trail import Trail, follow, follow_case, petition_of_case
 from office.feedback import store as cases
-from office.feedback.public import ViewerKind, public_case
+from office.feedback.public import ViewerKind, main_case, public_case
 from office.feedback.rules import State as CaseState
 from office.feedback.rules import format_code
 from office.kit.council.profile import module_on
 from office.kit.shortcuts import or_404
-from office.kit.tables.cells import format_value
+from office.letters.progress import progress_for_writer
 from office.letters.rules import Eligibility, Source, awaits_signature
 from office.letters.rules import State as LetterState
-from office.letters.tables import steps as letter_steps
 from office.petitions import store as petitions
-from office.petitions.rules import WITH_BODY
-from office.petitions.rules import State as PetitionState
-from office.petitions.tables import answers
-from office.privacy.reporters import mask_personal_data
-from office.publishing.petitions.public import find_by_keys
+from office.submissions.petition_status import PetitionStatus, combine
 from office.submissions.tracks import Status, Step
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-
     from sqlalchemy import Connection, Row, RowMapping
 
     from hub.settings import Settings
@@ -60,13 +53,15 @@ def status(
     steps.append(Step(day, writer.t(f"citizen_inbox.step_entered_{submission.track}")))
     if trail.case:
         current = writer.case(item.feedback, trail.case, reporter_key_of(settings, item))
+    elif item.feedback:
+        current = writer.moved_case(item.feedback, trail, erased=item.content is None)
     else:
-        current = writer.registers(trail, erased=item.content is None)
+        current = writer.registers(trail, item.petition, erased=item.content is None)
     came_as = TRACK_OF[item.kind]
     moved = trail.case or (trail.letters and came_as != TrackName.COMPLAINT)
     moved = moved or (trail.petitions and came_as != TrackName.PETITION)
     note = _lines(writer.t("citizen_inbox.moved") if moved else "", current.note)
-    return Status(current.headline, [*steps, *current.steps], note)
+    return replace(current, steps=[*steps, *current.steps], note=note)
 
 
 def status_of_moved_case(
@@ -87,8 +82,8 @@ def status_of_moved_case(
     trail = follow_case(connection, case)
     if trail.case:
         return None
-    current = writer.registers(trail)
-    return Status(current.headline, current.steps, _lines(note, current.note))
+    current = writer.moved_case(case, trail)
+    return replace(current, note=_lines(note, current.note))
 
 
 class StatusWriter:
@@ -112,51 +107,26 @@ class StatusWriter:
             return Status(self.t("citizen_inbox.headline_unfiled"), steps, self._must_sign())
         return Status(self.t("citizen_inbox.headline_waiting"), steps, self.t("citizen_inbox.next"))
 
-    def registers(self, trail: Trail, *, erased: bool = False) -> Status:
-        """The first part that is still open gives the headline."""
-        unfinished_first = sorted(
-            trail.petitions, key=lambda row: row["state"] == PetitionState.EVALUATED
-        )
+    def registers(self, trail: Trail, petition: int | None, *, erased: bool = False) -> Status:
+        """`petition` is the one as which the matter was entered, if any."""
         parts = [self.letter(row, erased=erased) for row in trail.letters]
-        parts += map(self.petition, unfinished_first)
-        steps = sorted((step for part in parts for step in part.steps), key=lambda step: step.day)
-        notes = dict.fromkeys(part.note for part in parts)
-        split = self.t("citizen_inbox.split", count=len(parts)) if parts[1:] else ""
-        return Status(parts[0].headline, steps, _lines(split, *notes))
+        if petition and trail.petitions:
+            parts += PetitionStatus(self.connection, self.language, self.now).parts(petition)
+        whole = combine(parts, self.language)
+        # The other parts' texts would tell what a letter is about.
+        return replace(whole, subject="") if trail.letters else whole
 
-    def petition(self, row: RowMapping) -> Status:
-        facts = {"code": row["code"], "body": row["body"]}
-        note = ""
-        if row["state"] == PetitionState.EVALUATED and row["result"]:
-            result = self.t(f"petitions.result_{row['result']}")
-            note = self.t("citizen_inbox.petition_result", result=result, **facts)
-        elif row["state"] in WITH_BODY and (due := row["due_again"] or row["due"]):
-            note = self.t("citizen_inbox.petition_due", day=format_value(due), **facts)
-        headline = self.t(f"citizen_inbox.petition_state_{row['state']}", **facts)
-        return Status(headline, list(self._petition_steps(row)), note)
-
-    def _petition_steps(self, row: RowMapping) -> Iterator[Step]:
-        """An answer is told once the committee has accepted it."""
-        if row["sent_on"]:
-            public = module_on("petitions") and find_by_keys(
-                self.connection, [row["code"]], self.now
-            )
-            title = self.t("citizen_inbox.step_transferred", code=row["code"], body=row["body"])
-            link = (public[0].path, self.t("citizen_inbox.public_page")) if public else ("", "")
-            yield Step(row["sent_on"], title, "", *link)
-        accepted = select(answers).filter_by(petition=row["id"], state="accepted")
-        for answer in self.connection.execute(accepted.order_by(answers.c.id)):
-            title = self.t("citizen_inbox.step_answered", body=answer.body)
-            yield Step(answer.day or row["received"], title, mask_personal_data(answer.text))
+    def moved_case(self, case: int, trail: Trail, *, erased: bool = False) -> Status:
+        """The text of a report that this one was merged into is somebody else's."""
+        main = main_case(self.connection, cases.read(self.connection, case))["id"]
+        whole = self.registers(trail, petition_of_case(self.connection, main), erased=erased)
+        return whole if main == case else replace(whole, subject="")
 
     def letter(self, row: RowMapping, *, erased: bool) -> Status:
         """Like the code on a letter's slip, this opens neither its class, its words nor a body."""
-        taken = select(*letter_steps.c["day", "act"]).filter_by(letter=row["id"])
-        steps = [
-            Step(day, self.t(f"citizen_inbox.letter_act_{act}"))
-            for day, act in self.connection.execute(taken.order_by(letter_steps.c.id))
-        ]
-        headline = self.t(f"citizen_inbox.letter_state_{row['state']}")
+        state, taken = progress_for_writer(self.connection, row["id"], row["state"])
+        steps = [Step(day, self.t(f"citizen_inbox.letter_act_{act}")) for day, act in taken]
+        headline = self.t(f"citizen_inbox.letter_state_{state}")
         if awaits_signature(row):
             if erased and row["eligibility"] == Eligibility.ANONYMOUS and not row["body"]:
                 note = _lines(self.t("citizen_inbox.send_anew"), self.in_person())
@@ -185,7 +155,8 @@ class StatusWriter:
         ]
         note = row["remark"] if row["state"] == CaseState.REJECTED else ""
         state = self.t(f"feedback.mark_{case.mark}")
-        return Status(self.t("citizen_inbox.headline_case", code=code, state=state), steps, note)
+        headline = self.t("citizen_inbox.headline_case", code=code, state=state)
+        return Status(headline, steps, note, case.title or self.t(f"feedback.kind_{case.kind}"))
 
     def _must_sign(self) -> str:
         return _lines(self.t("citizen_inbox.must_sign"), self.in_person())

@@ -108,6 +108,7 @@ def take_up_as_petition(
     )
     _add_step(tx, row.id, StepKind.PETITION, row.name)
     _finish(tx, row, State.PETITION, petition=petition)
+    store.reopen(tx.connection, row.id)  # until the petition is answered
     tell_sender(tx.connection, settings, row.id, tx.now)
 
 

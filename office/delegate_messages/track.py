@@ -12,14 +12,11 @@ from hub.clock import localtime
 from hub.meeting.kinds import Stage
 from office.delegate_messages import operations, queries, rules
 from office.delegate_messages.rules import OWED, State, StepKind
-from office.kit.council.profile import module_on
 from office.kit.shortcuts import or_404
 from office.kit.tables.cells import format_value
-from office.petitions import store as petitions
-from office.petitions.rules import State as PetitionState
-from office.publishing.petitions.public import under_number
 from office.publishing.sessions import public
 from office.submissions import store
+from office.submissions.petition_status import PetitionStatus, combine
 from office.submissions.tracks import Status, Step, Track
 
 if TYPE_CHECKING:
@@ -32,6 +29,8 @@ def status(
     connection: Connection, settings: Settings, submission: Row[Any], language: str, now: int
 ) -> Status:
     row = or_404(queries.find(connection, submission.id))
+    if petition := _petition(connection, row, language, now):
+        return replace(petition, steps=history(connection, settings, row, language, now), note="")
     return Status(
         text(language, f"delegate_messages.headline_{row.state}", name=row.name),
         history(connection, settings, row, language, now),
@@ -44,17 +43,18 @@ def history(
 ) -> list[Step]:
     """Return a message's steps. The draft of a question is the delegate's own, and is left out."""
     seal, result = store.key_of(settings), []
+    petition = _petition(connection, row, language, now)
     for entry in queries.steps_of(connection, row.id):
         title = text(language, f"delegate_messages.step_{entry.kind}", name=entry.name)
         step = Step(localtime(entry.at).date(), title)
-        if entry.kind == StepKind.PETITION:
-            step = _with_petition(connection, step, row, language, now)
+        if entry.kind == StepKind.PETITION and petition:
+            step = replace(step, text=f"{petition.headline}.\n{petition.note}".strip())
         elif entry.kind == StepKind.QUESTION:
             step = _with_question(connection, step, row, language, now)
         elif entry.kind != StepKind.PLANNED and not row.erased_at:
             step = replace(step, text=store.unseal(seal, entry.words).text)
         result.append(step)
-    return result
+    return sorted([*result, *petition.steps], key=lambda step: step.day) if petition else result
 
 
 def _note(connection: Connection, row: Row[Any], language: str, now: int) -> str:
@@ -68,23 +68,9 @@ def _note(connection: Connection, row: Row[Any], language: str, now: int) -> str
     return text(language, f"delegate_messages.note_{key}", day=format_value(row.due))
 
 
-def _with_petition(
-    connection: Connection, step: Step, row: Row[Any], language: str, now: int
-) -> Step:
-    t = partial(text, language)
-    own = petition = petitions.read(connection, row.petition)
-    while petition["merged_into"]:
-        petition = petitions.read(connection, petition["merged_into"])
-    if petition["state"] == PetitionState.EVALUATED and petition["result"]:
-        state = t(f"petitions.result_{petition['result']}")
-    else:
-        state = t(f"petitions.state_{petition['state']}")
-    step = replace(step, text=t("delegate_messages.petition_now", code=own["code"], state=state))
-    published = under_number(connection, own["number"], now) if module_on("petitions") else []
-    if not published:
-        return step
-    label = t("delegate_messages.see_petition", code=published[0].key)
-    return replace(step, path=published[0].path, label=label)
+def _petition(connection: Connection, row: Row[Any], language: str, now: int) -> Status | None:
+    parts = PetitionStatus(connection, language, now).parts(row.petition) if row.petition else []
+    return combine(parts, language) if parts else None
 
 
 def _with_question(

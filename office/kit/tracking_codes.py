@@ -12,9 +12,9 @@ LOOK_ALIKE = str.maketrans("OIL", "011")
 _LETTERS = re.compile(r"[^\W\d_]+")
 
 
-def make_code(key: Key, prefix: str, id: int) -> str:
+def make_code(key: Key, prefix: str, id: int, reissued: int = 0) -> str:
     """Digits alone can be read out by telephone: `ĐT 4821 9377 0312 0007`."""
-    return " ".join((prefix, *re.findall(".{1,4}", _digits(key, id))))
+    return " ".join((prefix, *re.findall(".{1,4}", _digits(key, id, reissued))))
 
 
 def digits_in(typed: str, prefix: re.Pattern[str]) -> str:
@@ -24,13 +24,18 @@ def digits_in(typed: str, prefix: re.Pattern[str]) -> str:
     return re.sub("[^0-9]", "", code.translate(LOOK_ALIKE))
 
 
-def id_in_code(key: Key, digits: str) -> int:
+def claimed_id(digits: str) -> int:
+    """Return the id that a code names, without checking the code."""
+    return parse_id(digits[SECRET:])
+
+
+def id_in_code(key: Key, digits: str, reissued: int = 0) -> int:
     """Return the id that the digits of a code open; 0 if they open none."""
-    id = parse_id(digits[SECRET:])
-    valid = (_digits(candidate, id).encode() for candidate in key.with_fallbacks)
+    id = claimed_id(digits)
+    valid = (_digits(candidate, id, reissued).encode() for candidate in key.with_fallbacks)
     return id if any(hmac.compare_digest(digits.encode(), value) for value in valid) else 0
 
 
-def _digits(key: Key, id: int) -> str:
-    digest = key.digest("look-up", str(id).encode())
+def _digits(key: Key, id: int, reissued: int) -> str:
+    digest = key.digest("look-up", (f"{id}/{reissued}" if reissued else str(id)).encode())
     return f"{int.from_bytes(digest, 'big') % 10**SECRET:0{SECRET}}{id:04}"

@@ -1,14 +1,22 @@
 """The code on a letter's slip."""
 
+from sqlalchemy import Connection
+
 from hub.settings import Settings
-from office.kit.tracking_codes import id_in_code, make_code
+from office.kit.tracking_codes import claimed_id, id_in_code, make_code
 from office.letters.identity import key_of
+from office.privacy.reissues import count_reissues
 
 
-def code_of(settings: Settings, letter: int) -> str:
-    return make_code(key_of(settings), "ĐT", letter)
+def code_of(settings: Settings, letter: int, reissued: int = 0) -> str:
+    return make_code(key_of(settings), "ĐT", letter, reissued)
 
 
-def letter_in(settings: Settings, digits: str) -> int:
+def current_code(connection: Connection, settings: Settings, letter: int) -> str:
+    return code_of(settings, letter, count_reissues(connection, f"letter:{letter}"))
+
+
+def letter_in(connection: Connection, settings: Settings, digits: str) -> int:
     """Return the letter that the digits of a code open; 0 if they open none."""
-    return id_in_code(key_of(settings), digits)
+    reissued = count_reissues(connection, f"letter:{claimed_id(digits)}")
+    return id_in_code(key_of(settings), digits, reissued)

@@ -6,13 +6,15 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text
+from office.kit.confirm import confirm_action
 from office.kit.download import download, make_file
 from office.kit.tables.cells import format_value
 from office.letters import store
-from office.letters.codes import code_of
+from office.letters.codes import current_code
 from office.letters.permissions import KEEP
 from office.official.document import Official, Paragraph, Style
 from office.official.files import official_pdf
+from office.privacy.reissues import IdentityCheck, record_reissue
 from office.registers.books import paper_mark
 
 if TYPE_CHECKING:
@@ -23,8 +25,10 @@ if TYPE_CHECKING:
 
 def code_lines(request: PageRequest, letter: int) -> tuple[Paragraph, ...]:
     t, settings = partial(text, request.user.language), request.site.auth.settings
+    with request.site.office.connect() as connection:
+        code = current_code(connection, settings, letter)
     return (
-        Paragraph(t("letters.slip_code", code=code_of(settings, letter)), Style.CENTRED),
+        Paragraph(t("letters.slip_code", code=code), Style.CENTRED),
         Paragraph(t("letters.slip_where", url=f"{settings.portal_url}/look-up")),
     )
 
@@ -44,3 +48,16 @@ def page(request: PageRequest) -> Response:
         numbered=False,
     )
     return download(request, make_file(official_pdf, paper), f"phieu-tra-cuu-{row['code']}.pdf")
+
+
+def reissue(request: PageRequest) -> Response:
+    with request.site.office.connect() as connection:
+        row = store.get_letter(connection, request, KEEP)
+    day = format_value(row["received"])
+    return confirm_action(
+        request,
+        "letters.reissue",
+        text(request.user.language, "letters.slip_title", code=row["code"], day=day),
+        lambda tx, _: record_reissue(tx, f"letter:{row['id']}", IdentityCheck.ID_CARD),
+        needs_reason=False,
+    )

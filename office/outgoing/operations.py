@@ -156,6 +156,10 @@ def give_back(tx: Change, paper: int, reason: str) -> None:
     _in_state(tx, paper, State.SIGNING, State.SIGNED, State.ENTERED)
     tx.update(outgoing, paper, state=State.RETURNED, reason=_needed(reason))
     _end_turn(tx, paper)
+    withdrawn = _in_state(tx, paper, State.RETURNED)
+    for entry in slices():
+        if entry.withdrawn:
+            call_in_workspace(workspace_of(withdrawn.series), entry.withdrawn, tx, withdrawn)
 
 
 def issue(tx: Change, paper: int, allotment: Allotment, sealed: str | None) -> None:

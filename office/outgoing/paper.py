@@ -175,7 +175,7 @@ def annul(request: PageRequest) -> Response:
         "outgoing.annul",
         about,
         lambda tx, reason: recall(tx, row, reason),
-        subjects=[row.subject],
+        subjects=[row.subject, f"paper:{row.id}"],
     )
 
 
@@ -186,6 +186,7 @@ def withdraw(request: PageRequest) -> Response:
         "outgoing.withdraw",
         about,
         lambda tx, reason: operations.give_back(tx, row.id, reason),
+        subjects=[f"paper:{row.id}"],
     )
 
 

@@ -109,5 +109,10 @@ def close(connection: Connection, submission: int, now: int) -> None:
     connection.execute(open_one.values(closed_at=now))
 
 
+def reopen(connection: Connection, submission: int) -> None:
+    intact = submissions.update().filter_by(id=submission, erased_at=None)
+    connection.execute(intact.values(closed_at=None))
+
+
 def _digest(key: str) -> str:
     return sha256(key.encode(errors="replace")).hexdigest()

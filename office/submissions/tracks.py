@@ -15,6 +15,14 @@ from office.kit.changes import Change
 from office.kit.registry import slices
 
 
+class AnswerFile(Struct, frozen=True):
+    """Evidence that came with an answer, which the code's holder may open."""
+
+    title: str
+    digest: str
+    is_photo: bool  # otherwise a PDF
+
+
 class Step(Struct, frozen=True):
     """One line of a submission's history, in the reader's language."""
 
@@ -24,6 +32,15 @@ class Step(Struct, frozen=True):
     path: str = ""  # a public page, whose link has `label`
     label: str = ""
     key: str = ""  # posted to `path`, which then opens for its owner
+    files: Sequence[AnswerFile] = ()
+
+
+class Disputable(Struct, frozen=True):
+    """An answered petition of which the code's holder may say that it is not done."""
+
+    petition: int
+    code: str
+    place: int  # the `id` of the sender's `Place`
 
 
 class Status(Struct, frozen=True):
@@ -32,6 +49,8 @@ class Status(Struct, frozen=True):
     headline: str
     steps: Sequence[Step] = ()
     note: str = ""  # what happens next, or what the citizen must still do
+    subject: str = ""  # a shared phone lists it, so never words that nobody has screened
+    disputable: Sequence[Disputable] = ()
 
 
 class Track(Struct, frozen=True, kw_only=True):

@@ -21,7 +21,7 @@ from office.news.public import articles
 from office.places.queries import gazetteer
 from office.publishing import updates
 from office.publishing.meetings.public import meetings
-from office.publishing.petitions.public import Course, petitions, statuses_by_key
+from office.publishing.petitions.public import Course, petitions, returned_answers, statuses_by_key
 from office.publishing.promises.public import promises
 from office.publishing.resolutions.public import resolutions
 from office.publishing.sessions.public import current_delegates, sessions
@@ -94,6 +94,7 @@ class PublicEvents:
     def _petitions(self) -> Iterator[Event]:
         public = petitions(self._connection, self._now)
         statuses = statuses_by_key(self._connection, public)
+        returned = returned_answers(self._connection)
         for petition in (entry for entry in public if entry.key in statuses):
             codes = {petition.key, *(origin.code for origin in petition.origins)}
             own = tuple(Subject(Kind.PETITION, code) for code in codes)
@@ -106,6 +107,19 @@ class PublicEvents:
             )
             for name, summary in self._steps(course):
                 yield Event(_key(petition.path, name), petition.path, petition.title, summary, own)
+            for index in (at for at, was in enumerate(returned.get(petition.key, ())) if was):
+                yield self._correction(course, index, subjects, own)
+
+    def _correction(
+        self, course: Course, index: int, subjects: tuple[Subject, ...], own: tuple[Subject, ...]
+    ) -> Event:
+        """Tell of a returned answer. If it was published, all who may have read it are told."""
+        petition, published = course.petition, course.petition.answers[index:]
+        body = published[0].body if published else course.body
+        key = _key(petition.path, "returned", index)
+        summary = self._t("lookup.answer_returned", body=body)
+        event = Event(key, petition.path, petition.title, summary, own)
+        return event._replace(subjects=subjects, words=petition.text) if published else event
 
     def _steps(self, course: Course) -> Iterator[tuple[str, str]]:
         """Yield what a petition's page shows without a new publication."""

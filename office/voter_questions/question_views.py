@@ -14,7 +14,7 @@ from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.members.rules import roster_of
 from office.session.access import get_session
-from office.submissions.codes import code_of
+from office.submissions.codes import current_code
 from office.submissions.store import unseal
 from office.voter_questions import operations, queries
 from office.voter_questions.forms import NEEDS, DecisionForm
@@ -104,6 +104,9 @@ def _show(
     form = sent or _offer_delegates(DecisionForm(request.user.language, None, stored), context)
     for state in (State.DELEGATE, State.WRITING, State.REJECTED):
         form.require_for(state)  # or their fields would be labelled as optional
+    settings = request.site.auth.settings
+    with request.site.office.connect() as connection:
+        codes = {row.id: current_code(connection, settings, row.id) for row in group.rows}
     return render(
         request,
         "voter_questions/question.html",
@@ -115,7 +118,7 @@ def _show(
         # A form that is only corrected must still notice a colleague's decision.
         seen=request.form.get("seen") if sent and not refusal else seen,
         sent=[(row, unseal(seal, row.content)) for row in group.rows],
-        code_of=lambda question: code_of(request.site.auth.settings, question),
+        code_of=codes.get,
         topics=topics_of(context.meeting),
         describe=describe,
     )

@@ -44,7 +44,9 @@ def status(
     note = "" if row.state in WITH_REPLY else t(f"voter_questions.note_{row.state}")
     if row.state in (State.CHAIR, State.DELEGATE) and session and session.stage is Stage.CLOSED:
         note = t("voter_questions.note_ended")
-    return Status(t(f"voter_questions.headline_{row.state}"), steps, note)
+    topics = [topic.title for topic in session.topics if topic.id == row.topic] if session else []
+    subject = " · ".join([*topics, session.name]) if session else ""
+    return Status(t(f"voter_questions.headline_{row.state}"), steps, note, subject)
 
 
 def describe(language: str, row: Row[Any]) -> str:

@@ -12,7 +12,7 @@ from office.kit.rendering import STATIC, static_url
 from office.kit.shortcuts import or_404, truthy_or_404
 from office.news import public
 from office.news.public import CATEGORIES, NEWS, PAGES, RECEPTION
-from office.publishing.meetings.public import upcoming_meetings
+from office.publishing.meetings.public import meetings_not_over
 from office.publishing.updates import News
 from portal.council.layout import render_page
 from portal.council.paging import Paged
@@ -56,7 +56,7 @@ def article(kind: str, request: PortalRequest) -> Response:
             return RedirectResponse(found.path, 302)
         latest = public.articles(connection, request.now, OTHER_NEWS + 1) if kind == NEWS else []
         has_days = (kind, found.key) == (PAGES, RECEPTION)
-        meetings = upcoming_meetings(connection, request.now) if has_days else []
+        meetings = meetings_not_over(connection, request.now) if has_days else []
     days = [day for day in meetings if day.kind == "reception" and not day.cancelled]
     return render_page(
         request,

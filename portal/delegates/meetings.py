@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from hub.clock import localtime
 from hub.web.download import file_response
 from office.kit.shortcuts import truthy_or_404
 from office.kit.tables.words import normalize_text
@@ -27,25 +25,10 @@ if TYPE_CHECKING:
     from office.publishing.sessions.public import Delegate
     from portal.kit.requests import PortalRequest
 
-HALF_A_WORKING_DAY = timedelta(hours=4)
-
 
 def upcoming_meetings(request: PortalRequest) -> list[Meeting]:
-    """A meeting without an end stays for half a working day; without an hour, all day."""
-    now = request.today, f"{localtime(request.now):%H:%M}"
-    earlier = localtime(request.now) - HALF_A_WORKING_DAY
-    begun = earlier.date(), f"{earlier:%H:%M}"
     with request.office.connect() as connection:
-        ahead = public.upcoming_meetings(connection, request.now)
-    return [
-        meeting
-        for meeting in ahead
-        if (
-            (meeting.day, meeting.ends) > now
-            if meeting.ends
-            else (meeting.day, meeting.starts or "24:00") > begun
-        )
-    ]
+        return public.meetings_not_over(connection, request.now)
 
 
 def attended_by(who: Delegate, meetings: Iterable[Meeting]) -> list[Meeting]:

@@ -36,6 +36,7 @@ class FieldError(UserError):
     def __init__(self, field: str, reason: str, /, **values: str | int) -> None:
         super().__init__(reason, **values)
         self.field = field
+        self.unfit_files: list[str] = []  # which the form must not ask for again
 
 
 def form_key(request: PortalRequest) -> str:
@@ -88,6 +89,7 @@ def read_files(request: PortalRequest) -> list[bytes]:
 
 def _read_file(request: PortalRequest, upload: Upload) -> bytes:
     refusal = FieldError("files", "kit.bad_file", name=safe_name(upload.name))
+    refusal.unfit_files.append(upload.name)
     file_type = detect_type(io.BytesIO(upload.content))
     if file_type == "pdf":
         return upload.content

@@ -37,5 +37,9 @@ def set_preferences(request: PortalRequest) -> Response:
     language = requested if requested in LANGUAGES else request.language
     large = request.query["large"] == "1" if "large" in request.query else request.large
     response = RedirectResponse(back if _LOCAL_URL.fullmatch(back) else "/", 303)
-    response.set_cookie(COOKIE, f"{language}{'-large' * large}", YEAR, httponly=True)
+    save_preferences(response, language, large=large)
     return response
+
+
+def save_preferences(response: Response, language: str, *, large: bool) -> None:
+    response.set_cookie(COOKIE, f"{language}{'-large' * large}", YEAR, httponly=True)

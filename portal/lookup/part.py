@@ -78,7 +78,9 @@ def _petitions(request: PortalRequest, raw_value: str, number: int) -> Response:
 def _letter_or_submission(request: PortalRequest, raw_value: str, digits: str) -> Response:
     """Each kind has a key of its own, so the digits decide, whatever prefix was typed."""
     request.limit("letter", LETTERS_AN_HOUR)
-    if submission := submission_in(request.settings, digits):
+    with request.office.connect() as connection:
+        submission = submission_in(connection, request.settings, digits)
+    if submission:
         # Many phones share an address, and only wrong codes need to be limited.
         request.portal.limits.give_back("letter", LETTERS_AN_HOUR, address_key(request.address))
         return status_page(request, submission)

@@ -9,7 +9,6 @@ import re
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.web.security import YEAR
-from office.submissions.codes import code_of
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -40,9 +39,9 @@ def remember_report(request: PortalRequest, response: Response, code: str, key: 
 
 
 def remember_submission(
-    request: PortalRequest, response: Response, submission: int, *, chosen: bool = False
+    request: PortalRequest, response: Response, submission: int, code: str, *, chosen: bool = False
 ) -> None:
-    digits = re.sub("[^0-9]", "", code_of(request.settings, submission))
+    digits = re.sub("[^0-9]", "", code)
     _set(request, response, name_of(SUBMISSION, submission), digits + _CHOSEN * chosen)
 
 

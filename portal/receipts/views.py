@@ -7,12 +7,15 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from hub.clock import localtime
+from hub.meeting.base import UserError
 from office.kit.shortcuts import or_404
 from office.kit.text import format_timestamp
+from office.privacy.reissues import reissue_times
 from office.submissions import erasure, store, subjects
-from office.submissions.codes import code_of
+from office.submissions.codes import current_code
 from office.submissions.tracks import tracks
 from portal.council.layout import render_page
+from portal.kit.preferences import save_preferences
 from portal.receipts import cookies
 
 if TYPE_CHECKING:
@@ -32,11 +35,18 @@ def status_page(request: PortalRequest, submission: int, *, just_sent: bool = Fa
         row = or_404(store.get(connection, submission))
         track = or_404(tracks().get(row.track))
         status = track.status(connection, request.settings, row, request.language, request.now)
-        asked = erasure.latest(connection, subjects.name_of(subjects.SUBMISSION, submission))
+        name = subjects.name_of(subjects.SUBMISSION, submission)
+        asked, reissued = erasure.latest(connection, name), reissue_times(connection, name)
+        code = current_code(connection, request.settings, submission)
+    if just_sent and reissued:  # a lost phone can send the same form again
+        raise UserError("receipts.code_replaced")
+    if size := request.form.get("large"):
+        request = replace(request, large=size == "1")
     response = render_page(
         request,
         "receipts/receipt.html",
-        code=code_of(request.settings, submission),
+        code=code,
+        reissued_on=localtime(reissued[-1]).date() if reissued else None,
         track=track,
         progress=status,
         sent_at=format_timestamp(row.at),
@@ -44,6 +54,8 @@ def status_page(request: PortalRequest, submission: int, *, just_sent: bool = Fa
         asked=asked,
         just_sent=just_sent,
     )
+    if size:
+        save_preferences(response, request.language, large=request.large)
     if just_sent and not track.confidential:
-        cookies.remember_submission(request, response, submission)
+        cookies.remember_submission(request, response, submission, code)
     return response

@@ -9,7 +9,8 @@ from msgspec import Struct
 from sqlalchemy import select
 
 from office.letters.codes import letter_in
-from office.letters.tables import letters, steps
+from office.letters.progress import progress_for_writer
+from office.letters.tables import letters
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
@@ -25,10 +26,9 @@ class Letter(Struct, frozen=True):
 
 
 def letter(connection: Connection, settings: Settings, digits: str) -> Letter | None:
-    id = letter_in(settings, digits)
+    id = letter_in(connection, settings, digits)
     query = select(*letters.c["received", "state", "due"]).filter_by(id=id)
     if not (row := connection.execute(query).first()):
         return None
-    taken = select(*steps.c["day", "act"]).filter_by(letter=id).order_by(steps.c.id)
-    course = tuple((entry.day, entry.act) for entry in connection.execute(taken))
-    return Letter(row.received, row.state, row.due, course)
+    state, steps = progress_for_writer(connection, id, row.state)
+    return Letter(row.received, state, row.due if state == row.state else None, steps)

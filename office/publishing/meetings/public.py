@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING, Literal
 
 from msgspec import Struct
@@ -15,6 +15,7 @@ from office.publishing import editions
 if TYPE_CHECKING:
     from sqlalchemy import Connection
 
+HALF_A_WORKING_DAY = timedelta(hours=4)
 MEETINGS = "meetings"
 
 
@@ -54,6 +55,17 @@ def upcoming_meetings(connection: Connection, now: int) -> list[Meeting]:
     """Return those of today and later."""
     today = localtime(now).date()
     return [entry for entry in meetings(connection, now) if entry.day >= today]
+
+
+def meetings_not_over(connection: Connection, now: int) -> list[Meeting]:
+    """A meeting without an end stays for half a working day; without an hour, all day."""
+
+    def is_ahead(meeting: Meeting) -> bool:
+        moment = localtime(now) if meeting.ends else localtime(now) - HALF_A_WORKING_DAY
+        hour = meeting.ends or meeting.starts or "24:00"
+        return (meeting.day, hour) > (moment.date(), f"{moment:%H:%M}")
+
+    return list(filter(is_ahead, upcoming_meetings(connection, now)))
 
 
 def meeting(connection: Connection, key: str, now: int, version: int = 0) -> Meeting | None:

@@ -31,6 +31,7 @@ __all__ = [
     "course",
     "find_by_keys",
     "petitions",
+    "returned_answers",
     "statuses_by_key",
     "under_number",
 ]
@@ -96,6 +97,15 @@ def statuses_by_key(
         connection.execute(select(tables.petitions).where(SENT)),
     )
     return {row["code"]: _status_fields(row) for row in rows.mappings() if row["code"] in keys}
+
+
+def returned_answers(connection: Connection) -> dict[str, list[bool]]:
+    """Return by key whether each of a petition's answers was returned, in their order."""
+    query = GIVEN.with_only_columns(_ROW.code, tables.answers.c.state)
+    result: dict[str, list[bool]] = {}
+    for code, state in connection.execute(query.where(tables.answers.c.petition == _ROW.id, SENT)):
+        result.setdefault(code, []).append(state == "returned")
+    return result
 
 
 def _status_fields(row: RowMapping) -> dict[str, Any]:

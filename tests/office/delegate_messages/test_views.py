@@ -76,7 +76,7 @@ def test_a_petition_enters_the_register_once_and_without_its_sender(council):
     [(text, place)] = rows(council, petitions.c.text, petitions.c.place)
     assert ("Cầu xóm Đông" in text, place) == (True, "Đông")
     assert not re.search("Hoa|0912", text)
-    assert "Kiến nghị KN-0001: Chờ phân loại" in council.status(code)
+    assert "Kiến nghị KN-0001 đang được phân loại" in council.status(code)
 
 
 @pytest.mark.slow

@@ -9,12 +9,17 @@ import pytest
 from openpyxl import load_workbook
 from sqlalchemy import select
 
+from db.engine import write
 from nghitruong.demo.office.letters import add_demo_letters
 from office.centre.figures import classes_of
 from office.centre.rules import Klass, Work
 from office.centre.work_kinds import shape_of
+from office.kit.jobs import Job
+from office.letters.annulment import RETURN_MISSED
+from office.letters.codes import code_of
 from office.letters.tables import letters, steps
 from office.outgoing.tables import outgoing
+from office.publishing.letters import public
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.letters.counter import PATH, did, do, receive
 from tests.office.registers import desk
@@ -167,3 +172,60 @@ def test_a_suspension_stops_the_bodys_clock(backoffice):
     assert in_centre() == (date(2027, 1, 11), False)
     clerk.fill_in(f"{PATH}/1/undo?undo")
     assert backoffice.rows(letters, "due") == [(None,)]
+
+
+def seen_by_writer(backoffice, reissued=0):
+    settings = backoffice.doors.settings
+    digits = re.sub(r"\D", "", code_of(settings, 1, reissued))
+    with backoffice.office.connect() as connection:
+        found = public.letter(connection, settings, digits)
+    return found and (found.state, [act for _, act in found.steps])
+
+
+@pytest.mark.both_databases
+def test_a_letter_and_its_code_follow_the_paper_of_its_transfer(backoffice):
+    clerk, warning = backoffice.clerk, "Đơn sẽ trở về Văn phòng"
+    with_clerk = [("received", "", date(2026, 12, 9))]
+    receive(clerk)
+    did(clerk, 1, "transfer", body="Sở Y tế", **SIGNED)
+    assert seen_by_writer(backoffice) == ("received", [])
+    desk.do(clerk, 1, "number")
+    did(clerk, 1, "urge")
+    assert seen_by_writer(backoffice) == ("monitoring", ["transfer"])
+    assert warning not in read(clerk, "/office/outgoing/2/withdraw")
+    clerk.follow(fill(clerk, "/office/outgoing/2/withdraw", reason="Chưa cần"))
+    assert backoffice.rows(letters, "state") == [("monitoring",)]
+
+    assert warning in read(clerk, "/office/outgoing/1/annul")
+    clerk.follow(fill(clerk, "/office/outgoing/1/annul", reason="Nhầm cơ quan"))
+    assert backoffice.rows(letters, "state", "body", "due") == with_clerk
+    assert seen_by_writer(backoffice) == ("received", ["annulled"])
+    with backoffice.office.connect() as connection:
+        shape = shape_of(Work.LETTERS, date(2026, 11, 30))
+        assert connection.scalar(select(shape.due).select_from(shape.source)) == date(2026, 12, 9)
+
+    did(clerk, 1, "transfer", body="Sở Nội vụ")
+    clerk.follow(fill(clerk, "/office/outgoing/3/withdraw", reason="Nhầm cơ quan"))
+    assert backoffice.rows(letters, "state", "body", "due") == with_clerk
+
+    did(clerk, 1, "transfer", body="Sở Nội vụ")
+    with write(backoffice.office) as connection:  # as an earlier release left it
+        connection.execute(outgoing.update().filter_by(id=4).values(state="annulled"))
+    job = {"office": backoffice.office, "settings": backoffice.doors.settings, "progress": print}
+    RETURN_MISSED.run(Job(id=0, args={}, owner=None, done=0, now=backoffice.now, **job))
+    assert backoffice.rows(letters, "state", "body", "due") == with_clerk
+
+    did(clerk, 1, "transfer", body="Sở Nội vụ")
+    desk.do(clerk, 5, "number")
+    did(clerk, 1, "answer", text="Đã cấp.")
+    clerk.follow(fill(clerk, "/office/outgoing/5/annul", reason="Trùng số"))
+    assert backoffice.rows(letters, "state") == [("answered",)]
+
+
+def test_a_reissued_slip_ends_the_lost_one(backoffice):
+    clerk = backoffice.clerk
+    receive(clerk)
+    clerk.follow(fill(clerk, f"{PATH}/1/reissue"))
+    assert (seen_by_writer(backoffice), seen_by_writer(backoffice, 1)) == (None, ("received", []))
+    slip = read_pdf(clerk.browser.get(f"{PATH}/1/slip").content)
+    assert code_of(backoffice.doors.settings, 1, 1) in slip

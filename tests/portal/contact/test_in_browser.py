@@ -107,7 +107,13 @@ def test_a_petition(page, public, street, house):
         judge(tx, 1, street.today, result="resolved", result_due=None, remark="")
     look_up(page, public.origin, code)
     sees(page, "Đã bố trí hai bác sĩ.")
+    press(page, "Chữ to")
+    expect(page.locator("html")).to_have_class("lg")
+    page.get_by_text("Chưa xong?").click()
     pictured_now(page, ARTEFACTS / "contact-answer.png", full_page=True)
+    press(page, "Báo là chưa xong")
+    sees(page, "KN-0001 chưa xong")
+    expect(page.locator("html")).to_have_class("lg")
 
 
 def test_a_complaint(page, public, street, house):
@@ -144,6 +150,7 @@ def test_every_page_is_accessible_and_fits_a_phone(chromium, public, citizen, ho
     took(house.clerk, letter, "letter")
     urls = [f"{public.origin}/contact{path}" for path in ("", "/petition", "/complaint", "/other")]
     urls += [house.origin + path for path in (INBOX, petition, secret, letter, "/office/letters/1")]
+    urls.append(f"{house.origin}/office/lost-codes")
     with chromium.new_context(viewport=PHONE) as phone:
         cookies = house.clerk.browser.cookies.items()
         phone.add_cookies([{"name": k, "value": v, "url": house.origin} for k, v in cookies])

@@ -55,6 +55,7 @@ def show(request, error=None):
             visit=request,
             t=request.t,
             file=static_url,
+            figure=str,
             reason=partial(error_message, request.language),
             refusal=error,
             key=forms.form_key(request),

@@ -59,6 +59,8 @@ def test_a_refused_form_keeps_its_words_and_costs_nothing(notes):
     assert "Đường hỏng" in guest.text()
     assert "Xin chọn lại: đơn.pdf" in guest.text()
     assert guest.page.count('aria-invalid="true"') == 1
+    send_note(guest, {"a.docx": b"words", "đơn.pdf": PDF})
+    assert "Xin chọn lại: đơn.pdf." in guest.text()
     for name, content in {"a.docx": b"words", "b.jpg": b"\xff\xd8\xffcut", "c.pdf": b""}.items():
         send_note(guest, {name: content})
         assert f"“{name}”" in guest.refusal()

@@ -7,7 +7,8 @@ from msgspec.structs import replace
 
 from office.feedback import store
 from office.kit.council.profile import Profile, call_with_profile
-from office.petitions.tables import petitions
+from office.petitions.evaluation.operations import give_back
+from office.petitions.tables import answers, petitions
 from office.places.tables import communes
 from office.publishing import editions
 from office.publishing.sessions.public import delegate_key
@@ -117,3 +118,23 @@ def test_a_delegate_is_followed_through_a_published_session(readers):
 def as_session(session, id):
     questions = tuple(replace(question, session=id) for question in session.questions)
     return replace(session, id=id, questions=questions)
+
+
+@pytest.mark.slow
+def test_whoever_got_an_answer_hears_once_that_it_was_returned(readers):
+    street = readers.street
+    settled(street)
+    petition = raised(readers.house.office, "Trạm thiếu thuốc.", state="answered", body="Sở Y tế")
+    blank = dict.fromkeys(("owner", "notation", "claim", "claim_reason", "verdict"), "")
+    said = {"body": "Sở Y tế", "text": "Đã cấp đủ.", "day": street.today, "state": "sent"}
+    with street.change() as tx:
+        tx.insert(answers, petition=petition, **said, **blank)
+    readers.follow("/subscribe?kind=commune&key=2")
+    publish(readers.public, "petitions", "KN-0001")
+    [answered] = readers.work(days=1)
+    assert ("Đã cấp đủ." in answered, "bị trả lại" in answered) == (True, False)
+    with street.change() as tx:
+        give_back(tx, petition, "Sai sự thật", street.today)
+    [corrected] = readers.work(days=1)
+    assert "Sở Y tế trả lời, bị trả lại" in corrected
+    assert readers.work(days=1) == []

@@ -12,7 +12,7 @@ MARKED = {
     # Source and eligibility say whether it is filed. Only the data API may name the body.
     "letter": "workspace state source eligibility body",
 }
-NOT_CRAWLED = {}
+NOT_CRAWLED = {"/sent/answer": "for a code's holder: tests/portal/contact/test_answers.py"}
 SENT_AT = 1_700_000_000_000_000  # November 2023
 COMPETENT_BODY = "Thanh tra Ba Sao"
 

@@ -29,5 +29,6 @@ def plant(council):
         operations.answer(tx, settings, rows[0], "Cầu đã sửa.")
         operations.take_up_as_petition(tx, settings, rows[1], "Sửa cầu zzkiennghimoi", "Xóm zznoi")
         operations.plan_question(tx, settings, rows[2], "Cầu zzvande", "Vì sao zzduthaohoi?")
-    receipts = [f"/look-up?code={code_of(settings, row.id)}" for row in rows]
+    # The petition's text is for its sender alone: see tests/portal/contact/test_answers.py.
+    receipts = [f"/look-up?code={code_of(settings, row.id)}" for row in (rows[0], rows[2])]
     return [f"/contact/delegate?to={key}", "/contact/delegate?place=van+a5", *receipts]

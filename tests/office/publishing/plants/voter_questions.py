@@ -7,7 +7,7 @@ from office.submissions.codes import code_of
 from office.voter_questions import operations, queries
 from office.voter_questions.rules import TRACK, Decision, Reason, State
 
-MARKED = {"voter_question": "state recipient reason"}
+MARKED = {"voter_question": "topic state recipient reason"}
 NOT_CRAWLED = {}
 SENT = store.Content(text="Vì sao zzcauhoi?", name="Lê zznguoihoi")
 # A reply reaches the voter only with a final decision.

@@ -1,0 +1,80 @@
+"""Returns a letter to the clerk when the paper that moved it on is annulled or withdrawn."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import TYPE_CHECKING, Any
+
+from msgspec import structs
+from sqlalchemy import select
+
+from hub.auth.audit import ActingUser
+from hub.catalogue import LANGUAGES, text
+from hub.clock import localtime
+from hub.meeting.base import HUB_ACTOR
+from office.kit.changes import change
+from office.kit.hooks import Dependent
+from office.kit.jobs import Job, JobKind
+from office.letters import store
+from office.letters.operations import Step
+from office.letters.progress import STATE_WITHOUT, VOID, deciding_step, steps_of
+from office.letters.rules import Act, State
+from office.letters.tables import letters, steps
+from office.outgoing.tables import outgoing
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator
+
+    from sqlalchemy import Row
+
+    from hub.web.requests import PageRequest
+    from office.kit.changes import Change
+
+
+def paper_voided(tx: Change, paper: Row[Any]) -> None:
+    if letter := tx.connection.scalar(select(steps.c.letter).filter_by(paper=paper.id)):
+        _return_to_clerk(tx, letter)
+
+
+def dependents(request: PageRequest, subjects: Collection[str]) -> Iterator[Dependent]:
+    language = request.user.language
+    for paper in (int(name.partition(":")[2]) for name in subjects if name.startswith("paper:")):
+        with request.site.office.connect() as connection:
+            query = select(letters).join(steps).where(steps.c.paper == paper)
+            letter = connection.execute(query).first()
+            last = deciding_step(steps_of(connection, letter.id)) if letter else None
+        if letter and last and last.paper == paper:
+            title = text(language, "letters.annul_title", code=letter.code)
+            detail = text(language, "letters.annul_detail")
+            yield Dependent(title, f"{store.PATH}/{letter.id}", detail)
+
+
+def _return_to_clerk(tx: Change, letter: int) -> None:
+    """An answer that has come since stays. The Office's own limit does not start anew."""
+    taken = steps_of(tx.connection, letter)
+    last = deciding_step(taken)
+    if last is None or last.paper_state not in VOID:
+        return
+    row, state = store.read(tx.connection, letter), STATE_WITHOUT[last.act]
+    start = max([row["received"], *(step.day for step in taken if step.act == Act.ANSWER)])
+    values = store.limit(tx.connection, row["kind"], state, start)
+    if state == State.RECEIVED:
+        values |= {"outcome": "", "body": ""}
+    store.amend(tx, letter, state=state, **values)
+    why = text(LANGUAGES[0], f"letters.void_{last.paper_state}")
+    step = structs.asdict(Step(act=Act.REOPEN, day=localtime(tx.now).date(), text=why))
+    tx.insert(steps, **step, letter=letter, owner=tx.by.actor, due=values["due"])
+
+
+def _return_missed(job: Job) -> None:
+    """Catch papers that were annulled by an earlier release, or while this module was off."""
+    query = select(steps.c.letter).join(outgoing).join(letters, letters.c.id == steps.c.letter)
+    query = query.where(letters.c.state == State.MONITORING, outgoing.c.state.in_(VOID))
+    with job.office.connect() as connection:
+        ids = connection.scalars(query.distinct()).all()
+    for letter in ids:
+        with change(job.office, ActingUser(HUB_ACTOR, ""), job.now) as tx:
+            _return_to_clerk(tx, letter)
+
+
+RETURN_MISSED = JobKind("letters.returning", _return_missed, every=timedelta(days=1))

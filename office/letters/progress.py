@@ -1,0 +1,71 @@
+"""How far a letter has really come, given what has become of the papers of its steps."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from sqlalchemy import select
+
+from office.letters.rules import TO_BODY, Act, State
+from office.letters.tables import steps
+from office.outgoing.operations import State as PaperState
+from office.outgoing.tables import outgoing
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+    from datetime import date
+
+    from sqlalchemy import Connection, Row
+
+VOID = (PaperState.ANNULLED, PaperState.RETURNED)
+# Where a letter stands without the paper of such a step.
+STATE_WITHOUT = {
+    Act.TRANSFER: State.RECEIVED,
+    Act.URGE: State.RECEIVED,
+    Act.GUIDE: State.RECEIVED,
+    Act.RETURN: State.RECEIVED,
+    Act.OBJECT: State.ANSWERED,
+    Act.TELL: State.EVALUATED,
+}
+_FOLLOW_UPS = (Act.SUSPEND, Act.RESUME, Act.HAND_BACK, Act.CLOSE)
+
+
+class Progress(NamedTuple):
+    state: str
+    steps: tuple[tuple[date, str], ...]  # each with an `Act`, or "annulled"
+
+
+def steps_of(connection: Connection, letter: int) -> Sequence[Row[Any]]:
+    query = select(*steps.c["day", "act", "paper"], outgoing.c.state.label("paper_state"))
+    query = query.outerjoin_from(steps, outgoing).where(steps.c.letter == letter)
+    return connection.execute(query.order_by(steps.c.id)).all()
+
+
+def deciding_step(taken: Sequence[Row[Any]]) -> Row[Any] | None:
+    """Return the step on whose paper the letter's present state rests, if it rests on one."""
+    last = None
+    for step in taken:
+        is_reminder = step.act == Act.URGE and last is not None and last.act in TO_BODY
+        if not is_reminder and step.act not in _FOLLOW_UPS:
+            last = step
+    return last if last and last.act in STATE_WITHOUT else None
+
+
+def progress_for_writer(connection: Connection, letter: int, state: str) -> Progress:
+    """Nothing has gone to a body before its paper has a number."""
+    taken, shown = steps_of(connection, letter), []
+    for index, step in enumerate(taken):
+        undone = deciding_step(taken[:index]) if step.act == Act.REOPEN else None
+        if undone and undone.paper_state == PaperState.ANNULLED:
+            shown.append((step.day, "annulled"))
+        elif _took_effect(step):
+            shown.append((step.day, step.act))
+    if (last := deciding_step(taken)) and last.act in TO_BODY and not _took_effect(last):
+        state = STATE_WITHOUT[last.act]
+    return Progress(state, tuple(shown))
+
+
+def _took_effect(step: Row[Any]) -> bool:
+    if step.paper_state in VOID:
+        return step.act not in STATE_WITHOUT
+    return not (step.act in TO_BODY and step.paper_state == PaperState.ENTERED)

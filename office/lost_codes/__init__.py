@@ -1,0 +1,1 @@
+"""Finds what a citizen has sent, and replaces a code that they have lost."""

@@ -1,0 +1,75 @@
+"""Logs a search by sender, and replaces a code or a report's link."""
+
+from __future__ import annotations
+
+import secrets
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from hub.catalogue import LANGUAGES, text
+from hub.meeting.base import UserError
+from office.citizen_inbox import operations as inbox
+from office.citizen_inbox import queries
+from office.feedback import identity
+from office.feedback import store as cases
+from office.feedback.links import link_url
+from office.feedback.tables import reporters
+from office.letters.identity import Identities
+from office.privacy.reissues import IdentityCheck, record_reissue
+from office.submissions import store, subjects
+from office.submissions.codes import current_code
+from office.submissions.mail import tell_sender
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
+    from hub.settings import Settings
+    from office.kit.changes import Change
+    from office.lost_codes.search import Match
+    from office.submissions.subjects import Subject
+
+PROVES = {
+    IdentityCheck.ID_CARD: "name",
+    IdentityCheck.CALL_BACK: "phone",
+    IdentityCheck.MAIL: "email",
+}
+
+
+def log_look(tx: Change, settings: Settings, match: Match) -> None:
+    """A match tells the clerk who sent a denunciation or a report."""
+    reason = text(LANGUAGES[0], "lost_codes.look_reason")
+    if match.protected_writer:
+        Identities(tx.connection, settings).open(tx, match.protected_writer, "submission", reason)
+    elif match.case:
+        identity.look(tx, identity.key_of(settings), match.case, reason)
+
+
+def reissue(tx: Change, settings: Settings, match: Match, check: IdentityCheck) -> None:
+    if PROVES[check] not in match.fields:
+        raise UserError("lost_codes.not_proven")
+    subject = match.subject
+    record_reissue(tx, subject.name, check)
+    if subject.kind == subjects.REPORTER:
+        _replace_key(tx, id=subject.id)
+        return
+    item = queries.find(tx.connection, subject.id)
+    if item and item.reporter_key:  # the old receipt also opened the report
+        key = _replace_key(tx, feedback=item.feedback, decides=True)
+        inbox.update(tx, item, reporter_key=store.key_of(settings).seal(key.encode()))
+    tell_sender(tx.connection, settings, subject.id, tx.now)
+
+
+def code_or_link(connection: Connection, settings: Settings, subject: Subject) -> str:
+    if subject.kind == subjects.SUBMISSION:
+        return current_code(connection, settings, subject.id)
+    reporter = connection.execute(select(reporters).filter_by(id=subject.id)).mappings().one()
+    return link_url(settings, cases.read(connection, reporter["feedback"])["code"], reporter)
+
+
+def _replace_key(tx: Change, **reporter: object) -> str:
+    """The phone's key, the link and a counter's slip all depend on it."""
+    key = secrets.token_hex(16)
+    update = reporters.update().filter_by(**reporter)
+    tx.connection.execute(update.values(key=identity.digest_of(key)))
+    return key

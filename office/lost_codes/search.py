@@ -1,0 +1,98 @@
+"""Finds submissions and reports by their sender. There is no index of senders to leak."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+
+from sqlalchemy import select
+
+from office.citizen_inbox import queries
+from office.citizen_inbox.tables import items
+from office.citizen_inbox.trail import follow_case
+from office.feedback import identity
+from office.feedback.identity import Contact
+from office.feedback.screening.tables import moved
+from office.feedback.tables import reporters
+from office.kit.forms.fields import normalize_phone
+from office.kit.tables.words import normalize_text
+from office.letters.identity import Identities, Writer
+from office.submissions import store, subjects
+from office.submissions.tables import submissions
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from sqlalchemy import Connection
+
+    from hub.settings import Settings
+    from office.submissions.subjects import Subject
+
+
+class Match(NamedTuple):
+    subject: Subject
+    at: int
+    fields: list[str]  # those that agree
+    protected_writer: int | None
+    case: int | None = None
+
+
+def by_sender(connection: Connection, settings: Settings, wanted: Contact) -> list[Match]:
+    """Return protected matches too, the latest first. The caller must guard those."""
+    found = [*_submissions(connection, settings, wanted), *_reports(connection, settings, wanted)]
+    return sorted(found, key=lambda match: match.at, reverse=True)
+
+
+def _submissions(connection: Connection, settings: Settings, wanted: Contact) -> Iterator[Match]:
+    seal = store.key_of(settings)
+    intact = select(submissions).where(submissions.c.content.is_not(None))
+    for row in connection.execute(intact).all():
+        sent = store.unseal(seal, row.content if seal.can_unseal(row.content) else None)
+        fields = _agreeing(wanted, Contact(name=sent.name, phone=sent.phone, email=sent.email))
+        name = subjects.name_of(subjects.SUBMISSION, row.id)
+        if not (fields and (subject := subjects.load(connection, name))):
+            continue
+        item = queries.find(connection, row.id)
+        writer = queries.protected_writer(connection, item) if item else None
+        # A message that is only set aside has no writer yet for whom to log a look.
+        if writer or not queries.is_protected(connection, row.id):
+            yield Match(subject, row.at, fields, writer)
+
+
+def _reports(connection: Connection, settings: Settings, wanted: Contact) -> Iterator[Match]:
+    """A report that was made from a submission is found as that."""
+    seal, identities = identity.key_of(settings), Identities(connection, settings)
+    submitted = select(items.c.id).where(items.c.feedback == reporters.c.feedback).exists()
+    query = select(reporters).where(~(submitted & reporters.c.decides))
+    in_letter = reporters.c.decides & reporters.c.feedback.in_(select(moved.c.feedback))
+
+    def as_writer(writer: Writer) -> list[str]:
+        email = writer.address if "@" in writer.address else ""
+        return _agreeing(wanted, Contact(name=writer.name, phone=writer.phone, email=email))
+
+    for row in connection.execute(query.where(reporters.c.contact.is_not(None) | in_letter)).all():
+        readable = row.contact and seal.can_unseal(row.contact)
+        contact = identity.unsealed(seal, row.contact if readable else None)
+        fields, name = _agreeing(wanted, contact), subjects.name_of(subjects.REPORTER, row.id)
+        if row.contact is None:  # it has moved to the letter
+            for letter in follow_case(connection, row.feedback).own_letters:
+                fields = fields or identities.compare(letter["writer"], as_writer)
+        if fields and (subject := subjects.load(connection, name)):
+            letters = follow_case(connection, row.feedback).letters
+            writers = identities.shown(letter["writer"] for letter in letters).values()
+            protected = next((writer.id for writer in writers if writer.protected), None)
+            yield Match(subject, row.at, fields, protected, row.feedback)
+
+
+def _agreeing(wanted: Contact, given: Contact) -> list[str]:
+    """Return the fields that both have, or none if one of them differs, as for a namesake."""
+    ours, theirs = _comparable(wanted), _comparable(given)
+    shared = [name for name in ours if ours[name] and theirs[name]]
+    return shared if all(ours[name] == theirs[name] for name in shared) else []
+
+
+def _comparable(contact: Contact) -> dict[str, str]:
+    return {
+        "name": normalize_text(contact.name),
+        "phone": normalize_phone(contact.phone) or contact.phone,
+        "email": contact.email.casefold(),
+    }

@@ -1,0 +1,94 @@
+"""One page to find a sender, reissue a code and read the log. Names are only ever posted."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from hub.auth import accounts
+from hub.meeting.base import UserError
+from hub.web.links import qr_data_uri
+from office.feedback.identity import Contact
+from office.kit.acts import run_idempotent
+from office.kit.changes import change
+from office.kit.rendering import render
+from office.letters.permissions import has_permit
+from office.lost_codes import operations, search
+from office.privacy.reissues import IdentityCheck, count_reissues
+from office.privacy.tables import reissues
+from office.submissions.subjects import REPORTER
+
+if TYPE_CHECKING:
+    from starlette.responses import Response
+
+    from hub.web.requests import PageRequest
+    from office.kit.changes import Change
+    from office.lost_codes.search import Match
+
+FIELDS = ("name", "phone", "email")
+LOG_ROWS = 50
+
+
+def page(request: PageRequest) -> Response:
+    matches, issued, error = None, None, None
+    try:
+        if request.form:
+            matches = _search(request)
+            issued = _reissue(request, matches) if "subject" in request.form else None
+    except UserError as refusal:
+        error = refusal
+    with request.site.office.connect() as connection:
+        permitted = has_permit(connection, request.session.person)
+        latest = select(reissues).order_by(reissues.c.id.desc()).limit(LOG_ROWS)
+        log = connection.execute(latest).all()
+    return render(
+        request,
+        "lost_codes/page.html",
+        400 if error else 200,
+        refusal=error,
+        typed=request.form,
+        fields=FIELDS,
+        proves=operations.PROVES,
+        matches=matches,
+        issued=issued,
+        permitted=permitted,
+        log=log,
+        names=accounts.names(request.site.auth),
+        look_up_url=f"{request.site.auth.settings.portal_url}/look-up",
+    )
+
+
+def _search(request: PageRequest) -> list[Match]:
+    """Without a permit, a denouncer looks like somebody who has sent nothing."""
+    settings = request.site.auth.settings
+    wanted = Contact(**{name: request.form.get(name, "").strip() for name in FIELDS})
+    if wanted == Contact():
+        raise UserError("lost_codes.type_something")
+    with request.site.office.connect() as connection:
+        matches = search.by_sender(connection, settings, wanted)
+        if not (request.form.get("protected") and has_permit(connection, request.session.person)):
+            matches = [match for match in matches if not match.protected_writer]
+    with change(request.site.office, request.acting_user, request.now) as tx:
+        for match in matches:
+            operations.log_look(tx, settings, match)
+    return matches
+
+
+def _reissue(request: PageRequest, matches: list[Match]) -> dict[str, str]:
+    settings, check = request.site.auth.settings, request.form.get("identity_check", "")
+    match = next((it for it in matches if it.subject.name == request.form["subject"]), None)
+    if match is None or check not in operations.PROVES:
+        raise UserError("lost_codes.not_proven")
+    subject = match.subject
+
+    def work(tx: Change) -> int:
+        operations.reissue(tx, settings, match, IdentityCheck(check))
+        return count_reissues(tx.connection, subject.name)
+
+    count = run_idempotent(request, work)
+    with request.site.office.connect() as connection:
+        if count != count_reissues(connection, subject.name):
+            raise UserError("lost_codes.replaced_again")
+        code = operations.code_or_link(connection, settings, subject)
+    return {"code": code, "qr": qr_data_uri(code) if subject.kind == REPORTER else ""}

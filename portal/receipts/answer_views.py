@@ -1,0 +1,92 @@
+"""Lets a code's holder open an answer's evidence, or say that the work is not done."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+from sqlalchemy import select
+
+from hub.meeting.base import UserError
+from hub.web.download import file_response
+from office.citizen_inbox.status import status_of_moved_case
+from office.feedback.intake import CITIZEN
+from office.feedback.links import key_in
+from office.feedback.photos.metadata import clean_photo
+from office.feedback.tables import reporters
+from office.kit.changes import change
+from office.kit.files.content import read_stored_file
+from office.kit.formats import parse_id
+from office.kit.shortcuts import or_404
+from office.petitions import store as petitions
+from office.petitions.evaluation import voters
+from office.petitions.evaluation.places import places_of
+from office.petitions.rules import Confirmation
+from office.submissions import store, subjects
+from office.submissions.tracks import tracks
+from portal.following.case_views import reporter_page
+from portal.receipts.views import status_page
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection, RowMapping
+    from starlette.responses import Response
+
+    from office.submissions.subjects import Subject
+    from office.submissions.tracks import Status
+    from portal.kit.requests import PortalRequest
+
+REQUESTS_AN_HOUR = 120  # from one address
+
+
+def act(request: PortalRequest) -> Response:
+    """`code` is a receipt's code or a report's link. It allows only what its own page offers."""
+    request.limit("answer", REQUESTS_AN_HOUR)
+    typed = request.form.get("code", "")[:500]
+    with request.office.connect() as connection:
+        subject = subjects.find(connection, request.settings, typed, in_person=False)
+    if "file" in request.form:
+        return _send_file(request, subject)
+    _say_not_done(request, subject)
+    if subject.kind == subjects.SUBMISSION:
+        return status_page(replace(request, url="/look-up"), subject.id)
+    with request.office.connect() as connection:
+        reporter = _reporter(connection, subject)
+    return reporter_page(replace(request, url="/look-up"), reporter, key_in(typed))
+
+
+def _send_file(request: PortalRequest, subject: Subject) -> Response:
+    with request.office.connect() as connection:
+        steps = _status(connection, request, subject).steps
+    offered = {file.digest: file for step in steps for file in step.files}
+    file = or_404(offered.get(request.form["file"]))
+    content = read_stored_file(request.settings, file.digest)
+    if file.is_photo:
+        return file_response(clean_photo(content), f"{file.title}.jpg", inline=True)
+    return file_response(content, f"{file.title}.pdf", inline=True)
+
+
+def _say_not_done(request: PortalRequest, subject: Subject) -> None:
+    """It takes no words: the voters' remarks are logged for good, and read by the commune."""
+    with change(request.office, CITIZEN, request.now) as tx:
+        offered = {it.petition: it for it in _status(tx.connection, request, subject).disputable}
+        if chosen := offered.get(parse_id(request.form.get("not_done", ""))):
+            row = petitions.read(tx.connection, chosen.petition)
+            places = {place.id: place for place in places_of(tx.connection, row, request.today)}
+            said = {"word": Confirmation.NOT_DONE, "way": "receipt", "remark": ""}
+            voters.record(tx, row, places[chosen.place], request.today, **said)
+
+
+def _status(connection: Connection, request: PortalRequest, subject: Subject) -> Status:
+    language, now = request.language, request.now
+    if subject.kind == subjects.SUBMISSION:
+        row = or_404(store.get(connection, subject.id))
+        return tracks()[row.track].status(connection, request.settings, row, language, now)
+    reporter = _reporter(connection, subject)
+    if not reporter["decides"]:
+        raise UserError("following.only_first")
+    case = reporter["feedback"]
+    return or_404(status_of_moved_case(connection, case, language, now, for_reporter=True))
+
+
+def _reporter(connection: Connection, subject: Subject) -> RowMapping:
+    return connection.execute(select(reporters).filter_by(id=subject.id)).mappings().one()

@@ -1,0 +1,72 @@
+"""A clerk finds a sender and replaces a code, without learning who has denounced."""
+
+import pytest
+
+from office.feedback.identity import Contact
+from office.feedback.tables import looks as report_looks
+from office.letters.tables import looks
+from office.privacy.tables import reissues
+from tests.hub.auth.hall import CLERK
+from tests.office.letters.counter import permit
+from tests.office.registers.desk import fill
+from tests.portal.contact.citizen import SENDER, WRITER, took
+from tests.portal.sending import look_up, receipt_code
+
+PATH, KEY, NOTHING = "/office/lost-codes", "k" * 32, "Không tìm thấy"
+
+
+def reissue(clerk, subject, check="call_back", **typed):
+    return fill(clerk, PATH, subject=subject, identity_check=check, **SENDER | typed)
+
+
+def test_a_reissued_code_is_logged_and_ends_the_old_one(citizen, house):
+    clerk, guest, sent = house.clerk, citizen.guest, {"text": "Sửa cầu.", "key": KEY} | SENDER
+    citizen.send("petition", **sent)
+    assert "submission:1" in fill(clerk, PATH, name="kieu thi xuyen").text
+    assert "submission:1" in fill(clerk, PATH, phone="0987 650 321").text
+    assert NOTHING in fill(clerk, PATH, name=SENDER["name"], phone="0911111111").text
+    assert reissue(clerk, "submission:1", "mail").status_code == 400  # she gave no address
+
+    clerk.open(PATH)
+    form = clerk.page
+    for _ in range(2):  # a double click
+        clerk.page = form
+        clerk.fill_in(PATH, subject="submission:1", identity_check="id_card", **SENDER)
+    assert house.rows(reissues, "subject", "person") == [("submission:1", CLERK)]
+    new = receipt_code(clerk)
+    assert "Mã được cấp lại ngày 30/11/2026" in look_up(guest, new)
+    assert "Không có đơn nào" in look_up(guest, citizen.code)
+    assert "chưa lưu nội dung nào" in guest.open("/sent").text
+    again = citizen.post("petition", **sent).text
+    assert (new in again, "đã được cấp mã mới" in again) == (False, True)
+    assert "Đã xem thẻ căn cước" in clerk.open(PATH).text
+
+
+@pytest.mark.slow
+@pytest.mark.both_databases
+def test_a_report_gets_a_new_link(citizen, house, street):
+    case = street.reported(key=KEY, contact=Contact(phone=SENDER["phone"]))
+    reissue(house.clerk, "reporter:1")
+    path, link = f"/feedback/{street.case(case)['code']}", receipt_code(house.clerk)
+    pages = [citizen.guest.browser.post(path, data={"key": key}) for key in (KEY, link)]
+    assert ['action="/privacy"' in page.text for page in pages] == [False, True]
+    assert house.rows(report_looks, "person") == [(CLERK,)]
+
+
+@pytest.mark.slow
+def test_a_denouncer_is_found_only_with_a_permit_and_a_logged_look(citizen, house, street):
+    clerk, moving = house.clerk, {"kind": "denunciation", "neutral": "Về quản lý thuốc."}
+    citizen.send("complaint", kind="denunciation", text="Trạm bán thuốc.", **WRITER)
+    took(clerk, citizen.send("petition", text="Trạm bán thuốc.", **SENDER), "petition")
+    clerk.follow(fill(clerk, "/office/petitions/1/letter", **moving))
+    case = street.reported(key=KEY, contact=Contact(**SENDER))
+    clerk.follow(fill(clerk, f"/office/feedback/{case}/letter?skip=", **moving))
+    assert NOTHING in fill(clerk, PATH, protected="yes", **SENDER).text
+    assert reissue(clerk, "submission:1", protected="yes").status_code == 400
+
+    permit(house)
+    assert NOTHING in fill(clerk, PATH, **SENDER).text
+    assert house.rows(looks, "field") == []
+    assert fill(clerk, PATH, protected="yes", **SENDER).text.count('name="subject"') == 3
+    assert house.rows(looks, "field") == [("submission",)] * 3
+    assert reissue(clerk, "submission:1", protected="yes").status_code == 200
