@@ -2,8 +2,8 @@
 
 import type { JSX, Ref } from "preact";
 import { useState } from "preact/hooks";
-import { say } from "../../../../hub/client/documents/words.ts";
 import { lengthOf } from "../../../../hub/client/forms/limits.ts";
+import { say } from "./words.ts";
 
 interface Props {
   id: string;

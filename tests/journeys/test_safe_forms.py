@@ -1,0 +1,146 @@
+"""What the kits do for a form whose own page and handler take no care."""
+
+import json
+import unicodedata
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import pytest
+
+from hub.auth.audit import ActingUser
+from hub.web.access import ANYBODY
+from hub.web.typed_text import within
+from office.kit.changes import change
+from office.kit.rendering import render, templates
+from office.kit.rights.tables import unit
+from office.kit.slice import Page
+from office.routes import build_routes
+from tests.browsing import faults_on, pictured
+from tests.hub.web.guests import forms_of
+from tests.portal.drafts.conftest import it
+
+__all__ = ["it"]
+PICTURES = Path(__file__).resolve().parents[2] / "artefacts/forms"
+PATH = "/office/guests/new"  # the careless page borrows this one's access rule
+COLLEAGUE = ActingUser("colleague", "127.0.0.1")
+TEMPLATE = """{% extends "office/base.html" %}{% block title %}Ban{% endblock %}{% block main %}
+<form method="post" action="{{ current_user.path }}">
+<input type="hidden" name="token" value="{{ token }}">
+<label>Tên<textarea name="name"></textarea></label><button>Lưu</button></form>{% endblock %}"""
+
+
+@pytest.fixture
+def saved(backoffice):
+    """Serve a careless form that renames a committee, and return the names that it has saved."""
+    names = []
+    backoffice.committee()
+
+    def show(request):
+        return render(request, templates().from_string(TEMPLATE))
+
+    def save(request):
+        with change(request.site.office, request.acting_user, request.now) as tx:
+            tx.update(unit, 1, name=within(request.form["name"], 20))
+        names.append(request.form["name"])
+        return request.redirect(PATH)
+
+    backoffice.app.router.routes[:0] = build_routes([Page(PATH, ANYBODY, show, save)])
+    return names
+
+
+def sender(house):
+    house.clerk.open(PATH)
+    form, opened = forms_of(house.clerk.page)[PATH], house.now
+
+    def send(name, id="1"):
+        sending = json.dumps({"id": id, "opened": opened, "typed": ["name"], "page": PATH})
+        return house.clerk.browser.post(PATH, data=form | {"name": name, "_sending": sending})
+
+    return send
+
+
+def colleague_saves(house, **values):
+    house.now += 1
+    with change(house.office, COLLEAGUE, house.now) as tx:
+        tx.update(unit, 1, **values)
+
+
+def test_sending_twice_acts_once(backoffice, saved):
+    send = sender(backoffice)
+    with ThreadPoolExecutor(3) as threads:
+        assert [answer.headers["location"] for answer in threads.map(send, "AAA")] == [PATH] * 3
+    send("B")
+    send("A", id="another page")
+    assert saved == ["A", "B", "A"]
+
+
+def test_a_refusal_gives_the_text_back_and_accents_count_once(backoffice, saved):
+    send = sender(backoffice)
+    for _ in range(2):
+        assert f"<blockquote>&lt;b&gt;{'ế' * 18}<" in send("<b>" + "ế" * 18).text
+    send(unicodedata.normalize("NFD", "ế" * 18 + "\r\nệ"))
+    assert saved == ["ế" * 18 + "\nệ"]
+
+
+def test_only_a_change_to_the_same_column_is_a_conflict(backoffice, saved):
+    send = sender(backoffice)
+    colleague_saves(backoffice, name_order="z")
+    assert [send(name).status_code for name in "AB"] == [303, 303]
+    colleague_saves(backoffice, name="C")
+    assert send("D").status_code == 409
+    assert backoffice.rows(unit, "name") == [("C",)]
+
+
+@pytest.mark.slow
+async def test_text_survives_the_network_the_sign_in_and_a_colleague(backoffice, saved, user):
+    context = user.page.context
+    await user.open(backoffice.clerk, PATH)
+    await user.fill("Tên", "Ban của tôi")
+    await context.set_offline(True)
+    await user.press("Lưu")
+    await user.sees("mất kết nối với máy chủ")
+    await context.set_offline(False)
+    await context.clear_cookies()
+    await user.press("Lưu")
+    await user.sees("cần đăng nhập lại")
+    await pictured(user.page, PICTURES / "signed-out.png")
+
+    del backoffice.clerk  # a new session, with another token
+    cookies = backoffice.clerk.browser.cookies.items()
+    await context.add_cookies(
+        [{"name": k, "value": v, "url": backoffice.origin} for k, v in cookies]
+    )
+    colleague_saves(backoffice, name="Ban của bạn")
+    await user.press("Lưu")
+    await user.sees("Có người vừa sửa", "Ban của bạn")
+    assert await user.field("Bản của tôi").input_value() == "Ban của tôi"
+    assert await faults_on(user.page) == []
+    await pictured(user.page, PICTURES / "conflict.png")
+    await user.follow("Lưu")
+    assert saved == ["Ban của tôi"]
+
+    await user.fill("Tên", "Một cái tên dài quá hai mươi ký tự")
+    await user.press("Lưu")
+    await user.sees("chưa được gửi", "Một cái tên dài quá hai mươi ký tự")
+    await pictured(user.page, PICTURES / "refused.png")
+
+
+@pytest.mark.slow
+async def test_a_citizens_long_comment_stays_whole(public, street, it, user):
+    await user.open(public.guest(), "/drafts")
+    await user.follow("Dự thảo Nghị quyết")
+    await user.follow("Góp ý: Điều 1")
+    await user.sees("Nhiều nhất 5.000 ký tự")
+    await user.fill("Nội dung góp ý", "ý kiến" * 900)
+    await user.press("Gửi góp ý này")
+    await user.sees("Thừa 400 ký tự")
+    assert await user.field("Nội dung góp ý").input_value() == "ý kiến" * 900
+    await pictured(user.page, PICTURES / "too-long.png")
+    await user.fill("Nội dung góp ý", unicodedata.normalize("NFD", "ý kiến" * 800))
+    await user.sees("4800/5000")
+    await user.page.context.set_offline(True)
+    await user.press("Gửi góp ý này")
+    await user.sees("Chưa gửi được")
+    await user.page.context.set_offline(False)
+    await user.follow("Gửi góp ý này")
+    await user.sees("Đã nhận ý kiến góp ý")
