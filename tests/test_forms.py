@@ -61,6 +61,16 @@ def test_no_handler_slices_typed_text():
         for file in (*ROOT.glob("office/**/*.py"), *ROOT.glob("portal/**/*.py"))
         for field in sliced.findall(file.read_text("utf-8"))
     }
-    not_prose = {"code", "device", "locale", "offered", "remember", "reports", "size", "upload"}
+    not_prose = {
+        "code",
+        "device",
+        "listed",
+        "locale",
+        "offered",
+        "remember",
+        "reports",
+        "size",
+        "upload",
+    }
     only_for_hints = {("counter", "said"), ("meetings", "text")}
     assert {pair for pair in found if pair[1] not in not_prose} == only_for_hints

@@ -42,7 +42,7 @@ function check(field: Field): boolean {
   const text = words[over ? "limits.over" : "limits.count"].replace(/\{(\w+)\}/gu, (_, name: string) => String(values[name]));
   if (note.textContent !== text) note.textContent = text;
   // Office, portal and screens share no style sheet but the colours.
-  note.style.cssText = `display:block;${over ? "color:var(--red);font-weight:700" : ""}`;
+  note.style.cssText = `display:block;margin-top:.5rem;${over ? "color:var(--red);font-weight:700" : ""}`;
   if (!notes.has(field)) field.after(note);
   notes.set(field, note);
   return over;
