@@ -14,7 +14,7 @@ FROM python
 # The converters. LibreOffice runs only where its jail may start: see compose.converters.yaml.
 RUN apt-get update && \
     apt-get install --yes --no-install-recommends tesseract-ocr tesseract-ocr-vie bubblewrap fonts-liberation2 \
-        libreoffice-writer-nogui libreoffice-calc-nogui libreoffice-impress-nogui && \
+        libreoffice-writer-nogui libreoffice-calc-nogui libreoffice-impress-nogui libreoffice-math-nogui && \
     rm -rf /var/lib/apt/lists/*
 # Where the jail is forbidden, the upload page then asks for PDFs instead of naming a command that would not help.
 ENV container=docker

@@ -83,9 +83,9 @@ def _has_an_address() -> bool:
 
 
 def _has_libreoffice() -> bool:
-    from office.documents.pipeline.parts import CALC, FONTS, IMPRESS, WRITER, lacking
+    from office.documents.pipeline.parts import CALC, FONTS, IMPRESS, MATH, WRITER, lacking
 
-    return not lacking(WRITER, CALC, IMPRESS, FONTS)
+    return not lacking(WRITER, CALC, IMPRESS, MATH, FONTS)
 
 
 _NETWORKS = """

@@ -31,6 +31,7 @@ def _package(key: str, name: str) -> Part:
 WRITER = _package("pipeline.part_writer", "libreoffice-writer-nogui")
 CALC = _package("pipeline.part_calc", "libreoffice-calc-nogui")
 IMPRESS = _package("pipeline.part_impress", "libreoffice-impress-nogui")
+MATH = _package("pipeline.part_math", "libreoffice-math-nogui")
 FONTS = _package("pipeline.part_fonts", "fonts-liberation2")
 # The language only recommends the program that reads it.
 OCR = _package("pipeline.part_ocr", "tesseract-ocr tesseract-ocr-vie")
@@ -43,7 +44,7 @@ APPARMOR = Part(
     NAMESPACES.key, "sudo /opt/nghitruong/deploy/allow-jail && sudo systemctl restart nghitruong"
 )
 CONTAINER = Part("pipeline.part_container", "")  # no command helps
-_MODULES = {WRITER: "writer.xcd", CALC: "calc.xcd", IMPRESS: "impress.xcd"}
+_MODULES = {WRITER: "writer.xcd", CALC: "calc.xcd", IMPRESS: "impress.xcd", MATH: "math.xcd"}
 
 
 def missing_parts() -> list[Part]:
@@ -53,7 +54,7 @@ def missing_parts() -> list[Part]:
 
 @lru_cache(maxsize=1)
 def _missing(_minute: float) -> list[Part]:
-    return lacking(WRITER, CALC, IMPRESS, FONTS, JAIL, NAMESPACES, OCR)
+    return lacking(WRITER, CALC, IMPRESS, MATH, FONTS, JAIL, NAMESPACES, OCR)
 
 
 def lacking(*parts: Part) -> list[Part]:

@@ -12,6 +12,7 @@ from office.documents.pipeline.parts import (
     FONTS,
     IMPRESS,
     JAIL,
+    MATH,
     NAMESPACES,
     OCR,
     WRITER,
@@ -21,7 +22,7 @@ from office.documents.pipeline.parts import (
 from tests.browsing import ROOT
 from tests.docs.table import CONVERTERS
 
-PARTS = WRITER, CALC, IMPRESS, FONTS, JAIL, OCR
+PARTS = WRITER, CALC, IMPRESS, MATH, FONTS, JAIL, OCR
 
 
 def packages(command: str) -> set[str]:
