@@ -14,6 +14,7 @@ from office.kit.formats import parse_id
 from office.kit.forms.views import render_form, save_form
 from office.kit.processes import apart
 from office.kit.shortcuts import or_404
+from office.kit.word_text.gaps import gaps_in
 from office.news import markup, operations
 from office.news.forms import LONGEST_SOURCE, ArticleForm, PageForm
 from office.news.photos import Resized, read_photos, resize, save_photo
@@ -67,9 +68,12 @@ def paste(request: PageRequest) -> Response:
     source = request.form.get("html", "")
     if len(source) > LONGEST_SOURCE:
         return _refusal(request, UserError("news.too_long"))
-    dropped = markup.foreign_pictures(source)
-    message = text(request.user.language, "news.pictures_dropped", count=dropped) if dropped else ""
-    return JSONResponse({"result": markup.clean(source), "message": message})
+    html, messages = markup.clean(source), []
+    if dropped := markup.foreign_pictures(source):
+        messages.append(text(request.user.language, "news.pictures_dropped", count=dropped))
+    if places := "; ".join(gap for line in markup.lines(html) for gap in gaps_in(line)):
+        messages.append(text(request.user.language, "news.gaps", places=places))
+    return JSONResponse({"result": html, "message": " ".join(messages)})
 
 
 def add_photo(request: PageRequest) -> Response:

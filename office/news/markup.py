@@ -33,6 +33,7 @@ _ATTRIBUTES = {
     "a": {"href"},
     "img": {"src", "alt"},
     "ol": {"start"},
+    "p": {"data-level"},
     "td": {"colspan", "rowspan"},
     "th": {"colspan", "rowspan"},
 }
@@ -123,6 +124,8 @@ def _check_attribute(tag: str, name: str, value: str) -> str | None:
             if re.fullmatch(r"[1-9][0-9]?" if "span" in name else "[0-9]{1,4}", value)
             else None
         )
+    if name == "data-level":
+        return value if re.fullmatch("[2-9]", value) else None
     if name == "href":
         address = value.strip().replace(" ", "%20")
         return address if _LINK.fullmatch(address) else None
@@ -148,7 +151,9 @@ def _parse(html: str) -> HtmlElement:
     """Return a document that has a body, whatever the source is."""
     from lxml.html import Element, HTMLParser, document_fromstring
 
-    source = f"<!doctype html><html>{_UNPARSABLE.sub(' ', html)}".encode()
+    from office.kit.word_text.clipboard import write_equations
+
+    source = f"<!doctype html><html>{write_equations(_UNPARSABLE.sub(' ', html))}".encode()
     document = document_fromstring(source, HTMLParser(encoding="utf-8"))
     if document.find("body") is None:
         document.append(Element("body"))

@@ -10,6 +10,10 @@ from typing import TYPE_CHECKING
 
 from lxml.html import Element
 
+from office.kit.word_text import gaps
+from office.kit.word_text.clipboard import decode_fonts, style_rules
+from office.news.pasted_lists import keep_lists
+
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
 
@@ -26,16 +30,22 @@ _CLASS = re.compile(r"\.([\w-]+)$")
 _BOLD = re.compile(r"(?<![\w-])font-weight:(?:bold|[6-9]00)")
 _NOT_BOLD = re.compile(r"(?<![\w-])font-weight:(?:normal|[1-4]00)")
 _ITALIC = re.compile(r"(?<![\w-])font-style:italic")
-_LIST_LEVEL = re.compile(r"mso-list:(l\d+)level(\d)")
-_NUMBERED = re.compile(r"\(?(?:(\d{1,4})|[\d.]+|[^\W\d]{1,5})[.)/]|\d[\d.]*")
+_LOOKS = {
+    "strong": _BOLD,
+    "em": _ITALIC,
+    "s": re.compile(r"text-decoration(?:-line)?:[a-z]*line-through"),
+    "sup": re.compile(r"vertical-align:super"),
+    "sub": re.compile(r"vertical-align:sub"),
+}
 _RENAMED = {"b": "strong", "i": "em", "strike": "s"}
 _BLOCKS = ("p", "div", "h1", "h2", "h3", "h4", "h5", "h6", "ul", "ol", "table", "figure")
 
 
 def simplify(document: HtmlElement) -> None:
+    decode_fonts(document)
+    _mark_equations(document)
     _drop_unseen(document)
-    for paragraph in list(document.iter("p")):
-        _join_list(paragraph)
+    keep_lists(document)
     for element in list(document.iter()):
         _translate_style(element)
     lower = "h1" if document.find(".//h1") is not None else "h2"
@@ -62,39 +72,16 @@ def _drop_unseen(document: HtmlElement) -> None:
 
 
 def _hidden_classes(document: HtmlElement) -> set[str]:
-    sheets = "".join(sheet.text or "" for sheet in document.iter("style"))
-    rules = (rule.rpartition("{") for rule in "".join(sheets.lower().split()).split("}"))
-    hiding = (selectors for selectors, _, body in rules if _HIDING.search(body))
-    matches = (_CLASS.search(name) for selectors in hiding for name in selectors.split(","))
+    rules = ((name, "".join(body.lower().split())) for name, body in style_rules(document))
+    matches = (_CLASS.search(name) for name, body in rules if _HIDING.search(body))
     return {match[1] for match in matches if match}
 
 
-def _join_list(paragraph: HtmlElement) -> None:
-    """Word writes a list as paragraphs, each with its level in a style and its marker as text."""
-    if not (match := _LIST_LEVEL.search(_style(paragraph))):
-        return
-    markers = [span for span in paragraph.iter("span") if "mso-list:ignore" in _style(span)]
-    number = _NUMBERED.fullmatch(markers[0].text_content().strip()) if markers else None
-    for marker in markers:
-        marker.drop_tree()
-    target = paragraph.getprevious()
-    if target is None or target.get("data-list") != match[1]:
-        target = _new_list(number)
-        target.set("data-list", match[1])
-        paragraph.addprevious(target)
-    for _ in range(int(match[2]) - 1):
-        if len(target) == 0:
-            break
-        if target[-1][-1].tag not in ("ul", "ol"):
-            target[-1].append(_new_list(number))
-        target = target[-1][-1]
-    target.append(item := Element("li"))
-    item.append(paragraph)
-
-
-def _new_list(number: re.Match[str] | None) -> HtmlElement:
-    start = {"start": number[1]} if number and number[1] not in (None, "1") else {}
-    return Element("ol" if number else "ul", start)
+def _mark_equations(document: HtmlElement) -> None:
+    """Leave a note in place of MathML, and of the objects of Word's old equation editor."""
+    objects = """//comment()[contains(., 'ProgID="Equation')]"""
+    for equation in document.xpath(f"//body//math[.//mi or .//mn] | //body{objects}"):
+        equation.tail = gaps.EQUATION + (equation.tail or "")
 
 
 def _translate_style(element: HtmlElement) -> None:
@@ -105,7 +92,7 @@ def _translate_style(element: HtmlElement) -> None:
     elif element.tag == "div" and next(element.iterdescendants(*_BLOCKS), None) is None:
         element.tag = "p"
     elif element.tag == "span":
-        for tag, pattern in (("strong", _BOLD), ("em", _ITALIC)):
+        for tag, pattern in _LOOKS.items():
             if pattern.search(style):
                 _wrap_content(element, tag)
 

@@ -71,6 +71,7 @@ async def test_from_word_to_a_phone(backoffice, public, user):
         "strong": "thông qua",
         "a[href^='https://quochoi.vn']": "nghị quyết",
         "ol ul": "Nhỏ",
+        "p[data-level='2']": "đ) ≤ 3",
         "td[colspan='2']": "Vốn",
         "figcaption": "Phiên khai mạc",
         "h3": "Sau cùng",

@@ -4,6 +4,7 @@ Vietnamese writes syllables apart, and most pages have most of the common ones. 
 neighbours is a term too: the index finds `học phí` without reading pages on `học` and `chi phí`.
 """
 
+import re
 import string
 import unicodedata
 from itertools import pairwise
@@ -11,12 +12,14 @@ from itertools import pairwise
 from office.kit.search.rules import GAP, Query, terms_of
 
 JOINT = "·"  # not ASCII, so that SQLite keeps a pair in one piece
+_INDEX = re.compile("[⁰¹²³⁴-⁹₀-₉ʰ]")
 _SPACED = bytes.maketrans(string.punctuation.encode(), b" " * len(string.punctuation))
 
 
 def page_terms_of(text: str) -> str:
-    """Return the terms by which a page is found."""
-    terms = terms_of("", text)
+    """Return the terms by which a page is found. People type "CO2" to find "CO₂"."""
+    typed = (unicodedata.normalize("NFKC", word) for word in text.split() if _INDEX.search(word))
+    terms = terms_of("", " ".join([text, *typed]))
     return terms + " ".join([*sorted(set(_pairs(terms.split(GAP)[1].split()))), ""])
 
 

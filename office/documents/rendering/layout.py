@@ -10,7 +10,7 @@ from office.documents.content import GRID, Word
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
 
-_NUMBER = r"(\d{1,2}(\.\d+)*\.|[a-zđ]\)|[IVX]+\.|[-–+•*])"
+_NUMBER = r"(\d{1,2}(\.\d+)*\.|[a-zđ]\)|[IVX]+\.|[-–+•*✓☐])"
 _BEGINNING = re.compile(rf"({_NUMBER}|Điều \d+\w?[.:]) \S")
 
 

@@ -6,14 +6,17 @@ import ctypes
 import math
 import re
 import unicodedata
-from typing import TYPE_CHECKING
+from itertools import groupby
+from typing import TYPE_CHECKING, NamedTuple
 
 import pypdfium2 as pdfium
 from pypdfium2 import raw
 
 from office.documents.rendering.layout import Box, Line, join_boxes, lines_of
 from office.kit.old_fonts import Passage, Run, to_unicode
-from office.kit.old_fonts.encodings import TCVN3, encoding_of
+from office.kit.old_fonts.encodings import DECODED, TCVN3, encoding_of
+from office.kit.word_text.indices import LOWERED, RAISED, shifted
+from office.kit.word_text.symbols import decode_printed
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -27,6 +30,22 @@ _DASH_FOR_U = re.compile(
     r"^(\W*[B-DGHK-NPR-TVX§b-dghk-npr-tvx®][ghir]?|(?=.\w))[-\u2212](?![A-Z\d])"
 )
 _BULLETS = re.compile("^[\uf000-\uf0ff]$")  # of Symbol and Wingdings
+# In font sizes of the letter that an index follows.
+_INDEX_SIZE, _LEAST_RISE, _LEAST_DROP = 0.8, 0.15, 0.05
+
+
+class _Setting(NamedTuple):
+    """How a letter is set."""
+
+    font: str = ""
+    size: float = 0
+    baseline: float = 0
+
+    def shift_from(self, base: _Setting) -> str:
+        if not 0 < self.size < base.size * _INDEX_SIZE:
+            return ""
+        rise = (base.baseline - self.baseline) / base.size
+        return RAISED if rise > _LEAST_RISE else LOWERED if rise < -_LEAST_DROP else ""
 
 
 def lines_on(page: pdfium.PdfPage, hidden: frozenset[int] = frozenset()) -> list[Line]:
@@ -53,7 +72,7 @@ def in_unicode(lines: list[Line], sample: list[Passage]) -> list[Line]:
     converted = to_unicode([*sample, *passages])
     read = (
         [
-            word._replace(text=_BULLETS.sub("•", text))
+            word._replace(text=_BULLETS.sub("•", text) if word is line[0] else text)
             for word, text in zip(line, converted[passage].text.split(" "), strict=False)
             if text
         ]
@@ -75,19 +94,46 @@ def _upright(page: pdfium.PdfPage) -> pdfium.PdfMatrix:
 
 def _words(text: object, upright: pdfium.PdfMatrix, hidden: frozenset[int]) -> Iterator[Box]:
     letters: list[Box] = []
-    for letter, gap in _letters(text, upright, hidden):
+    settings: list[_Setting] = []
+    for letter, gap, index in _letters(text, upright, hidden):
         if letters and _distance(letters[-1], letter) / (letter.height or 1) > gap:
-            yield join_boxes(letters, "")
-            letters = []
+            yield _word(letters, settings)
+            letters, settings = [], []
+        # Asking pdfium is slow, and another font or size shows in the box.
+        same = letters and (letters[-1].top, letters[-1].bottom) == (letter.top, letter.bottom)
+        settings.append(settings[-1] if same else _setting(text, index, upright))
         letters.append(letter)
     if letters:
-        yield join_boxes(letters, "")
+        yield _word(letters, settings)
+
+
+def _setting(text: object, index: int, upright: pdfium.PdfMatrix) -> _Setting:
+    x, y = ctypes.c_double(), ctypes.c_double()
+    raw.FPDFText_GetCharOrigin(text, index, x, y)
+    baseline = upright.on_point(x.value, y.value)[1]
+    return _Setting(_font(text, index), raw.FPDFText_GetFontSize(text, index), baseline)
+
+
+def _word(letters: list[Box], settings: list[_Setting]) -> Box:
+    """Join letters, with their symbols and indices written as those of a Word file are."""
+    word, base = join_boxes(letters, ""), max(settings, key=lambda setting: setting.size)
+    pairs = zip(letters, settings, strict=True)
+    written = "".join(
+        shifted("".join(decode_printed(box.text, own.font) for box, own in group), shift)
+        for shift, group in groupby(pairs, lambda pair: pair[1].shift_from(base))
+    )
+    if written == word.text:
+        return word
+    if encoding_of(word.font):
+        written = written.replace("¹", "^1").replace("µ", "\u03bc")  # both are letters of TCVN3
+    may_be_old = encoding_of(word.font) or re.search("[\xa1-\xff]", word.text)
+    return word._replace(text=written, font=word.font if may_be_old else DECODED)
 
 
 def _letters(
     text: object, upright: pdfium.PdfMatrix, hidden: frozenset[int]
-) -> Iterator[tuple[Box, float]]:
-    """Yield each letter, and the gap before it that would begin a word."""
+) -> Iterator[tuple[Box, float, int]]:
+    """Yield each letter, the gap before it that would begin a word, and its index."""
     box, font, gap = raw.FS_RECTF(), "", TYPED_SPACE
     for index in range(min(raw.FPDFText_CountChars(text), MOST_LETTERS)):
         code = raw.FPDFText_GetUnicode(text, index)
@@ -102,7 +148,7 @@ def _letters(
             continue
         font = font if gap == NO_SPACE else _font(text, index)
         left, top, right, bottom = upright.on_rect(box.left, box.bottom, box.right, box.top)
-        yield Box(_storable(letter, font), left, top, right, bottom, font), gap
+        yield Box(_storable(letter, font), left, top, right, bottom, font), gap, index
         gap = NO_SPACE
 
 

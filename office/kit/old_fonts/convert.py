@@ -11,6 +11,7 @@ from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
 from office.kit.old_fonts.encodings import (
+    DECODED,
     LEGACY_ENCODINGS,
     TCVN3,
     UNICODE,
@@ -105,12 +106,15 @@ def to_unicode(passages: Iterable[Passage]) -> dict[Passage, Converted]:
 
 
 def _segments(passage: Passage) -> Iterator[_Segment]:
-    for by_font, same_encoding in groupby(passage.runs, lambda run: encoding_of(run.font)):
+    for by_font, same_encoding in groupby(passage.runs, _encoding_by_font):
         runs = tuple(same_encoding)
         text = to_nfc("".join(run.text for run in runs))
-        yield _Segment(
-            runs, by_font, text, _NO_ACCENTS if text.isascii() else score_encodings(text)
-        )
+        plain = text.isascii() or by_font == DECODED
+        yield _Segment(runs, by_font, text, _NO_ACCENTS if plain else score_encodings(text))
+
+
+def _encoding_by_font(run: Run) -> str:
+    return DECODED if run.font == DECODED else encoding_of(run.font)
 
 
 class _Document:
@@ -173,7 +177,7 @@ def _convert(stretches: tuple[_Segment, ...], group: Hashable, document: _Docume
     text = ""
     encodings = set()
     for stretch in stretches:
-        encoding = document.choose(stretch, group)
+        encoding = UNICODE if stretch.by_font == DECODED else document.choose(stretch, group)
         text += _read(stretch, encoding)
         if encoding != UNICODE and not stretch.text.isascii():
             encodings.add(encoding)

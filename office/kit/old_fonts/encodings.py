@@ -9,6 +9,8 @@ UNICODE = ""
 TCVN3 = "TCVN3"
 VNI = "VNI"
 LEGACY_ENCODINGS = (TCVN3, VNI)
+# In place of a font's name, for signs that are decoded already: "µ" is also TCVN3's "à".
+DECODED = "(decoded)"
 
 # Grave, acute, hook, tilde, dot below.
 TONES = "\u0300\u0301\u0309\u0303\u0323"

@@ -2,13 +2,18 @@
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING
+from xml.etree.ElementTree import SubElement
+
+from office.kit.tables.formats.markup import child
+from office.kit.word_text import gaps
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
     from xml.etree.ElementTree import Element
 
-_NOTHING = {"auto", "000000", "ffffff", "none", "baseline", "0", "false", ""}
+_NOTHING = {"auto", "000000", "ffffff", "none", "0", "false", ""}
 # By the end of the key that names it: a path, and the attribute that must say something, if any.
 _SIGNS = {
     "footnotes": (("footnoteReference", ""), ("endnoteReference", "")),
@@ -18,11 +23,13 @@ _SIGNS = {
     "links": (("hyperlink", ""),),
     "nested": (("tc/tbl", ""), ("tc//blip", "")),
     "colours": (("r/rPr/color", "val"), ("r/rPr/highlight", "val"), ("shd", "fill")),
-    "raised": (("r/rPr/vertAlign", "val"),),
     "struck": (("r/rPr/strike", "val"), ("r/rPr/dstrike", "val"), ("r/rPr/vanish", "val")),
     "cropped": (*(("srcRect", side) for side in "ltrb"), ("xfrm", "rot")),
 }
 _SWITCHES = {"struck"}  # on without a value
+_DRAWING_FIELD = re.compile(r"\s*(EQ|SYMBOL)\b", re.IGNORECASE)
+# Text boxes that hold a draft's label, its letterhead or its signature.
+_FORM_BOX = re.compile(r"\W*($|d\S+ th\S+o\b.{0,30}$|cộng h|nơi nhận|chủ tịch)", re.IGNORECASE)
 
 
 def losses_in(element: Element) -> Iterator[str]:
@@ -37,3 +44,29 @@ def losses_in(element: Element) -> Iterator[str]:
             for entry in element.iterfind(f".//{path}")
         ):
             yield kind
+
+
+def mark_gaps(body: Element) -> None:
+    """Add a note to each run whose content a draft's text cannot hold."""
+    in_cells = set(body.iterfind(".//tc//r"))
+    for run in list(body.iter("r")):
+        if note := _gap(run, run in in_cells):
+            SubElement(run, "gap").text = note
+    for field in body.iter("fldSimple"):
+        if _DRAWING_FIELD.match(field.get("instr", "")):
+            SubElement(SubElement(field, "r"), "gap").text = gaps.EQUATION
+
+
+def _gap(run: Element, in_cell: bool) -> str:
+    tags = {entry.tag for entry in run.iter()}
+    if tags & {"footnoteReference", "endnoteReference"}:
+        return gaps.FOOTNOTE
+    if tags & {"object", "relIds"}:
+        program = child(run, ".//OLEObject").get("ProgID", "")
+        return gaps.EQUATION if program.startswith("Equation") else gaps.OBJECT
+    if "txbxContent" in tags:
+        words = "".join(entry.text or "" for entry in child(run, ".//txbxContent").iter("t"))
+        return "" if _FORM_BOX.match(words) else gaps.TEXT_BOX
+    if tags & {"blip", "chart", "imagedata"} and (in_cell or "drawing" not in tags):
+        return gaps.PICTURE
+    return gaps.EQUATION if _DRAWING_FIELD.match(run.findtext("instrText", "")) else ""

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
 from msgspec.structs import replace
 
-from hub.catalogue import text
 from hub.meeting.base import UserError
 from office.kit.fonts import clean_for_print
 from office.kit.old_fonts import Passage, Run, to_unicode
@@ -21,10 +20,12 @@ from office.kit.tables.formats.markup import child, setting
 from office.kit.tables.formats.package import Package
 from office.kit.tables.limits import FILE_LIMIT, MB
 from office.kit.tables.problems import Unreadable
+from office.kit.word_text import gaps
 from office.official.document import Paragraph, Picture, Style, Table
 from office.official.pictures import opaque
 from office.official.word import keys
 from office.official.word.body import ParsedBlock, body_of
+from office.official.word.losses import mark_gaps
 from office.official.word.styles import ANNEX, CELL, HEAD, LOOKS
 
 if TYPE_CHECKING:
@@ -96,6 +97,7 @@ class Reader:
         return [self._found(part) for part in parts]
 
     def body_and_whole(self) -> tuple[list[Block], list[Block]]:
+        mark_gaps(self._body)
         results = self._read()
         return [parsed_block.block for parsed_block in body_of(results, own_annexes=True)], [
             parsed_block.block for parsed_block in results
@@ -129,7 +131,7 @@ class Reader:
                 yield self._grid(element)
                 yield from self._pictures_in(element) if self.ours else ()
                 continue
-            spans += [span for span in self._paragraphs.read(element) if not span[1].struck]
+            spans += _unstruck(self._paragraphs.read(element))
             marks.update(bookmarks.get(element, {}))
             if not joins_next(element):
                 yield Text(spans, self._style(element), self._is_centred(element), marks)
@@ -167,7 +169,7 @@ class Reader:
         widths = [max(0, int(entry.get("w", "0"))) for entry in element.iterfind("tblGrid/gridCol")]
         shares = [round(width / (sum(widths) or 1), 3) for width in widths]
         return Grid(
-            [[row.get(column, []) for column in range(count)] for row in cells],
+            [[_unstruck(row.get(column, [])) for column in range(count)] for row in cells],
             tuple(shares) if len(shares) == count else (),
             frozenset(map(self._style, element.iter("p"))),
             [
@@ -184,7 +186,7 @@ class Reader:
             return None
         if png := opaque(self._picture_file(drawing)):
             return Picture(png, clean_for_print(child(drawing, ".//docPr").get("descr", "")))
-        return Paragraph(text("vi", "official.picture"))
+        return Paragraph(gaps.PICTURE)
 
     def _picture_file(self, drawing: Element) -> bytes:
         link = self._links.get(child(drawing, ".//blip").get("embed", ""))
@@ -220,6 +222,10 @@ class Reader:
         return Paragraph(
             words, style, tuple(phrase for phrase in phrases if phrase and phrase in words)
         )
+
+
+def _unstruck(spans: list[Span]) -> list[Span]:
+    return [span for span in spans if not span[1].struck]
 
 
 def _passage(spans: list[Span]) -> Passage:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from hub.meeting.rules.time_limits import usual_days
 from office.kit.fingerprints import fingerprint_of
+from office.kit.word_text.gaps import gaps_in
 from office.record.resolutions.text.effective_dates import effective_dates, main_date
 from office.record.resolutions.text.final_text import Matter, Point
 
@@ -61,6 +62,12 @@ def replacement_checks(voted: VotedDraft, supplied: Sequence[Piece]) -> Iterator
     old, new = (" ".join(piece.text for piece in side).split() for side in (voted.pieces, supplied))
     if voted.version and not voted.reading and old != new:
         yield _point("replaced" if old else "voted_unread", "", voted.version)
+
+
+def gap_checks(pieces: Sequence[Piece]) -> Iterator[Point]:
+    for piece in pieces:
+        if gaps := gaps_in(piece.text):
+            yield _point("gap", "; ".join(gaps), piece.key, piece.key)
 
 
 def detail_checks(drafted: Details, paper: Details) -> Iterator[Point]:

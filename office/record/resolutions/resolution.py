@@ -22,6 +22,7 @@ from office.record.resolutions.checks import (
     PREFIX,
     date_checks,
     detail_checks,
+    gap_checks,
     replacement_checks,
 )
 from office.record.resolutions.decided import draft_decisions, seems_normative
@@ -137,6 +138,7 @@ class Resolution:
         signed = self.locked and self._kept("state") != State.SIGNING  # it keeps its given reason
         result = (
             *(replacement_checks(self.voted, self.draft) if self.supplied else ()),
+            *(() if self.locked else gap_checks(self.pieces)),
             *detail_checks(drafted, Details(self.title, self.recipients)),
             *date_checks(
                 self.pieces,

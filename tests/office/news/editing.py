@@ -28,6 +28,8 @@ class=MsoCommentReference><a class=msocomanchor href="#_msocom_1">[zzmark]</a></
 <p style='mso-list:l0 level1 lfo1'><![if !supportLists]><span style='mso-list:Ignore'>2.</span><![endif]>Hai</p>
 <table class=MsoTableGrid border=1><tr><td colspan=2 style='width:90pt'><p>Vốn</p></td></tr>
 <tr><td><p>2026</p></td><td><p>12 m<sup>2</sup></p></td></tr></table>
+<p style='mso-list:l1 level2 lfo2'><span style='mso-list:Ignore'>đ)</span><span
+style='font-family:Symbol'>£</span> 3</p>
 <script>window.hacked=1</script><img src="file:///C:/clip_image001.png" onerror="window.hacked=1">
 <svg onload="window.hacked=1"></svg><iframe srcdoc="<script>parent.hacked=1</script>"></iframe>
 <div style='mso-element:comment-list'><p class=MsoCommentText>zzcomment</p></div>

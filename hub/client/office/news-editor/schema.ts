@@ -8,12 +8,21 @@ export const LINK = /^(?:https?:\/\/|mailto:|tel:|\/(?![/\\]))[^\s\\]*$/iu;
 const PHOTO = /^\/office\/news\/photos\/[0-9a-f]{64}\.jpg$/u;
 
 function block(tag: string, content: string): NodeSpec {
-  return { group: "block", content, defining: tag !== "p", parseDOM: [{ tag }], toDOM: () => [tag, 0] };
+  return { group: "block", content, defining: true, parseDOM: [{ tag }], toDOM: () => [tag, 0] };
 }
 
 function mark(tag: string): MarkSpec {
   return { parseDOM: [{ tag }], toDOM: () => [tag, 0] };
 }
+
+/** A pasted point such as "a)" keeps its label as text, and its level as an indent. */
+const paragraph: NodeSpec = {
+  group: "block",
+  content: "inline*",
+  attrs: { "data-level": { default: null } },
+  parseDOM: [{ tag: "p", getAttrs: (element) => ({ "data-level": element.dataset["level"] ?? null }) }],
+  toDOM: ({ attrs }) => ["p", attrs, 0],
+};
 
 const figure: NodeSpec = {
   group: "block",
@@ -52,7 +61,7 @@ const link: MarkSpec = {
 export const schema = new Schema({
   nodes: {
     doc: { content: "block+" },
-    paragraph: block("p", "inline*"),
+    paragraph,
     heading: block("h2", "inline*"),
     subheading: block("h3", "inline*"),
     quote: block("blockquote", "block+"),

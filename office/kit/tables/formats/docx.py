@@ -25,11 +25,11 @@ if TYPE_CHECKING:
 
 
 def read_docx(package: Package, book: Book) -> None:
-    body, paragraphs = open_docx(package)
+    body, paragraphs = open_docx(package, as_values=True)
     lay_out(_blocks(body, paragraphs), book.add_sheet())
 
 
-def open_docx(package: Package) -> tuple[Element, Paragraphs]:
+def open_docx(package: Package, *, as_values: bool = False) -> tuple[Element, Paragraphs]:
     """Return a document's body and the reader of its paragraphs."""
     main = package.main_part()
     body = child(package.tree(main), "body")
@@ -38,7 +38,8 @@ def open_docx(package: Package) -> tuple[Element, Paragraphs]:
         raise Unreadable("office.import.file_web_page")
     clear_prompts(body)
     remove_deleted_cells(body)
-    return body, Paragraphs(package.linked(main, "styles"), package.linked(main, "numbering"))
+    styles, numbering = package.linked(main, "styles"), package.linked(main, "numbering")
+    return body, Paragraphs(styles, numbering, as_values=as_values)
 
 
 def _blocks(parent: Element, paragraphs: Paragraphs) -> Iterator[Block]:

@@ -38,6 +38,11 @@ class Numbering:
                 if start := setting(override, "startOverride"):
                     self._restarts[name, int(override.get("ilvl", 0))] = int(start)
 
+    def depth_of(self, name: str, style: str | None, default: int) -> int:
+        """Return the level of a list that is tied to a paragraph style."""
+        levels = self._levels.get(name, {}).items()
+        return next((at for at, level in levels if setting(level, "pStyle") == style), default)
+
     def next_label(self, name: str, depth: int) -> str:
         """Advance a list's counter and return the paragraph's label."""
         level = self._levels.get(name, {}).get(depth)
@@ -47,7 +52,10 @@ class Numbering:
         following = counts[depth] + 1 if depth in counts else _start(level)
         counts[depth] = self._restarts.pop((name, depth), following)
         for deeper in [other for other in counts if other > depth]:
-            del counts[deeper]
+            # A level may run on, as articles do through chapters.
+            own = self._levels[name].get(deeper, Element(""))
+            if depth < int(setting(own, "lvlRestart", str(deeper))):
+                del counts[deeper]
         pattern = setting(level, "lvlText")
         legal = is_on(level, "isLgl")
         if setting(level, "numFmt") == "bullet":
@@ -60,10 +68,10 @@ class Numbering:
     def _numeral(self, name: str, depth: int, legal: bool) -> str:
         level = self._levels[name].get(depth, Element(""))
         series = "1" if legal else _SERIES.get(setting(level, "numFmt"), "1")
-        return _format_number(self._counts[name].setdefault(depth, _start(level)), series)
+        return format_number(self._counts[name].setdefault(depth, _start(level)), series)
 
 
-def _format_number(number: int, first: str) -> str:
+def format_number(number: int, first: str) -> str:
     """Return a number in the series that begins with `first`."""
     if not first.isalpha() or not 0 < number <= _LAST_IN_LETTERS:
         return str(number).zfill(len(first)) if first else ""

@@ -2,11 +2,17 @@
 
 from __future__ import annotations
 
+import re
+from itertools import groupby
 from typing import TYPE_CHECKING
 
+from office.kit.old_fonts.encodings import DECODED, encoding_of
 from office.kit.tables.formats.book import PLAIN, Font, Span
 from office.kit.tables.formats.docx_numbering import Numbering
 from office.kit.tables.formats.markup import child, is_on, is_true, setting
+from office.kit.word_text.equations import linear
+from office.kit.word_text.indices import LOWERED, RAISED, shifted
+from office.kit.word_text.symbols import decode, is_symbol_font
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -16,8 +22,11 @@ if TYPE_CHECKING:
 _IGNORED_TAGS = {"del", "moveFrom", "Fallback"}
 # Word takes TCVN3's "ư" for a soft hyphen.
 _SIGNS = {"tab": " ", "br": "\n", "cr": "\n", "noBreakHyphen": "-", "softHyphen": "\xad"}
-# Ticks and crosses in Wingdings, Wingdings 2 and Symbol.
-_TICKS = {"F0FB", "F0FC", "F0FD", "F0FE", "F04F", "F050", "F052", "F054", "F0D6"}
+_TICKS = {**dict.fromkeys("✓✗☑☒√", "x"), "☐": ""}
+_EQUATIONS = ("oMath", "oMathPara")
+_SHIFTS = {"superscript": RAISED, "subscript": LOWERED}
+_FIGURE = re.compile(r"[-+]?\d{1,2} ?")
+_LEAST_SHIFT = 4  # half points
 
 
 def find_nearest(parent: Element, *tags: str) -> Iterator[Element]:
@@ -57,7 +66,9 @@ def clear_prompts(body: Element) -> None:
 class Paragraphs:
     """Reads paragraphs; they must come in the document's order, to be numbered right."""
 
-    def __init__(self, styles: Element, numbering: Element) -> None:
+    def __init__(self, styles: Element, numbering: Element, *, as_values: bool) -> None:
+        """An import reads `as_values`: a tick is "x", and a raised "30" in "7h30" is plain."""
+        self._as_values = as_values
         self._styles = {style.get("styleId", ""): style for style in styles.findall("style")}
         self._font = _font(child(styles, "docDefaults/rPrDefault"), PLAIN)
         self._numbering = Numbering(numbering)
@@ -73,20 +84,22 @@ class Paragraphs:
         font = self._font
         for style in styles:
             font = _font(style, font)
-        spans = [span for run in self.shown_runs(paragraph) if (span := self._span(run, font))[0]]
+        spans = self._spans(paragraph, font)
         if not spans and joins_next(paragraph):
             return []
         label = self._label([*styles, paragraph])
         if not spans and self._is_hidden(child(paragraph, "pPr"), _styles_hide_text(styles)):
             return []
         if label and spans:
-            return [(f"{label} ", spans[0][1]), *spans]
+            typed = next((own for _, own in spans if own.name != DECODED), font)
+            return [(f"{label} ", typed), *spans]
         return [(label, _font(child(paragraph, "pPr"), font))] if label else spans
 
     def shown_runs(self, paragraph: Element) -> Iterator[Element]:
-        """Yield the runs that are neither deleted nor hidden."""
+        """Yield the runs and equations that are neither deleted nor hidden."""
         by_style = _styles_hide_text(self.styles_of(paragraph))
-        return (run for run in find_nearest(paragraph, "r") if not self._is_hidden(run, by_style))
+        runs = find_nearest(paragraph, "r", *_EQUATIONS)
+        return (run for run in runs if not self._is_hidden(run, by_style))
 
     def _is_hidden(self, run: Element, by_paragraph: bool) -> bool:
         if (properties := run.find("rPr")) is None:
@@ -109,19 +122,45 @@ class Paragraphs:
             name = setting(styles[name], "basedOn")
         return list(reversed(styles.values()))
 
-    def _span(self, run: Element, font: Font) -> Span:
-        for owner in (*self._inherited(setting(run, "rPr/rStyle")), run):
+    def _spans(self, paragraph: Element, font: Font) -> list[Span]:
+        spans: list[Span] = []
+        # Word cuts runs anywhere, also inside an index.
+        for shift, runs in groupby(self.shown_runs(paragraph), self._shift):
+            own = [span for run in runs for span in self._read_run(run, font) if span[0]]
+            spans += _as_index(own, shift) if shift else own
+        return spans
+
+    def _read_run(self, run: Element, font: Font) -> list[Span]:
+        if run.tag in _EQUATIONS:
+            return [(linear(run), font._replace(name=DECODED))]
+        for owner in self._owners(run):
             font = _font(owner, font)
-        return "".join(map(_letters, run)), font
+        spans = [_span(element, font) for element in run if element.tag != "rPr"]
+        ticks = _TICKS if self._as_values else {}
+        return [
+            (ticks.get(text, text) if own.name == DECODED else text, own) for text, own in spans
+        ]
+
+    def _owners(self, run: Element) -> list[Element]:
+        return [*self._inherited(setting(child(run, "rPr"), "rStyle")), run]
+
+    def _shift(self, run: Element) -> str:
+        if self._as_values or run.find("gap") is not None:
+            return ""
+        align = ""
+        for owner in self._owners(run):
+            align = setting(child(owner, "rPr"), "vertAlign", align)
+        return _SHIFTS.get(align) or _manual_shift(run)
 
     def _label(self, owners: list[Element]) -> str:
         name = ""
-        depth = "0"
+        depth = 0
         for owner in owners:
             numbering = child(owner, "pPr/numPr")
             name = setting(numbering, "numId", name)
-            depth = setting(numbering, "ilvl", depth)
-        return self._numbering.next_label(name, int(depth))
+            depth = self._numbering.depth_of(name, owner.get("styleId"), depth)
+            depth = int(setting(numbering, "ilvl", str(depth)))
+        return self._numbering.next_label(name, depth)
 
 
 def _styles_hide_text(styles: list[Element]) -> bool:
@@ -132,10 +171,36 @@ def _styles_hide_text(styles: list[Element]) -> bool:
     return hidden
 
 
-def _letters(element: Element) -> str:
+def _manual_shift(run: Element) -> str:
+    """A figure may be moved off the line by its position. For words, that is only layout."""
+    position = setting(child(run, "rPr"), "position")
+    if not (_FIGURE.fullmatch(position) and _FIGURE.fullmatch(run.findtext("t", ""))):
+        return ""
+    if abs(int(position)) < _LEAST_SHIFT:
+        return ""
+    return RAISED if int(position) > 0 else LOWERED
+
+
+def _as_index(spans: list[Span], shift: str) -> Iterator[Span]:
+    for _, group in groupby(spans, lambda span: span[1].struck):
+        texts, fonts = zip(*group, strict=True)
+        text = "".join(texts)
+        yield shifted(text, shift), fonts[0]._replace(name=DECODED) if text.isascii() else fonts[0]
+
+
+def _span(element: Element, font: Font) -> Span:
+    if element.tag == "gap":  # our own note, of something that is no text
+        return element.text or "", font._replace(name=DECODED)
     if element.tag == "sym":
-        return "x" if element.get("char", "").upper() in _TICKS else ""
-    return (element.text or "") if element.tag == "t" else _SIGNS.get(element.tag, "")
+        code, name = int(element.get("char", "F000")[:4], 16), element.get("font", font.name)
+        if encoding_of(name):
+            return chr(code & 0xFF), font._replace(name=name)
+        return decode(chr(code), name), font._replace(name=DECODED)
+    if element.tag != "t":
+        return _SIGNS.get(element.tag, ""), font
+    if is_symbol_font(font.name):
+        return decode(element.text or "", font.name), font._replace(name=DECODED)
+    return element.text or "", font
 
 
 def _font(owner: Element, inherited: Font) -> Font:

@@ -1,0 +1,78 @@
+"""A draft's text says what its Word file shows, or names what is missing."""
+
+import subprocess
+
+import pypdfium2 as pdfium
+import pytest
+
+from office.documents.fulltext.rules import page_terms_of
+from office.documents.rendering.text_layer import in_unicode, lines_on
+from office.kit.fonts import printable
+from office.kit.word_text import gaps
+from office.official.files import read_draft
+from office.record.resolutions.checks import gap_checks
+from office.record.resolutions.text.pieces import Piece
+from tests.machine import needs
+from tests.office.official.signs import FRACTION, LINES, RAISED, font, math, run, symbol, word_file
+
+OLD = font(".VnTime")
+
+
+def read(*paragraphs):
+    return [block.text for block in read_draft(word_file(*paragraphs))[1] if block.text]
+
+
+def test_signs_are_kept_and_can_be_printed():
+    mixed = math("f", num="1", den="2").replace("<m:f>", "<m:r><m:t>2</m:t></m:r><m:f>")
+    lines = LINES | {
+        "Tỷ lệ (17+b)/43 mỗi năm.": FRACTION,
+        "2(1/2)": mixed,
+        "(1+r)ⁿ": math("sSup", e="1+r", sup="n"),
+        "³√(2a)": math("rad", deg="3", e="2a"),
+        "∫₀¹ x": math("nary", sub="0", sup="1", e="x"),
+        "25°C, 7ʰ": run("25") + run("o", RAISED) + run("C, 7") + run("h", RAISED),
+        "m³": run("m") + run("3", '<w:position w:val="6"/>'),
+        "☑√": symbol("F0FE", "Wingdings") + symbol("F0D6"),
+        "5 µm": run("5 µm"),
+    }
+    assert read(*lines.values()) == [printable(line, "serif") for line in lines] == list(lines)
+
+
+def test_a_page_with_an_index_is_found_by_plain_figures_too():
+    assert {"co₂", "co·2"} <= set(page_terms_of("Khí CO₂").split())
+
+
+def test_signs_are_not_taken_for_letters_of_an_old_font():
+    line = run("Héi ®ång nh©n d©n: 10", OLD) + run("1", OLD + RAISED) + symbol("F06D")
+    assert read(line + run("m", OLD)) == ["Hội đồng nhân dân: 10¹µm"]
+
+
+@pytest.mark.parametrize(
+    ("content", "note"),
+    [
+        (symbol("F021", "Webdings"), gaps.SYMBOL),
+        (math("m", mr="1"), gaps.EQUATION),
+        ("<w:r><w:instrText>EQ \\f(1,2)</w:instrText></w:r>", gaps.EQUATION),
+        ("<w:r><w:object/></w:r>", gaps.OBJECT),
+        (f"<w:r><w:rPr>{RAISED}</w:rPr><w:footnoteReference/></w:r>", gaps.FOOTNOTE),
+        (f"<w:r><w:txbxContent><w:p>{run('5%')}</w:p></w:txbxContent></w:r>", gaps.TEXT_BOX),
+    ],
+)
+def test_what_is_no_text_is_named_in_its_place(content, note):
+    block = read_draft(word_file(run("Mức thu ") + content))[1][0]
+    [point] = gap_checks([Piece("p1", block)])
+    assert (point.matter.text, point.keys) == (f"Mức thu {note}", ["p1"])
+    assert read(run("Mức thu") + f"<w:del>{content}</w:del>") == ["Mức thu"]
+
+
+@pytest.mark.slow
+@needs("libreoffice")
+def test_the_pages_that_libreoffice_prints_say_the_same(tmp_path):
+    (tmp_path / "draft.docx").write_bytes(word_file(*LINES.values(), FRACTION))
+    profile = f"-env:UserInstallation={tmp_path.as_uri()}/profile"
+    command = ["soffice", profile, "--headless", "--convert-to", "pdf", "draft.docx"]
+    subprocess.run(command, cwd=tmp_path, check=True, capture_output=True)
+    with pdfium.PdfDocument(tmp_path / "draft.pdf") as pdf:
+        lines = [" ".join(word.text for word in line) for line in in_unicode(lines_on(pdf[0]), [])]
+    assert lines[: len(LINES)] == read(*LINES.values())
+    assert "17+b43" in "".join(lines).replace(" ", "")
