@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
+from starlette.responses import JSONResponse
 
 from office.citizen_inbox.queries import is_protected
 from office.citizen_inbox.status import status_of_moved_case
@@ -14,7 +15,7 @@ from office.feedback import identity
 from office.feedback import store as cases
 from office.feedback.links import holder, key_in
 from office.feedback.public import ViewerKind, public_head
-from office.feedback.rules import format_code
+from office.feedback.rules import code_in, format_code
 from office.kit.text import format_timestamp, gist
 from office.submissions import erasure, store, subjects
 from office.submissions.codes import current_code, submission_in
@@ -56,6 +57,8 @@ def change_list(request: PortalRequest) -> Response:
     request.limit("sent", VIEWS_AN_HOUR)
     if "reports" in request.form:
         return _add_reports(request)
+    if "listed" in request.form:
+        return _confidential_reports(request)
     response = request.redirect(cookies.PATH)
     for item in cookies.remembered(request):
         if request.form.get("forget") in ("all", item.cookie):
@@ -79,6 +82,19 @@ def _add_reports(request: PortalRequest) -> Response:
     for item in (entry.remembered for entry in entries if entry.remembered.cookie in offered):
         cookies.remember_report(request, response, item.number, item.secret)
     return response
+
+
+def _confidential_reports(request: PortalRequest) -> Response:
+    """Tell `/feedback` which of its reports, sent as `code:key`, its own list must leave out."""
+    pairs = (pair.partition(":") for pair in request.form["listed"].split()[:MAX_LISTED])
+    seal, codes = identity.key_of(request.settings), []
+    with request.office.connect() as connection:
+        for code, _, key in pairs:
+            row = cases.by_code(connection, code_in(code))
+            is_own = row and holder(connection, seal, row["id"], key)
+            if row and is_own and follow_case(connection, row["id"]).letters:
+                codes.append(row["code"])
+    return JSONResponse(codes)
 
 
 def _render(request: PortalRequest, entries: list[Entry]) -> Response:

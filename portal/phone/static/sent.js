@@ -4,7 +4,7 @@ self.NtSent = (() => {
   const { $, say, tell, list, stored } = NtView;
   const WITH_STATE = 5, FIRST_PAUSE_MS = 5000, LONGEST_PAUSE_MS = 120000, RECEIPT_MS = 86400000;
   const parts = new Map();
-  let records = [], sending = null, busy = false, again = false, why = "", pause = FIRST_PAUSE_MS, timer;
+  let records = [], sending = null, busy = false, again = false, why = "", pause = FIRST_PAUSE_MS, timer, askedForLetters = false;
 
   const reports = () => [].concat(stored("nt-reports")).filter((it) => it && it.code);
   const load = (photos) => say(photos.length ? "load" : "no_photo", { count: photos.length, size: Math.ceil(photos.reduce((sum, it) => sum + it.byteLength, 1) / 1000) });
@@ -37,8 +37,21 @@ self.NtSent = (() => {
     link.querySelector("small").textContent = sum.dataset.brief;
   }
 
+  /** A report that became a letter leaves the list of a phone that may be shared. Its code still opens it here. */
+  async function unlistLetters() {
+    askedForLetters = true;
+    if (!reports().length) return;
+    const body = new URLSearchParams();
+    body.set("listed", reports().map((it) => `${it.code}:${it.key}`).join(" "));
+    const codes = await (await fetch("/sent", { method: "POST", body, credentials: "same-origin" })).json();
+    if (!codes.length) return;
+    stored("nt-reports", reports().map((it) => (codes.includes(it.code) ? { code: it.code, key: it.key, unlisted: true } : it)));
+    drawList();
+  }
+
   function drawList() {
-    list("mine", [...records.filter((it) => !it.receipt), ...reports()], (part, it, at) => {
+    if (!askedForLetters) unlistLetters().catch(() => {}); // without a network, the list stays as it is
+    list("mine", [...records.filter((it) => !it.receipt), ...reports().filter((it) => !it.unlisted)], (part, it, at) => {
       const note = part("small");
       part("a").href = it.code ? `/feedback/${it.code}` : `#${it.at}`;
       part("b").textContent = it.title;

@@ -12,6 +12,7 @@ from playwright.sync_api import expect
 from office.feedback.tables import cases
 from office.submissions.tables import submission_files, submissions
 from tests.browsing import ROOT, faults, pictured_now
+from tests.office.registers.desk import fill
 from tests.pace import PATIENCE_MS
 from tests.portal.receipts.notes import serve_notes
 
@@ -120,3 +121,17 @@ def test_reports_in_the_browsers_storage_are_listed_and_forgotten(public, street
     expect(phone.locator("[data-report]")).to_have_count(1)
     phone.get_by_role("button", name="Xem").click()
     press(phone, "Yêu cầu xóa dữ liệu, hoặc xem kết quả", "Yêu cầu xóa dữ liệu")
+
+
+def test_a_report_that_became_a_letter_leaves_the_reporting_pages_list(public, street, phone):
+    keys, clerk = [secrets.token_hex(16) for _ in range(2)], street.house.clerk
+    stored = [
+        {"code": street.case(street.routed(key=key))["code"], "key": key, "title": title}
+        for key, title in zip(keys, ("Bảo kê", "Ổ gà"), strict=True)
+    ]
+    typed = {"kind": "denunciation", "neutral": "Về một cán bộ."}
+    clerk.follow(fill(clerk, "/office/feedback/1/letter?skip=", **typed))
+    phone.goto(f"{public.origin}/sent")
+    phone.evaluate("it => localStorage.setItem('nt-reports', it)", json.dumps(stored))
+    phone.goto(f"{public.origin}/feedback")
+    expect(phone.locator("#mine b")).to_have_text(["Ổ gà"], timeout=PATIENCE_MS)
