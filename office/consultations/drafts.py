@@ -19,6 +19,7 @@ from office.documents.tables import documents, pages, renditions, versions
 from office.kit.files.content import read_stored_file
 from office.kit.files.tables import files
 from office.kit.processes import apart
+from office.kit.word_text.gaps import PICTURE, gaps_in
 from office.official.document import Block, Picture
 from office.official.files import read_draft
 from office.official.inline_styles import display_block
@@ -27,10 +28,13 @@ from office.record.resolutions.sources import is_in_work
 from office.record.resolutions.text.extraction import extract_draft, read_pages
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
+
     from sqlalchemy import Connection, Engine, Row
 
     from hub.settings import Settings
     from hub.web.users import Site
+    from office.consultations.rules import Part
     from office.record.resolutions.text.pieces import Piece
 
 MAX_SESSIONS = 4
@@ -75,11 +79,9 @@ def read_text(office: Engine, settings: Settings, version: Row[Any]) -> list[Pie
     with office.connect() as connection:
         if is_in_work(connection, version.rendition):
             raise UserError("documents.not_ready")
-        type = connection.scalar(select(files.c.type).filter_by(digest=version.source))
+        from_word = not is_read_from_pages(connection, version)
         query = select(pages.c.paragraphs).filter_by(rendition=version.rendition)
         printed = connection.scalars(query.order_by(pages.c.number)).all()
-    # A Word file keeps its tables better than its pages do, but also whatever it hides.
-    from_word = type == "docx" and not warnings(version.remarks)
     blocks = (from_word and _read_word(settings, version.source)) or read_pages(printed)
     if not (pieces := extract_draft(list(map(display_block, blocks)))[1]):
         raise UserError("consultations.no_text")
@@ -97,3 +99,19 @@ def _read_word(settings: Settings, digest: str) -> list[Block]:
         return apart(tuple[list[Block], list[Block]], read_draft, content)[0]
     except UserError:  # only LibreOffice can open it
         return []
+
+
+def is_read_from_pages(connection: Connection, version: Row[Any]) -> bool:
+    """A Word file keeps its tables better than its pages do, but also whatever it hides."""
+    type = connection.scalar(select(files.c.type).filter_by(digest=version.source))
+    return type != "docx" or bool(warnings(version.remarks))
+
+
+def gaps_of(parts: Sequence[Part]) -> list[tuple[int, Part, str]]:
+    """Return what was not carried over from the file, each with its part and that one's number."""
+    return [
+        (number, part, gap)
+        for number, part in enumerate(parts, 1)
+        for block, line in zip(part.blocks, part.lines, strict=True)
+        for gap in ([PICTURE] if isinstance(block, Picture) else gaps_in(line))
+    ]

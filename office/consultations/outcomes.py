@@ -13,6 +13,7 @@ from hub.catalogue import text
 from office.consultations.queries import name_of
 from office.consultations.rules import Fate, Part, adopted_parts, fates
 from office.documents.tables import versions
+from office.kit.fingerprints import fingerprint_of
 from office.publishing import editions
 from office.publishing.resolutions import public as public_resolutions
 from office.publishing.resolutions.shapes import Resolution
@@ -37,10 +38,25 @@ class Outcome(Struct, frozen=True):
     at: int
     path: str
     resolution: Resolution | None = None
+    pairing: dict[str, dict[str, str]] | None = None
+
+    @property
+    def parts(self) -> list[Part]:
+        """The adopted articles and annexes, if their text is public."""
+        paper = self.resolution.official if self.resolution else None
+        return [part for part in adopted_parts(paper) if part.key] if paper else []
+
+    @property
+    def fingerprint(self) -> str:
+        return fingerprint_of([(part.key, part.wording) for part in self.parts])
+
+    @property
+    def pairs(self) -> dict[str, str] | None:
+        """What the clerk confirmed, unless the adopted text has changed since."""
+        return self.pairing.get(self.fingerprint) if self.pairing else None
 
     def fates(self, parts: Sequence[Part]) -> dict[str, Fate]:
-        paper = self.resolution.official if self.resolution else None
-        return fates(parts, adopted_parts(paper)) if paper else {}
+        return fates(parts, self.parts, pairs) if (pairs := self.pairs) else {}
 
     def describe(self, language: str) -> str:
         if self.resolution is None:
@@ -68,11 +84,17 @@ class Outcomes:
         return {(resolution.session, resolution.item): resolution for resolution in published}
 
     def of(self, consultation: Consultation) -> Outcome | None:
-        """A resolution is public only while the decision that adopted it stands."""
         item = self._adopted_under(consultation)
-        if item and (resolution := self._resolutions.get((consultation.session, item))):
-            return Outcome("adopted", resolution.published_at, resolution.path, resolution)
-        return self._voted(consultation, item)
+        return self._issued(consultation, item) or self._voted(consultation, item)
+
+    def issued(self, consultation: Consultation) -> Outcome | None:
+        return self._issued(consultation, self._adopted_under(consultation))
+
+    def _issued(self, consultation: Consultation, item: str) -> Outcome | None:
+        """A resolution is public only while the decision that adopted it stands."""
+        if item and (found := self._resolutions.get((consultation.session, item))):
+            return Outcome("adopted", found.published_at, found.path, found, consultation.pairing)
+        return None
 
     def _adopted_under(self, consultation: Consultation) -> str:
         """Return the item under which the draft was voted on, which need not be its dossier's."""

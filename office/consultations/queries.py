@@ -79,6 +79,7 @@ class Consultation(Struct, frozen=True, kw_only=True):
     may_be_public: bool
     summary: int | None
     summary_at: int | None
+    pairing: dict[str, dict[str, str]] | None = None
     events: tuple[Event, ...] = ()  # only `public.consultations` sets them
 
     @property

@@ -1,19 +1,21 @@
 """Splits a draft into the parts that take comments, and says what became of each."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum, auto
 from itertools import count
 
 from msgspec import Struct
 
 from hub.meeting.rules.time_limits import usual_days
-from office.documents.compare.clauses import MARKS, Clause, Place
-from office.documents.compare.rules import compare, merged_words
+from office.documents.compare.clauses import MARKS
+from office.documents.compare.rules import merged_words
 from office.official.document import Block, Official, Paragraph, Style
 from office.record.resolutions.text.pieces import ENACTED, Piece, tidy, units_of
 
 USUAL_DAYS = usual_days("consultation")
+_LEAST_LIKENESS = 0.4
 GENERAL = "general"  # the key of comments on the whole draft
 _ANNEX_LABEL = re.compile(r"phụ lục(?: số)?(?: [\dIVX]+)?[.:]?", re.IGNORECASE)
 _RECIPIENTS = "Nơi nhận:"  # some drafts are signed below their annex
@@ -53,6 +55,11 @@ class Part(Struct, frozen=True):
         lines = (line for line in self.lines if not _ANNEX_LABEL.fullmatch(line))
         words = tidy(" ".join(lines).replace("|", " ").replace("./.", "."))
         return words[mark.end() :] if (mark := MARKS[0].match(words)) else words
+
+    @property
+    def heading(self) -> str:
+        """Its first line without the number."""
+        return Part("", self.blocks[:1]).wording.lower().rstrip(".:")
 
 
 class Fate(Struct, frozen=True):
@@ -134,19 +141,41 @@ def adopted_parts(paper: Official) -> list[Part]:
     return split([Piece(str(at), *both) for at, both in enumerate(blocks)])
 
 
-def fates(draft: Sequence[Part], adopted: Sequence[Part]) -> dict[str, Fate]:
-    """Pair the parts by their words, so that an inserted article shifts none."""
-    old, new = ([part for part in side if part.key] for side in (draft, adopted))
-    return {
-        old[line.old.page].key: _fate(old[line.old.page], new[line.new.page] if line.new else None)
-        for line in compare(_clauses(old), _clauses(new))
-        if line.old
-    }
+def propose_pairs(draft: Sequence[Part], adopted: Sequence[Part]) -> dict[str, str]:
+    """Pair the parts' keys by heading and wording, in any order, the likeliest first."""
+    old, new = _weighed_words(draft), _weighed_words(adopted)
+    scored = [
+        (_likeness(words, others) + (heading == other != ""), was == now, was, now)
+        for was, heading, words in old
+        for now, other, others in new
+    ]
+    pairs: dict[str, str] = {}
+    for score, _, was, now in sorted(scored, reverse=True):
+        if score >= _LEAST_LIKENESS and was not in pairs and now not in pairs.values():
+            pairs[was] = now
+    return pairs
 
 
-def _clauses(parts: Sequence[Part]) -> list[Clause]:
-    """A clause's `page` is its part's index."""
-    return [Clause(Place(part.article), part.wording, at) for at, part in enumerate(parts)]
+def _weighed_words(parts: Sequence[Part]) -> list[tuple[str, str, dict[str, float]]]:
+    """Return each part's key, heading and words. A word that several parts share weighs little."""
+    words = [(part, set(re.findall(r"\w+", part.wording.lower()))) for part in parts if part.key]
+    uses = Counter(word for _, own in words for word in own)
+    return [
+        (part.key, part.heading, {word: 1 / uses[word] ** 2 for word in sorted(own)})
+        for part, own in words
+    ]
+
+
+def _likeness(first: Mapping[str, float], second: Mapping[str, float]) -> float:
+    shared = sum(first[word] + second[word] for word in first if word in second)
+    return shared / (sum(first.values()) + sum(second.values()) or 1)
+
+
+def fates(
+    draft: Sequence[Part], adopted: Sequence[Part], pairs: Mapping[str, str]
+) -> dict[str, Fate]:
+    new = {part.key: part for part in adopted if part.key}
+    return {part.key: _fate(part, new.get(pairs.get(part.key, ""))) for part in draft if part.key}
 
 
 def _fate(old: Part, new: Part | None) -> Fate:

@@ -3,6 +3,7 @@
 from office.consultations import (
     comment_views,
     operations,
+    pairing_views,
     secrecy,
     summary,
     summary_views,
@@ -27,6 +28,13 @@ SLICE = Slice(
         Page(f"{ONE}/draft/{{number}}", ORGANIZERS, get=views.edit_part, post=views.edit_part),
         Page(f"{ONE}/comments/new", ORGANIZERS, comment_views.enter, comment_views.enter),
         Page(f"{ONE}/comments/{{comment}}", ORGANIZERS, comment_views.edit, comment_views.edit),
+        Page(
+            f"{ONE}/pairing",
+            ORGANIZERS,
+            pairing_views.show,
+            pairing_views.confirm,
+            fields=pairing_views.MAX_FIELDS,
+        ),
         Page(f"{ONE}/summary", ANSWER.allowed, summary_views.show, summary_views.publish_summary),
         Page(f"{ONE}/summary/{{format}}", ANSWER.allowed, get=summary_views.as_file),
     ],

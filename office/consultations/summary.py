@@ -15,6 +15,7 @@ from hub.meeting.base import SECOND, UserError
 from office.consultations import queries
 from office.consultations.queries import Consultation
 from office.consultations.rules import State, Verdict
+from office.consultations.senders import Senders
 from office.consultations.tables import comments, consultations, texts
 from office.documents import operations as documents
 from office.documents.pipeline.erasure import HUB
@@ -35,6 +36,8 @@ if TYPE_CHECKING:
     from datetime import date
 
     from sqlalchemy import Connection, Row
+
+    from hub.settings import Settings
 
 
 FILE_NAME = "ban-tong-hop-y-kien"
@@ -79,14 +82,15 @@ class Summary(Struct, frozen=True):
         )
 
 
-def summarise(connection: Connection, consultation: Consultation) -> Summary:
+def summarise(connection: Connection, settings: Settings, consultation: Consultation) -> Summary:
     id = consultation.id
     rows = queries.comments_on(connection, id, comments.c.state == State.APPROVED)
     parts = queries.by_key(queries.parts_of(connection, id))
     names = {key: queries.name_of("vi", part) for key, part in parts.items()}
     rejected = queries.count_comments(connection, id, comments.c.state == State.REJECTED)
     heads = tuple(_say(f"consultations.head_{name}") for name in ("part", "who", "text", "answer"))
-    table = Table(heads, tuple(_table_rows(names, rows)), (25, 28, 56, 56))
+    senders = Senders(connection, settings, rows)
+    table = Table(heads, tuple(_table_rows(names, rows, senders)), (25, 28, 56, 56))
     results = (Paragraph(_say("consultations.paper_results")), table) if rows else ()
     return Summary(
         consultation,
@@ -110,7 +114,9 @@ def _introduction(it: Consultation, rows: Sequence[Row[Any]], rejected: int) -> 
         yield _say("consultations.paper_rejected", count=rejected)
 
 
-def _table_rows(names: dict[str, str], rows: Sequence[Row[Any]]) -> Iterator[tuple[str, ...]]:
+def _table_rows(
+    names: dict[str, str], rows: Sequence[Row[Any]], senders: Senders
+) -> Iterator[tuple[str, ...]]:
     """The paper is kept for good, so it names no citizen. A shared answer is printed once."""
     order = {key: at for at, key in enumerate(names)}
     first_with: dict[int, int] = {}
@@ -121,9 +127,9 @@ def _table_rows(names: dict[str, str], rows: Sequence[Row[Any]]) -> Iterator[tup
         elif (first := first_with.setdefault(row.answer, number)) < number:
             answer = _say("consultations.paper_as_above", number=first)
         else:
-            answer = f"{_say(f'consultations.verdict_{row.verdict}')}: {row.answer_text}"
+            answer = f"{_say(f'consultations.verdict_{row.verdict}')}: {senders.answer(row)}"
         who = _say("consultations.citizen") if row.submission else row.author
-        yield names[row.part], who, f"({number}) {row.text}", answer
+        yield names[row.part], who, f"({number}) {senders.comment(row)}", answer
 
 
 def is_published(connection: Connection, summary: Summary) -> bool:

@@ -69,7 +69,7 @@ def _get_summary(connection: Connection, request: PageRequest) -> Summary:
     consultation = get_consultation(connection, request)
     if consultation.published_at is None:
         raise UserError("doors.no_page")
-    return summarise(connection, consultation)
+    return summarise(connection, request.site.auth.settings, consultation)
 
 
 def _get_seen_summary(connection: Connection, request: PageRequest) -> Summary:

@@ -19,6 +19,7 @@ consultations = Table(
     Column("withdrawn", Boolean, nullable=False, default=False),
     Column("summary", Integer),  # the version of the summary's document
     Column("summary_at", BigInteger),
+    Column("pairing", JSON),  # {fingerprint of the adopted text: {consulted part: adopted part}}
     sqlite_autoincrement=True,
 )
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
@@ -10,6 +11,7 @@ from sqlalchemy import func, or_, select
 from hub.catalogue import text
 from office.consultations import queries
 from office.consultations.access import ANSWER, PATH, is_organizer, visible
+from office.consultations.outcomes import Outcomes
 from office.consultations.queries import SHOWN, UNANSWERED, WITH_DRAFT
 from office.consultations.rules import State
 from office.consultations.summary import is_published, summarise
@@ -25,6 +27,8 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
 
+# Confirmed pairs are checked against a corrected resolution for this long, to keep the page fast.
+_RECHECKED = timedelta(days=180)
 _OWN = select(func.count()).where(comments.c.consultation == consultations.c.id)
 _TOUCHED = or_(
     _OWN.where(comments.c.moderated_at >= consultations.c.summary_at).scalar_subquery() > 0,
@@ -73,7 +77,8 @@ def count(request: PageRequest) -> int:
 
 def today(request: PageRequest) -> Iterator[Todo]:
     t, organizer = partial(text, request.user.language), is_organizer(request)
-    for row in _work_of(request):
+    work = _work_of(request)
+    for row in work:
         todo, path = partial(Todo, detail=row.title), f"{PATH}/{row.id}"
         if organizer and row.waiting:
             title = t("consultations.todo_moderate", count=row.waiting)
@@ -89,6 +94,24 @@ def today(request: PageRequest) -> Iterator[Todo]:
         if organizer and finished and _needs_summary(request, row):
             key = "consultations.todo_update" if row.summary_at else "consultations.todo_summary"
             yield todo(title=t(key), path=f"{path}/summary", act=t("consultations.summary"))
+    for it in _unpaired(request) if organizer and work else ():
+        yield Todo(
+            title=t("consultations.todo_pairing"),
+            detail=it.title,
+            path=f"{PATH}/{it.id}/pairing",
+            act=t("consultations.pairing"),
+        )
+
+
+def _unpaired(request: PageRequest) -> list[queries.Consultation]:
+    with request.site.office.connect() as connection:
+        outcomes = Outcomes(connection, request.now)
+        issued = [
+            (it, outcomes.issued(it))
+            for it in queries.consultations_where(connection, SHOWN, visible(request))
+            if it.pairing is None or it.closes > request.today - _RECHECKED
+        ]
+    return [it for it, outcome in issued if outcome and outcome.parts and outcome.pairs is None]
 
 
 def _needs_summary(request: PageRequest, row: Row[Any]) -> bool:
@@ -96,5 +119,5 @@ def _needs_summary(request: PageRequest, row: Row[Any]) -> bool:
     if not row.touched:
         return not row.summary_at
     with request.site.office.connect() as connection:
-        it = queries.get(connection, row.id)
-        return it is not None and not is_published(connection, summarise(connection, it))
+        it, settings = queries.get(connection, row.id), request.site.auth.settings
+        return it is not None and not is_published(connection, summarise(connection, settings, it))

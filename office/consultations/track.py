@@ -12,7 +12,9 @@ from office.consultations.comments import drop_unused_answers
 from office.consultations.outcomes import Outcomes, describe_fate
 from office.consultations.queries import COMMENTS, SHOWN
 from office.consultations.rules import State
-from office.consultations.tables import comments
+from office.consultations.senders import Senders
+from office.consultations.summary import is_published, summarise
+from office.consultations.tables import answers, comments
 from office.submissions.tracks import Status, Step, Track
 
 if TYPE_CHECKING:
@@ -42,7 +44,9 @@ def _status(
     state = "answered" if row.answer else row.state
     waits = state in (State.WAITING, State.APPROVED)
     note = t(f"consultations.next_{state}") if waits else ""
-    return Status(t(f"consultations.status_{state}"), steps, note)
+    part = queries.by_key(queries.parts_of(connection, consultation.id))[row.part]
+    subject = f"{queries.name_of(language, part)} · {consultation.title}"
+    return Status(t(f"consultations.status_{state}"), steps, note, subject)
 
 
 def _own_steps(
@@ -86,16 +90,38 @@ def _day(moment: int) -> date:
 
 
 def _erase(tx: Change, settings: Settings, submission: int) -> list[str]:
-    """A published summary is an official paper, and stays. It names no citizen."""
+    """A published summary is an official paper, and stays until the clerk replaces it."""
     row = tx.connection.execute(COMMENTS.where(comments.c.submission == submission)).first()
     if row is None:
         return []
+    kept = _kept(tx.connection, settings, row)
+    _mask_name(tx.connection, settings, row)
     blank = {"state": State.ERASED, "text": "", "author": "", "reason": "", "answer": None}
-    tx.connection.execute(comments.update().filter_by(id=row.id).values(blank))
+    tx.connection.execute(
+        comments.update().filter_by(id=row.id).values(**blank, moderated_at=tx.now)
+    )
     drop_unused_answers(tx.connection, row.consultation)
-    consultation = queries.get(tx.connection, row.consultation)
-    summarised = consultation and consultation.summary_at and row.moderated_at
-    return ["consultations.kept_in_summary"] if summarised else []
+    return kept
+
+
+def _kept(connection: Connection, settings: Settings, row: Row[Any]) -> list[str]:
+    """Only a summary that reads as it would now is known to have its names masked."""
+    consultation = queries.get(connection, row.consultation)
+    if not (consultation and consultation.summary_at and row.moderated_at):
+        return []
+    masked = is_published(connection, summarise(connection, settings, consultation))
+    return ["consultations.kept_in_summary" if masked else "consultations.kept_in_old_summary"]
+
+
+def _mask_name(connection: Connection, settings: Settings, erased: Row[Any]) -> None:
+    """Shared answers and others' comments stay, and the name is not known afterwards."""
+    sender = Senders(connection, settings, [erased])
+    for row in queries.comments_on(connection, erased.consultation, comments.c.id != erased.id):
+        if (masked := sender.comment(row)) != row.text:
+            own = comments.update().filter_by(id=row.id)
+            connection.execute(own.values(text=masked, edited=True))
+        if row.answer and (masked := sender.answer(row)) != row.answer_text:
+            connection.execute(answers.update().filter_by(id=row.answer).values(text=masked))
 
 
 NAME = "comment"

@@ -24,6 +24,7 @@ from office.kit.rights.actors import covers
 from office.kit.rights.tables import unit
 from office.kit.tables.cells import format_value
 from office.privacy.detection import require_confirmation
+from office.record.resolutions.sources import version_of
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
@@ -122,7 +123,16 @@ def draft(request: PageRequest, refusal: UserError | None = None) -> Response:
     with request.site.office.connect() as connection:
         it = get_consultation(connection, request)
         parts, words = queries.parts_of(connection, it.id), _public_words(connection, it)
-    values = {"it": it, "parts": parts, "words": words, "refusal": refusal}
+        version = version_of(connection, it.version)
+        from_pages = version is not None and drafts.is_read_from_pages(connection, version)
+    values = {
+        "it": it,
+        "parts": parts,
+        "words": words,
+        "refusal": refusal,
+        "gaps": drafts.gaps_of(parts),
+        "from_pages": from_pages,
+    }
     return page(request, "draft", 400 if refusal else 200, **values)
 
 
@@ -159,6 +169,9 @@ def _check_publication(connection: Connection, request: PageRequest, it: Consult
     if request.form.get("seen") != fingerprint_of(words):
         raise UserError("changed_meanwhile")
     require_confirmation(words, request.form)
+    gaps = drafts.gaps_of(queries.parts_of(connection, it.id))
+    if gaps and not (it.published_at or request.form.get("with_gaps")):
+        raise UserError("consultations.gaps_unconfirmed")
 
 
 def _public_words(connection: Connection, it: Consultation) -> list[str]:

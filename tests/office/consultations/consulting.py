@@ -79,7 +79,7 @@ class Consulting:
     def summarise(self, now: int) -> None:
         self.now, office, settings = now, self.papers.office, self.papers.settings
         with office.connect() as connection:
-            written = summary.summarise(connection, queries.get(connection, self.id))
+            written = summary.summarise(connection, settings, queries.get(connection, self.id))
         paper = written.paper("HĐND tỉnh Nghệ An", "", now)
         files = {
             kind: save_file(office, settings, io.BytesIO(make(paper)), now)

@@ -11,6 +11,7 @@ from db.engine import write
 from hub.auth.service import DAY, Door
 from hub.clock import machine_time
 from office.consultations import public, summary
+from office.consultations.track import TRACK
 from office.documents.pipeline.queue import RENDER
 from office.documents.rules import Kind
 from office.documents.tables import renditions, versions
@@ -35,6 +36,8 @@ def test_a_clerk_previews_corrects_and_publishes_a_word_file(council):
     word, content = Document(), io.BytesIO()
     for line in (*DRAFT[0].splitlines(), "Liên hệ số 0912345678."):
         word.add_paragraph(line)
+    word.paragraphs[2].add_run("£").font.name = "Symbol"
+    word.paragraphs[3].add_run("!").font.name = "Webdings"
     word.save(content)
     source = save_file(papers.office, papers.settings, content, 0)
     with write(papers.office) as connection:
@@ -53,8 +56,11 @@ def test_a_clerk_previews_corrects_and_publishes_a_word_file(council):
 
     clerk.open(f"{ONE}/draft/4")
     clerk.follow(clerk.fill_in(f"{ONE}/draft/4", text="Điều 3. Giao Sở Tài chính thực hiện."))
-    clerk.follow(clerk.fill_in(f"{ONE}/draft", act="publish"))
+    assert clerk.fill_in(f"{ONE}/draft", act="publish").status_code == 400
+    assert re.search(r"Article 2</a>: [^/]*nghìn. \[Ký hiệu", clerk.page)
+    clerk.follow(clerk.fill_in(f"{ONE}/draft", act="publish", with_gaps="yes"))
     page = council.reads("/drafts/1").text
+    assert "một triệu đồng.≤" in page
     assert "Giao Sở Tài chính" in page
     assert "0912345678" not in page
     assert "Góp ý: Điều 2" in page
@@ -71,7 +77,9 @@ def test_a_clerk_previews_corrects_and_publishes_a_word_file(council):
 def test_the_summary_reaches_portal_and_tablets(council):
     clerk, page = council.clerk, f"{ONE}/summary"
     it = Consulting(council.papers, machine_time() - 20 * DAY)
-    it.approved("Một triệu là quá ít. " * 230, answer="Nâng lên hai triệu.", name="Lê Thị Kín")
+    said = "Tôi là Lê Thị Kín. " + "Một triệu là quá ít. " * 230
+    named, _ = it.approved(said, answer="Tiếp thu ý kiến của bà Kín.", name="Lê Thị Kín")
+    other, _ = it.approved("Cần nâng mức.", "3", answer="Như đã trả lời bà Lê Thị Kín.")
     late, _ = it.approved("Bỏ phí thẩm định.", "2")
     clerk.open(page)
     assert clerk.fill_in(page).status_code == 400
@@ -103,8 +111,14 @@ def test_the_summary_reaches_portal_and_tablets(council):
     clerk.follow(clerk.fill_in(page))
     assert reminder not in clerk.open("/office").text
 
+    it.now, submission = machine_time(), it.row(named).submission
+    with it.change() as tx:
+        kept = TRACK.erase(tx, council.papers.settings, submission)
+    assert kept == ["consultations.kept_in_summary"]
+    assert it.row(other).answer_text == "Như đã trả lời bà […]."
+    assert reminder in clerk.open("/office").text
 
-@pytest.mark.long
+
 def test_a_commenter_learns_what_became_of_the_article_once_that_is_published(council):
     it = Consulting(council.papers, machine_time() - 20 * DAY)
     _, code = it.approved("Một triệu là quá ít.", answer="Nâng lên hai triệu.")
@@ -114,6 +128,17 @@ def test_a_commenter_learns_what_became_of_the_article_once_that_is_published(co
     council.publishes(council.previews(item=OPEN_ITEMS))
     assert "Toàn văn nghị quyết chưa được đăng" in council.reads("/drafts/1/1").text
     council.publishes_all("resolutions")
+    clerk, pairing = council.clerk, f"{ONE}/pairing"
+    assert "không còn trong nghị quyết" not in council.reads("/drafts/1").text
+    assert "Điều 1 đã được sửa" not in council.reads(f"/look-up?code={code}").text
+    assert pairing in clerk.open("/office").text
+    assert re.findall(r'value="(\d)" selected', clerk.open(pairing).text) == ["1", "2"]
+    chosen = {"became-1": "1", "became-2": "", "became-3": "2"}
+    assert clerk.fill_in(pairing, **chosen | {"became-2": "9"}).status_code == 400
+    clerk.follow(clerk.fill_in(pairing, **chosen | {"became-2": "1"}))
+    assert "Điều 2 đã được sửa, nay là Điều 1" in council.reads("/drafts/1").text
+    clerk.follow(clerk.fill_in(pairing, **chosen))
+    assert pairing not in clerk.open("/office").text
     page = council.reads("/drafts/1").text
     assert "Điều 2 không còn trong nghị quyết" in page
     assert "Điều 3 được giữ nguyên nội dung, nay là Điều 2" in page

@@ -1,6 +1,6 @@
 """How a draft is split, and what became of its articles."""
 
-from office.consultations.rules import adopted_parts, fates, split
+from office.consultations.rules import adopted_parts, fates, propose_pairs, split
 from office.official.document import Official
 from office.record.resolutions.text.extraction import annexes_in, extract_draft
 from office.record.resolutions.text.pieces import parse_blocks
@@ -31,6 +31,10 @@ def adopted(text: str):
     return adopted_parts(Official(kind="", title="", council="", blocks=body, annexes=annexes))
 
 
+def proposed(old, new):
+    return fates(old, new, propose_pairs(old, new))
+
+
 def test_articles_and_annexes_get_keys_of_their_own_and_no_line_is_lost():
     parts = split(pieces(DRAFT))
     assert [part.key for part in parts] == ["", "1", "2", "3", "4", "part-1", "", "part-2"]
@@ -57,7 +61,7 @@ def test_a_number_that_comes_twice_keeps_both_articles_apart():
 def test_each_article_is_followed_by_its_words_and_not_by_its_number():
     final = DRAFT.replace("Điều 2. Thu phí thẩm định hồ sơ của từng người.\n", "")
     final = final.replace("Điều 3", "Điều 2").replace("Điều 4", "Điều 3").replace("./.", ".")
-    found = fates(split(pieces(DRAFT)), adopted(final.replace("300.000", "250.000")))
+    found = proposed(split(pieces(DRAFT)), adopted(final.replace("300.000", "250.000")))
     assert {key: found[key].kind for key in ("1", "2", "3", "4", "part-2")} == {
         "1": "unchanged",
         "2": "dropped",
@@ -72,9 +76,21 @@ def test_each_article_is_followed_by_its_words_and_not_by_its_number():
 
 
 def test_an_untouched_text_is_unchanged_with_its_annexes():
-    found = fates(split(pieces(DRAFT)), adopted(DRAFT))
+    found = proposed(split(pieces(DRAFT)), adopted(DRAFT))
     assert {fate.kind for fate in found.values()} == {"unchanged"}
 
 
 def test_an_empty_draft_has_no_parts():
     assert split([]) == []
+
+
+def test_articles_that_read_alike_are_told_apart_in_any_order():
+    def text(*articles):
+        return "\n".join(
+            f"Điều {number}. Hỗ trợ {what}\nNgân sách tỉnh bố trí {amount} tỷ đồng để sửa {what}."
+            for number, (what, amount) in enumerate(articles, 1)
+        )
+
+    old = text(("trường học", 90), ("trạm y tế", 120), ("chợ", 40))
+    new = text(("cầu", 10), ("trạm y tế", 180), ("trường học", 90), ("trụ sở", 30))
+    assert propose_pairs(split(pieces(old)), adopted(new)) == {"1": "3", "2": "2"}

@@ -1,0 +1,64 @@
+"""The page on which the clerk confirms which consulted article became which adopted one."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from hub.meeting.base import UserError
+from office.consultations import queries
+from office.consultations.access import PATH, get_consultation
+from office.consultations.outcomes import Outcomes
+from office.consultations.rules import propose_pairs
+from office.consultations.tables import consultations
+from office.consultations.views import page
+from office.kit.acts import run_idempotent
+from office.kit.fingerprints import fingerprint_of
+
+if TYPE_CHECKING:
+    from starlette.responses import Response
+
+    from hub.web.requests import PageRequest
+    from office.kit.changes import Change
+
+MAX_FIELDS = 1000  # one for each article
+
+
+def show(request: PageRequest, refusal: UserError | None = None) -> Response:
+    with request.site.office.connect() as connection:
+        it = get_consultation(connection, request)
+        parts = [part for part in queries.parts_of(connection, it.id) if part.key]
+        outcome = Outcomes(connection, request.now).issued(it)
+    if outcome is None or not (adopted := outcome.parts):
+        return page(request, "pairing", 400 if refusal else 200, it=it, adopted=[], refusal=refusal)
+    confirmed = outcome.pairs
+    return page(
+        request,
+        "pairing",
+        400 if refusal else 200,
+        it=it,
+        parts=parts,
+        adopted=adopted,
+        confirmed=confirmed is not None,
+        pairs=propose_pairs(parts, adopted) if confirmed is None else confirmed,
+        seen=fingerprint_of((outcome.fingerprint, confirmed)),
+        refusal=refusal,
+    )
+
+
+def confirm(request: PageRequest) -> Response:
+    def save(tx: Change) -> int:
+        it = get_consultation(tx.connection, request)
+        outcome, form = Outcomes(tx.connection, request.now).issued(it), request.form
+        if not outcome or form.get("seen") != fingerprint_of((outcome.fingerprint, outcome.pairs)):
+            raise UserError("changed_meanwhile")
+        keys = (part.key for part in queries.parts_of(tx.connection, it.id) if part.key)
+        pairs = {key: form.get(f"became-{key}") for key in keys}
+        if not set(pairs.values()) <= {"", *(part.key for part in outcome.parts)}:
+            raise UserError("changed_meanwhile")
+        tx.update(consultations, it.id, pairing={outcome.fingerprint: pairs})
+        return it.id
+
+    try:
+        return request.redirect(f"{PATH}/{run_idempotent(request, save)}/pairing")
+    except UserError as error:
+        return show(request, error)
