@@ -30,10 +30,11 @@ def every(request: PortalRequest) -> Response:
     meetings = [meeting for meeting in upcoming_meetings(request) if not meeting.cancelled]
     delegate_search = search_delegates(request, serving)
     near = {person.group for people in delegate_search.found.values() for person in people}
+    counted_at = next((session.published for session in sessions if session.delegates), None)
     return show_worded(
         request,
         "delegates/list.html",
-        latest={"term": _term(request)},
+        latest={"term": _term(request), "published": counted_at},
         total=len(serving),
         groups=dict(sorted(groups.items(), key=lambda entry: entry[0] not in near)),
         sought=delegate_search,
