@@ -7,9 +7,9 @@ from functools import reduce
 
 from PIL import ExifTags, Image, ImageChops, ImageOps
 
+from office.kit.images import UNREADABLE, open_image
+
 TALLEST = 190.0  # millimetres, so that a heading fits on the same page
-FORMATS = ("PNG", "JPEG", "GIF", "BMP")
-UNREADABLE = (OSError, ValueError, SyntaxError, Image.DecompressionBombError)
 PIXELS_LIMIT = 25_000_000
 KEPT = (1600, 1600)
 SMALL = 500_000  # bytes; a larger PNG is a photograph
@@ -29,7 +29,7 @@ def fit_size(png: bytes, line: float) -> tuple[float, float]:
 def compact(content: bytes) -> bytes | None:
     """Return a picture small enough to be kept with a text, or None. Its result stays as it is."""
     try:
-        with Image.open(io.BytesIO(content), formats=FORMATS) as picture:
+        with open_image(io.BytesIO(content)) as picture:
             if picture.width * picture.height > PIXELS_LIMIT:
                 return None
             small = picture.format == "JPEG" or (picture.format == "PNG" and len(content) <= SMALL)
@@ -49,7 +49,7 @@ def compact(content: bytes) -> bytes | None:
 def opaque(content: bytes) -> bytes | None:
     """Return a picture as a PNG on white, since PDF/A-1 has no transparency, or None."""
     try:
-        with Image.open(io.BytesIO(content), formats=FORMATS) as picture:
+        with open_image(io.BytesIO(content)) as picture:
             if picture.width * picture.height > PIXELS_LIMIT:
                 return None
             if picture.format == "PNG" and not picture.has_transparency_data:
@@ -103,7 +103,7 @@ def _inside_margins(picture: Image.Image) -> tuple[int, int, int, int] | None:
 
 def _upright(content: bytes, side: int) -> Image.Image | None:
     try:
-        with Image.open(io.BytesIO(content), formats=FORMATS) as picture:
+        with open_image(io.BytesIO(content)) as picture:
             if picture.width * picture.height > PIXELS_LIMIT:
                 return None
             picture.thumbnail((side, side))

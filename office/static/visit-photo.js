@@ -2,6 +2,8 @@
 
 const LONGEST = 1600;
 const QUALITY = 0.8;
+const HEIC = /ftyp(hei[cx]|mif1)/;
+const MAX_HEIC_BYTES = 8_000_000;
 
 async function drawn(address) {
   const picture = new Image();
@@ -16,7 +18,10 @@ async function drawn(address) {
   return canvas;
 }
 
-/** Resolves to the bytes of a JPEG, which Safari stores more surely than a Blob. Rejects what is no picture. */
+/**
+ * Resolves to the bytes of a JPEG, which Safari stores more surely than a Blob. Rejects what is no picture.
+ * A HEIC that this browser can't draw stays as it is: the hub converts it.
+ */
 export async function madeSmall(file) {
   const address = URL.createObjectURL(file);
   try {
@@ -24,6 +29,9 @@ export async function madeSmall(file) {
     const jpeg = await new Promise((resolve) => canvas.toBlob(resolve, "image/jpeg", QUALITY));
     canvas.width = 0; // a phone has memory for only a few
     return await jpeg.arrayBuffer();
+  } catch (error) {
+    if (file.size > MAX_HEIC_BYTES || !HEIC.test(await file.slice(4, 12).text())) throw error;
+    return await file.arrayBuffer();
   } finally {
     URL.revokeObjectURL(address);
   }

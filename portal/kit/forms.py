@@ -93,7 +93,7 @@ def _read_file(request: PortalRequest, upload: Upload) -> bytes:
     file_type = detect_type(io.BytesIO(upload.content))
     if file_type == "pdf":
         return upload.content
-    if file_type not in ("jpg", "png"):
+    if file_type not in ("jpg", "png", "heic", "webp"):
         raise refusal
     try:
         return prepare_photo(request.settings, upload.content, for_citizen=True)

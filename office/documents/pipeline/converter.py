@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
     from office.documents.pipeline.children import DocumentParser
 
-PHOTOS = ("png", "jpg", "gif", "tif", "webp")
+PHOTOS = ("png", "jpg", "gif", "tif", "webp", "heic")
 # The part of LibreOffice that opens each type.
 OFFICE = {
     **dict.fromkeys(("docx", "doc", "rtf", "odt", "txt", "ooxml"), parts.WRITER),

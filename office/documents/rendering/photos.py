@@ -12,19 +12,19 @@ from PIL import ExifTags, Image, ImageOps, ImageSequence
 from hub.meeting.base import UserError
 from office.documents.rendering.pdf import MOST_PAGES
 from office.documents.rendering.tiles import A3_SIDE
+from office.kit.images import open_image
 
 A4_POINTS, A4_PIXELS = 842, 3508  # of its long side, at 300 dpi
 MOST_PIXELS = 80_000_000
 MOST_MAP_PIXELS = 145_000_000  # A0 at 300 dpi
 A0_POINTS, A0_PIXELS = 3370, 9400  # at 200 dpi
 MAP_PIXELS = 5000  # more than A3 has at 300 dpi
-_FORMATS = ("PNG", "JPEG", "GIF", "TIFF", "WEBP")
 
 
 def bind(source: IO[bytes], target: IO[bytes]) -> None:
     Image.MAX_IMAGE_PIXELS = None  # ours is checked for each sheet, after a JPEG is scaled down
     source.seek(0)
-    with Image.open(source, formats=_FORMATS) as photo, pdfium.PdfDocument.new() as bound:
+    with open_image(source, "TIFF") as photo, pdfium.PdfDocument.new() as bound:
         points = _long_side(photo)  # before `draft` changes the size
         if points > A4_POINTS:
             factor = math.ceil(max(photo.size) / A0_PIXELS)

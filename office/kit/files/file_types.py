@@ -32,7 +32,7 @@ _SIGNATURES = {
 _MEMBERS = {"docx": "word/document.xml", "xlsx": "xl/workbook.xml", "pptx": "ppt/presentation.xml"}
 _STREAMS = {"doc": "WordDocument", "xls": "Workbook", "ppt": "PowerPoint Document"}
 _STREAMS["ooxml"] = "EncryptedPackage"  # encrypted DOCX, XLSX and PPTX look the same
-_EXTENSION_ALIASES = {"jpeg": "jpg", "tiff": "tif", "csv": "txt", "mov": "mp4"}
+_EXTENSION_ALIASES = {"jpeg": "jpg", "tiff": "tif", "heif": "heic", "csv": "txt", "mov": "mp4"}
 
 
 def detect_type(content: IO[bytes]) -> str:

@@ -12,6 +12,7 @@ from pyhanko.pdf_utils.reader import PdfFileReader
 from pyhanko.sign.fields import enumerate_sig_fields
 
 from hub.meeting.base import UserError
+from office.kit.images import UNREADABLE, open_image
 from office.signing.pdf.certificates import is_test
 from office.signing.pdf.structure import pages_in
 from office.signing.preview import Layout, Place
@@ -61,11 +62,11 @@ def page_of(pdf: bytes, number: int) -> bytes:
 def ink_of(content: bytes) -> bytes:
     """Return a scan or a transparent picture in black and white, without its margins."""
     try:
-        picture = Image.open(BytesIO(content), formats=("PNG", "JPEG"))
+        picture = open_image(BytesIO(content))
         if picture.width * picture.height > MOST_PIXELS:
             raise UserError("signing.picture_unreadable")
         upright = ImageOps.exif_transpose(picture).convert("RGBA")
-    except (OSError, ValueError, SyntaxError, Image.DecompressionBombError):
+    except UNREADABLE:
         raise UserError("signing.picture_unreadable") from None
     grey = Image.alpha_composite(Image.new("RGBA", upright.size, "white"), upright).convert("L")
     grey.thumbnail(LARGEST)

@@ -82,6 +82,8 @@
       document.head.appendChild(Object.assign(document.createElement("script"), { onload, onerror, src: told.photo }));
     });
     const opened = await NtPhoto.open(field.files[0]);
+    $("no-preview").hidden = Boolean(opened.canvas);
+    if (!opened.canvas) return opened;
     opened.canvas.setAttribute("role", "img");
     opened.canvas.setAttribute("aria-label", field.dataset.about);
     $("shot").prepend(opened.canvas);
@@ -92,7 +94,7 @@
   function choose({ target: field }) {
     if (field.type !== "file") return;
     Array.from($("shot").querySelectorAll("canvas")).forEach((it) => it.remove());
-    $("shot").hidden = true;
+    $("shot").hidden = $("no-preview").hidden = true;
     photo = field.files[0] && shrink(field).catch(() => {
       field.value = "";
       complain(self.NtPhoto ? field.dataset.unreadable : told.offline);

@@ -3,6 +3,7 @@
 "use strict";
 self.NtPhoto = (() => {
   const LONGEST = 1280, BYTES = 190000, HEAD = 131072, FINDING_MS = 4000;
+  const HEIC_BYTES = 8000000; // three fit into one form
   const QUALITIES = [0.8, 0.65, 0.5, 0.35];
   const COVER = 0.2; // of the shorter side
   // By Exif orientation: the matrix that turns a picture upright around its centre.
@@ -116,8 +117,16 @@ self.NtPhoto = (() => {
     }
   }
 
+  /** Only Safari draws HEIC. Elsewhere it has no canvas and is sent as it is, for the portal to convert. */
+  async function heic(file) {
+    const brand = await new Response(file.slice(4, 12)).text();
+    if (file.size > HEIC_BYTES || !/ftyp(hei[cx]|mif1)/.test(brand)) throw new Error("no picture");
+    return { canvas: null, jpeg: async () => file };
+  }
+
   async function open(file) {
-    const bare = await decoded(file);
+    const bare = await decoded(file).catch(() => null);
+    if (!bare) return heic(file);
     return new Photo(bare, await facesIn(bare).catch(() => []));
   }
 

@@ -19,6 +19,9 @@ self.NtPictures = (() => {
       part("button").onclick = () => { shown = photo; draw(); };
     });
     if (!shown) return;
+    $("photo-facts").hidden = $("frame").hidden = !shown.canvas;
+    $("no-preview").hidden = Boolean(shown.canvas);
+    if (!shown.canvas) return;
     if (!shown.canvas.parentNode) {
       $("frame").textContent = "";
       $("frame").appendChild(shown.canvas);
@@ -32,8 +35,10 @@ self.NtPictures = (() => {
     const pack = async () => { photo.bytes = await NtPhoto.bytesOf(await photo.jpeg()); };
     await pack();
     photo.onchange = () => queued(pack);
-    photo.canvas.setAttribute("role", "img");
-    photo.canvas.setAttribute("aria-label", say("photo_label"));
+    if (photo.canvas) {
+      photo.canvas.setAttribute("role", "img");
+      photo.canvas.setAttribute("aria-label", say("photo_label"));
+    }
     if (at >= 0 || photos.length < MOST) shown = photos[at < 0 ? photos.length : at] = photo;
     tell("photo-news", "");
   }

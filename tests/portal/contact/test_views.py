@@ -9,6 +9,7 @@ from office.citizen_inbox.tables import items
 from office.kit.council.store import save
 from office.submissions.files import read_sealed
 from office.submissions.tables import submission_files, submissions
+from tests.office.kit.test_images import phone_photo
 from tests.portal.contact.citizen import PDF, WRITER, Citizen, switch
 from tests.portal.phone.land import from_camera
 
@@ -63,6 +64,14 @@ def test_photos_lose_their_metadata_and_other_files_are_refused(citizen, house):
     stored = house.rows(submission_files, "file")
     photo, pdf = (read_sealed(house.doors.settings, digest) for (digest,) in stored)
     assert (b"Exif" in from_camera(400), b"Exif" in photo, pdf) == (True, False, PDF)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("format", ["HEIF", "WEBP"])
+def test_heic_and_webp_are_stored_as_jpeg(citizen, house, format):
+    files = [(f"a.{format}", phone_photo(format))]
+    citizen.send("other", files, text="Xem tệp")
+    assert [kind for (kind,) in house.rows(submission_files, "type")] == ["jpg"]
 
 
 @pytest.mark.slow

@@ -14,6 +14,7 @@ from office.feedback.rules import Mark
 from office.feedback.tables import cases, photos
 from office.kit.files.content import read_stored_file
 from tests.office.feedback.street import SCHOOL
+from tests.office.kit.test_images import phone_photo
 from tests.pace import PATIENCE, PATIENCE_MS
 from tests.portal.phone.land import RED, from_camera, rows, settled
 
@@ -176,3 +177,23 @@ def test_the_scripts_need_no_syntax_after_es2017():
     for script in (ROOT / "portal/phone/static").glob("*.js"):
         if script.name != "importing.js":
             assert written_for("es2017", script) == written_for("esnext", script), script.name
+
+
+def test_a_heic_that_the_browser_cannot_draw_is_sent(page, public, street):
+    settled(street)
+    page.context.grant_permissions(["geolocation"])
+    page.goto(f"{public.origin}/feedback")
+    with page.expect_file_chooser() as chooser:
+        press(page, "Chụp ảnh")
+    chooser.value.set_files(
+        {"name": "a.heic", "mimeType": "image/heic", "buffer": phone_photo("HEIF")}
+    )
+    expect(page.locator("#no-preview")).to_be_visible(timeout=PATIENCE_MS)
+    expect(page.locator("#photo-facts")).to_be_hidden()
+    press(page, "Tiếp: chỗ nào")
+    sees(page, "12 m")
+    press(page, "Tiếp: việc gì")
+    page.get_by_text("Đường, cầu, cống").click()
+    with page.expect_response(lambda response: response.request.method == "POST"):
+        press(page, "Gửi phản ánh")
+    assert len(rows(street, photos)) == 1

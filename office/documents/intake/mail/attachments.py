@@ -42,14 +42,14 @@ def _is_document(attachment: Attachment) -> bool:
 
 def _is_logo(content: bytes) -> bool:
     """Phones put photographed pages into the text too, so the size decides."""
-    from PIL import Image
+    from office.kit.images import UNREADABLE, open_image
 
     if detect_type(BytesIO(content)) == "gif":
         return True
     try:
-        with Image.open(BytesIO(content), formats=("PNG", "JPEG", "WEBP", "BMP")) as picture:
+        with open_image(BytesIO(content)) as picture:
             short, long = sorted(picture.size)  # from the header; no pixel is decoded
-    except (OSError, ValueError, Image.DecompressionBombError):
+    except UNREADABLE:
         return False
     small = short < MIN_PAGE_PIXELS[0] or long < MIN_PAGE_PIXELS[1]
     return small or short == long or long > MAX_PAGE_RATIO * short

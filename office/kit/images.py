@@ -1,0 +1,44 @@
+"""Opens the pictures that people hand in. Decode their pixels only in a child process."""
+
+from io import SEEK_END
+from typing import IO
+
+from PIL import Image
+from pillow_heif import register_heif_opener
+
+FORMATS = ("PNG", "JPEG", "GIF", "BMP", "WEBP", "HEIF")
+_MAX_BOXES = 16  # before the pixels of a HEIC
+# libheif reports a damaged file with EOFError or RuntimeError too.
+UNREADABLE = (
+    OSError,
+    ValueError,
+    SyntaxError,
+    EOFError,
+    RuntimeError,
+    Image.DecompressionBombError,
+)
+
+# Each further thread would count against the child's memory limit.
+register_heif_opener(thumbnails=False, depth_images=False, aux_images=False, decode_threads=1)
+
+
+def open_image(source: IO[bytes], *more_formats: str) -> Image.Image:
+    """Read a picture's header. This, or decoding it later, may raise one of `UNREADABLE`."""
+    image = Image.open(source, formats=(*FORMATS, *more_formats))
+    if image.format == "HEIF" and _is_cut_off(source):
+        raise OSError("image file is truncated")
+    return image
+
+
+def _is_cut_off(heic: IO[bytes]) -> bool:
+    """Whether the box of pixels runs past the file's end. libheif accepts missing tiles."""
+    length = heic.seek(0, SEEK_END)
+    end = 0
+    for _ in range(_MAX_BOXES):
+        heic.seek(min(end, length))
+        header = heic.read(16)
+        size = int.from_bytes(header[:4])
+        end += int.from_bytes(header[8:]) if size == 1 else size
+        if header[4:8] == b"mdat":
+            return end > length
+    return False
