@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from hub.meeting.state.host_state import MeetingPurpose
 from office.invitations.rules import OUTSIDE_PREFIX, Holidays, Repeat, occurrence
-from office.kit.formats import parse_list
+from office.kit.formats import parse_lines
 from office.kit.forms import (
     ChoiceField,
     DateField,
@@ -20,6 +20,7 @@ from office.kit.forms import (
     TextField,
 )
 from office.kit.forms.fields import normalize_email
+from office.kit.tables.names import names_several
 from office.next_session.forms import HourField
 
 MAX_REPEATS = 26
@@ -81,7 +82,7 @@ class AgendaField(LongTextField):
     def tidy(self, raw_value: str) -> str:
         """Drop bullets and numbers, also Roman ones and those in a table's first column."""
         plain = re.sub(r"(?m)^ *(?:\d{1,3}\t|[IVX]{1,4}[.)]\s)", "", raw_value)
-        return "\n".join(parse_list(super().tidy(plain).splitlines()))
+        return "\n".join(parse_lines(super().tidy(plain).splitlines()))
 
     def parse(self, raw_value: str) -> tuple[str, ...]:
         titles = tuple(raw_value.splitlines())
@@ -103,10 +104,16 @@ class GuestsField(LongTextField):
         return super().tidy(re.sub(r"(?m)^\d{1,3}\t", "", raw_value).replace("\t", ", "))
 
     def parse(self, raw_value: str) -> tuple[OutsideGuest, ...]:
-        lines = parse_list(raw_value.splitlines())
+        lines = parse_lines(raw_value.splitlines())
         if len(lines) > MAX_LINES:
             raise Invalid(self, "invitations.too_many_lines", lines=MAX_LINES, length=MAX_NAME)
-        return tuple(map(self._parse_line, lines))
+        guests = tuple(map(self._parse_line, lines))
+        for line, guest in zip(lines, guests, strict=True):
+            if guests.count(guest) > 1:
+                raise Invalid(self, "invitations.guest_twice", line=line[:80])
+            if names_several([line]):
+                raise Invalid(self, "invitations.guest_several", line=line[:80])
+        return guests
 
     def _parse_line(self, line: str) -> OutsideGuest:
         typed = next((word for word in re.split(r"[\s,;<>()]", line) if "@" in word), "")

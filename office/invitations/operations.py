@@ -77,7 +77,8 @@ def new_occurrences(
         chair=form.chair.data,
         secretary=form.secretary.data,
     )
-    opening = replace(draft, agenda=tuple(dict.fromkeys((*carried, *form.agenda.data))))
+    typed = rules.without_titles(form.agenda.data, carried)
+    opening = replace(draft, agenda=(*dict.fromkeys(carried), *typed))
     if not form.repeat.data:
         return [Occurrence(opening, None)]
     with request.site.office.connect() as connection:
@@ -149,8 +150,7 @@ def _edited_agenda(
     before = form.agenda.object_data or ()
     titles = form.agenda.data
     if own != before:
-        added = [title for title in titles if title not in (*before, *own)]
-        titles = [title for title in own if title in titles or title not in before] + added
+        titles = rules.merge_titles(own, before, titles)
     agenda = rules.edit_agenda(items, titles)
     used = select(documents.c.item).filter_by(session=context.number)
     secret = select(paper_items.c.item).filter_by(session=context.number)

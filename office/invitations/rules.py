@@ -3,7 +3,7 @@
 from calendar import monthrange
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date, datetime, timedelta
-from difflib import get_close_matches
+from difflib import SequenceMatcher, get_close_matches
 from enum import StrEnum, auto
 
 from msgspec.structs import replace
@@ -84,20 +84,47 @@ def series_days(
 
 def edit_agenda(items: Iterable[Item], titles: Sequence[str]) -> tuple[Item, ...]:
     """Return the items for these titles. A moved or reworded one keeps its id and files."""
-    by_title = {item.title: item for item in items}
-    unused = [title for title in by_title if title not in titles]
-    last = max((int(item.id) for item in by_title.values() if item.id.isdecimal()), default=0)
+    old = list(items)
+    pairs = _pair_titles([item.title for item in old], titles)
+    unused = [item for index, item in enumerate(old) if index not in pairs.values()]
+    last = max((int(item.id) for item in old if item.id.isdecimal()), default=0)
     agenda = []
-    for title in titles:
-        if title in by_title:
-            agenda.append(by_title[title])
-        elif similar := get_close_matches(title, unused, 1, 0.8):
-            unused.remove(similar[0])
-            agenda.append(replace(by_title[similar[0]], title=title))
+    for index, title in enumerate(titles):
+        free = [item.title for item in unused]
+        if index in pairs:
+            agenda.append(old[pairs[index]])
+        elif similar := get_close_matches(title, free, 1, 0.8):
+            agenda.append(replace(unused.pop(free.index(similar[0])), title=title))
         else:
             last += 1
             agenda.append(Item(id=str(last), title=title))
     return tuple(agenda)
+
+
+def _pair_titles(old: Sequence[str], new: Sequence[str]) -> dict[int, int]:
+    """Map new positions to old ones. Longest runs go first, so neighbours tell repeats apart."""
+    left: list[object] = list(old)
+    right: list[object] = list(new)
+    pairs = {}
+    while (run := SequenceMatcher(None, left, right, autojunk=False).find_longest_match()).size:
+        for step in range(run.size):
+            pairs[run.b + step] = run.a + step
+            left[run.a + step], right[run.b + step] = object(), object()
+    return pairs
+
+
+def without_titles(titles: Sequence[str], others: Sequence[str]) -> list[str]:
+    """Remove one equal title for each of `others`."""
+    pairs = _pair_titles(others, titles)
+    return [title for index, title in enumerate(titles) if index not in pairs]
+
+
+def merge_titles(own: Sequence[str], before: Sequence[str], after: Sequence[str]) -> list[str]:
+    """Apply an edit of one meeting's agenda to another of its series, which has its `own`."""
+    removed = set(range(len(before))) - set(_pair_titles(before, after).values())
+    shared = _pair_titles(before, own)
+    kept = [title for index, title in enumerate(own) if shared.get(index) not in removed]
+    return kept + without_titles(without_titles(after, before), without_titles(own, before))
 
 
 def overlapping(outlines: Mapping[int, Outline], starts: datetime, ends: datetime) -> list[int]:

@@ -71,9 +71,14 @@ def parse_id(raw_value: str) -> int:
 
 
 def parse_list(lines: Iterable[str]) -> list[str]:
-    """Return the unique entries of a pasted list, without bullets, numbers or full stops."""
+    """Return each entry once, for lists in which a repeat adds nothing, such as recipients."""
+    return list(dict.fromkeys(parse_lines(lines)))
+
+
+def parse_lines(lines: Iterable[str]) -> list[str]:
+    """Return every entry of a pasted list, without bullets, numbers or full stops."""
     stripped = (" ".join(_BULLET.sub("", line).split()).strip("-–•;,. ") for line in lines)
-    return list(dict.fromkeys(filter(None, stripped)))
+    return list(filter(None, stripped))
 
 
 def _to_iso_order(raw_value: str) -> str:

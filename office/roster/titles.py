@@ -82,10 +82,14 @@ def positions_in(delegate: Delegate, bodies: Mapping[str, str], council: str) ->
         elif re.match("(uy vien|uv) (thuong truc|tt) hdnd", clause) and _is_ours(clause, council):
             yield standing
         elif match and (name := committee_named(match["body"], bodies, council)):
-            head = _HEADS.get(match["post"])
-            yield Position("committee", name, head or "Ủy viên", "head" if head else "member")
-            # The committees' heads sit on the Standing Committee.
-            yield from [standing] if match["post"] == "truong" else []
+            yield from committee_positions(name, _HEADS.get(match["post"], "Ủy viên"), bodies)
+
+
+def committee_positions(name: str, title: str, bodies: Mapping[str, str]) -> Iterator[Position]:
+    """Yield a post in a committee. Its head also sits on the Standing Committee."""
+    yield Position("committee", name, title, "head" if title in _HEADS.values() else "member")
+    if title == "Trưởng ban":
+        yield Position("standing", rules.standing_name(bodies), "Ủy viên")
 
 
 def clauses_of(title: str) -> list[str]:

@@ -24,7 +24,7 @@ from office.kit.tables.date_columns import resolve_date_order
 from office.kit.tables.findings import Findings
 from office.kit.tables.formats import open_file
 from office.kit.tables.grid import Grid
-from office.kit.tables.names import is_person
+from office.kit.tables.names import is_person, names_several
 from office.kit.tables.problems import UNCLEAR_CELLS, Severity
 from office.kit.tables.reader import read_tables
 from office.kit.tables.review import KEEP, SKIP
@@ -128,6 +128,9 @@ class Reader(FormReader, frozen=True, dict=True):
         return {row.id: record for row in rows if (record := self._record(row))}
 
     def _record(self, row: Row) -> Record | None:
+        if names_several(row.lines("name")):
+            name = abbreviate_value(row.written("name"))
+            row.report("office.import.several_names", "name", value=name)
         if (values := self.values(row)) is None:
             return None
         identity = self.identity(values)

@@ -29,6 +29,8 @@ def is_nobody(text: str) -> bool:
     name = split_honorific(split_name(text)[0])[1]
     if not any(map(str.isalpha, name)) or len(name.split()) > MOST_WORDS:
         return True
+    if re.match("Ban [A-Z]{2}", name):  # `Ban KT-NS` is not of the family Bàn
+        return True
     # `Kính mời` is a phrase; `Lê thị Hoa` and `Ksor h'Bia` are names typed in haste.
     phrase = " " in name and name[0].isupper() and name[1:].islower()
     if phrase and not search_words(COMMON.family, name):
@@ -63,3 +65,10 @@ def names_in(lines: list[str]) -> list[str]:
         if alike and sum(map(is_person, names)) > 1:
             return names
     return []
+
+
+def names_several(lines: list[str]) -> bool:
+    """Whether a guest's entry names two people. Two words, as `Hà Nội`, are too few to tell."""
+    parts = re.split(r"[,;\n]| và ", "\n".join(lines))
+    names = (split_honorific(split_name(part.strip())[0])[1] for part in parts)
+    return sum(len(name.split()) > 2 and is_person(name) for name in names) > 1

@@ -122,6 +122,7 @@ _WARNINGS = (
     "office.import.name_recoded",
     "office.import.name_honorific",
     "office.import.same_name",
+    "office.import.several_names",
     "office.import.seat_missing",
     "office.import.order_twice",
     "office.import.minutes_missing",
@@ -148,6 +149,7 @@ _WARNINGS = (
 _NOTES = (
     "office.import.sheet_unknown",
     "office.import.column_unknown",
+    "office.import.not_in_roster",
     "office.import.tidied",
     "office.import.date_as_text",
     "office.import.ids_made",

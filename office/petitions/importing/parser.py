@@ -17,6 +17,7 @@ from office.kit.tables.review import KEEP, SKIP, Choice
 from office.kit.tables.words import is_dateline, normalize_text, search_words, split_marker
 from office.petitions.columns import RESULTS
 from office.petitions.importing import rules
+from office.petitions.importing.bodies import split_bodies
 from office.petitions.importing.duplicates import Doubles, ExistingPetition, traits_of
 from office.petitions.importing.sections import Sections, is_heading, line_of
 from office.petitions.importing.spellings import Spellings
@@ -60,6 +61,10 @@ class PetitionReader(FormReader, frozen=True, dict=True):
             self.letterheads.update({row.id: letterhead for row in rows})
 
     def records(self, rows: list[Row]) -> dict[str, Record]:
+        directory = self.spellings.directory
+        for row in rows:
+            if not (directory and directory.body(row.written("body"))["unit"]):
+                split_bodies(row)
         self.spellings.unify(rows)
         doubles = Doubles(self.stored)
         read = [
@@ -218,7 +223,7 @@ def _follow(rows: list[Row], sections: Sections) -> None:
             _continue(row, above)
         else:
             above = row
-        _sort_cells(row)
+        row.fill("place", rules.place_in(row.written("text")))
 
 
 def _ask_about_paragraph(row: Row) -> None:
@@ -239,16 +244,6 @@ def _continue(row: Row, above: Row) -> None:
     for field, into in (("body", "helping"), ("answer", "answer"), ("result", "result")):
         if row.written(field) not in ("", above.written(field)) and into not in above.corrected:
             above.put(into, "; ".join(filter(None, (above.written(into), row.written(field)))))
-
-
-def _sort_cells(row: Row) -> None:
-    """Take a place from the text's beginning. Of several bodies in one cell, the first leads."""
-    lead, _, others = (value.strip() for value in row.written("body").partition(";"))
-    if lead and others:
-        row.put("body", lead)
-        if "helping" not in row.corrected:
-            row.put("helping", "; ".join(filter(None, (others, row.written("helping")))))
-    row.fill("place", rules.place_in(row.written("text")))
 
 
 def _from_letterhead(lines: list[str]) -> tuple[str, date | None]:

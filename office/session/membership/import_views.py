@@ -76,13 +76,20 @@ def hand_in(request: PageRequest) -> Response:
     decisions = Decisions(layouts=memory(request).recall())
     try:
         with reading_files(len(more)):
-            files, reading = read_in_child(read_list, (), more, decisions)
+            files, reading = read_in_child(read_list, (), more, decisions, *_council(request))
         placed = Placement(reading, plan_of(reading.plan))
         day = _likely_day(request, placed.plan.session.term)
         work = ListWork(files=files, decisions=decisions, wanted=None, placed=placed, day=day)
         return request.redirect(f"{PATH}/{UPLOADS.add(request, more[0][0], work)}")
     except UserError as error:
         return index(request, error)
+
+
+def _council(request: PageRequest) -> tuple[dict[str, str], str]:
+    """Return the council's bodies and its name, by which a list's committees are recognised."""
+    day = parse_day(request.form.get("day", "")) or request.today
+    with request.site.office.connect() as connection:
+        return queries.body_kinds(connection, day), current_profile().name
 
 
 def _likely_day(request: PageRequest, stated: str) -> date:
@@ -140,7 +147,7 @@ def _filled_in(request: PageRequest, work: ListWork) -> ListWork:
     placed = work.placed
     if decisions != work.decisions:
         with reading_files():
-            _, reading = read_in_child(read_list, work.files, (), decisions)
+            _, reading = read_in_child(read_list, work.files, (), decisions, *_council(request))
         placed = Placement(reading, plan_of(reading.plan))
     return replace(
         work,

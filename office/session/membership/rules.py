@@ -10,7 +10,8 @@ from hub.meeting.sitting.session import Plan
 from office.kit.tables.words import normalize_text
 from office.roster import rules
 from office.roster.rules import Delegate, Position
-from office.roster.titles import clauses_of, committee_named, positions_in
+from office.roster.titles import committee_positions, positions_in
+from office.session.membership.committee_cells import read_cell
 
 _CHAIR = re.compile(r"(nguyen )?(pho )?chu tich (hdnd|hoi dong nhan dan)")
 
@@ -85,13 +86,22 @@ def _with_all(delegate: Delegate, positions: Iterable[Position]) -> Delegate:
 def _with_committees(
     delegate: Delegate, cell: str, bodies: Mapping[str, str], council: str
 ) -> Delegate:
-    """Apply a column of committees. A bare name leaves a post in that committee as it is."""
-    stated = list(
-        positions_in(replace(delegate, title=f"{delegate.title}; {cell}"), bodies, council)
-    )
-    keys = (f"ban {clause.removeprefix('ban ')}" for clause in clauses_of(cell))
-    named = {committee_named(key, bodies, council) for key in keys} - {""}
-    kept = [held for held in delegate.positions if held.kind != "committee" or held.body in named]
+    """Apply a column of committees. A bare name leaves a post in that committee as it is.
+
+    A cell that is not wholly understood ends no post.
+    """
+    entries = read_cell(cell, bodies, council)
+    named = {entry.committee for entry in entries} - {""}
+    stated = list(positions_in(delegate, bodies, council))
+    for entry in entries:
+        if entry.committee and entry.post:
+            stated += committee_positions(entry.committee, entry.post, bodies)
+    unclear = not all(entry.committee for entry in entries)
+    kept = [
+        held
+        for held in delegate.positions
+        if unclear or held.kind != "committee" or held.body in named
+    ]
     joined = named - {held.body for held in kept}
     added = [Position("committee", name, "Ủy viên") for name in joined]
     return _with_all(rules.with_positions(delegate, kept + added), stated)

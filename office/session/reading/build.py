@@ -161,7 +161,7 @@ def _delegate(row: Row, key: str, role: DelegateRole, rooms: dict[str, str]) -> 
         discussion_group=row.ordinal("discussion_group"),
         role=role,
         role_vi=row.text("role_vi"),
-        committee=row.written("committee"),
+        committee="\n".join(row.lines("committee")),
         seat=row.text("seat"),
         room=_room(row, rooms),
     )

@@ -7,7 +7,7 @@ from itertools import count
 from typing import TYPE_CHECKING
 
 from office.kit.tables.cells import as_date, as_flag, as_year
-from office.kit.tables.findings import choices
+from office.kit.tables.findings import choices, literal_choice
 from office.kit.tables.names import (
     is_capitalised,
     is_nobody,
@@ -28,6 +28,8 @@ _PARTS = ("family", "middle", "given")
 _NUMBERED = (
     r"^(tổ|t|đơn vị|đvbc)? ?(đại biểu |đb |bầu cử |thảo luận )?(hđnd \w+ )?(số )?(\d+|[ivx]+)"
 )
+_GROUP_AND_POST = re.compile(r"([^(),;:–-]+?) ?[(,;–-] ?(tổ (?:trưởng|phó))\)?", re.I)
+_GROUPS = re.compile(r"tổ (số )?\d+( ?([,;/&+]|và) ?(tổ (số )?)?\d{1,2})+", re.I)
 
 
 def one_each(row: Row) -> list[Row]:
@@ -56,9 +58,28 @@ def complete_names(rows: list[Row]) -> None:
         if "name" not in row.corrected:
             _join(row, sorting=sorting)
             _strip(row, titled=titled)
+        _split_group(row)
     for field in ("delegation_no", "district", "standing"):
         _carry(rows, field)
     _ask_unmarked([row for row in rows if not row.why and not is_nobody(row.key)])
+
+
+def _append(row: Row, field: str, text: str) -> None:
+    if text not in row.written(field) and field not in row.corrected:
+        row.put(field, ", ".join(filter(None, ("\n".join(row.lines(field)), text))))
+
+
+def _split_group(row: Row) -> None:
+    """Read a group's cell that also names a post, or a second group."""
+    for field in () if row.why else ("delegation_no", "delegation", "discussion_group"):
+        cell = row.written(field)
+        if _GROUPS.fullmatch(cell):
+            offered = tuple(literal_choice(number, number) for number in re.findall(r"\d+", cell))
+            row.put(field, row.ask_once(f"{row.id}.{field}", "group", field, offered))
+        elif field != "discussion_group" and (match := _GROUP_AND_POST.fullmatch(cell)):
+            row.put(field, match[1])
+            if not row.fields[field].merged:
+                _append(row, "role_vi", match[2])
 
 
 def _ask_unmarked(rows: list[Row]) -> None:
@@ -91,7 +112,7 @@ def _strip(row: Row, *, titled: bool) -> None:
         return
     name, rest = split_name(whole)
     if search_words(COMMON.post, rest) or len(rest.split()) > 1:
-        row.fill("note" if row.has("role_vi") else "role_vi", rest)
+        _append(row, "note" if row.has("role_vi") else "role_vi", rest)
     elif rest.strip("*") and not choose("sexes", rest):
         name = whole  # `(A)` and `(1975)` tell namesakes apart
     # Ông is also a family name.

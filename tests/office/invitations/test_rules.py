@@ -85,3 +85,33 @@ def test_pasted_lists() -> None:
         ("Vũ Hà", "Giám đốc", "ha@x.vn"),
         ("Đỗ Tú", "Luật sư", ""),
     )
+
+
+def test_repeated_items_stay_and_keep_their_own_ids() -> None:
+    titles = ("Y tế", "Thảo luận", "Xây dựng", "Thảo luận", "Kết luận")
+    assert MeetingForm("vi", {"agenda": "\n".join(titles)}).agenda.data == titles
+    items = rules.edit_agenda([], titles)
+
+    def ids(*edited: str) -> str:
+        return "".join(item.id for item in rules.edit_agenda(items, edited))
+
+    assert ids(*titles, "Thảo luận") == "123456"
+    assert ids(*titles[2:]) == "345"
+    assert ids(*titles[2:4], *titles[:2]) == "3412"
+
+
+def test_a_series_gains_and_loses_one_of_two_equal_items() -> None:
+    assert rules.merge_titles("xAT", "AT", "ATBT") == list("xATBT")
+    assert rules.merge_titles("xATBT", "ATBT", "BT") == list("xBT")
+    assert rules.merge_titles("xA", "A", "Ax") == list("xA")
+
+
+def test_no_guest_is_merged_into_another() -> None:
+    def errors(typed: str) -> str:
+        form = MeetingForm("vi", {"outside": typed})
+        form.validate()
+        return "".join(form.outside.errors)
+
+    assert "hai lần" in errors("1. Lê Văn An\n2. Lê Văn An")
+    assert "nhiều người" in errors("Ông Lê Văn An, bà Đỗ Thị Hà")
+    assert not errors("Lê Văn An, Văn phòng UBND, Hà Nội\nLê Văn An, Luật sư")
