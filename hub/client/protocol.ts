@@ -1353,7 +1353,11 @@ export interface QuestionTextShape {
   readonly document?: string;
 }
 
-/** A promise made in the answer `answer`; `due` is an ISO day, `wordings` how often written. */
+/**
+ * A promise made in the answer `answer`; `due` is an ISO day, `wordings` how often written.
+ *
+ * `private`: its wording comes from a closed sitting, wholly or in part.
+ */
 export interface PromiseShape {
   readonly id: string;
   readonly answer: string;
@@ -1365,6 +1369,7 @@ export interface PromiseShape {
   readonly question?: string;
   readonly due?: string;
   readonly withdrawn?: string;
+  readonly private?: boolean;
 }
 
 /** Part `questions` of the desk: every question with its words, and every promise. */
@@ -1801,6 +1806,8 @@ export interface StepShape {
  * items whose drafts can still go into a common list. `failed_programme` is the id of the rejected
  * or annulled vote that leaves the session without an adopted programme. `opening_vote` is the id
  * of the item that adopts the programme, if the desk may offer its vote with the first opening.
+ * `excluded` are those whom a closed sitting excludes now, as `person/ID` or `room/ID`. A room's
+ * key stands for its displays and its sound.
  */
 export interface AheadShape {
   readonly steps: readonly StepShape[];
@@ -1812,6 +1819,7 @@ export interface AheadShape {
   readonly drafts?: readonly string[];
   readonly failed_programme?: string;
   readonly opening_vote?: string;
+  readonly excluded?: readonly string[];
 }
 
 /** Who counts the ballots, the head first, and the open vote that chose them. */
