@@ -1,0 +1,120 @@
+"""A moved matter keeps its sender and its evidence, also if an earlier release moved it."""
+
+import runpy
+from pathlib import Path
+
+import pytest
+from alembic.migration import MigrationContext
+from alembic.operations import Operations
+
+from db.engine import write
+from office import citizen_inbox
+from office.feedback.identity import Contact
+from office.feedback.tables import photos, reporters
+from office.kit.database.verify import verify_tables
+from office.letters import store
+from office.letters.identity import Writer, mask_writer
+from office.letters.tables import from_petitions, letters, scans, statements, to_seal
+from office.petitions import store as petitions
+from office.petitions.likeness import lineage
+from office.petitions.rules import State
+from office.submissions.tables import submissions
+from tests.office.citizen_inbox.test_views import KEY, erase
+from tests.office.letters.counter import PATH, WHY, permit, receive
+from tests.office.letters.test_identity import written
+from tests.office.letters.test_stored_names import mask_names
+from tests.office.registers.desk import fill, read
+from tests.portal.contact.citizen import INBOX, SENDER, took
+
+SAID = "Địa chính bảo kê, nhà hoẵng tôi chịu không nổi."
+DENOUNCE = {"kind": "denunciation", "neutral": "Về một cán bộ."}
+
+
+def look(house, field: str) -> str:
+    return fill(house.clerk, f"{PATH}/writers/1", field=field, reason=WHY).text
+
+
+@pytest.mark.parametrize("address", ["7 Lê Lợi", "Số 07, đường Lê Lợi, Huế", "nhà 7 phố lê lợi"])
+def test_a_house_is_masked_however_its_street_is_written(address):
+    masked = mask_writer(Writer(address=address), "ở số 7 đường Lê Lợi, cạnh 17 Lê Lợi")
+    assert masked == "ở số […], cạnh 17 Lê Lợi"
+
+
+@pytest.mark.slow
+@pytest.mark.both_databases
+def test_a_report_that_moves_twice_is_sealed_found_and_erased(citizen, house, street):
+    street.reported(key=KEY, said=SAID, contact=Contact(**SENDER), photos=(street.photo(),))
+    clerk, code = house.clerk, street.case(1)["code"]
+
+    def on_phone():
+        return code in citizen.guest.browser.post("/sent", data={"reports": f"{code}:{KEY}"}).text
+
+    clerk.follow(fill(clerk, "/office/feedback/1/petition?skip="))
+    assert on_phone()
+    clerk.follow(fill(clerk, "/office/petitions/1/letter", **DENOUNCE))
+    assert not on_phone()
+    for key, told in ((KEY, [code]), ("x" * 32, [])):
+        assert citizen.guest.browser.post("/sent", data={"listed": f"{code}:{key}"}).json() == told
+    assert house.rows(letters, "summary", "eligibility") == [("Về một cán bộ.", "unsigned")]
+    assert "hoẵng" not in written(house)
+    assert house.rows(reporters, "contact") == [(None,)]
+    assert (house.rows(photos, "id"), house.rows(scans, "letter")) == ([], [(1,)])
+    clerk.open(INBOX)
+    assert clerk.follow(clerk.fill_in(f"{INBOX}/find", code=code)) == f"{PATH}/1"
+    permit(house)
+    assert (SENDER["name"] in look(house, "name"), SAID in look(house, "originals")) == (True, True)
+
+    erase(street, "reporter")
+    assert "Xuyến" not in look(house, "name")
+    assert "hoẵng" not in look(house, "originals")
+    assert house.rows(scans, "id") == house.rows(statements, "id") == []
+    assert verify_tables(house.office, house.doors.settings.data_dir).redacted
+
+
+@pytest.mark.slow
+def test_the_letters_of_a_split_petition_share_their_writer(citizen, house, street):
+    clerk = house.clerk
+    took(clerk, citizen.send("petition", text=SAID, **SENDER), "petition")
+    with street.change() as tx:
+        lineage.split(tx, 1, ["Đo thiếu đất nhà hoẵng.", SAID])
+    clerk.follow(fill(clerk, "/office/petitions/2/letter", kind="complaint"))
+    assert SENDER["name"] in clerk.text()
+    clerk.follow(fill(clerk, "/office/petitions/3/letter", **DENOUNCE))
+    assert house.rows(letters, "writer") == [(1,), (1,)]
+    assert "hoẵng" not in written(house)
+    assert "1 đơn đã niêm phong cần viết tóm tắt" in read(clerk, "/office")
+
+
+@pytest.mark.slow
+def test_a_reports_code_erases_the_submission_behind_it(citizen, house, street):
+    took(house.clerk, citizen.send("other", text=SAID, **SENDER), "report", kind="road", place="A")
+    erase(street, "reporter")
+    assert house.rows(submissions, "content") == [(None,)]
+
+
+@pytest.mark.slow
+@pytest.mark.both_databases
+def test_an_upgrade_seals_what_was_moved_before(citizen, house, street):
+    clerk, settings = house.clerk, house.doors.settings
+    took(clerk, citizen.send("petition", text=SAID, **SENDER), "petition")
+    with street.change() as tx:  # the words were copied, and the sender was left behind
+        facts = {"source": "online", "eligibility": "anonymous", "received": street.today}
+        new = store.NewLetter(writer=Writer(), kind="denunciation", summary=SAID, **facts)
+        tx.insert(from_petitions, petition=1, letter=store.receive(tx, settings, new))
+        petitions.move(tx, 1, State.MOVED)
+    clerk.follow(receive(clerk, summary=SAID, **DENOUNCE))
+    migration = Path(citizen_inbox.__file__).parent / "migrations/v0002_queue_moved_letters.py"
+    with write(house.office) as db, Operations.context(MigrationContext.configure(db)):
+        runpy.run_path(str(migration))["upgrade"]()
+
+    mask_names(house)
+
+    assert house.rows(letters, "summary", "eligibility") == [
+        ("Nội dung đã niêm phong, chưa có tóm tắt.", "unsigned"),
+        ("Về một cán bộ.", "eligible"),
+    ]
+    assert (house.rows(to_seal, "id"), house.rows(submissions, "track")) == ([], [("complaint",)])
+    assert "hoẵng" not in written(house)
+    permit(house)
+    assert (SENDER["name"] in look(house, "name"), SAID in look(house, "originals")) == (True, True)
+    assert verify_tables(house.office, settings.data_dir).redacted
