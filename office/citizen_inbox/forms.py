@@ -10,9 +10,8 @@ from office.delegate_messages.queries import recipients
 from office.feedback.intake import LONGEST_WORDS
 from office.feedback.screening.forms import KIND_WORDS, YES_NO
 from office.kit.forms import ChoiceField, Form, LongTextField, TextField
-from office.letters.forms import LONGEST_TEXT, NeutralSummaryField
+from office.letters.forms import LONGEST_TEXT, NeutralSummaryField, placeholder
 from office.letters.labels import KIND
-from office.letters.sealing import placeholder
 from office.petitions.online import OnlinePetitionForm
 from office.tasks.detail.forms import NameField
 

@@ -72,8 +72,12 @@ def _council_steps(
 ) -> Iterator[Step]:
     t = partial(text, language)
     if consultation.summary_at and queries.summary_of(connection, consultation):
-        link = {"path": f"{consultation.path}/summary.pdf", "label": t("consultations.summary")}
-        yield Step(_day(consultation.summary_at), t("consultations.event_summary"), **link)
+        yield Step(
+            _day(consultation.summary_at),
+            t("consultations.event_summary"),
+            path=f"{consultation.path}/summary.pdf",
+            label=t("consultations.summary"),
+        )
     if outcome := Outcomes(connection, now).of(consultation):
         fate = outcome.fates(queries.parts_of(connection, consultation.id)).get(part)
         yield Step(

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 from wtforms.validators import StopValidation
 
-from hub.catalogue import text
+from hub.catalogue import LANGUAGES, text
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.forms import (
     ChoiceField,
@@ -41,6 +41,11 @@ def _choice(column: ListColumn, **more: Any) -> ChoiceField:
     return ChoiceField(column.label, column.choices, width=2, **more)
 
 
+def placeholder() -> str:
+    """Return what stands in the lists until a person has written a neutral summary."""
+    return text(LANGUAGES[0], "letters.no_summary")
+
+
 class NeutralSummaryField(LongTextField):
     """Required if the form's `kind` is protected. It never starts with the citizen's words."""
 
@@ -49,7 +54,9 @@ class NeutralSummaryField(LongTextField):
 
     def pre_validate(self, form: BaseForm) -> None:
         if form["kind"].data in PROTECTED and not (self.data or self.process_errors):
-            raise StopValidation(text(self.language, "letters.neutral_needed"))
+            if self.raw_data:
+                raise StopValidation(text(self.language, "letters.neutral_needed"))
+            self.data = placeholder()  # the forms of earlier releases lack this field
         super().pre_validate(form)
 
 

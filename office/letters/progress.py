@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
     from datetime import date
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection, Row, Select
 
 VOID = (PaperState.ANNULLED, PaperState.RETURNED)
 # Where a letter stands without the paper of such a step.
@@ -36,7 +36,9 @@ class Progress(NamedTuple):
 
 
 def steps_of(connection: Connection, letter: int) -> Sequence[Row[Any]]:
-    query = select(*steps.c["day", "act", "paper"], outgoing.c.state.label("paper_state"))
+    query: Select[Any] = select(
+        *steps.c["day", "act", "paper"], outgoing.c.state.label("paper_state")
+    )
     query = query.outerjoin_from(steps, outgoing).where(steps.c.letter == letter)
     return connection.execute(query.order_by(steps.c.id)).all()
 

@@ -10,13 +10,13 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from hub.catalogue import LANGUAGES, text
 from office.documents.pipeline.traces import overwrite_deleted
 from office.kit.changes import history
 from office.kit.jobs import JobKind, enqueue
 from office.kit.registry import secrecy_slices
 from office.letters import store
 from office.letters.earlier_petitions import seal_petitions
+from office.letters.forms import placeholder
 from office.letters.identity import Identities
 from office.letters.rules import PROTECTED
 from office.letters.tables import letters, to_seal
@@ -29,11 +29,6 @@ if TYPE_CHECKING:
 OVERWRITE = JobKind(
     "triage.overwriting", lambda job: overwrite_deleted(job.office), attempts=30, quiet=True
 )
-
-
-def placeholder() -> str:
-    """Return what stands in the lists until a person has written a neutral summary."""
-    return text(LANGUAGES[0], "letters.no_summary")
 
 
 def letter_entered(tx: Change, settings: Settings, letter: int) -> None:

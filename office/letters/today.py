@@ -14,10 +14,10 @@ from office.kit.council.workspace_sql import in_workspace
 from office.kit.rights import actor_of, may, permitted
 from office.kit.search.sources import Hit, joined
 from office.kit.today import Todo
+from office.letters.forms import placeholder
 from office.letters.identity import Identities
 from office.letters.permissions import KEEP, READ
 from office.letters.rules import OURS, State
-from office.letters.sealing import placeholder
 from office.letters.store import PATH
 from office.letters.tables import letters
 

@@ -140,9 +140,9 @@ def _roll(print_request: PrintRequest) -> Printout:
     )
     for person in _former_delegates(meeting):
         if person.id in roll:
-            *boxes, _ = _attends(print_request, roll[person.id])
+            came, absent, _ = _attends(print_request, roll[person.id])
             note = print_request.say("mandate_ended")
-            rows += (("", person.name, group_of(meeting, person), *boxes, note, ""),)
+            rows += (("", person.name, group_of(meeting, person), came, absent, note, ""),)
     total = total_delegates(meeting)
     present = len(present_delegates(meeting, print_request.sitting)) if sitting else 0
     figures = print_request.say(
