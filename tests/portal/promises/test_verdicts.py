@@ -77,7 +77,7 @@ def test_a_kept_promise_stays_kept_after_its_day_until_voters_deny_it(promise, s
     promise.assert_verdict("kept")
     report = read(promise.clerk, f"{QUESTIONING}/report")
     assert "Sở Y tế: Hoàn thành, 42 trong 42 hộ" in report
-    assert report.count("Chưa có trong sổ theo dõi") == 1  # that of the closed sitting
+    assert "Chưa có trong sổ theo dõi" not in report  # the closed sitting's promise is left out
     with street.change() as tx:
         hear(tx, promise.task, street.today, place="thôn 5", word="not_done", remark="Chưa.")
     promise.assert_verdict("not_kept")
