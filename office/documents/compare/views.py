@@ -22,6 +22,7 @@ from office.kit.download import download, make_file
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
 from office.kit.rendering import render
+from office.kit.word_text.gaps import GAP
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -52,6 +53,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
         "found": comparison,
         "runs": runs,
         "count": count,
+        "unread": [line.new for line in comparison.lines if line.new and GAP.search(line.new.text)],
         "back": _address(comparison),
     }
     keys = {line.key for line in comparison.lines}

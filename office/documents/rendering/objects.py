@@ -21,6 +21,7 @@ if TYPE_CHECKING:
 DEPTH = 8  # a flattened signature has its image five forms deep
 M_SEGMENTS = 12  # the outline of an "M" has at least so many
 LETTER_HEIGHTS = (5, 150)  # in points
+BAR_HEIGHT, MOST_STROKES = 2.5, 5000
 
 
 class PageObjects:
@@ -30,6 +31,7 @@ class PageObjects:
         self._to_shown = _upright(page)
         self._texts: list[pdfium.PdfObject] = []
         self._printed: list[pdfium.PdfObject] = []
+        self._strokes: list[pdfium.PdfObject] = []
         self.images: list[pdfium.PdfImage] = []
         self.image_share = 0.0  # of the page's area
         self.has_outlines = False  # of what may be letters
@@ -50,11 +52,20 @@ class PageObjects:
             self.image_share += (share := self._area_of(one) / self._area)
             if share > 0.9:  # some scanners put their text under the image
                 self._printed.clear()
-        elif not self.has_outlines and raw.FPDFPath_CountSegments(one) >= M_SEGMENTS:
+        elif 0 < (segments := raw.FPDFPath_CountSegments(one)) < M_SEGMENTS:
+            if len(self._strokes) < MOST_STROKES:
+                self._strokes.append(one)
+        elif not self.has_outlines and segments >= M_SEGMENTS:
             self.has_outlines = LETTER_HEIGHTS[0] < self.box_of(one).height < LETTER_HEIGHTS[1]
 
     def box_of(self, one: pdfium.PdfObject) -> Box:
         return Box("", *self._matrix(one.container).on_rect(*one.get_bounds()))
+
+    @property
+    def bars(self) -> list[Box]:
+        """The horizontal strokes: borders, underlines and the bars of fractions."""
+        boxes = map(self.box_of, self._strokes)
+        return [box for box in boxes if box.height < BAR_HEIGHT < box.right - box.left]
 
     @cached_property
     def image_scale(self) -> float:

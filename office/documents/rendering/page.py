@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from PIL import Image
 
 from office.documents.rendering import ocr, pictures, scans
+from office.documents.rendering.formulas import with_formulas
 from office.documents.rendering.frames import has_inked_stamp
 from office.documents.rendering.layout import Box, Line, beside_labels, paragraphs_of, rotate_lines
 from office.documents.rendering.messages import RenderedPage
@@ -66,6 +67,9 @@ def process_page(
     if with_ocr and tiles and has_graphics and _has_stamp_in_corner(tiles):
         return RenderedPage(stamped=True)
     picture = picture.rotate(-turn, expand=True) if turn else picture
+    if not turn:
+        unread = [] if scanned else [objects.box_of(image) for image in objects.images]
+        lines = with_formulas(lines, objects.bars, unread)
     lines = rotate_lines(beside_labels(lines, fields), turn, *size)
     return RenderedPage(
         width=picture.width,

@@ -41,6 +41,10 @@ class _Setting(NamedTuple):
     size: float = 0
     baseline: float = 0
 
+    def is_index_of(self, base: _Setting) -> bool:
+        """The text beside a drop capital is raised too, but far smaller."""
+        return self.size > base.size / 2 and bool(self.shift_from(base))
+
     def shift_from(self, base: _Setting) -> str:
         if not 0 < self.size < base.size * _INDEX_SIZE:
             return ""
@@ -96,7 +100,12 @@ def _words(text: object, upright: pdfium.PdfMatrix, hidden: frozenset[int]) -> I
     letters: list[Box] = []
     settings: list[_Setting] = []
     for letter, gap, index in _letters(text, upright, hidden):
-        if letters and _distance(letters[-1], letter) / (letter.height or 1) > gap:
+        is_apart = letters and _distance(letters[-1], letter) / (letter.height or 1) > gap
+        # pdfium guesses a line break before an equation's index.
+        if is_apart and not (
+            _touches(letters[-1], letter)
+            and _setting(text, index, upright).is_index_of(settings[-1])
+        ):
             yield _word(letters, settings)
             letters, settings = [], []
         # Asking pdfium is slow, and another font or size shows in the box.
@@ -167,6 +176,10 @@ def _font(text: object, index: int) -> str:
 def font_name(name: str) -> str:
     """Make ".VnTimeH Bold" of "ABCDEF+.VnTimeH,Bold"."""
     return re.sub("[-,]", " ", name.rpartition("+")[2])
+
+
+def _touches(first: Box, other: Box) -> bool:
+    return abs(other.left - first.right) < first.height / 10 and first.is_level_with(other)
 
 
 def _distance(first: Box, other: Box) -> float:

@@ -9,7 +9,7 @@ from office.kit.word_text.indices import LOWERED, RAISED, shifted
 from office.kit.word_text.symbols import decode
 
 _SINGLE = re.compile(r"\d+(?:[.,]\d+)*|\w[⁰¹²³⁴-⁹₀-₉]*|\([^()]*\)")
-_SEPARATORS = tuple("=<>≤≥≈≠+-\u2212;")
+SEPARATORS = tuple("=<>≤≥≈≠+-\u2212;")
 _OFF = ("0", "off", "false")
 
 
@@ -31,8 +31,8 @@ def _row(parent: Element) -> str:
     for index, (tag, text) in enumerate(written, 1):
         before, after = row.rstrip(), written[index][1].lstrip() if index < len(written) else ""
         # Without brackets, two and a half would read "21/2".
-        touches = (before and not before.endswith(_SEPARATORS)) or (
-            after and not after.startswith(_SEPARATORS)
+        touches = (before and not before.endswith(SEPARATORS)) or (
+            after and not after.startswith(SEPARATORS)
         )
         row += f"({text})" if touches and tag in ("f", "rad") else text
     return row
@@ -56,7 +56,11 @@ def _part(node: Element, tag: str) -> str:
 
 
 def _operand(node: Element, tag: str) -> str:
-    text = _part(node, tag).strip()
+    return bracketed(_part(node, tag).strip())
+
+
+def bracketed(text: str) -> str:
+    """Put brackets around anything but a single number or letter."""
     return text if not text or _SINGLE.fullmatch(text) else f"({text})"
 
 

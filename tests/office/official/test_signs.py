@@ -5,8 +5,9 @@ import subprocess
 import pypdfium2 as pdfium
 import pytest
 
+from office.documents.compare.summary import lines_of
 from office.documents.fulltext.rules import page_terms_of
-from office.documents.rendering.text_layer import in_unicode, lines_on
+from office.documents.rendering.page import process_page
 from office.kit.fonts import printable
 from office.kit.word_text import gaps
 from office.official.files import read_draft
@@ -65,14 +66,34 @@ def test_what_is_no_text_is_named_in_its_place(content, note):
     assert read(run("Mức thu") + f"<w:del>{content}</w:del>") == ["Mức thu"]
 
 
+def convert(file, ending):
+    profile = f"-env:UserInstallation={file.parent.as_uri()}/profile"
+    command = ["soffice", profile, "--headless", "--convert-to", ending, file.name]
+    subprocess.run(command, cwd=file.parent, check=True, capture_output=True)
+    return file.with_suffix(f".{ending}")
+
+
+def printed(file):
+    with pdfium.PdfDocument(convert(file, "pdf")) as pdf:
+        return process_page(pdf[0], [], False, []).paragraphs
+
+
+def texts_of(paragraphs):
+    return [" ".join(word.text for word in words) for words in paragraphs]
+
+
 @pytest.mark.slow
 @needs("libreoffice")
 def test_the_pages_that_libreoffice_prints_say_the_same(tmp_path):
-    (tmp_path / "draft.docx").write_bytes(word_file(*LINES.values(), FRACTION))
-    profile = f"-env:UserInstallation={tmp_path.as_uri()}/profile"
-    command = ["soffice", profile, "--headless", "--convert-to", "pdf", "draft.docx"]
-    subprocess.run(command, cwd=tmp_path, check=True, capture_output=True)
-    with pdfium.PdfDocument(tmp_path / "draft.pdf") as pdf:
-        lines = [" ".join(word.text for word in line) for line in in_unicode(lines_on(pdf[0]), [])]
-    assert lines[: len(LINES)] == read(*LINES.values())
-    assert "17+b43" in "".join(lines).replace(" ", "")
+    shares = [run("Có ") + math("f", num=a, den=b) + run(".") for a, b in ("13", "23", "31")]
+    mixed = shares[0].replace("<m:f>", "<m:r><m:t>2</m:t></m:r><m:f>")
+    power = run("Mức ") + math("sSup", e="10", sup="-6")
+    underlined = run("100", '<w:u w:val="single"/>'), run("200")
+    content = *shares, mixed, power, *LINES.values(), FRACTION, *underlined
+    (draft := tmp_path / "draft.docx").write_bytes(word_file(*content))
+    page = printed(draft)
+    assert texts_of(page) == read(*content)
+    for other, share in zip(page[1:3], ("2/3", "3/1"), strict=True):
+        lines = lines_of([page[:1]], [[other]])
+        assert [line.new.text for line in lines if line.counts and line.new] == [f"Có {share}."]
+    assert f"Tỷ lệ {gaps.PICTURE} mỗi năm." in texts_of(printed(convert(draft, "doc")))

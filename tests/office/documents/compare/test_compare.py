@@ -14,6 +14,7 @@ from office.documents.compare.table import fate_told, label
 from office.documents.compare.tables import responses, version_changes
 from office.kit.fingerprints import fingerprint_of
 from office.kit.jobs.worker import Worker
+from office.kit.word_text import gaps
 from tests.hub.web.guests import forms_of
 from tests.office.documents.dossiers.sittings import work_off
 from tests.office.documents.papers import Papers, drawn
@@ -203,3 +204,12 @@ def test_the_clerk_answers_a_clause_and_hands_out_the_table(
         tx.insert(responses, version=second, line="0-1", verdict="taken", text="Đã sửa ô tổng")
     assert "Đã sửa ô tổng" in clerk.open(at).text
     assert clerk.open(f"/office/documents/compare/{first}").status_code == 400
+
+
+def test_a_clause_that_could_not_be_compared_is_named(office: Secretariat, papers: Papers) -> None:
+    pages = [FIRST[0].replace("70 %", gaps.PICTURE), FIRST[1]]
+    second = papers.revise(papers.add(pages), [pages[0], pages[1].replace("xã", "phường")])
+    clerk = office.opens().visitor("C1")
+    clerk.browser.cookies.set("nt-language", "vi")
+    clerk.open(f"/office/documents/compare/{second}")
+    assert "hai tệp gốc: Khoản 1 Điều 2." in " ".join(clerk.text().split())
