@@ -12,7 +12,7 @@ from office.kit.council.workspace import (
     for_delegation,
 )
 from office.kit.fingerprints import fingerprint_of
-from office.kit.formats import parse_list
+from office.kit.formats import parse_lines
 from office.kit.notices import notify
 from office.kit.rendering import render
 from office.kit.rights import actor_of
@@ -104,10 +104,13 @@ def _chosen(request: PageRequest, offered: dict[str, Member]) -> list[Member]:
     }
     if list(ranks.values()).count("head") != 1:
         raise UserError("supervision.head_needed")
-    lines = parse_list(map(tidy, request.form.get("guests", "").splitlines()))
+    lines = parse_lines(map(tidy, request.form.get("guests", "").splitlines()))
     if len(lines) > MOST_GUESTS or any(len(line) > LONGEST_NAME for line in lines):
         raise UserError("supervision.too_many_lines", most=MOST_GUESTS)
-    guests = (Member("", *map(str.strip, line.partition(",")[::2])) for line in lines)
+    guests = [Member("", *map(str.strip, line.partition(",")[::2])) for line in lines]
+    for line, guest in zip(lines, guests, strict=True):
+        if guests.count(guest) > 1:
+            raise UserError("supervision.guest_twice", line=line)
     return [*(offered[value]._replace(rank=rank) for value, rank in ranks.items()), *guests]
 
 

@@ -150,6 +150,7 @@ _NOTES = (
     "office.import.sheet_unknown",
     "office.import.column_unknown",
     "office.import.not_in_roster",
+    "office.import.committees_not_kept",
     "office.import.tidied",
     "office.import.date_as_text",
     "office.import.ids_made",

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import unicodedata
 from datetime import date, time
 
 from msgspec import Struct
@@ -27,6 +28,7 @@ HOUR = re.compile(
     re.I,
 )
 _MINUTES = re.compile(r"(?<!\d)(\d{1,3})\s?(?:ph[uú]t|ph?\b|['’\u2032])", re.I)
+_RAISED_TIME = re.compile(r"(?<=\d)[ʰᵍhg](?:[⁰¹²³⁴⁵][⁰¹²³⁴-⁹])?")
 NOON = 12
 LUNAR_DAY = (0, 0, 0)  # a date is given, but not a Gregorian one
 _NUMBER = r"(?:\d\d?|mười(?: một| hai)?|một|hai|ba|bốn|tư|năm|sáu|bảy|tám|chín)"
@@ -80,7 +82,8 @@ def extract_times(text: str) -> When:
 
 
 def in_figures(text: str) -> str:
-    """Rewrite `tháng Tư` and `8 giờ rưỡi` in digits."""
+    """Rewrite `tháng Tư`, `8 giờ rưỡi` and `7ʰ³⁰` in plain digits."""
+    text = _RAISED_TIME.sub(lambda match: unicodedata.normalize("NFKC", match[0]), text)
     text = re.sub(r"(?<![\d/])1/2 ngày", "nửa ngày", text)
     month = r"(?i)(?<=tháng )(mười( một| hai)?|một|hai|ba|tư|năm(?! \d)|sáu|bảy|tám|chín)\b"
     return re.sub(month, lambda match: str(parse_numeral(match[0])), text).replace("rưỡi", "30")

@@ -1,6 +1,7 @@
 """Writes raised and lowered text as plain text: "10⁻⁶", "H₂S", or else "Q_(tb)"."""
 
 RAISED, LOWERED = "^", "_"
+SHIFTS = {"superscript": RAISED, "subscript": LOWERED}  # as Word and Excel name them
 _FIGURES = "0123456789+-\u2212–=() "
 _FORMS = {
     RAISED: dict(zip(f"{_FIGURES}nh", "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁻⁻⁼⁽⁾ ⁿʰ", strict=True)),

@@ -15,7 +15,7 @@ from hub.meeting.sitting.schedule import first_day
 from hub.meeting.sitting.session import Plan
 from hub.meeting.sitting.session_changes import DAY
 from office.session.membership.plans import session_day
-from office.session.reading import Reading, read_sources, with_first_day
+from office.session.reading import Problem, Reading, read_sources, with_first_day
 from office.session.reading.commands import plan_of
 
 if TYPE_CHECKING:
@@ -94,6 +94,9 @@ def find_placement(
         supplied += ("delegates",)
     if supplied:
         reading = read_sources(sources, decisions, frozenset(supplied))
+    if any(delegate.committee for delegate in reading.plan.delegates):
+        note = Problem(key="office.import.committees_not_kept")
+        reading = replace(reading, problems=(*reading.problems, note))
     return Placement(reading, plan, target, begun, lender, supplied, roster_day, from_roster)
 
 

@@ -154,3 +154,16 @@ def test_a_ready_page_needs_a_street_address(backoffice, public):
     press(clerk, path, "withdraw")
     clerk.follow(press(clerk, path, "delete"))
     assert clerk.follow(clerk.fill_in("/office/news/ready", name="reception")) != f"{path}/edit"
+
+
+def test_pasting_names_what_must_be_retyped(backoffice):
+    clerk = backoffice.clerk
+    clerk.open("/office/news/new")
+
+    def message(font):
+        html = f"<p>Mức thu <span style='font-family:{font}'>£</span> 3</p>"
+        form = {"token": value(clerk, "token"), "html": html}
+        return clerk.browser.post("/office/news/paste", data=form).json()["message"]
+
+    assert message("Symbol") == ""
+    assert message("Webdings").endswith("xin gõ lại: Mức thu [Ký hiệu: xem trong tệp gốc]")

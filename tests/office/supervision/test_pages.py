@@ -166,6 +166,9 @@ def test_mistakes_are_named_and_undone_and_others_only_read(shop):
     form_delegation(shop)
     assert send(clerk, f"{ONE}/delegation", head=SON).status_code == 400  # of a supervised body
     assert send(clerk, f"{ONE}/delegation", seen="old").status_code == 400
+    twice = send(clerk, f"{ONE}/delegation", head=CLERK, guests="1. Lê An, kỹ sư\n2. Lê An,kỹ sư")
+    assert twice.status_code == 400
+    assert "“Lê An, kỹ sư” được ghi hai lần" in twice.text
     clerk.follow(send(clerk, f"{ONE}/delegation", head=CLERK, guests=""))
     head = house.signed_in(HEAD, Door.DESK)
     assert head.open(ONE).status_code == 200

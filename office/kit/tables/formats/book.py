@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, NamedTuple
 
 from office.kit.old_fonts import Run
+from office.kit.tables.formats.cell_indices import write_indices
 from office.kit.tables.grid import Area, Value
 from office.kit.tables.limits import CELLS_LIMIT, CONTENT_LIMIT, MB
 from office.kit.tables.problems import Unreadable
@@ -24,6 +25,7 @@ class Font(NamedTuple):
     bold: bool = False
     italic: bool = False
     underlined: bool = False
+    shift: str = ""  # raised or lowered
 
 
 PLAIN = Font()
@@ -48,7 +50,8 @@ def text_cell(spans: Iterable[Span]) -> Cell:
     struck = [font.struck for text, font in spans if text.strip()]
     if not struck:
         return Cell()
-    return Cell(runs=tuple(Run(text, font.name) for text, font in spans), struck=all(struck))
+    runs = tuple(Run(text, font.name) for text, font in write_indices(spans))
+    return Cell(runs=runs, struck=all(struck))
 
 
 def join_spans(lines: Iterable[list[Span]], between: str) -> list[Span]:

@@ -11,7 +11,7 @@ from office.kit.tables.formats.book import PLAIN, Font, Span
 from office.kit.tables.formats.docx_numbering import Numbering
 from office.kit.tables.formats.markup import child, is_on, is_true, setting
 from office.kit.word_text.equations import linear
-from office.kit.word_text.indices import LOWERED, RAISED, shifted
+from office.kit.word_text.indices import LOWERED, RAISED, SHIFTS, shifted
 from office.kit.word_text.symbols import decode, is_symbol_font
 
 if TYPE_CHECKING:
@@ -24,7 +24,6 @@ _IGNORED_TAGS = {"del", "moveFrom", "Fallback"}
 _SIGNS = {"tab": " ", "br": "\n", "cr": "\n", "noBreakHyphen": "-", "softHyphen": "\xad"}
 _TICKS = {**dict.fromkeys("✓✗☑☒√", "x"), "☐": ""}
 _EQUATIONS = ("oMath", "oMathPara")
-_SHIFTS = {"superscript": RAISED, "subscript": LOWERED}
 _FIGURE = re.compile(r"[-+]?\d{1,2} ?")
 _LEAST_SHIFT = 4  # half points
 
@@ -67,7 +66,7 @@ class Paragraphs:
     """Reads paragraphs; they must come in the document's order, to be numbered right."""
 
     def __init__(self, styles: Element, numbering: Element, *, as_values: bool) -> None:
-        """An import reads `as_values`: a tick is "x", and a raised "30" in "7h30" is plain."""
+        """An import reads `as_values`: a tick is "x", and indices are left to `text_cell`."""
         self._as_values = as_values
         self._styles = {style.get("styleId", ""): style for style in styles.findall("style")}
         self._font = _font(child(styles, "docDefaults/rPrDefault"), PLAIN)
@@ -92,7 +91,7 @@ class Paragraphs:
             return []
         if label and spans:
             typed = next((own for _, own in spans if own.name != DECODED), font)
-            return [(f"{label} ", typed), *spans]
+            return [(f"{label} ", typed._replace(shift="")), *spans]
         return [(label, _font(child(paragraph, "pPr"), font))] if label else spans
 
     def shown_runs(self, paragraph: Element) -> Iterator[Element]:
@@ -127,7 +126,10 @@ class Paragraphs:
         # Word cuts runs anywhere, also inside an index.
         for shift, runs in groupby(self.shown_runs(paragraph), self._shift):
             own = [span for run in runs for span in self._read_run(run, font) if span[0]]
-            spans += _as_index(own, shift) if shift else own
+            if shift and self._as_values:
+                spans += [(text, look._replace(shift=shift)) for text, look in own]
+            else:
+                spans += _as_index(own, shift) if shift else own
         return spans
 
     def _read_run(self, run: Element, font: Font) -> list[Span]:
@@ -145,12 +147,12 @@ class Paragraphs:
         return [*self._inherited(setting(child(run, "rPr"), "rStyle")), run]
 
     def _shift(self, run: Element) -> str:
-        if self._as_values or run.find("gap") is not None:
+        if run.find("gap") is not None:
             return ""
         align = ""
         for owner in self._owners(run):
             align = setting(child(owner, "rPr"), "vertAlign", align)
-        return _SHIFTS.get(align) or _manual_shift(run)
+        return SHIFTS.get(align) or _manual_shift(run)
 
     def _label(self, owners: list[Element]) -> str:
         name = ""

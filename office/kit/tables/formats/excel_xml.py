@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from office.kit.tables.formats.book import PLAIN, Book, Cell, Font, Sheet, Span, cell_of, text_cell
 from office.kit.tables.formats.markup import child, is_true
 from office.kit.tables.formats.values import iso_value, number_of
+from office.kit.word_text.indices import LOWERED, RAISED
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -62,7 +63,9 @@ def _cell(data: Element, font: Font) -> Cell:
 
 
 def _spans(element: Element, inherited: Font) -> Iterator[Span]:
-    font = Font(element.get("Face", inherited.name), inherited.struck or element.tag == "S")
+    shift = {"Sup": RAISED, "Sub": LOWERED}.get(element.tag, inherited.shift)
+    struck = inherited.struck or element.tag == "S"
+    font = Font(element.get("Face", inherited.name), struck, shift=shift)
     yield element.text or "", font
     for inner in element:
         yield from _spans(inner, font)

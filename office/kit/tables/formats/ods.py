@@ -19,6 +19,7 @@ from office.kit.tables.formats.book import (
 from office.kit.tables.formats.markup import child, is_true
 from office.kit.tables.formats.values import iso_value, number_of
 from office.kit.tables.problems import Unreadable
+from office.kit.word_text.indices import LOWERED, RAISED
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
@@ -149,8 +150,17 @@ class Styles:
         face = properties.get("font-name", "")
         line = properties.get("text-line-through-style")
         family = self._families.get(face) or face or properties.get("font-family") or parent.name
-        return Font(family, parent.struck if line is None else line != "none")
+        position = properties.get("text-position")
+        shift = _shift(position) if position else parent.shift
+        return Font(family, parent.struck if line is None else line != "none", shift=shift)
 
     def hides(self, table: Element) -> bool:
         style = self._styles.get(table.get("style-name", ""))
         return style is not None and child(style, "table-properties").get("display") == "false"
+
+
+def _shift(position: str) -> str:
+    """Read a position such as "super 58%", "-33% 58%" or "0% 100%"."""
+    if position.startswith(("sub", "-")):
+        return LOWERED
+    return "" if position.startswith("0") else RAISED

@@ -15,6 +15,7 @@ from office.kit.tables.formats.compound import workbook_stream
 from office.kit.tables.formats.values import classify_format, serial_value
 from office.kit.tables.grid import Area
 from office.kit.tables.problems import Unreadable
+from office.kit.word_text.indices import LOWERED, RAISED
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -86,7 +87,8 @@ def _cell(workbook: xlrd.book.Book, source: xlrd.sheet.Sheet, row: int, column: 
 
 def _font(workbook: xlrd.book.Book, index: int) -> Font:
     font = workbook.font_list[index if index < len(workbook.font_list) else 0]
-    return Font(font.name, bool(font.struck_out))
+    shift = {1: RAISED, 2: LOWERED}.get(font.escapement, "")
+    return Font(font.name, bool(font.struck_out), shift=shift)
 
 
 @dataclass

@@ -20,6 +20,7 @@ from office.kit.tables.formats.book import (
 from office.kit.tables.formats.markup import child, is_on, is_true, setting
 from office.kit.tables.formats.values import NumberFormat, classify_format, iso_value, serial_value
 from office.kit.tables.grid import Area, Value
+from office.kit.word_text.indices import SHIFTS
 
 if TYPE_CHECKING:
     from xml.etree.ElementTree import Element
@@ -157,7 +158,8 @@ def _font_of(run: Element, of_cell: Font) -> Font:
     properties = run.find("rPr")
     if properties is None:
         return of_cell
-    return Font(setting(properties, "rFont", of_cell.name), is_on(properties, "strike"))
+    name, align = setting(properties, "rFont", of_cell.name), setting(properties, "vertAlign")
+    return Font(name, is_on(properties, "strike"), shift=SHIFTS.get(align, ""))
 
 
 def _unescaped(text: str) -> str:

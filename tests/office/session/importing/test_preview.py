@@ -123,3 +123,11 @@ def test_one_file_too_many_loses_no_correction(office: Secretariat) -> None:
     assert "10 files" in page.clerk.refusal()
     assert "Tôn Thất Khiêm" in page.clerk.page
     assert "Kỳ họp hè" in page.clerk.open(page.path).text
+
+
+@pytest.mark.slow
+def test_a_filled_column_of_committees_is_named(office: Secretariat) -> None:
+    clerk = office.opens().visitor("C1")
+    for cell in ("Ban Pháp chế", ""):
+        Preview(clerk, PROGRAMME, f"STT;Họ và tên;Ban\n1;Lê Văn An;{cell}\n2;Hồ Thị Mai;\n")
+        assert ("does not keep the column of committees" in clerk.text()) == bool(cell)

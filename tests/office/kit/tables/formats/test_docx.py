@@ -10,11 +10,13 @@ from tests.office.documents.pipeline.unclean import report
 from tests.office.kit.tables.formats.made import document, package, refusal, saved, values
 
 
-def word(body: str, numbering: str = "") -> bytes:
+def word(body: str, numbering: str = "", styles: str = "") -> bytes:
     return package(
         {
             "word/document.xml": f"<document><body>{body}</body></document>",
-            "word/_rels/document.xml.rels": '<all><one Type="numbering" Target="n.xml"/></all>',
+            "word/_rels/document.xml.rels": '<all><one Type="numbering" Target="n.xml"/>'
+            '<one Id="s" Type="styles" Target="s.xml"/></all>',
+            "word/s.xml": f"<styles>{styles}</styles>",
             "word/n.xml": f"<numbering>{numbering}</numbering>",
         }
     )
@@ -99,3 +101,31 @@ def test_levels_count_anew_under_each_heading_and_where_a_list_says_so() -> None
 
 def test_a_wrapped_web_page_is_not_passed_over() -> None:
     assert refusal(word(f"<p>{run('Chương trình')}</p><altChunk/>")) == "web_page"
+
+
+def chapters_and_articles(article: str) -> str:
+    return (
+        '<abstractNum abstractNumId="0"><lvl ilvl="0"><lvlText val="Chương %1"/></lvl>'
+        f'<lvl ilvl="1">{article}<lvlText val="Điều %2"/></lvl></abstractNum>'
+        '<num numId="1"><abstractNumId val="0"/></num>'
+    )
+
+
+@pytest.mark.parametrize(
+    ("restart", "last"),
+    [("", "Điều 1"), ('<lvlRestart val="1"/>', "Điều 1"), ('<lvlRestart val="0"/>', "Điều 2")],
+)
+def test_articles_may_run_on_through_chapters(restart: str, last: str) -> None:
+    item = '<p><pPr><numPr><ilvl val="{}"/><numId val="1"/></numPr></pPr></p>'
+    data = word("".join(map(item.format, (0, 1, 0, 1))), chapters_and_articles(restart))
+    assert values(data) == [("Chương 1",), ("Điều 1",), ("Chương 2",), (last,)]
+
+
+def test_a_style_takes_the_level_that_names_it() -> None:
+    styles = (
+        '<style styleId="Dieu"><pPr><numPr><numId val="1"/></numPr></pPr></style>'
+        '<style styleId="Dam"><basedOn val="Dieu"/></style>'
+    )
+    body = "".join(f'<p><pPr><pStyle val="{name}"/></pPr></p>' for name in ("Dieu", "Dam"))
+    data = word(body, chapters_and_articles('<pStyle val="Dieu"/>'), styles)
+    assert values(data) == [("Điều 1",), ("Điều 2",)]

@@ -1,0 +1,42 @@
+"""Keeps the raised and lowered text of a cell, except where it is only a way to write a time."""
+
+from __future__ import annotations
+
+import re
+from itertools import groupby
+from typing import TYPE_CHECKING
+
+from office.kit.old_fonts.encodings import DECODED
+from office.kit.word_text.indices import shifted
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from office.kit.tables.formats.book import Span
+
+# "giê" and "giôø" are "giờ" in the old fonts, which are converted later.
+_TIME = re.compile(
+    r"(?<!\d)(?:[01]?\d|2[0-4])\s?(?:(?:giờ|giê|giôø|h|g)(?![^\W\d])\s?(?:[0-5]\d)?|[:.][0-5]\d)"
+    r"\s?(?:phút|ph?\b|['’\u2032])?|\d+\s?(?:phút|ph?\b)",
+    re.I,
+)
+_NOTE_MARK = re.compile(r"\((?:\d{1,2}|\*+)\)")
+
+
+def write_indices(spans: list[Span]) -> Iterator[Span]:
+    """A cell that is raised as a whole has no index, and the mark of a note, "(1)", is none."""
+    if len({font.shift for text, font in spans if text.strip()}) < 2:
+        yield from spans
+        return
+    # With its times blanked, the text shows which shifted parts say something else.
+    rest = _TIME.sub(lambda time: " " * len(time[0]), "".join(text for text, _ in spans))
+    end = 0
+    for shift, group in groupby(spans, lambda span: span[1].shift):
+        own = list(group)
+        text, font = "".join(text for text, _ in own), own[0][1]
+        start, end = end, end + len(text)
+        is_time = rest[start:end] != text and not rest[start:end].strip(" \xa0\n-–.,;:)")
+        if not shift or is_time or _NOTE_MARK.fullmatch(text.strip()):
+            yield from own
+        else:
+            yield shifted(text, shift), font._replace(name=DECODED) if text.isascii() else font
