@@ -8,7 +8,7 @@ from starlette.routing import Route
 from hub.auth.limits import address_key
 from hub.meeting.base import HUB_ACTOR, CommandContext, UserError
 from hub.meeting.kinds import Stage
-from hub.meeting.media.call import CALLERS, MAX_NAME_LENGTH, MODERATORS, AskToJoin
+from hub.meeting.media.call import CALLERS, MODERATORS, AskToJoin
 from hub.meeting.media.call_access import is_admitted_guest, is_running
 from hub.meeting.state.call_state import GuestStage
 from hub.meeting.state.meeting import Meeting
@@ -48,7 +48,7 @@ def join(request: PageRequest) -> Response:
     if state in ("waiting", "admitted"):
         return _screen(request, "guest", link=request.path["link"], state=state)
     status = {"new": 200, "ended": 404}.get(state, 403)
-    return request.render("join.html", status, state=state, longest=MAX_NAME_LENGTH, name="")
+    return request.render("join.html", status, state=state, name="")
 
 
 def ask_to_join(request: PageRequest) -> Response:
@@ -57,7 +57,7 @@ def ask_to_join(request: PageRequest) -> Response:
         if _guest_state(request) == "new":
             _add_guest(request, name)
     except UserError as error:
-        values = {"state": "new", "longest": MAX_NAME_LENGTH, "name": name, "refusal": error}
+        values = {"state": "new", "name": name, "refusal": error}
         return request.render("join.html", 400, **values)
     return request.redirect(request.user.path)
 

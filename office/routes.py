@@ -18,6 +18,7 @@ from office.kit.council.profile import call_with_profile
 from office.kit.council.store import last_profile, load_profile
 from office.kit.forms.safety import handle_safely
 from office.kit.meeting_pages import for_meeting
+from office.kit.refusal_page import link_from_lost_preview
 from office.kit.registry import pages, slices
 from office.kit.rendering import STATIC
 from office.profile.views import module_off
@@ -67,7 +68,8 @@ def build_routes(office_pages: Iterable[Page]) -> list[Route]:
 def _route(page: Page) -> Route:
     endpoints = dict(page.raw)
     if page.get:
-        endpoints["GET"] = endpoints["HEAD"] = get_endpoint(partial(_serve, page, page.get))
+        get = partial(link_from_lost_preview, page.get)
+        endpoints["GET"] = endpoints["HEAD"] = get_endpoint(partial(_serve, page, get))
     if page.post:
         safe_post = partial(handle_safely, partial(confirm_dependents, page.post))
         handler = partial(_serve, page, safe_post)

@@ -14,6 +14,7 @@ from portal.kit.rendering import templates as portal_templates
 ROOT = Path(__file__).parents[1]
 POST_FORM = re.compile(r'<form\b[^>]*method="post".*?</form>', re.DOTALL)
 TEXT_AREA = re.compile(r"<textarea\b[^>]*>")
+SIGN_IN_AND_SEARCH = {f"doors/{name}.html" for name in ("sign_in", "pin", "staff", "manual_parts")}
 WITHOUT_FORMS = {"wall/base.html", "replay/frame.html"}
 
 
@@ -23,7 +24,7 @@ def sources(environment):
 
 
 def faults(name, source, *, portal):
-    if "maxlength" in source and not name.startswith("doors/"):
+    if "maxlength" in source and name not in SIGN_IN_AND_SEARCH:
         yield "cuts text: use data-chars"
     is_layout = "<!doctype" in source and name not in WITHOUT_FORMS
     if is_layout and not ("safe-forms.js" in source and UNSENT_PLACE in source):

@@ -15,6 +15,7 @@ from hub.web.typed_text import within
 
 SECRET = "totp"
 NAME_LENGTH = 100
+MAX_PASSWORD = 200  # what the sign-in page takes
 
 
 def show_link(request: PageRequest) -> Response:
@@ -90,6 +91,8 @@ def _password(request: PageRequest) -> str:
     password = request.form.get("password", "")
     if password != request.form.get("again", ""):
         raise UserError("doors.passwords_differ")
+    if len(password) > MAX_PASSWORD:
+        raise UserError("parts.too_long", count=len(password), limit=MAX_PASSWORD)
     return password
 
 

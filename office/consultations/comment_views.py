@@ -30,6 +30,7 @@ if TYPE_CHECKING:
 
 PAGE_SIZE = 50
 MAX_REASON = 500
+ANSWERED_MEANWHILE = "consultations.answered_meanwhile"
 _COLUMNS = tables.comments.c
 VIEWS = {
     "waiting": _COLUMNS.state == State.WAITING,
@@ -55,6 +56,9 @@ def index(request: PageRequest, refusal: UserError | None = None, **values: obje
         }
         usual = next((name for name in counts if counts[name]), "unanswered")
         view = asked if (asked := request.query.get("view", "")) in counts else usual
+        ticked = _ticked_by_view(connection, request, it.id)
+        if ticked and view not in ticked:  # follow them to where a colleague has moved them
+            view = next(iter(ticked))
         # By article, so that comments which share an answer stand together.
         order = {key: at for at, key in enumerate(parts)}
         rows = sorted(
@@ -62,15 +66,33 @@ def index(request: PageRequest, refusal: UserError | None = None, **values: obje
         )
         pages = max(1, -(-len(rows) // PAGE_SIZE))
         number = min(parse_id(request.query.get("page", "")) or 1, pages)
+        rows = rows[(number - 1) * PAGE_SIZE : number * PAGE_SIZE]
+        alike = PUBLIC_VIEWS if view in PUBLIC_VIEWS else (view,)
+        moved = [row for name in alike for row in ticked.get(name, ()) if row not in rows]
+        rows = moved + rows
         listed = [
-            (row, comments.wording_of(connection, request.site.auth.settings, row))
-            for row in rows[(number - 1) * PAGE_SIZE : number * PAGE_SIZE]
+            (row, comments.wording_of(connection, request.site.auth.settings, row)) for row in rows
         ]
     shown = {"it": it, "parts": parts, "counts": counts, "view": view, "listed": listed}
     shown |= {"number": number, "pages": pages, "chosen": request.form_lists.get("chosen", ())}
+    latest = str(max((row.answer or 0 for row in rows), default=0))
+    # A form that is only corrected must still notice a colleague's answer.
+    is_told = refusal and refusal.reason == ANSWERED_MEANWHILE
+    shown["seen"] = latest if is_told else request.form.get("seen", latest)
     shown["tick_all"] = "all" in request.query
     shown |= {"form": AnswerForm(request.user.language), "refusal": refusal, **values}
     return page(request, "comments", 400 if refusal or values else 200, **shown)
+
+
+def _ticked_by_view(
+    connection: Connection, request: PageRequest, id: int
+) -> dict[str, list[Row[Any]]]:
+    ids = set(map(parse_id, request.form_lists.get("chosen", ())))
+    return {
+        name: rows
+        for name in _views(request)
+        if ids and (rows := queries.comments_on(connection, id, VIEWS[name], _COLUMNS.id.in_(ids)))
+    }
 
 
 def act(request: PageRequest) -> Response:
@@ -108,9 +130,14 @@ def _chosen(connection: Connection, request: PageRequest, id: int, view: str) ->
     ids = set(map(parse_id, request.form_lists.get("chosen", ())))
     if not ids:
         raise UserError("consultations.none_chosen")
-    rows = queries.comments_on(connection, id, VIEWS[view], _COLUMNS.id.in_(ids))
+    state = _COLUMNS.state == State.APPROVED if view in PUBLIC_VIEWS else VIEWS[view]
+    rows = queries.comments_on(connection, id, state, _COLUMNS.id.in_(ids))
     if len(rows) < len(ids):  # a colleague has dealt with one
         raise UserError("changed_meanwhile")
+    if "seen" in request.form or view == "unanswered":
+        seen = parse_id(request.form.get("seen", ""))  # the latest answer that the page showed
+        if any((row.answer or 0) > seen for row in rows):
+            raise UserError(ANSWERED_MEANWHILE)
     return rows
 
 
@@ -169,7 +196,7 @@ def edit(request: PageRequest) -> Response:
     def save(tx: Change) -> int:
         current = _get_comment(tx.connection, request)
         if current.state == State.REJECTED and not restoring:
-            raise UserError("changed_meanwhile")  # by a colleague, since the form was opened
+            raise UserError("consultations.rejected_meanwhile", why=current.reason)
         wording = Wording(form.text.data, form.data.get("author", ""))
         comments.approve(tx, settings, current, form.part.data, wording)
         return int(row.id)
@@ -204,5 +231,7 @@ def _save_comment(
             return request.redirect(f"{PATH}/{parse_id(request.path['id'])}")
         except UserError as error:
             refusal = error
+    if refusal and refusal.reason == "consultations.rejected_meanwhile":
+        values["restoring"] = True
     status = 400 if refusal or form.errors else 200
     return page(request, "comment", status, form=form, refusal=refusal, **values)

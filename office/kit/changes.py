@@ -11,6 +11,7 @@ tables, written with `db.engine.write(engine)` or `tx.connection`.
 from __future__ import annotations
 
 from contextlib import contextmanager
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
@@ -22,7 +23,7 @@ from hub.meeting.base import UserError
 from office.kit.database.migrate import load_metadata
 from office.kit.database.rows import Values, change_digest, decode, encode, primary_key_of
 from office.kit.database.tables import changed_rows, changes
-from office.kit.edit_conflicts import check_overwrite, editing
+from office.kit.edit_conflicts import check_overwrite, choice_name, editing
 from office.kit.registry import slices
 from office.kit.search.index import index, index_new
 
@@ -146,8 +147,8 @@ class Change:
     def _check_conflict(self, table: Table, id: Id, stored: str, values: Values) -> None:
         if (edit := editing.get()) is None:
             return
-        # The hub's own changes have no address.
-        by_others = (changes.c.actor != self.by.actor) & (changes.c.address != "")
+        elsewhere = (changes.c.actor != self.by.actor) | changes.c.at.in_(edit.sent_elsewhere)
+        by_others = elsewhere & (changes.c.address != "")  # the hub's own changes have no address
         since = _row_condition(table, id) & by_others & (changes.c.at > edit.opened)
         columns = {
             column
@@ -156,7 +157,8 @@ class Change:
             if (revision.before or {}).get(column) != (revision.after or {}).get(column)
         }
         if columns:
-            check_overwrite(edit.form, sorted(columns), decode(table, stored), values)
+            name_choice = partial(choice_name, self.connection, table)
+            check_overwrite(edit.form, sorted(columns), decode(table, stored), values, name_choice)
 
     def _revert(self, revision: Revision) -> None:
         table = load_metadata().tables[revision.table]

@@ -1,17 +1,21 @@
-"""Stop a form from overwriting what another person saved after the form was opened."""
+"""Stop a form from overwriting what was saved elsewhere after the form was opened."""
 
 from __future__ import annotations
 
+import re
 from contextvars import ContextVar
 from datetime import date
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
+from sqlalchemy import Select, select
 
 from hub.web.typed_text import one_line
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Callable, Iterable
+
+    from sqlalchemy import Connection, Table
 
     from office.kit.database.rows import Values
 
@@ -21,10 +25,11 @@ class Editing(Struct, frozen=True):
 
     opened: int
     form: dict[str, str]
+    sent_elsewhere: Select[int]  # the times at which this account has since sent other pages
 
 
 class Clash(Struct, frozen=True):
-    field: str | None  # None if several fields hold the same text
+    field: str | None  # None for a choice, or if several fields hold the same text
     mine: str
     theirs: str
 
@@ -41,7 +46,11 @@ editing: ContextVar[Editing | None] = ContextVar("editing", default=None)
 
 
 def check_overwrite(
-    form: dict[str, str], columns: Iterable[str], stored: Values, values: Values
+    form: dict[str, str],
+    columns: Iterable[str],
+    stored: Values,
+    values: Values,
+    name_choice: Callable[[str, object], str | None] = lambda _column, _value: None,
 ) -> None:
     """Raise EditConflict if a value from the form would replace one of these columns.
 
@@ -52,7 +61,14 @@ def check_overwrite(
         mine, theirs = _as_typed(values[column]), _as_typed(stored[column])
         if mine is None or theirs is None or mine == theirs:
             continue
-        fields = [name for name, value in form.items() if one_line(value) == one_line(mine)]
+        if _is_number(values[column]) or _is_number(stored[column]):
+            fields = _number_fields(form, column, mine)
+            if fields and (chosen := name_choice(column, values[column])) is not None:
+                clashes.append(Clash(None, chosen, name_choice(column, stored[column]) or ""))
+                continue
+            mine = form[fields[0]] if fields else mine
+        else:
+            fields = [name for name, value in form.items() if one_line(value) == one_line(mine)]
         if column in fields:
             fields = [column]
         if fields:
@@ -61,8 +77,36 @@ def check_overwrite(
         raise EditConflict(clashes)
 
 
+def choice_name(connection: Connection, table: Table, column: str, value: object) -> str | None:
+    """Return the name of the row that a column refers to, or None if it is no reference."""
+    for key in table.c[column].foreign_keys:
+        columns = key.column.table.c
+        label = next((columns[name] for name in ("name", "title") if name in columns), key.column)
+        return str(connection.scalar(select(label).where(key.column == value)) or "")
+    return None
+
+
+def _number_fields(form: dict[str, str], column: str, number: str) -> list[str]:
+    """Small numbers are often equal by chance, so the field must also be named after the column."""
+    return [
+        name
+        for name, value in form.items()
+        if column in re.split("[-:.]", name) and _digits(value) == _digits(number)
+    ]
+
+
+def _digits(number: str) -> str:
+    return re.sub(r"\D", "", number).lstrip("0")
+
+
+def _is_number(value: object) -> bool:
+    return isinstance(value, int | float) and not isinstance(value, bool)
+
+
 def _as_typed(value: object) -> str | None:
-    """Return a text, date or list of lines as a form shows it, and None for anything else."""
+    """Return a text, number, date or list of lines as a form shows it, or else None."""
+    if _is_number(value):
+        return str(value).removesuffix(".0")
     if isinstance(value, date):
         return f"{value:%d/%m/%Y}"
     if isinstance(value, list | tuple) and all(isinstance(line, str) for line in value):

@@ -1,6 +1,6 @@
 // An answer from a phone: photos are shrunk, the position is asked for, and nothing leaves the page until the hub has it.
 // Without this script the form is sent as it is.
-import { madeSmall } from "./visit-photo.js";
+import { madeSmall, showThumbnail } from "./visit-photo.js";
 
 const PATIENCE_MS = 180_000;
 const POSITION_MS = 15_000;
@@ -18,7 +18,8 @@ function tell(form, why) {
 
 function show(list, photo) {
   const item = document.createElement("li");
-  const picture = Object.assign(new Image(), { src: URL.createObjectURL(photo), alt: list.dataset.name });
+  const picture = Object.assign(new Image(), { alt: list.dataset.name });
+  showThumbnail(picture, photo);
   const remove = Object.assign(document.createElement("button"), { type: "button", className: "key plain", textContent: list.dataset.remove });
   remove.addEventListener("click", () => {
     chosen.delete(item);

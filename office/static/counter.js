@@ -3,7 +3,7 @@
 import { isEmergency, warningsIn } from "./counter-cues.js";
 import { CounterOutbox } from "./counter-outbox.js";
 import { keepCopy } from "./typing-copy.js";
-import { madeSmall } from "./visit-photo.js";
+import { madeSmall, showThumbnail } from "./visit-photo.js";
 
 const MODULES = ["counter-cues", "counter-outbox", "visit-outbox", "visit-photo"].map((name) => new URL(`${name}.js`, import.meta.url).href);
 const PAUSE_MS = 400;
@@ -114,7 +114,7 @@ async function hint() {
 
 function showPhoto(bytes) {
   $("no-photo").hidden = !bytes;
-  if (bytes) $("no-photo").firstChild.src = URL.createObjectURL(new Blob([bytes], { type: "image/jpeg" }));
+  if (bytes) showThumbnail($("no-photo").firstChild, bytes);
   return bytes;
 }
 

@@ -3,7 +3,7 @@ import { dropCopy, keepCopy, keepCount, keptCount } from "./typing-copy.js";
 import { newKey } from "./typing-outbox.js";
 import { drawCopy, drawStrip, fill, say } from "./typing-view.js";
 import { VisitOutbox } from "./visit-outbox.js";
-import { madeSmall } from "./visit-photo.js";
+import { madeSmall, showThumbnail } from "./visit-photo.js";
 
 const MODULES = ["outbox", "photo"].map((name) => new URL(`visit-${name}.js`, import.meta.url).href);
 const HOUR = { hour: "2-digit", minute: "2-digit", timeZone: "Asia/Ho_Chi_Minh" }; // as the office sees it
@@ -38,7 +38,8 @@ function put(line) {
 
 function drawPhoto(picture, line) {
   if (!(line.bytes || line.photo)) return picture.remove();
-  picture.src = line.photo ?? URL.createObjectURL(new Blob([line.bytes], { type: "image/jpeg" }));
+  if (line.photo) picture.src = line.photo;
+  else showThumbnail(picture, line.bytes);
 }
 
 function itemOf(line) {

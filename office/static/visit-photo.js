@@ -4,6 +4,15 @@ const LONGEST = 1600;
 const QUALITY = 0.8;
 const HEIC = /ftyp(hei[cx]|mif1)/;
 const MAX_HEIC_BYTES = 8_000_000;
+const PLACEHOLDER = `<svg xmlns="http://www.w3.org/2000/svg" width="120" height="90">
+<rect width="120" height="90" fill="#ddd"/><circle cx="88" cy="26" r="9" fill="#555"/>
+<path d="M16 74l30-42 22 28 12-12 24 26z" fill="#555"/></svg>`;
+
+/** Shows a photo that is not sent yet, or a symbol for a HEIC that this browser can't draw. */
+export function showThumbnail(picture, photo) {
+  picture.onerror = () => Object.assign(picture, { onerror: null, src: `data:image/svg+xml,${encodeURIComponent(PLACEHOLDER)}` });
+  picture.src = URL.createObjectURL(new Blob([photo], { type: "image/jpeg" }));
+}
 
 async function drawn(address) {
   const picture = new Image();

@@ -102,6 +102,9 @@ def _show(
         "reason": first.reason,
     }
     form = sent or _offer_delegates(DecisionForm(request.user.language, None, stored), context)
+    for field in (form.text, form.reply) if refusal else ():
+        if field.data != stored[field.name]:
+            field.theirs = field.format(stored[field.name])
     for state in (State.DELEGATE, State.WRITING, State.REJECTED):
         form.require_for(state)  # or their fields would be labelled as optional
     settings = request.site.auth.settings

@@ -3,16 +3,20 @@
 import json
 import unicodedata
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
 
 import pytest
 
 from hub.auth.audit import ActingUser
+from hub.meeting.base import SECOND
 from hub.web.access import ANYBODY
 from hub.web.typed_text import within
+from office.kit.acts import repeats
 from office.kit.changes import change
+from office.kit.edit_conflicts import Clash, EditConflict, check_overwrite, choice_name
 from office.kit.rendering import render, templates
-from office.kit.rights.tables import unit
+from office.kit.rights.tables import post, unit
 from office.kit.slice import Page
 from office.routes import build_routes
 from tests.browsing import faults_on, pictured
@@ -89,6 +93,72 @@ def test_only_a_change_to_the_same_column_is_a_conflict(backoffice, saved):
     colleague_saves(backoffice, name="C")
     assert send("D").status_code == 409
     assert backoffice.rows(unit, "name") == [("C",)]
+
+
+def test_an_account_conflicts_with_its_other_page_only(backoffice, saved):
+    first = sender(backoffice)
+    backoffice.now += 1
+    second = sender(backoffice)
+    backoffice.now += 1
+    autosave = forms_of(backoffice.clerk.page)[PATH] | {"name": "draft"}
+    backoffice.clerk.browser.post(PATH, data=autosave)
+    backoffice.now += 1
+    first("A")
+    first("B", id="after going back")
+    backoffice.now += 1
+    assert second("C").status_code == 409
+    sender(backoffice)("D")
+    assert saved == ["draft", "A", "B", "D"]
+
+
+def test_numbers_and_choices_clash_unless_they_match_by_chance(backoffice, saved):
+    with pytest.raises(EditConflict) as raised:
+        check_overwrite({"sum": "1.500"}, ["sum"], {"sum": 900}, {"sum": 1500})
+    assert raised.value.clashes == [Clash("sum", "1.500", "900")]
+    check_overwrite({"page": "2"}, ["position"], {"position": 1}, {"position": 2})
+    colleague_saves(backoffice, name="Ban A")
+    with backoffice.office.connect() as connection, pytest.raises(EditConflict) as raised:
+        check_overwrite(
+            {"unit": ""},
+            ["unit"],
+            {"unit": 1},
+            {"unit": None},
+            partial(choice_name, connection, post),
+        )
+    assert raised.value.clashes == [Clash(None, "", "Ban A")]
+
+
+def test_a_form_whose_process_died_can_be_sent_again(backoffice, saved, monkeypatch):
+    send = sender(backoffice)
+    with monkeypatch.context() as patch:
+        patch.setattr(repeats, "_finish", lambda *_: None)
+        send("A")
+    backoffice.now += repeats.WAIT_SECONDS * SECOND
+    offered = forms_of(send("A").text)[PATH]
+    assert saved == ["A"]
+    send(offered["name"], id="the page with the offer")
+    assert saved == ["A", "A"]
+
+
+def test_a_lost_preview_links_to_its_import(backoffice):
+    for path in ("/office/roster/import", "/office/guests/import"):
+        assert f'href="{path}"' in backoffice.clerk.browser.get(f"{path}/7").text
+
+
+@pytest.mark.parametrize("view", ["unanswered", "answered"])
+def test_the_second_to_answer_a_comment_sees_both_answers(street, it, view):
+    id, _ = it.approved("Một triệu là quá ít.", answer="Bản cũ." if view == "answered" else "")
+    clerk, path = street.house.clerk, f"{it.office_path}?view={view}&page=1"
+    answer = {"act": "answer", "verdict": "explained", "chosen": [str(id)]}
+    form = forms_of(clerk.open(path).text)[path] | answer
+    clerk.browser.post(path, data=form | {"text": "Đã nâng mức."})
+    page = clerk.browser.post(path, data=form | {"text": "Giữ nguyên."}).text
+    for shown in ("Một triệu là quá ít.", "Đã nâng mức.", "Giữ nguyên.", 'value="answer"'):
+        assert shown in page
+    assert it.row(id).answer_text == "Đã nâng mức."
+    path = f"{it.office_path}?view=answered&page=1"
+    clerk.browser.post(path, data=forms_of(page)[path] | answer | {"text": "Giữ nguyên."})
+    assert it.row(id).answer_text == "Giữ nguyên."
 
 
 @pytest.mark.slow

@@ -11,12 +11,13 @@ from sqlalchemy import select
 from sqlalchemy.exc import DBAPIError
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.meeting.base import SECOND, UserError
 from office.kit.acts.idempotency import RETENTION, submission_key
 from office.kit.acts.tables import action_batches
 from office.kit.fingerprints import fingerprint_of
 
 if TYPE_CHECKING:
+    from sqlalchemy import Select
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -26,10 +27,15 @@ WAIT_SECONDS = 60
 POLL_SECONDS = 0.2
 
 
+class Unfinished(UserError):
+    """The first submission is very slow, or its process died. It may have taken effect."""
+
+
 def handle_once(handler: Handler, request: PageRequest, page_id: str) -> Response:
     """Run the handler, unless this page has already sent the same values with success."""
     files = [sha256(upload.content).hexdigest() for upload in request.uploads]
-    key = fingerprint_of((page_id, submission_key(request), request.query, files))
+    values = fingerprint_of((page_id, submission_key(request), request.query, files))
+    key = _page_prefix(request) + values
     try:
         location = _claim(request, key)
     except DBAPIError:  # the forms that free a full disk must still work
@@ -45,12 +51,34 @@ def handle_once(handler: Handler, request: PageRequest, page_id: str) -> Respons
             _finish(request, key, location)
 
 
+def sent_elsewhere(request: PageRequest) -> Select[int]:
+    """Select the times at which this account sent other pages' forms since this page opened.
+
+    A change bears its request's time. Autosaves don't pass through here, so they never count.
+    """
+    return select(action_batches.c.at).where(
+        action_batches.c.at > request.form_opened,
+        action_batches.c.act.startswith(_account_prefix(request)),
+        ~action_batches.c.act.startswith(_page_prefix(request)),
+    )
+
+
+def _account_prefix(request: PageRequest) -> str:
+    sender = request.session.person if request.user.session else request.user.path
+    return f"{fingerprint_of(sender)}:"
+
+
+def _page_prefix(request: PageRequest) -> str:
+    """Unlike its id, a page's time outlasts a refusal and the Back button."""
+    return f"{_account_prefix(request)}{request.form_opened}:"
+
+
 def _claim(request: PageRequest, key: str) -> str:
     """Return where the first submission led, waiting for it if need be, or "" for the first."""
     deadline = time.monotonic() + WAIT_SECONDS
     while time.monotonic() < deadline:
         with write(request.site.office) as connection:
-            first = connection.execute(select(action_batches.c.result).filter_by(act=key)).first()
+            first = connection.execute(select(action_batches).filter_by(act=key)).first()
             if first is None:
                 expired = action_batches.c.at < request.now - RETENTION
                 connection.execute(action_batches.delete().where(expired))
@@ -59,8 +87,10 @@ def _claim(request: PageRequest, key: str) -> str:
                 return ""
         if first.result:
             return request.site.auth.key.unseal(bytes.fromhex(first.result)).decode()
+        if request.now - first.at >= WAIT_SECONDS * SECOND:
+            break
         time.sleep(POLL_SECONDS)  # it may be running on another hub
-    raise UserError("parts.still_saving")
+    raise Unfinished("parts.still_saving")
 
 
 def _finish(request: PageRequest, key: str, location: str) -> None:

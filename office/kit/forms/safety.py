@@ -9,10 +9,10 @@ from urllib.parse import urlencode
 import msgspec
 
 from hub.meeting.base import UserError
-from hub.web.sessions import SessionLoading
 from hub.web.typed_text import normalized, with_unsent
-from office.kit.acts.repeats import handle_once
+from office.kit.acts.repeats import Unfinished, handle_once, sent_elsewhere
 from office.kit.edit_conflicts import EditConflict, Editing, editing
+from office.kit.refusal_page import nearest_page, render_refusal
 from office.kit.rendering import render
 
 if TYPE_CHECKING:
@@ -64,22 +64,37 @@ def _normalize(request: PageRequest) -> PageRequest:
 
 def _respond(handler: Handler, request: PageRequest, sending: Sending) -> Response:
     checks_itself = any(map(_OWN_CONFLICT_CHECK.fullmatch, request.form))
-    token = editing.set(None if checks_itself else Editing(sending.opened, request.form))
+    edit = Editing(sending.opened, request.form, sent_elsewhere(request))
+    token = editing.set(None if checks_itself else edit)
+    has_files = any(upload.content for upload in request.uploads)
     try:
         return handle_once(handler, request, sending.id)
     except EditConflict as conflict:
-        return render(
+        return _offer_again(
             msgspec.structs.replace(request, form_opened=0),  # the user now sees the other text
             "forms/conflict.html",
-            409,
-            action=f"{request.user.path}?{urlencode(request.query)}".removesuffix("?"),
-            fields=request.form_lists,
+            sending,
             clashes=conflict.clashes,
-            has_files=any(upload.content for upload in request.uploads),
-            origin=sending.page,
+            has_files=has_files,
         )
     except UserError as error:
-        status = 503 if isinstance(error, SessionLoading) else 400
-        return request.render("refused.html", status, refusal=error)
+        fits_in_page = not has_files and not any(map(_SECRET.search, request.form))
+        if isinstance(error, Unfinished) and fits_in_page:
+            return _offer_again(request, "forms/unfinished.html", sending)
+        return render_refusal(request, error, sending.page)
     finally:
         editing.reset(token)
+
+
+def _offer_again(
+    request: PageRequest, template: str, sending: Sending, **values: object
+) -> Response:
+    return render(
+        request,
+        template,
+        409,
+        action=f"{request.user.path}?{urlencode(request.query)}".removesuffix("?"),
+        fields=request.form_lists,
+        origin=nearest_page(request, sending.page),
+        **values,
+    )

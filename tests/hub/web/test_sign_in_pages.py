@@ -149,6 +149,8 @@ def test_first_administrator_sets_everything_up(house: House) -> None:
     for fields, reason in tries:
         assert guest.send("/set-up", **fields).status_code == 400
         assert text("vi", reason, length=12) in guest.text()
+    guest.send("/set-up", password="x" * 201, again="x" * 201, code=code)
+    assert text("vi", "parts.too_long", count=201, limit=200) in guest.text()
     fields = {"password": PASSWORD, "again": PASSWORD, "code": code}
     assert where(guest.send("/set-up", **fields)) == "/office"
     assert guest.open("/office/people").status_code == 200

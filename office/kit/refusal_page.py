@@ -1,0 +1,47 @@
+"""Show a refusal that no handler has caught, with a link back to the user's work."""
+
+from __future__ import annotations
+
+from pathlib import PurePosixPath
+from typing import TYPE_CHECKING
+
+from hub.meeting.base import UserError
+from hub.web.rendering import may_see
+from hub.web.sessions import SessionLoading
+from office.kit.registry import pages
+
+if TYPE_CHECKING:
+    from starlette.responses import Response
+
+    from hub.web.requests import PageRequest
+    from office.kit.slice import Handler
+
+# The reasons for which an import's preview is gone, each with its parameter in the path.
+PREVIEW_GONE = {"office.upload_gone": "upload", "parts.draft_gone": "draft"}
+
+
+def link_from_lost_preview(handler: Handler, request: PageRequest) -> Response:
+    try:
+        return handler(request)
+    except UserError as error:
+        if error.reason not in PREVIEW_GONE:
+            raise
+        return render_refusal(request, error)
+
+
+def render_refusal(request: PageRequest, error: UserError, origin: str = "") -> Response:
+    if preview := request.path.get(PREVIEW_GONE.get(error.reason, "")):
+        origin = request.user.path.rpartition(f"/{preview}")[0]
+    status = 503 if isinstance(error, SessionLoading) else 400
+    way_back = nearest_page(request, origin)
+    return request.render("refused.html", status, refusal=error, way_back=way_back)
+
+
+def nearest_page(request: PageRequest, url: str) -> str:
+    """Return the URL, or its closest parent that a link can open. Some paths take only a POST."""
+    readable = {page.path for page in pages() if page.get}
+    for candidate in (url, *map(str, PurePosixPath(url.partition("?")[0]).parents)):
+        rule = request.site.pages.rule_for(candidate.partition("?")[0])
+        if rule and rule.path in readable and may_see(request.site, request.user, candidate):
+            return candidate
+    return "/"
