@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from office.citizen_inbox import operations, queries
+from office.citizen_inbox import evidence, operations, queries
 from office.citizen_inbox.rules import State
 from office.citizen_inbox.tables import items
 from office.citizen_inbox.trail import Trail, follow, follow_case
@@ -15,7 +15,8 @@ from office.feedback import store as cases
 from office.feedback.personal_data import erase_reporter
 from office.feedback.tables import reporters
 from office.kit.changes import history, version
-from office.letters.personal_data import erase_unfiled
+from office.letters.earlier_petitions import has_words
+from office.letters.personal_data import erase_files, erase_unfiled
 from office.letters.tables import letters
 from office.submissions import erasure, subjects
 from office.submissions.retention import erase_content
@@ -41,8 +42,14 @@ def erase_submission(tx: Change, settings: Settings, submission: int) -> list[st
     if item.feedback:
         own = select(reporters.c.id).filter_by(feedback=item.feedback, decides=True)
         kept += erase_reporter(tx, tx.connection.scalars(own).one())
-    kept += ["petitions.kept_text"] if item.petition else []
-    return [*kept, *_erase_letters(tx, settings, follow(tx.connection, item))]
+    already_told = "delegate_messages.kept_petition" in kept
+    if item.petition and not already_told and has_words(tx.connection, item.petition):
+        kept.append("petitions.kept_text")
+    trail = follow(tx.connection, item)
+    for letter in trail.letters:
+        if letter["id"] in trail.shared_letters:
+            erase_files(tx, settings, letter, evidence.file_prefix(submission))
+    return [*kept, *_erase_letters(tx, settings, trail)]
 
 
 def reporter_erased(tx: Change, settings: Settings, reporter: int) -> list[str]:

@@ -11,18 +11,23 @@ from sqlalchemy import select
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
 from hub.meeting.base import UserError
-from office.citizen_inbox import queries
+from office.citizen_inbox import evidence, queries
 from office.citizen_inbox.rules import CAN_REOPEN, MAX_WAITING, TRACK_OF, Kind, State, TrackName
 from office.citizen_inbox.tables import items, switches
 from office.delegate_messages import operations as messages
+from office.delegate_messages.tables import messages as message_table
 from office.feedback import identity, intake
 from office.kit.files.content import save_file
 from office.letters import scans
 from office.letters import store as letters
+from office.letters.earlier_petitions import close_as_moved
 from office.letters.identity import Identities, Writer, key_of, mask_writer
 from office.letters.rules import Source, first_eligibility
+from office.letters.sealing import letter_entered
 from office.petitions import online
+from office.petitions import store as petitions
 from office.petitions.directory import Directory
+from office.petitions.likeness.lineage import is_free
 from office.privacy.reporters import extract_reporter_name, mask_personal_data
 from office.submissions import store
 from office.submissions.files import files_of, read_sealed
@@ -139,6 +144,18 @@ def enter_letter(
         scans.enter(tx, scans.LETTER, letter, **copy)
     store.set_track(tx.connection, item.id, TrackName.COMPLAINT)
     _finish(tx, item, State.ENTERED, letter=letter, writer=None)
+    evidence.keep_words(tx, settings, item, letters.read(tx.connection, letter)["writer"])
+    _move_petition(tx, settings, item, letter)
+
+
+def _move_petition(tx: Change, settings: Settings, item: Row[Any], letter: int) -> None:
+    """A delegate's petition follows its message. If it cannot, the receipt shows both."""
+    petition = tx.connection.scalar(select(message_table.c.petition).filter_by(id=item.id))
+    if petition and is_free(petitions.read(tx.connection, petition)):
+        close_as_moved(tx, petition, letter)
+        letter_entered(tx, settings, letter)
+    elif petition:
+        update(tx, item, petition=petition)
 
 
 def copy_photos(office: Engine, settings: Settings, item: Row[Any], now: int) -> tuple[str, ...]:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from office.citizen_inbox import origins, queries
+from office.citizen_inbox import evidence, origins, queries
 from office.citizen_inbox.erasure import erase_again
 from office.citizen_inbox.operations import update, writer_of
 from office.citizen_inbox.rules import Kind, State, TrackName
@@ -37,7 +37,8 @@ def petition_writer(tx: Change, settings: Settings, petition: int) -> int | None
     if earlier := _letters_of(tx.connection, own):
         return int(earlier[0]["writer"])
     sender = _sender(tx.connection, settings, own)
-    return Identities(tx.connection, settings).seal(sender, protected=False)
+    protected = any(queries.is_protected(tx.connection, id) for id in own.submissions)
+    return Identities(tx.connection, settings).seal(sender, protected=protected)
 
 
 def letter_entered(tx: Change, settings: Settings, letter: int) -> None:
@@ -56,6 +57,13 @@ def letter_entered(tx: Change, settings: Settings, letter: int) -> None:
             seal_report(tx, settings, case, letter, is_own=case in own.cases)
         for other in _letters_of(connection, every):
             identities.protect(other["writer"])
+    for submission in every.submissions if protected else own.submissions:
+        item = or_404(queries.find(connection, submission))
+        if submission in own.submissions:
+            evidence.keep_words(tx, settings, item, row["writer"])
+        # A letter made in the inbox has the files. An ordinary one must not open protected ones.
+        if item.letter != letter and (protected or not queries.protected_writer(connection, item)):
+            evidence.keep_files(tx, settings, item, letter)
     erase_again(tx, settings, letter, own)
 
 
@@ -92,6 +100,9 @@ def _follow_letter(
         petition = connection.scalar(select(messages.c.petition).filter_by(id=submission))
         entered = {"kind": Kind.GENERAL, "state": State.ENTERED, "petition": petition}
         handled = {"handled_by": letter["owner"], "handled_at": tx.now}
+        if not protected and queries.is_protected(connection, submission):
+            # It was set aside, and being merged into an ordinary letter must not end that.
+            entered["writer"] = Identities(connection, settings).seal(Writer(), protected=True)
         connection.execute(items.delete().filter_by(id=submission))
         connection.execute(items.insert().values(id=submission, **entered, **handled))
         item = or_404(queries.find(connection, submission))

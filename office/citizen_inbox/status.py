@@ -60,7 +60,8 @@ def status(
     came_as = TRACK_OF[item.kind]
     moved = trail.case or (trail.letters and came_as != TrackName.COMPLAINT)
     moved = moved or (trail.petitions and came_as != TrackName.PETITION)
-    note = _lines(writer.t("citizen_inbox.moved") if moved else "", current.note)
+    # "You need not send it again" is untrue of what was erased.
+    note = _lines(writer.t("citizen_inbox.moved") if moved and item.content else "", current.note)
     return replace(current, steps=[*steps, *current.steps], note=note)
 
 

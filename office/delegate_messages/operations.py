@@ -22,6 +22,7 @@ from office.delegate_messages.rules import (
 )
 from office.delegate_messages.tables import messages, reminders, steps, switches
 from office.kit.jobs import enqueue
+from office.letters.earlier_petitions import has_words
 from office.petitions import store as petitions
 from office.petitions.directory import Directory
 from office.petitions.rules import Source
@@ -40,6 +41,7 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 MAX_WAITING = 500  # for one delegate
+CAN_BE_PROTECTED = (*WITH_DELEGATE, State.CLOSED)
 
 
 def deliver(tx: Change, submission_id: int, delegate_key: str) -> None:
@@ -61,11 +63,16 @@ def assign(tx: Change, submission: int, delegate_key: str, name: str) -> None:
     days = timedelta(days=queries.read_switches(connection).answer_days)
     due = localtime(tx.now).date() + days
     values = {"delegate": delegate_key, "name": name, "state": State.WAITING, "due": due}
-    if connection.scalar(select(messages.c.id).filter_by(id=submission)):
+    earlier = connection.execute(select(messages).filter_by(id=submission)).first()
+    if earlier and (earlier.petition or earlier.question):  # it must not be taken up twice
+        values["state"] = State.PETITION if earlier.petition else State.QUESTION
+    if earlier:
         tx.update(messages, submission, **values)
     else:
         tx.insert(messages, id=submission, question="", **values)
     store.set_track(connection, submission, TRACK)
+    if values["state"] == State.QUESTION:
+        store.close(connection, submission, tx.now)
     connection.execute(reminders.delete().filter_by(id=submission))
     _add_step(tx, submission, StepKind.DELIVERED, name)
 
@@ -88,7 +95,7 @@ def answer_for_office(tx: Change, settings: Settings, row: Row[Any], text: str) 
 
 def protect(tx: Change, row: Row[Any]) -> None:
     """Take what may be a denunciation away from the delegate, and keep it until a clerk decides."""
-    _require(row, CAN_BE_TAKEN_UP)
+    _require(row, CAN_BE_PROTECTED)
     tx.update(messages, row.id, state=State.PROTECTED)
     store.set_track(tx.connection, row.id, TRACK)  # an answered one is open again
     _add_step(tx, row.id, StepKind.PROTECTED, row.name)
@@ -151,7 +158,7 @@ def erase(tx: Change, settings: Settings, message: int) -> list[str]:
         return []
     tx.update(messages, message, state=State.ERASED)
     kept = {
-        "delegate_messages.kept_petition": row.petition,
+        "delegate_messages.kept_petition": row.petition and has_words(tx.connection, row.petition),
         "delegate_messages.kept_question": row.question,
     }
     return [key for key, value in kept.items() if value]

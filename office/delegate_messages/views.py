@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from hub.meeting.base import UserError
 from office.delegate_messages import access, operations, queries
 from office.delegate_messages.forms import AnswerForm, SwitchForm
-from office.delegate_messages.rules import CAN_BE_TAKEN_UP, OPEN, OWED, PATH, State
+from office.delegate_messages.rules import OPEN, OWED, PATH, State
 from office.delegate_messages.tables import messages
 from office.kit.acts import run_idempotent
 from office.kit.changes import change
@@ -59,7 +59,7 @@ def one(request: PageRequest) -> Response:
             "departed": queries.departed(connection, request.now, {row.delegate}),
             "recipients": queries.recipients(connection, request.now),
             "may_deliver": row.state in OWED or may_return,
-            "may_protect": row.state in CAN_BE_TAKEN_UP and not row.erased_at,
+            "may_protect": row.state in operations.CAN_BE_PROTECTED and not row.erased_at,
             "owed": row.state in OWED,
             "saved": "saved" in request.query,
         }

@@ -13,6 +13,7 @@ from office.feedback.screening.tables import moved_to_petitions
 from office.feedback.tables import TYPED, photos, reporters
 from office.kit.jobs import enqueue
 from office.kit.zalo.consent import stop
+from office.letters.earlier_petitions import has_words
 from office.letters.personal_data import erase_statement
 
 if TYPE_CHECKING:
@@ -36,7 +37,8 @@ def erase_reporter(tx: Change, reporter_id: int) -> list[str]:
     _erase_photos(tx, reporter)
 
     case, kept = reporter["feedback"], ["feedback.kept_case"]
-    if connection.scalar(select(moved_to_petitions.c.id).filter_by(feedback=case)):
+    petition = connection.scalar(select(moved_to_petitions.c.petition).filter_by(feedback=case))
+    if petition and has_words(connection, petition):
         kept.append("petitions.kept_text")
     return [*kept, *erase_statement(tx, reporter_id)]
 

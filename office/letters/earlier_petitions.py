@@ -18,6 +18,7 @@ from office.letters.tables import from_petitions
 from office.petitions import store
 from office.petitions.answering.tables import declined
 from office.petitions.likeness.tables import compared, vectors
+from office.petitions.rules import State
 from office.petitions.tables import answers, petitions
 from office.petitions.triage.tables import questions
 from office.registers.secrecy import erase_entry
@@ -42,6 +43,20 @@ def petitions_behind(connection: Connection, letter: int) -> set[int]:
         return set()
     merged = connection.scalars(select(petitions.c.id).filter_by(merged_into=moved)).all()
     return {id for petition in (moved, *merged) for id in with_parents(connection, petition)}
+
+
+def close_as_moved(tx: Change, petition: int, letter: int) -> None:
+    erase_subjects(tx, [f"petition:{petition}"])
+    store.move(tx, petition, State.MOVED)
+    tx.insert(from_petitions, petition=petition, letter=letter)
+
+
+def has_words(connection: Connection, petition: int) -> bool:
+    """Return whether the register still has the text of a petition, or of a part of it."""
+    if store.read(connection, petition)["text"] != text(LANGUAGES[0], "triage.struck"):
+        return True
+    parts = connection.scalars(select(petitions.c.id).filter_by(parent=petition)).all()
+    return any(has_words(connection, part) for part in parts)
 
 
 def seal_petitions(tx: Change, settings: Settings, letter: int) -> set[str]:

@@ -10,19 +10,18 @@ from sqlalchemy import select
 
 from office.kit.acts import run_idempotent
 from office.kit.forms import ChoiceField, Form, LongTextField, PhoneField, TextField
-from office.kit.registry import erase_subjects, secrecy_slices
+from office.kit.registry import secrecy_slices
 from office.kit.rendering import render
 from office.letters import store as letters
+from office.letters.earlier_petitions import close_as_moved
 from office.letters.forms import LONGEST_TEXT, NeutralSummaryField
 from office.letters.identity import Identities, Writer, mask_writer
 from office.letters.rules import PROTECTED, Kind, Source, first_eligibility
 from office.letters.sealing import letter_entered
-from office.letters.tables import from_petitions
 from office.petitions import store
 from office.petitions.answering.tables import declined
 from office.petitions.likeness.lineage import family
 from office.petitions.rules import Source as PetitionSource
-from office.petitions.rules import State
 from office.petitions.triage import queue
 
 if TYPE_CHECKING:
@@ -83,11 +82,9 @@ def _move(request: PageRequest, data: dict[str, Any], tx: Change) -> int:
         ),
     )
     letter = letters.receive(tx, settings, new)
-    erase_subjects(tx, [f"petition:{row['id']}"])
+    close_as_moved(tx, row["id"], letter)
     if data["kind"] not in PROTECTED:
         store.amend(tx, row["id"], text=mask_writer(typed, row["text"]))
-    store.move(tx, row["id"], State.MOVED)
-    tx.insert(from_petitions, petition=row["id"], letter=letter)
     letter_entered(tx, settings, letter)
     return letter
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
@@ -13,11 +13,13 @@ from office.kit.redaction import redact_rows
 from office.letters import store
 from office.letters.identity import Identities
 from office.letters.rules import PROTECTED, Eligibility, awaits_signature
-from office.letters.scans import LETTER
+from office.letters.scans import LETTER, named
 from office.letters.tables import letters, scans, statements
 
 if TYPE_CHECKING:
-    from sqlalchemy import RowMapping
+    from collections.abc import Sequence
+
+    from sqlalchemy import Row, RowMapping
 
     from hub.settings import Settings
     from office.kit.changes import Change
@@ -34,13 +36,10 @@ def erase_unfiled(tx: Change, settings: Settings, letter: int) -> str:
     if any(map(_is_record, theirs.all())):
         return "letters.kept_filed"
     Identities(tx.connection, settings).erase(row["writer"])
-    files = tx.connection.execute(LETTER.files(letter)).all()
-    for file in files:
-        tx.delete(scans, file.id)
+    _erase_scans(tx, tx.connection.execute(LETTER.files(letter)).all())
     if row["kind"] not in PROTECTED:  # a denunciation without a name may still prompt an inspection
         redact_rows(tx, letters.c.id, [letter], summary=text(LANGUAGES[0], "letters.erased"))
     store.amend(tx, letter, eligibility=Eligibility.ANONYMOUS)
-    enqueue(tx.connection, FINISH_ERASING, {"whole": [file.file for file in files], "pictures": []})
     return "letters.kept_entry"
 
 
@@ -51,6 +50,18 @@ def erase_statement(tx: Change, reporter: int) -> list[str]:
         return ["letters.kept_filed"]
     tx.connection.execute(statements.delete().filter_by(reporter=reporter))
     return []
+
+
+def erase_files(tx: Change, settings: Settings, letter: RowMapping, prefix: str) -> None:
+    """Erase what one sender added to somebody else's letter, unless that is a record."""
+    if not _is_record(letter) and (files := named(tx.connection, settings, letter["id"], prefix)):
+        _erase_scans(tx, files)
+
+
+def _erase_scans(tx: Change, files: Sequence[Row[Any]]) -> None:
+    for file in files:
+        tx.delete(scans, file.id)
+    enqueue(tx.connection, FINISH_ERASING, {"whole": [file.file for file in files], "pictures": []})
 
 
 def _is_record(letter: RowMapping) -> bool:

@@ -121,7 +121,14 @@ def take_over(tx: Change, settings: Settings, letter: int, digest: str, name: st
     """
     if tx.connection.scalar(select(files.c.damaged).filter_by(digest=digest)):
         return
-    key, content = key_of(settings), kept.read_stored_file(settings, digest)
+    content = kept.read_stored_file(settings, digest)
+    attach(tx, settings, letter, content, name, detect_type(BytesIO(content)))
+
+
+def attach(
+    tx: Change, settings: Settings, letter: int, content: bytes, name: str, type: str
+) -> None:
+    key = key_of(settings)
     sealed = BytesIO(key.seal(content))
     info = kept.inspect_file(sealed, tx.now)
     kept.register_files(tx.connection, [info])
@@ -132,11 +139,22 @@ def take_over(tx: Change, settings: Settings, letter: int, digest: str, name: st
         letter=letter,
         file=info.digest,
         name=sealed_name(key, name),
-        type=detect_type(BytesIO(content)),
+        type=type,
         size=len(content),
         added_at=tx.now,
         removed=False,
     )
+
+
+def named(connection: Connection, settings: Settings, letter: int, prefix: str) -> list[Row[Any]]:
+    key, rows = key_of(settings), connection.execute(LETTER.files(letter))
+    return [row for row in rows if _name(key, row).startswith(prefix)]
+
+
+def has_content(connection: Connection, settings: Settings, letter: int, content: bytes) -> bool:
+    key = key_of(settings)
+    alike = connection.execute(LETTER.files(letter).filter_by(size=len(content))).all()
+    return any(key.unseal(kept.read_stored_file(settings, row.file)) == content for row in alike)
 
 
 def sealed_name(key: Key, name: str) -> bytes:
