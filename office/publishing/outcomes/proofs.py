@@ -11,13 +11,13 @@ from sqlalchemy import Text, cast, select
 
 from hub.catalogue import text
 from hub.meeting.base import UserError
-from office.documents.pipeline.traces import NO_NAME
 from office.feedback.photos.metadata import clean_photo
 from office.kit.files.content import read_stored_file, save_file
 from office.kit.files.evidence import IMAGE_TYPES
 from office.kit.files.tables import attachments, files
 from office.petitions.tables import answers
 from office.publishing.outcomes.tables import proofs
+from office.tasks.erased import erased_titles
 from office.tasks.tables import reports, tasks
 
 if TYPE_CHECKING:
@@ -88,7 +88,9 @@ def lapsed_choices(connection: Connection) -> list[int]:
     of_report = attachments.join(reports, cast(reports.c.id, Text) == attachments.c.row_id)
     query = select(attachments.c.id).select_from(of_report.join(tasks))
     query = query.where(_ATTACHED, attachments.c.id == proofs.c.attachment)
-    query = query.where(attachments.c.table_name == reports.name, tasks.c.title != NO_NAME)
+    query = query.where(
+        attachments.c.table_name == reports.name, tasks.c.title.not_in(erased_titles())
+    )
     of_answer = select(attachments.c.id).filter_by(table_name=answers.name)
     of_answer = of_answer.where(_ATTACHED, attachments.c.id == proofs.c.attachment)
     gone = ~query.exists() & ~of_answer.exists()

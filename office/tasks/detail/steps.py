@@ -34,6 +34,7 @@ from office.tasks.detail.forms import (
 )
 from office.tasks.detail.rules import DAYS_TO_REDATE, asks_amount, may_redate
 from office.tasks.detail.tables import helper_changes
+from office.tasks.erased import erased_titles
 from office.tasks.permissions import (
     DECIDE_REFERRED,
     get_readable,
@@ -181,6 +182,8 @@ def _give_up(tx: Change, matter: Matter, typed: Typed) -> None:
 
 
 def _reopen(tx: Change, matter: Matter, typed: Typed) -> None:
+    if matter.task["title"] in erased_titles():
+        raise UserError("tasks.moved_on")
     operations.reopen(tx, matter.task["id"], typed["remark"])
 
 

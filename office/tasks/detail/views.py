@@ -21,6 +21,7 @@ from office.tasks.detail.step_views import just_taken
 from office.tasks.detail.steps import get_task
 from office.tasks.doing.evidence import LETTERS, evidence_of
 from office.tasks.doing.link_views import reach_of
+from office.tasks.erased import erased_titles
 from office.tasks.escalation.steps import ladder_of
 from office.tasks.links import body_link, list_link
 from office.tasks.permissions import DECIDE_REFERRED, assigned_to, may_decide
@@ -97,6 +98,7 @@ def _decisions(
         "letters": LETTERS.of(connection, [row["id"] for row in requests]),
         "request": request,
         "offered": offered,
+        "erased": task["title"] in erased_titles(),
         "redates": rules.may_redate(task, page_request.today, asked=bool(requests)),
         "decides": decides,
         "waiting": waiting,

@@ -9,6 +9,7 @@ from sqlalchemy import select
 from office.documents.pipeline.traces import NO_NAME
 from office.kit.redaction import redact_rows
 from office.record.resolutions.tables import resolutions, texts
+from office.tasks.erased import erased_title, erased_titles
 from office.tasks.giving.operations import forget_notices
 from office.tasks.giving.sheet import State
 from office.tasks.giving.tables import drafts
@@ -23,22 +24,25 @@ if TYPE_CHECKING:
 
     from office.kit.changes import Change
 
-_WORDS = {"title": NO_NAME, "quote": "", "product": "", "amount_of": "", "due_basis": ""}
+_WORDS = {"quote": "", "product": "", "amount_of": "", "due_basis": ""}
 
 
 def forget(tx: Change, subjects: Collection[str]) -> None:
     def ids(table: Table) -> list[int]:
-        query = select(table.c.id).where(table.c.subject.in_(subjects), table.c.title != NO_NAME)
+        query = select(table.c.id).where(
+            table.c.subject.in_(subjects), table.c.title.not_in(erased_titles())
+        )
         return list(tx.connection.scalars(query))
 
     if kept := ids(drafts):
-        redact_rows(tx, drafts.c.id, kept, **_WORDS, state=State.LEFT_OUT.value)
+        redact_rows(tx, drafts.c.id, kept, **_WORDS, title=NO_NAME, state=State.LEFT_OUT.value)
     if given := ids(tasks):
         redact_rows(
             tx,
             tasks.c.id,
             given,
             **_WORDS,
+            title=erased_title(),
             source_title=NO_NAME,
             remark="",
             source_seen="",

@@ -8,7 +8,6 @@ from msgspec.structs import replace
 
 from hub.catalogue import text
 from hub.clock import localtime
-from office.documents.pipeline.traces import NO_NAME
 from office.exchange.edxml.messages import (
     Attachment,
     Business,
@@ -260,7 +259,9 @@ def test_the_registers_work_and_erase_secrets_without_exchange_and_tasks(both, w
 
     assert us.rows(inbox, "subject", "raw") == [("", None)]
     assert "an ninh" not in str(us.rows(outbox, "envelope"))
-    assert us.rows(tasks, "status", "title") == [("withdrawn", NO_NAME)]
+    assert us.rows(tasks, "status", "title") == [
+        ("withdrawn", "Việc đã thu hồi, nội dung đã được gỡ")
+    ]
 
 
 @pytest.mark.slow

@@ -7,6 +7,7 @@ import pytest
 from hub.auth.service import Door
 from office.kit.hooks import Origin
 from office.tasks import extensions as task_extensions
+from office.tasks.giving.secrecy import forget
 from office.tasks.tables import extensions, helpers, reports
 from tests.hub.auth.hall import CLERK, HA, SON
 from tests.office.tasks.workshop import DAY, ROADS_OFFICIAL
@@ -202,3 +203,15 @@ def test_an_amount_that_was_never_stated_is_not_shown_as_zero(shop):
     for visitor, path in ((shop.house.clerk, ONE), (shop.official(), "/office/work/1")):
         visitor.open(path)
         assert "Được giao 120 hộ, báo cáo không nêu khối lượng" in visitor.text()
+
+
+@pytest.mark.slow
+def test_a_task_erased_with_its_source_says_so_and_stays_withdrawn(shop):
+    clerk, task = shop.house.clerk, shop.give(origin=PROMISED)
+    with shop.change() as tx:
+        forget(tx, [PROMISED.subject])
+    clerk.open(ONE)
+    assert "nội dung đã được gỡ" in clerk.text()
+    assert "Mở lại" not in clerk.text()
+    assert fill(clerk, "reopen", remark="Làm tiếp.") == 400
+    assert shop.read(task, "status") == ("withdrawn",)
