@@ -9,6 +9,7 @@ import re
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.web.security import YEAR
+from portal.kit.proof_of_work import KEY
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -18,6 +19,8 @@ if TYPE_CHECKING:
 PATH = "/sent"
 PREFIX = "nt-sent-"
 REPORT, SUBMISSION = "r", "s"
+# `forms/form.ts` sets this, followed by the form's key, in case the receipt never arrives.
+PENDING = f"{PREFIX}k"
 _CHOSEN = ".own"
 _NAME = re.compile(rf"{PREFIX}([{REPORT}{SUBMISSION}])([0-9]{{1,12}})")
 
@@ -55,6 +58,16 @@ def remembered(request: PortalRequest) -> list[Remembered]:
         for name, value in request.cookies.items()
         if (match := _NAME.fullmatch(name))
     ]
+
+
+def pending_keys(request: PortalRequest) -> list[str]:
+    keys = (name.removeprefix(PENDING) for name in request.cookies if name.startswith(PENDING))
+    return [key for key in keys if KEY.fullmatch(key)]
+
+
+def forget_pending(response: Response, key: str) -> None:
+    if KEY.fullmatch(key):
+        forget(response, PENDING + key)
 
 
 def _set(request: PortalRequest, response: Response, name: str, value: str) -> None:

@@ -17,6 +17,7 @@ from office.feedback.links import holder, key_in
 from office.feedback.public import ViewerKind, public_head
 from office.feedback.rules import code_in, format_code
 from office.kit.text import format_timestamp, gist
+from office.privacy.reissues import reissue_times
 from office.submissions import erasure, store, subjects
 from office.submissions.codes import current_code, submission_in
 from office.submissions.tracks import tracks
@@ -50,7 +51,29 @@ class Entry(Struct, frozen=True, kw_only=True):
 
 def page(request: PortalRequest) -> Response:
     request.limit("sent", VIEWS_AN_HOUR)
-    return _render(request, _entries(request, cookies.remembered(request)))
+    arrived = _arrived(request)
+    known = {item.cookie: item for item in (*arrived.values(), *cookies.remembered(request))}
+    entries = _entries(request, list(known.values()))
+    response = _render(request, entries)
+    for key, item in arrived.items():
+        cookies.forget_pending(response, key)
+        if any(entry.remembered == item for entry in entries):
+            cookies.remember_submission(request, response, int(item.number), item.secret)
+    return response
+
+
+def _arrived(request: PortalRequest) -> dict[str, Remembered]:
+    """Return, by key, the forms that arrived although this phone never got their receipt."""
+    found = {}
+    with request.office.connect() as connection:
+        for key in cookies.pending_keys(request)[-MAX_LISTED:]:
+            id = store.find_by_key(connection, key)
+            # A lost phone must not learn the code that has replaced its own.
+            if id and not reissue_times(connection, subjects.name_of(subjects.SUBMISSION, id)):
+                code = current_code(connection, request.settings, id)
+                name = cookies.name_of(cookies.SUBMISSION, id)
+                found[key] = Remembered(name, cookies.SUBMISSION, str(id), code, chosen=False)
+    return found
 
 
 def change_list(request: PortalRequest) -> Response:
@@ -63,6 +86,9 @@ def change_list(request: PortalRequest) -> Response:
     for item in cookies.remembered(request):
         if request.form.get("forget") in ("all", item.cookie):
             cookies.forget(response, item.cookie)
+    if request.form.get("forget") == "all":
+        for key in cookies.pending_keys(request):
+            cookies.forget_pending(response, key)
     typed = request.form.get("remember", "")[:500]
     with request.office.connect() as connection:
         if typed and (submission := submission_in(connection, request.settings, typed)):

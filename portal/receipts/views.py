@@ -58,4 +58,5 @@ def status_page(request: PortalRequest, submission: int, *, just_sent: bool = Fa
         save_preferences(response, request.language, large=request.large)
     if just_sent and not track.confidential:
         cookies.remember_submission(request, response, submission, code)
+        cookies.forget_pending(response, request.form.get("key", ""))
     return response

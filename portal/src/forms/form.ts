@@ -7,6 +7,7 @@ import { shrink } from "./photos.ts";
 import { upload } from "./upload.ts";
 
 const PROVING_MS = 10_000; // after that, the form goes without a proof
+const YEAR_SECONDS = 365 * 24 * 3600;
 const settings = document.currentScript?.dataset ?? {};
 
 function setField(form: HTMLFormElement, name: string, value: string): void {
@@ -73,6 +74,13 @@ function showPage(page: Document): void {
   scrollTo(0, 0);
 }
 
+/** Let /sent find the form by its key if the page is left before the receipt comes. A confidential form leaves no trace. */
+function rememberPending(form: HTMLFormElement, key: string): void {
+  if (form.querySelector("[data-listed]") === null) return;
+  const secure = location.protocol === "https:" ? "; secure" : "";
+  document.cookie = `nt-sent-k${key}=1; path=/sent; max-age=${YEAR_SECONDS}; samesite=lax${secure}`;
+}
+
 function improve(form: HTMLFormElement, key: string): void {
   let proving: Promise<void> | undefined;
   let busy = false;
@@ -88,6 +96,7 @@ function improve(form: HTMLFormElement, key: string): void {
     });
     await Promise.race([startProof(), late]);
     if (button instanceof HTMLButtonElement && button.name !== "") setField(form, button.name, button.value);
+    rememberPending(form, key);
     const chooser = form.querySelector<HTMLInputElement>("input[type=file]");
     if (chooser !== null && chooser.value !== "") await sendWithFiles(form, chooser, progress);
     else if ((await probe("/robots.txt")) === undefined) say(form, "alert", settings.failed);

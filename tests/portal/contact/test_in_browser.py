@@ -160,3 +160,36 @@ def test_every_page_is_accessible_and_fits_a_phone(chromium, public, citizen, ho
             pictured_now(page, ARTEFACTS / f"contact-{number}.png", full_page=True)
             assert faults(page) == [], url
             assert page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"], url
+
+
+def test_a_form_whose_receipt_never_came_is_listed_unless_confidential(chromium, public):
+    def lose_receipt(route):
+        sent = route.request
+        if sent.method != "POST":
+            route.continue_()
+            return
+        headers = {"content-type": sent.headers["content-type"]}
+        answer = public.guest().browser.post(
+            sent.url, content=sent.post_data_buffer, headers=headers
+        )
+        route.fulfill(content_type="text/html", body=f"<main>lost {answer.status_code}</main>")
+
+    with chromium.new_context(viewport=PHONE, service_workers="block") as phone:
+        phone.set_default_timeout(PATIENCE_MS)
+        page = phone.new_page()
+        page.route(f"{public.origin}/contact/*", lose_receipt)
+        page.goto(f"{public.origin}/contact/complaint")
+        page.check("[value=denunciation]")
+        for name, value in (WRITER | {"text": "Thu tiền sai."}).items():
+            page.fill(f"main [name={name}]", value)
+        page.click("main button.gold")
+        sees(page, "lost 200")
+        assert phone.cookies() == []
+
+        page.goto(f"{public.origin}/contact/petition")
+        page.fill("[name=text]", "Đề nghị sửa cầu.")
+        page.click("main button.gold")
+        sees(page, "lost 200")
+        page.goto(f"{public.origin}/sent")
+        sees(page, "YK")
+        assert [cookie["name"] for cookie in phone.cookies()] == ["nt-sent-s2"]

@@ -6,6 +6,7 @@ import pytest
 
 from db.engine import write
 from office.feedback.tables import cases
+from office.privacy.reissues import IdentityCheck, record_reissue
 from office.submissions import store
 from portal.lookup.part import LETTERS_AN_HOUR
 from tests.portal.receipts.notes import SECRET_NOTE, send_note
@@ -88,3 +89,20 @@ def test_a_shared_phone_does_not_give_a_denunciation_away(notes, street):
     guest.page = receipt
     guest.send("/sent")
     assert code in listed(guest)
+
+
+@pytest.mark.slow
+def test_a_forms_key_opens_neither_a_confidential_matter_nor_a_reissued_code(notes, street):
+    sender, keys, codes = notes.guest(), [letter * 32 for letter in "abc"], []
+    for key in keys:
+        send_note(sender, key=key)
+        codes.append(receipt_code(sender))
+    with street.change() as tx:
+        store.set_track(tx.connection, 2, SECRET_NOTE.name)
+        record_reissue(tx, "submission:3", IdentityCheck.ID_CARD)
+    pending = "; ".join(f"nt-sent-k{key}=1" for key in (*keys, "d" * 32, "(bad)"))
+    guest = notes.guest()
+    answer = guest.browser.get("/sent", headers={"cookie": pending})
+    assert ["nt-sent-s" + id in answer.text for id in "123"] == [True, False, False]
+    assert list(guest.browser.cookies) == ["nt-sent-s1"]
+    assert codes[0] in listed(guest)
