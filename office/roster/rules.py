@@ -95,9 +95,6 @@ class Differences(Struct, frozen=True):
     changed: list[tuple[Delegate, Delegate]]  # before and after
     gone: list[Delegate]
 
-    def __bool__(self) -> bool:
-        return bool(self.new or self.changed or self.gone)
-
 
 def compare(before: Iterable[Delegate], after: Iterable[Delegate]) -> Differences:
     old = {delegate.person: delegate for delegate in before}
