@@ -35,11 +35,16 @@ async def hold_meeting(page: Page, topics: Sequence[Topic]) -> None:
 async def open_meeting(page: Page) -> None:
     """Tick all members and open the meeting, also ahead of its time."""
     await page.locator(".roster").wait_for()
+    await tick_everybody(page)
+    await follow_gold(page, "open_sitting")
+    await tick_everybody(page)  # before its day, nobody can be ticked until it has opened
+
+
+async def tick_everybody(page: Page) -> None:
     everybody = page.get_by_role("button", name="Đủ thành viên")
     if await everybody.count():
         await everybody.click()
         await everybody.wait_for(state="detached")
-    await follow_gold(page, "open_sitting")
 
 
 async def discuss(page: Page, topic: Topic) -> None:

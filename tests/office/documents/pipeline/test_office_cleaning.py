@@ -189,7 +189,7 @@ def test_every_figure_of_a_wide_sheet_is_on_a_page_with_its_name(type):
 def test_a_presentation_has_only_its_shown_slides(type):
     content, day = saved_as(unclean.slides(), "fodp", type), "05/11/2020"
     if type != "ppt":
-        content = edited(content, (r">\d\d/\d\d/\d\d<", f">{day}<"))
+        content = edited(content, (r">\d\d?/\d\d?/\d\d<", f">{day}<"))
     pdf = converted(content)
     assert len(pdf.pages) == 1
     assert ("04/03/2021" if type == "ppt" else f"Shown Date {day}") in pdf.text
