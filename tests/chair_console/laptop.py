@@ -6,6 +6,7 @@ from typing import NamedTuple
 from playwright.async_api import Page, expect
 
 from tests.chair_console.page import gold, press_gold, settled
+from tests.pace import PATIENCE
 
 MAX_STEPS = 12  # for one item
 
@@ -35,16 +36,17 @@ async def hold_meeting(page: Page, topics: Sequence[Topic]) -> None:
 async def open_meeting(page: Page) -> None:
     """Tick all members and open the meeting, also ahead of its time."""
     await page.locator(".roster").wait_for()
-    await tick_everybody(page)
-    await follow_gold(page, "open_sitting")
-    await tick_everybody(page)  # before its day, nobody can be ticked until it has opened
-
-
-async def tick_everybody(page: Page) -> None:
+    ticks = page.locator(".roster").get_by_role("checkbox")
+    before_its_day = await ticks.first.is_disabled()
     everybody = page.get_by_role("button", name="Đủ thành viên")
     if await everybody.count():
         await everybody.click()
         await everybody.wait_for(state="detached")
+    await follow_gold(page, "open_sitting")
+    if before_its_day:  # nobody could be ticked until now
+        for tick in await ticks.all():
+            await tick.click()
+            await expect(tick).to_be_checked(timeout=PATIENCE * 1000)
 
 
 async def discuss(page: Page, topic: Topic) -> None:
