@@ -1,6 +1,6 @@
 """Every slice of the office, one a line. A slice that is not listed has no pages.
 
-A line names a package whose `slice.py` has a `SLICE`. Entries of one area stand in this order.
+A line names a package whose `slice.py` has a `SLICE`.
 """
 
 SLICES = (

@@ -163,7 +163,7 @@ class GuardMiddleware:
                 return user, self._answer_form_check(user, connection)
             # As a handler answers for a number that no session has.
             error = UserError("doors.no_page")
-            return user, render_page(self._site, user, "refused.html", 400, refusal=error)
+            return user, render_page(self._site, user, "refused.html", 404, refusal=error)
         if user.session is None:
             return user, self._redirect_to_sign_in(rule, user, connection)
         if connection.scope["method"] in ("GET", "HEAD") and (target := self._own_page(user)):

@@ -156,4 +156,11 @@ def _handle(handler: Callable[[PageRequest], Response], request: PageRequest) ->
             return request.render("refused.html", 503, refusal=opening)
         return request.render("opening.html", 202, opening=opening)
     except UserError as error:
-        return request.render("refused.html", 400, refusal=error)
+        return request.render("refused.html", error_status(error), refusal=error)
+
+
+def error_status(error: UserError) -> int:
+    """Return the HTTP status of a refusal. A hidden row answers exactly as a missing one."""
+    if isinstance(error, SessionLoading):
+        return 503
+    return 404 if error.reason == "doors.no_page" else 400

@@ -99,7 +99,6 @@ def _people(request: PageRequest, error: UserError | None = None) -> Response:
     return render(
         request,
         "accounts/people.html",
-        400 if error else 200,
         refusal=error,
         accounts=sorted(results, key=lambda each: names.sort_key(each.name)),
         asked=asked,

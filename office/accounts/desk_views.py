@@ -20,7 +20,6 @@ def every(request: PageRequest, error: UserError | None = None) -> Response:
     return render(
         request,
         "accounts/desks.html",
-        400 if error else 200,
         refusal=error,
         desks={id: devices.short_id(id) for id in desks.list_desks(request.site.auth)},
         mark=devices.short_id(request.user.visit.device),

@@ -19,7 +19,6 @@ def every(request: PageRequest, error: UserError | None = None) -> Response:
     return render(
         request,
         "accounts/devices.html",
-        400 if error else 200,
         refusal=error,
         form=request.form,
         people=request.site.council_session().people,

@@ -55,11 +55,9 @@ def _displays(
         display.id: sessions.of_person(request.site.auth, display.id, request.now)
         for display in known
     }
-    status = 400 if error else 200
     return render(
         request,
         "accounts/displays.html",
-        status,
         refusal=error,
         displays=known,
         running=running,

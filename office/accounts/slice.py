@@ -26,12 +26,12 @@ SLICE = Slice(
         Page("/office/displays/sign-out", OPERATORS, post=display_views.sign_out),
     ],
     entries=[
-        Entry(Area.SETTINGS, "doors.people", "/office/people"),
-        Entry(Area.SETTINGS, "doors.devices", "/office/devices"),
-        Entry(Area.SETTINGS, "doors.desks", "/office/desks"),
-        Entry(Area.SETTINGS, "doors.displays", "/office/displays"),
-        Entry(Area.SETTINGS, "doors.watch", "/watch"),
-        Entry(Area.SETTINGS, "doors.audit", "/office/audit"),
+        Entry(Area.SETTINGS, "doors.people", "/office/people", parent="/office/roster"),
+        Entry(Area.SETTINGS, "menu.devices", "/office/devices", order=6, tab="doors.devices"),
+        Entry(Area.SETTINGS, "doors.desks", "/office/desks", parent="/office/devices"),
+        Entry(Area.SETTINGS, "doors.displays", "/office/displays", parent="/office/devices"),
+        Entry(Area.SETTINGS, "doors.watch", "/watch", parent="/office/devices"),
+        Entry(Area.SETTINGS, "doors.audit", "/office/audit", parent="/office/admin"),
     ],
     jobs=[
         JobKind(

@@ -17,7 +17,6 @@ def show(request: PageRequest, error: UserError | None = None) -> Response:
     return render(
         request,
         "admin/authorities.html",
-        400 if error else 200,
         refusal=error,
         authorities=authorities.list_trusted(request.site.auth.settings.signing_roots_dir),
         today=request.today,

@@ -38,7 +38,6 @@ def show(request: PageRequest, error: UserError | None = None) -> Response:
     return render(
         request,
         "admin/certificate.html",
-        400 if error else 200,
         refusal=error,
         summarize=summarize,
         server=certificates.find(folder, certificates.SERVER),

@@ -29,7 +29,6 @@ def index(request: PageRequest) -> Response:
     return render(
         request,
         "admin/connections.html",
-        400 if error else 200,
         refusal=error,
         summaries=[summarize(request, service, settings) for service in services],
         query=request.query,
@@ -61,7 +60,6 @@ def render_connection(
     return render(
         request,
         template,
-        400 if error or form.errors else 200,
         refusal=error,
         form=form,
         summary=summarize(request, service, form.settings),

@@ -25,4 +25,4 @@ def edit(request: PageRequest) -> Response:
     form = SettingsForm(request, request.path["group"])
     if request.form and form.save():
         return request.redirect(f"{PATH}/settings?saved")
-    return render(request, "admin/group.html", 400 if form.errors else 200, form=form)
+    return render(request, "admin/group.html", form=form)

@@ -39,7 +39,7 @@ SLICE = Slice(
         admin_page(f"{PATH}/settings/{{group}}", settings_views.edit, settings_views.edit),
         admin_page(f"{PATH}/log", log.show),
     ],
-    entries=[Entry(Area.SETTINGS, "admin.title", PATH)],
+    entries=[Entry(Area.SETTINGS, "menu.server", PATH, order=7, tab="admin.title")],
     connections=[mail_views.CONNECTION, zalo_views.CONNECTION],
     for_macros={"admin_tabs": TABS, "admin_cures": CURES, "admin_own_pc_tabs": OWN_PC_TABS},
     manual="administrator",

@@ -71,4 +71,4 @@ def edit(request: PageRequest) -> Response:
             remember_address(tx, body, form.data["address"])
         return request.redirect(PATH)
     context = {"body": body, "address": address, "count": count, "form": form}
-    return render(request, "assignments/address.html", 400 if form.errors else 200, **context)
+    return render(request, "assignments/address.html", **context)

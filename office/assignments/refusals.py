@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from starlette.responses import Response
 
 from hub.meeting.base import UserError
-from hub.web.requests import PageRequest
+from hub.web.requests import PageRequest, error_status
 from office.kit.slice import Handler, Page
 
 TEXT_FIELDS = ("text", "claim_reason", "reason", "why", "team", "notation")
@@ -25,4 +25,4 @@ def _post(handler: Handler, request: PageRequest) -> Response:
         typed = "\n\n".join(filter(None, map(request.form.get, TEXT_FIELDS)))
         if not typed:
             raise
-        return request.render("refused.html", 400, refusal=error, unsent_text=typed)
+        return request.render("refused.html", error_status(error), refusal=error, unsent_text=typed)

@@ -17,8 +17,14 @@ SLICE = Slice(
         ),
     ],
     entries=[
-        Entry(Area.TASKS, "assignments.title", views.PATH, views.count_all, outside=1, last=True),
-        Entry(Area.SETTINGS, "assignments.addresses", addresses.PATH, last=True),
+        Entry(Area.FOLLOW_UP, "assignments.title", views.PATH, views.count_all, outside=1, order=2),
+        Entry(
+            Area.SETTINGS,
+            "assignments.addresses",
+            addresses.PATH,
+            last=True,
+            parent="/office/roster",
+        ),
     ],
     jobs=[REMIND],
     today=views.today,

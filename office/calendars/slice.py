@@ -33,9 +33,9 @@ SLICE = Slice(
         Page(SECRET_PATH, ANYBODY, feed_views.subscribed, doors=()),  # the handler checks the key
     ],
     entries=[
-        Entry(Area.MEETINGS, "calendars.own", PATH),
-        Entry(Area.MEETINGS, "calendars.council", f"{PATH}/council"),
-        Entry(Area.MEETINGS, "calendars.weekly", WEEK),
+        Entry(Area.MEETINGS, "menu.calendar", PATH, order=3, tab="calendars.own"),
+        Entry(Area.MEETINGS, "calendars.council", f"{PATH}/council", parent="/office/calendar"),
+        Entry(Area.MEETINGS, "calendars.weekly", WEEK, parent="/office/calendar"),
     ],
     calendar=calendar_entries,
     manual="calendar",

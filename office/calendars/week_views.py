@@ -34,7 +34,6 @@ def week(request: PageRequest, error: UserError | None = None) -> Response:
     return render(
         request,
         "calendars/week.html",
-        400 if error else 200,
         refusal=error,
         audiences=AUDIENCES,
         wording_of=wording_of,
@@ -85,9 +84,8 @@ def line(request: PageRequest) -> Response:
     elif row is None:
         form.day.data = requested_day(request)
     if not (request.form and form.accepted()):
-        status = 400 if form.errors else 200
         return render(
-            request, "calendars/line.html", status, form=form, row=row, names=names, people=people
+            request, "calendars/line.html", form=form, row=row, names=names, people=people
         )
 
     def work(tx: Change) -> bool:

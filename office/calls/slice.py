@@ -3,7 +3,7 @@
 from hub.auth.posts import DELEGATION_POSTS, INSIDE
 from office.calls import views
 from office.kit.roles import OFFICE_AND_DESK
-from office.kit.slice import Area, Entry, Page, Slice
+from office.kit.slice import MEETINGS, Area, Entry, Page, Slice
 
 SLICE = Slice(
     pages=[
@@ -14,7 +14,7 @@ SLICE = Slice(
             post=views.start,
         )
     ],
-    entries=[Entry(Area.MEETINGS, "calls.title", views.PATH)],
+    entries=[Entry(Area.MEETINGS, "calls.title", views.PATH, parent=MEETINGS, action=True)],
     today=views.today,
     manual="online",
 )

@@ -30,7 +30,6 @@ def form(request: PageRequest, refusal: UserError | None = None) -> Response:
     return render(
         request,
         "calls/start.html",
-        400 if refusal else 200,
         refusal=refusal,
         typed=request.form,
         bodies=organized_bodies(request),

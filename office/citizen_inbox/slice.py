@@ -23,7 +23,11 @@ SLICE = Slice(
         Page(f"{ONE}/reopen", STAFF, post=item_views.reopen),
         Page(f"{ONE}/take", CLERKS, post=item_views.take),
     ],
-    entries=[Entry(Area.PORTAL, "citizen_inbox.title", PATH, views.count_waiting, also=LOST_CODES)],
+    entries=[
+        Entry(
+            Area.VOTERS, "citizen_inbox.title", PATH, views.count_waiting, also=LOST_CODES, order=1
+        )
+    ],
     jobs=[CLOSE_ENDED],
     today=views.today,
     submission_tracks=list(TRACKS.values()),

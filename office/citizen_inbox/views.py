@@ -59,8 +59,7 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
     paging = {"page": page, "more": len(rows) > PAGE_SIZE, "done": done}
     values["delivered"] = "delivered" in request.query
     shown = {"rows": listed, "refusal": error, "code": request.form.get("code", "")}
-    status = 400 if error else 200
-    return render(request, "citizen_inbox/list.html", status, **shown, **paging, **values)
+    return render(request, "citizen_inbox/list.html", **shown, **paging, **values)
 
 
 def _lacking(connection: Connection) -> Iterator[tuple[str, str, str]]:

@@ -39,7 +39,15 @@ SLICE = Slice(
         Page(f"{ONE}/summary/{{format}}", ANSWER.allowed, get=summary_views.as_file),
     ],
     entries=[
-        Entry(Area.PORTAL, "consultations.title", PATH, today.count, outside=6, shown=today.has_any)
+        Entry(
+            Area.PORTAL,
+            "consultations.title",
+            PATH,
+            today.count,
+            outside=6,
+            shown=today.has_any,
+            order=3,
+        )
     ],
     jobs=[summary.ISSUE],
     today=today.today,

@@ -70,8 +70,7 @@ def one(request: PageRequest, error: UserError | None = None) -> Response:
     with request.site.office.connect() as connection:
         reply = queries.replies_of(connection, context.number).get(person.id)
     values = {"person": person, "reply": reply, "typed": request.form.get("reason")}
-    status = 400 if error else 200
-    return render(request, "convening/answer.html", status, held=context, refusal=error, **values)
+    return render(request, "convening/answer.html", held=context, refusal=error, **values)
 
 
 def record(request: PageRequest) -> Response:

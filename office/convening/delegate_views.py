@@ -43,7 +43,7 @@ def notice(request: PageRequest, error: UserError | None = None) -> Response:
     values = notice_context(request, issue.summons, papers) | {"issue": issue, "reply": reply}
     values |= {"over": issue.summons.last_day < request.today, "typed": request.form.get("reason")}
     values |= {"excusing": error or "absent" in request.query, "begun": has_begun(request, issue)}
-    return render(request, "convening/own.html", 400 if error else 200, refusal=error, **values)
+    return render(request, "convening/own.html", refusal=error, **values)
 
 
 def answer(request: PageRequest) -> Response:

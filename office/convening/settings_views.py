@@ -35,8 +35,7 @@ def index(
     values = {"customs": customs, "form": form, "slots": NAMES, "saved": "saved" in request.query}
     law = BY_CODE["session_documents"]
     values["law"] = {"days": law.days, "basis": citation_of(law, request.user.language)}
-    status = 400 if refusal or form.errors else 200
-    return render(request, "convening/customs.html", status, refusal=refusal, **values)
+    return render(request, "convening/customs.html", refusal=refusal, **values)
 
 
 def save(request: PageRequest) -> Response:

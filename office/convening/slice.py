@@ -14,7 +14,7 @@ from office.convening.checklist import checklist
 from office.convening.today import today
 from office.kit.hooks import Section, Slot
 from office.kit.roles import ORGANIZERS
-from office.kit.slice import SESSION, Area, Entry, Page, Slice
+from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.members.views import DELEGATES, MY
 
 NOTICE = f"{SESSION}/convening"
@@ -51,7 +51,7 @@ SLICE = Slice(
         Page(f"{OWN}/file", DELEGATES, get=delegate_views.as_file, doors=SEAT_DOOR),
         Page(f"{OWN}/calendar", DELEGATES, get=delegate_views.calendar, doors=SEAT_DOOR),
     ],
-    entries=[Entry(Area.PREPARE, "convening.title", NOTICE)],
+    entries=[Entry(Area.MEETINGS, "convening.title", NOTICE, period=Period.BEFORE, order=1)],
     jobs=[mail.LETTERS, mail.CANCEL, mail.TRIAL, mail.REMIND],
     today=today,
     sections=[

@@ -66,8 +66,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     values |= {"summons": summons, "issue": issue, "roster": roster, "delivery": delivery}
     values |= {"changed": issue and not same, "joined": issue and issue.roster != tuple(roster)}
     values["blanks"] = registration.blank_labels(request.user.language, summons.blanks)
-    status = 400 if refusal else 200
-    return render(request, "convening/front.html", status, held=context, refusal=refusal, **values)
+    return render(request, "convening/front.html", held=context, refusal=refusal, **values)
 
 
 def send(request: PageRequest) -> Response:
@@ -140,9 +139,7 @@ def save_details(request: PageRequest) -> Response:
             mail.keep_details(tx, context.number, form.data)
             registration.update_signer(tx, context.number, form.signer.data)
             return request.redirect(f"{context.path}/convening")
-    return render(
-        request, "convening/details.html", 400 if form.errors else 200, held=context, form=form
-    )
+    return render(request, "convening/details.html", held=context, form=form)
 
 
 def preview(request: PageRequest) -> Response:

@@ -39,9 +39,8 @@ def edit(
         return request.redirect(
             f"{run_idempotent(request, lambda tx: save(tx, form))}done={submission_key(request)}"
         )
-    status = 400 if form.errors and "check" not in request.form else 200
     origin = LIMITS_PATH if what == "rule" else CALENDAR_PATH
-    return render(request, "deadlines/form.html", status, form=form, what=what, origin=origin)
+    return render(request, "deadlines/form.html", form=form, what=what, origin=origin)
 
 
 def undo(request: PageRequest) -> Response:

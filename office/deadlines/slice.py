@@ -18,8 +18,8 @@ SLICE = Slice(
         Page(f"{CALENDAR_PATH}/drop", KEEPERS, post=year.drop),
     ],
     entries=[
-        Entry(Area.SETTINGS, "deadlines.title", LIMITS_PATH),
-        Entry(Area.SETTINGS, "deadlines.calendar", CALENDAR_PATH),
+        Entry(Area.SETTINGS, "menu.deadlines", LIMITS_PATH, order=4, tab="deadlines.title"),
+        Entry(Area.SETTINGS, "deadlines.calendar", CALENDAR_PATH, parent="/office/deadlines"),
     ],
     for_macros={"day_off_note": day_off_note},
     manual="council",

@@ -37,7 +37,15 @@ PAGES = [
 
 SLICE = Slice(
     pages=keeping_text(PAGES),
-    entries=[Entry(Area.PORTAL, "delegate_messages.title", PATH, count=today.count_overdue)],
+    entries=[
+        Entry(
+            Area.VOTERS,
+            "delegate_messages.title",
+            PATH,
+            count=today.count_overdue,
+            parent="/office/inbox",
+        )
+    ],
     jobs=[NOTIFY, REMIND],
     today=today.today,
     sections=[

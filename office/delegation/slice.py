@@ -15,6 +15,14 @@ SLICE = Slice(
         Page(f"{PATH}/members/new", CARD_ISSUERS, views.member, views.member),
         Page(f"{PATH}/members/{{id}}", CARD_ISSUERS, views.member, views.member),
     ],
-    entries=[Entry(Area.DELEGATION, "delegation.members", PATH, shown=serves_delegation)],
+    entries=[
+        Entry(
+            Area.SETTINGS,
+            "delegation.members",
+            PATH,
+            shown=serves_delegation,
+            parent="/office/roster",
+        )
+    ],
     manual="delegation",
 )

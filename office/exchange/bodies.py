@@ -58,7 +58,7 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
     found = [{"superior": "", **row._asdict()} for row in [*known, *new][:SHOWN]]
     values |= {"paper": paper, "new": found, "count": len(known) + count}
     values |= {"asked": asked, "set_up": request.site.auth.settings.exchanges, "refusal": refusal}
-    return render(request, "exchange/bodies.html", 400 if refusal else 200, **values)
+    return render(request, "exchange/bodies.html", **values)
 
 
 def _paper(connection: Connection, request: PageRequest) -> Row[Any] | None:

@@ -66,7 +66,7 @@ def page(
         "grounds": GROUNDS,
         "typed": request.form,
     }
-    return render(request, template, 400 if refusal else 200, refusal=refusal, **values)
+    return render(request, template, refusal=refusal, **values)
 
 
 def _proposal(connection: Connection, package: Row[Any], now: int) -> dict[str, Any]:

@@ -153,7 +153,7 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
         left = hours.filter_by(paper=paper.id).where(outbox.c.fault.is_(None))
         values["first_left"], values["last_left"] = connection.execute(left).one()
     values |= {"typed": request.form, "following": "following" in request.query}
-    return render(request, "exchange/out.html", 400 if refusal else 200, refusal=refusal, **values)
+    return render(request, "exchange/out.html", refusal=refusal, **values)
 
 
 def send(request: PageRequest) -> Response:
@@ -197,10 +197,7 @@ def update_page(request: PageRequest, error: UserError | None = None) -> Respons
         return page(request, axis["hindered"] or UserError("exchange.nobody"))
     due = f"{sent.due:%d/%m/%Y}" if sent.due else ""
     values = {"typed": request.form or {"due": due, "urgency": URGENCY[sent.priority]}}
-    status = 400 if error else 200
-    return render(
-        request, "exchange/update.html", status, paper=paper, axis=axis, refusal=error, **values
-    )
+    return render(request, "exchange/update.html", paper=paper, axis=axis, refusal=error, **values)
 
 
 def _terms(connection: Connection, request: PageRequest) -> operations.Terms:

@@ -36,7 +36,7 @@ SLICE = Slice(
         ),
         Page(f"{OUT}/recall", KEEPERS, outbox_views.recall, outbox_views.recall),
     ],
-    entries=[Entry(Area.REGISTERS, "exchange.title", PATH, overview.waiting)],
+    entries=[Entry(Area.DOCUMENTS, "exchange.title", PATH, overview.waiting, order=5)],
     jobs=[ROUND, axis_list.FETCH, axis_list.REFRESH],
     today=overview.today,
     connections=[CONNECTION],

@@ -48,4 +48,4 @@ def move_guests(tx: Change, old_unit: Row[Any], new_unit: Row[Any]) -> dict[str,
 
 
 DEMO_ROWS = Path(__file__).with_name("demo.csv")
-SLICE = replace(register_slice(GUESTS, Area.PREPARE, demo=DEMO_ROWS), merged=move_guests)
+SLICE = replace(register_slice(GUESTS, Area.MEETINGS, demo=DEMO_ROWS), merged=move_guests)

@@ -52,7 +52,6 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
     return render(
         request,
         "incoming/paper.html",
-        400 if refusal else 200,
         paper=row,
         story=story,
         files=files,

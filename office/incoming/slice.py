@@ -4,7 +4,7 @@ from office.incoming import assignment_views, entry_views, lists, paper, signatu
 from office.incoming.book import IMPORTER
 from office.incoming.tables import READ, incoming
 from office.kit.search.sources import TableSearch
-from office.kit.slice import Page, Slice
+from office.kit.slice import Area, Entry, Page, Slice
 from office.registers.books import IN
 from office.registers.permissions import KEEP, OVERSEE
 
@@ -26,6 +26,7 @@ SLICE = Slice(
         Page(f"{ONE}/secret", KEEPERS, paper.erase, paper.erase),
         *paper.FILES.pages(),
     ],
+    entries=[Entry(Area.DOCUMENTS, "incoming.title", IN, order=1)],
     jobs=[*lists.JOBS, signatures.RECEIVE, signatures.CHECK],
     search=[TableSearch("incoming.title", incoming, lists.hit_of, lists.readable)],
     today=assignment_views.today,

@@ -119,7 +119,6 @@ def _handle(request: PageRequest, form: MeetingForm, context: SessionContext | N
     return render(
         request,
         "invitations/form.html",
-        400 if (refusal or form.errors) and "check" not in request.form else 200,
         form=form,
         sent=request.form,
         edited=context,

@@ -189,7 +189,6 @@ def _reply_page(
     return render(
         request,
         template,
-        400 if refusal or form.errors else 200,
         **values,
         form=form,
         refusal=refusal,

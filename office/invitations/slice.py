@@ -29,7 +29,7 @@ SLICE = Slice(
         Page(f"{LINK}/calendar", ANYBODY, reply_views.linked_calendar, doors=()),
         Page(LINK + "/files/{version}", ANYBODY, reply_views.linked_file, doors=()),
     ],
-    entries=[Entry(Area.MEETINGS, "invitations.title", MEETINGS)],
+    entries=[Entry(Area.MEETINGS, "invitations.title", MEETINGS, order=2)],
     jobs=[mail.OUTBOX.job, mail.RETRY],
     today=today,
     notice_outdated=mail.has_own_mail,

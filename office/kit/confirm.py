@@ -55,7 +55,6 @@ def confirm_action(
     return render(
         request,
         "office/confirm.html",
-        400 if error else 200,
         heading=f"{label}?",
         act=label,
         means=text(request.user.language, f"{action}_means"),

@@ -4,25 +4,23 @@ from __future__ import annotations
 
 import logging
 import re
-from contextlib import suppress
 from functools import cache
 from typing import TYPE_CHECKING
+from urllib.parse import urlsplit
 
 from msgspec import Struct, structs
-from sqlalchemy.exc import SQLAlchemyError
 
 from hub.auth.posts import OUTSIDE
 from hub.catalogue import text
 from hub.web.access import is_allowed, session_number
 from hub.web.rendering import may_see
-from office.kit.council.profile import current_profile
 from office.kit.council.workspace import (
     call_in_workspace,
 )
 from office.kit.registry import active_slices, shared_routes
 from office.kit.roles import OFFICE_AND_DESK
 from office.kit.sessions import next_session
-from office.kit.slice import SESSION, Area, Entry
+from office.kit.slice import MEETINGS, SESSIONS, Area, Entry
 from office.kit.workspaces import (
     preferred_workspace,
 )
@@ -31,25 +29,6 @@ if TYPE_CHECKING:
     from hub.meeting.sitting.schedule import Schedule
     from hub.web.requests import PageRequest
 
-GROUPS = {
-    "areas.group_session": (Area.PREPARE, Area.DOCUMENTS, Area.MINUTES, Area.ARCHIVE),
-    "areas.group_citizens": (Area.PETITIONS, Area.LETTERS, Area.FEEDBACK),
-    "areas.group_follow_up": (Area.TASKS, Area.SUPERVISION, Area.PROMISES),
-    "areas.group_office": (
-        Area.DELEGATION,
-        Area.REGISTERS,
-        Area.PORTAL,
-        Area.CENTRE,
-        Area.REPORTS,
-        Area.SETTINGS,
-    ),
-}
-_GROUP_OF = {area: key for key, areas in GROUPS.items() for area in areas}
-# Folded away for a council that has chosen the shorter menus but saved no profile.
-SELDOM_IN_A_COMMUNE = (
-    *(Area.ARCHIVE, Area.LETTERS, Area.FEEDBACK, Area.TASKS),
-    *(Area.SUPERVISION, Area.PROMISES, Area.CENTRE, Area.REPORTS),
-)
 log = logging.getLogger(__name__)
 
 
@@ -58,42 +37,89 @@ class Link(Struct, frozen=True, kw_only=True):
 
     label: str
     path: str
-    counted: list[str]  # paths of the entries whose counts it sums
-    current: bool
+    counted: list[str] = []  # paths of the entries whose counts it sums
+    current: bool = False
 
 
 class AreaLink(Link, frozen=True, kw_only=True):
     """A navigation area. It links to its first entry and sums the counts of all."""
 
-    group: str  # its heading; empty for the "today" area
     entries: list[Link]
-    seldom: bool = False
 
 
-def build_navigation(request: PageRequest) -> list[AreaLink]:
-    """Return the areas in order, omitting those with no entry that the user may open."""
-    entries = allowed_entries(request)
-    current = _current_path(request, entries)
-    links: dict[Area, list[Link]] = {area: [] for area in Area}
-    for path, entry in entries.items():
-        label = text(request.user.language, entry.label)
-        counted = [path] if entry.count else []
-        link = Link(label=label, path=path, counted=counted, current=path == current)
-        links[entry.area].append(link)
+class Navigation(Struct, frozen=True, kw_only=True):
+    areas: list[AreaLink]
+    tabs: list[Link] = []  # the views of the current entry
+    account_pages: dict[str, str] = {}  # an outside user's other pages: catalogue keys by path
+
+
+def build_navigation(request: PageRequest) -> Navigation:
+    """Return the menu, without the areas in which the user may open nothing."""
+    allowed = allowed_entries(request)
+    entries = {path: entry for path, entry in allowed.items() if not entry.action}
+    current = current_path(request, entries)
+    if action := not current and current_path(request, allowed):
+        current = allowed[action].parent
     if is_outside(request):
-        return _links_as_areas(
-            [link for area_links in links.values() for link in area_links], entries
+        return _outside_navigation(request, entries, current)
+    if number := shown_session(request):
+        private = number in request.site.sessions.schedule().private
+        current = MEETINGS if private else current or SESSIONS
+    links: dict[Area, list[Link]] = {area: [] for area in Area}
+    tabs: list[Link] = []
+    for head, pages in _group_entries(entries):
+        path, first = next(iter(pages.items()))
+        label = head.label if len(pages) > 1 or first.period else first.label
+        links[head.area].append(make_link(request, label, path, pages, current))
+        # A row's own page leads back by its crumb, so only the lists have tabs.
+        at_list = request.user.path in pages or any(
+            _matches_route(request, route) for entry in pages.values() for route in entry.pages
         )
-    language = request.user.language
-    seldom = _rarely_used_areas(request)
-    return [
-        _area_link(language, area, area_links, seldom)
-        for area, area_links in links.items()
-        if area_links
-    ]
+        if at_list and not number:
+            tabs = [
+                make_link(request, entry.tab or entry.label, path, {path: entry}, current)
+                for path, entry in pages.items()
+                if not entry.period
+            ]
+    areas = [_area_link(request.user.language, *pair) for pair in links.items() if pair[1]]
+    return Navigation(areas=areas, tabs=tabs if len(tabs) > 1 else [])
 
 
-def _current_path(request: PageRequest, entries: dict[str, Entry]) -> str | None:
+def _group_entries(entries: dict[str, Entry]) -> list[tuple[Entry, dict[str, Entry]]]:
+    """Return each menu entry with those of its pages that the user may open, its own first."""
+    heads = {entry.path: entry for entry in active_entries() if not entry.action}
+    groups: dict[str, dict[str, Entry]] = {path: {} for path in heads}
+    for path, entry in entries.items():
+        parent = SESSIONS if entry.period else entry.parent
+        if parent in heads:
+            groups[parent][path] = entry
+        else:
+            groups[entry.path] = {path: entry, **groups[entry.path]}
+    return [(heads[path], pages) for path, pages in groups.items() if pages]
+
+
+def make_link(
+    request: PageRequest, label: str, path: str, pages: dict[str, Entry], current: str | None
+) -> Link:
+    """Return a link that stands for these pages."""
+    return Link(
+        label=text(request.user.language, label),
+        path=path,
+        counted=[page for page, entry in pages.items() if entry.count],
+        current=current in pages,
+    )
+
+
+def shown_session(request: PageRequest) -> int:
+    return session_number(request.path.get("session", ""))
+
+
+def active_entries() -> list[Entry]:
+    entries = (entry for slice_ in active_slices() for entry in slice_.entries)
+    return sorted(entries, key=lambda entry: (entry.last, entry.order))
+
+
+def current_path(request: PageRequest, entries: dict[str, Entry]) -> str | None:
     """Return the path of the entry to highlight for this request."""
     for path, entry in entries.items():
         if any(_matches_route(request, route) for route in entry.pages):
@@ -106,16 +132,6 @@ def _current_path(request: PageRequest, entries: dict[str, Entry]) -> str | None
     return None
 
 
-def _rarely_used_areas(request: PageRequest) -> set[Area]:
-    profile = current_profile()
-    areas = set(SELDOM_IN_A_COMMUNE if profile.small and not profile.level else ())
-    if hooks := [slice_.seldom for slice_ in active_slices() if slice_.seldom]:
-        # Pages needed in a sitting must work without the office database.
-        with suppress(SQLAlchemyError), request.site.office.connect() as connection:
-            areas.update(area for hook in hooks for area in hook(connection))
-    return areas
-
-
 def is_outside(request: PageRequest) -> bool:
     """Return whether the user works only for a department or commune."""
     if request.user.roles & OFFICE_AND_DESK or request.user.first_session(OFFICE_AND_DESK):
@@ -124,16 +140,19 @@ def is_outside(request: PageRequest) -> bool:
     return bool(roles) and roles <= OUTSIDE
 
 
-def account_menu_pages(request: PageRequest) -> dict[str, str]:
-    """Return the labels, by path, of the entries in an outside user's account menu."""
-    entries = allowed_entries(request) if is_outside(request) else {}
-    return {path: entry.label for path, entry in entries.items() if not entry.outside}
-
-
-def _links_as_areas(links: list[Link], entries: dict[str, Entry]) -> list[AreaLink]:
-    outside_links = [link for link in links if entries[link.path].outside]
-    outside_links.sort(key=lambda link: entries[link.path].outside)
-    return [AreaLink(**structs.asdict(link), group="", entries=[link]) for link in outside_links]
+def _outside_navigation(
+    request: PageRequest, entries: dict[str, Entry], current: str | None
+) -> Navigation:
+    """A department or commune has a few pages and no areas."""
+    links = [
+        make_link(request, entry.label, path, {path: entry}, current)
+        for path, entry in sorted(entries.items(), key=lambda pair: pair[1].outside)
+        if entry.outside
+    ]
+    return Navigation(
+        areas=[AreaLink(**structs.asdict(link), entries=[link]) for link in links],
+        account_pages={path: entry.label for path, entry in entries.items() if not entry.outside},
+    )
 
 
 def entry_counts(request: PageRequest) -> dict[str, int]:
@@ -144,43 +163,24 @@ def entry_counts(request: PageRequest) -> dict[str, int]:
 
 def allowed_entries(request: PageRequest) -> dict[str, Entry]:
     """Return the entries that the user may open, by path."""
-    shown_session = session_number(request.path.get("session", ""))
     schedule = request.site.sessions.schedule()
-    meeting = shown_session if shown_session in schedule.private else 0
-    if meeting:
-        shown_session = 0
-    default = shown_session or next_session(request)
-    entries = (entry for slice_ in active_slices() for entry in slice_.entries)
-    allowed = {}
-    for entry in sorted(entries, key=lambda entry: entry.last):
+    shown = shown_session(request)
+    if shown in schedule.private:
+        shown = 0
+    default = shown or next_session(request)
+    allowed: dict[str, Entry] = {}
+    for entry in active_entries():
         session = default
-        if meeting and _belongs_to_meeting(request, entry, meeting):
-            session = meeting
-        elif entry.after_opening:
-            session = _opened_session(request, schedule, entry, shown_session) or default
+        if entry.after_opening and not shown:
+            session = _last_opened(request, schedule, entry) or default
         if _may_open(request, entry, session) and (not entry.shown or entry.shown(request)):
             allowed[entry.path.format(session=session)] = entry
     return allowed
 
 
-def _belongs_to_meeting(request: PageRequest, entry: Entry, meeting: int) -> bool:
-    """On a body's pages, the entries of its documents and the one shown stay in its meeting."""
-    if entry.path == SESSION or not request.user.path.startswith(SESSION.format(session=meeting)):
-        return False
-    path = entry.path.format(session=meeting)
-    nearby = entry.area is Area.DOCUMENTS or _is_under(request, path)
-    return nearby and may_see(request.site, request.user, path)
-
-
-def _opened_session(
-    request: PageRequest, schedule: Schedule, entry: Entry, shown_session: int
-) -> int | None:
-    """Return the session shown if it has opened, else the last where the user has this entry."""
-    allowed = request.site.pages.rules[entry.path].allowed
-    if schedule.last_opened([shown_session]) or _is_under(
-        request, entry.path.format(session=shown_session)
-    ):
-        return shown_session
+def _last_opened(request: PageRequest, schedule: Schedule, entry: Entry) -> int | None:
+    """Return the last session that has opened and in which the user has this entry."""
+    allowed = request.site.pages.rules[urlsplit(entry.path).path].allowed
     session_roles = request.user.roles_by_session().items()
     return schedule.last_opened(
         number for number, roles in session_roles if is_allowed(roles, allowed)
@@ -188,10 +188,11 @@ def _opened_session(
 
 
 def _may_open(request: PageRequest, entry: Entry, session: int | None) -> bool:
-    if "{session}" not in entry.path:
-        return may_see(request.site, request.user, entry.path)
+    route = urlsplit(entry.path).path
+    if "{session}" not in route:
+        return may_see(request.site, request.user, route)
     return session is not None and request.user.may(
-        request.site.pages.rules[entry.path].allowed, session
+        request.site.pages.rules[route].allowed, session
     )
 
 
@@ -222,13 +223,11 @@ def _count(request: PageRequest, entry: Entry) -> int:
         return 0
 
 
-def _area_link(language: str, area: Area, entries: list[Link], seldom: set[Area]) -> AreaLink:
+def _area_link(language: str, area: Area, entries: list[Link]) -> AreaLink:
     return AreaLink(
         label=text(language, f"areas.{area}"),
         path=entries[0].path,
         counted=[path for entry in entries for path in entry.counted],
         current=any(entry.current for entry in entries),
-        group=text(language, _GROUP_OF[area]) if area in _GROUP_OF else "",
         entries=entries,
-        seldom=area in seldom,
     )

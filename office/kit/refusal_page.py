@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from hub.meeting.base import UserError
 from hub.web.rendering import may_see
-from hub.web.sessions import SessionLoading
+from hub.web.requests import error_status
 from office.kit.registry import pages
 
 if TYPE_CHECKING:
@@ -32,9 +32,8 @@ def link_from_lost_preview(handler: Handler, request: PageRequest) -> Response:
 def render_refusal(request: PageRequest, error: UserError, origin: str = "") -> Response:
     if preview := request.path.get(PREVIEW_GONE.get(error.reason, "")):
         origin = request.user.path.rpartition(f"/{preview}")[0]
-    status = 503 if isinstance(error, SessionLoading) else 400
     way_back = nearest_page(request, origin)
-    return request.render("refused.html", status, refusal=error, way_back=way_back)
+    return request.render("refused.html", error_status(error), refusal=error, way_back=way_back)
 
 
 def nearest_page(request: PageRequest, url: str) -> str:

@@ -11,7 +11,9 @@ from jinja2 import ChoiceLoader, Environment, FileSystemLoader, PackageLoader, P
 from starlette.responses import HTMLResponse
 
 from hub.catalogue import is_offered, text
+from hub.meeting.base import UserError
 from hub.web.rendering import create_environment, render_to_string, with_cookies
+from hub.web.requests import error_status
 from hub.web.static_files import content_hash
 from office.kit.council.profile import current_profile, module_on
 from office.kit.council.workspace import (
@@ -32,9 +34,14 @@ STATIC = Path(__file__).parents[1] / "static"
 
 
 def render(
-    request: PageRequest, /, template: str, status: int = 200, **context: object
+    request: PageRequest, /, template: str, status: int | None = None, **context: object
 ) -> Response:
-    """Render an office page. Template names start with the slice's, as in `seats/plan.html`."""
+    """Render an office page. Template names start with the slice's, as in `seats/plan.html`.
+
+    Unless it is given, the status follows from the context's `refusal` and `form`.
+    """
+    status = status or _status(request, context)
+    session = getattr(context.get("held"), "number", 0)
     html = render_to_string(
         templates(),
         template,
@@ -56,9 +63,18 @@ def render(
         form_opened=(status >= 400 and request.form_opened) or request.now,
         form_posted=bool(request.form),
         # Pages opened from a mailed link have no account.
-        shell=build_shell(request) if request.user.session else None,
+        shell=build_shell(request, session) if request.user.session else None,
     )
     return with_cookies(request.site, request.user, HTMLResponse(html, status))
+
+
+def _status(request: PageRequest, context: dict[str, object]) -> int:
+    refusal = context.get("refusal")
+    if refusal:
+        return error_status(refusal) if isinstance(refusal, UserError) else 400
+    errors = getattr(context.get("form"), "errors", None)
+    # The browser sends `check` to validate a field that was left, which is no failed submission.
+    return 400 if errors and "check" not in request.form else 200
 
 
 def format_iso_date(text: str) -> str:

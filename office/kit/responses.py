@@ -11,6 +11,7 @@ from starlette.responses import Response
 
 from hub.meeting.base import UserError
 from hub.web.rendering import error_message
+from hub.web.requests import error_status
 from office.kit.jobs import Retry
 
 if TYPE_CHECKING:
@@ -33,9 +34,7 @@ def json_errors(handler: Handler) -> Handler:
         try:
             return handler(request)
         except UserError as error:
-            status = 503 if isinstance(error, Retry) else 400
-            if error.reason == "doors.no_page":
-                status = 404
+            status = 503 if isinstance(error, Retry) else error_status(error)
             message = error_message(request.user.language, error)
             return json_response({"refused": message}, status)
 

@@ -8,16 +8,17 @@ from urllib.parse import quote, urlencode
 from msgspec import Struct
 from sqlalchemy.exc import SQLAlchemyError
 
-from hub.auth import accounts, first_run
+from hub.auth import accounts
 from hub.catalogue import text
 from hub.meeting.base import HALL
 from hub.meeting.kinds import Stage
 from hub.meeting.people import Role
 from hub.web.manual_contents import INDEX
 from hub.web.rendering import translate_name
-from office.kit.navigation import AreaLink, account_menu_pages, build_navigation, is_outside
+from office.kit.navigation import AreaLink, Link, build_navigation, is_outside
 from office.kit.notices import unread
 from office.kit.registry import manual_pages
+from office.kit.session_menu import SessionMenu, build_session_menu
 
 if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
@@ -30,31 +31,33 @@ class Shell(Struct, frozen=True, kw_only=True):
     name: str
     position: str
     areas: list[AreaLink]
+    tabs: list[Link]
+    session_menu: SessionMenu | None
     outside: bool
     lesser_pages: dict[str, str]
     sitting: str
     unread: int
     manual: str
-    guided: bool  # the first-run guide is running, and this is another page
     sought: str  # the query shown in the search field on the results page
     address: str  # this page's URL, to return to after a change of language or theme
 
 
-def build_shell(request: PageRequest) -> Shell:
+def build_shell(request: PageRequest, session: int = 0) -> Shell:
     """Return the layout's context for a request."""
     user = request.user
     takes_part = user.roles_in(request.site.sessions.current())
+    navigation = build_navigation(request)
     return Shell(
         name=accounts.name_of(request.site.auth, request.session.person),
         position=_job_title(request),
-        areas=build_navigation(request),
+        areas=navigation.areas,
+        tabs=navigation.tabs,
+        session_menu=build_session_menu(request, session),
         outside=is_outside(request),
-        lesser_pages=account_menu_pages(request),
+        lesser_pages=navigation.account_pages,
         sitting=describe_sitting(request.site.at_hand(), user.language) if takes_part else "",
         unread=_count_unread(request),
         manual=_manual_page(request),
-        guided=not user.path.startswith(first_run.GUIDE)
-        and first_run.is_guided(request.site.auth, user.roles),
         sought=request.query.get("q", "") if user.path == "/office/search" else "",
         address=f"{quote(user.path)}?{urlencode(request.query)}".removesuffix("?"),
     )

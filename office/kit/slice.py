@@ -36,6 +36,8 @@ from office.kit.rights.rules import Actor
 from office.kit.search.sources import Source
 from office.kit.today import Panel, Todo
 
+SESSIONS = "/office/prepare"
+MEETINGS = "/office/meetings"
 SESSION = "/office/sessions/{session}"
 
 Handler = Callable[[PageRequest], Response]
@@ -43,26 +45,31 @@ TaskSource = Callable[[Connection, str, Actor | None], list[Passage]]
 
 
 class Area(StrEnum):
-    """The areas of the office, in the order in which they are shown."""
+    """The main entries of the menu, in the order in which they are shown."""
 
-    TODAY = auto()
-    MEETINGS = auto()
-    PREPARE = auto()
-    DOCUMENTS = auto()
-    MINUTES = auto()
-    ARCHIVE = auto()
-    PETITIONS = auto()
-    LETTERS = auto()
-    FEEDBACK = auto()
-    TASKS = auto()
-    SUPERVISION = auto()
-    PROMISES = auto()
-    DELEGATION = auto()
-    REGISTERS = auto()
-    PORTAL = auto()
-    CENTRE = auto()
-    REPORTS = auto()
-    SETTINGS = auto()
+    TODAY = "today"
+    MEETINGS = "meetings"
+    DOCUMENTS = "documents"
+    VOTERS = "voters"
+    FOLLOW_UP = "follow_up"
+    PORTAL = "portal"
+    REPORTS = "reports"
+    SETTINGS = "settings"
+
+    # Released names.
+    PREPARE = MINUTES = ARCHIVE = MEETINGS
+    REGISTERS = DELEGATION = DOCUMENTS
+    PETITIONS = LETTERS = FEEDBACK = VOTERS
+    TASKS = SUPERVISION = PROMISES = FOLLOW_UP
+    CENTRE = REPORTS
+
+
+class Period(StrEnum):
+    """The groups of a meeting's own pages."""
+
+    BEFORE = auto()
+    DURING = auto()
+    AFTER = auto()
 
 
 class Page(Struct, frozen=True):
@@ -92,6 +99,13 @@ class Entry(Struct, frozen=True):
     last: bool = False  # rarely used, so listed at the end of its area
     after_opening: bool = False  # `{session}` is one that has opened, by default the user's last
     shown: Callable[[PageRequest], bool] | None = None  # a further condition
+    order: int = 100  # its position among its neighbours
+    keywords: str = ""  # a catalogue key: other words by which the search box finds it
+    tab: str = ""  # a catalogue key: its label among its own tabs, if that differs
+    # Each of these takes the link out of the menu.
+    parent: str = ""  # it is a tab of the entry with this path
+    period: Period | None = None  # it is one of a meeting's own pages
+    action: bool = False  # a button on some page leads there, and the search box finds it
 
 
 class SigningNote(Struct, frozen=True):
@@ -116,7 +130,7 @@ class Slice(Struct, frozen=True, kw_only=True):
     manual: str = "office"  # the page of the manual that the "?" on its pages opens
     for_macros: Mapping[str, object] = {}  # values that its macros need, passed to every template
     demo: Callable[[Site], None] | None = None  # adds made-up data to a new demonstration
-    seldom: Callable[[Connection], Iterable[Area]] | None = None  # areas that the menu folds away
+    seldom: Callable[[Connection], Iterable[Area]] | None = None  # unused: the menu folds nothing
     # Called with the id of an outgoing paper before it is signed or numbered; it may refuse.
     before_signing: Callable[[Engine, Settings, int], None] | None = None
     # Called with the same id by the pages on which it is signed.

@@ -13,7 +13,7 @@ SLICE = Slice(
         Page(views.THREAD, READ.allowed, views.one_thread, views.acting(views.one_thread)),
         Page(views.LINKS, KEEP.allowed, views.pile, views.acting(views.pile)),
     ],
-    entries=[Entry(Area.PROMISES, "ledger.title", views.PATH)],
+    entries=[Entry(Area.FOLLOW_UP, "ledger.title", views.PATH, order=5)],
     jobs=[FOLLOW, WATCH, tasks.FORGET],
     today=views.today,
     manual="ledger",

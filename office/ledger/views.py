@@ -168,7 +168,7 @@ def _render_page(
     values |= {"address": partial(_address, request), "path_of": _path_of, "asked": _query(request)}
     values |= {"threads": results, "refusal": refusal, "describe": describe}
     values["dispute"] = _dispute(request, results) or _disputed_task(request, results)
-    return render(request, template, 400 if refusal else 200, **values)
+    return render(request, template, **values)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:

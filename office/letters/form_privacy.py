@@ -60,10 +60,7 @@ def show_filled(
     request: PageRequest, form: Form, what: str, origin: str, **values: object
 ) -> Response:
     """Show a form that has been checked already: its masked texts must not be checked again."""
-    status = 400 if (form.errors or values.get("refusal")) and "check" not in request.form else 200
-    return render(
-        request, "letters/form.html", status, form=form, what=what, origin=origin, **values
-    )
+    return render(request, "letters/form.html", form=form, what=what, origin=origin, **values)
 
 
 def _rewrite(form: Form, names: Iterable[str], how: Callable[[str], str]) -> None:

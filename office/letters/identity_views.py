@@ -99,7 +99,7 @@ def _page(
             "liftable": shown.protected and not is_denouncer(connection, id),
         }
     values |= {"shown": shown, "what": what, "fields": fields, "seen": seen, "refusal": error}
-    return render(request, "letters/look.html", 400 if error else 200, **values)
+    return render(request, "letters/look.html", **values)
 
 
 def correct(request: PageRequest) -> Response:

@@ -57,9 +57,9 @@ SLICE = Slice(
         ),
     ],
     entries=[
-        Entry(Area.LETTERS, "letters.title", PATH, today.waiting),
-        Entry(Area.LETTERS, "letters.looks", oversight.LOOKS),
-        Entry(Area.REPORTS, "letters.figures", f"{PATH}/figures"),
+        Entry(Area.VOTERS, "letters.title", PATH, today.waiting, order=4),
+        Entry(Area.VOTERS, "letters.looks", oversight.LOOKS, parent="/office/letters"),
+        Entry(Area.REPORTS, "letters.figures", f"{PATH}/figures", order=4),
     ],
     jobs=[lists.EXPORTER.job, OVERWRITE, MASK_NAMES, annulment.RETURN_MISSED],
     search=[

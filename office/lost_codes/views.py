@@ -45,7 +45,6 @@ def page(request: PageRequest) -> Response:
     return render(
         request,
         "lost_codes/page.html",
-        400 if error else 200,
         refusal=error,
         typed=request.form,
         fields=FIELDS,

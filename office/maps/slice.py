@@ -13,7 +13,7 @@ SLICE = Slice(
         Page(PATH, INSTALLING, get=views.index, post=views.remove),
         Page(views.UPLOAD, INSTALLING, post=views.upload),
     ],
-    entries=[Entry(Area.SETTINGS, "maps.title", PATH)],
+    entries=[Entry(Area.SETTINGS, "maps.title", PATH, parent="/office/places")],
     jobs=[TAKE_IN],
     manual="feedback-setup",
 )

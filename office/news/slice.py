@@ -29,7 +29,7 @@ SLICE = Slice(
         Page(f"{ONE}/refill", EDITORS, post=views.refill),
         Page(f"{ONE}/delete", EDITORS, post=views.delete),
     ],
-    entries=[Entry(Area.PORTAL, "news.title", PATH)],
+    entries=[Entry(Area.PORTAL, "news.title", PATH, order=2)],
     jobs=[FOLLOW_SITTINGS, FORGET_PHOTOS],
     today=today,
     made_secret=on_made_secret,

@@ -109,7 +109,7 @@ def preview(request: PageRequest, error: UserError | None = None) -> Response:
         "seen": edition_of(row, article).digest,
         "may_edit": request.user.may(EDITORS),
     }
-    return render(request, "news/preview.html", 400 if error else 200, refusal=error, **context)
+    return render(request, "news/preview.html", refusal=error, **context)
 
 
 def _photo_url(file: str) -> str:

@@ -1,12 +1,12 @@
 """Registers the form of the next session."""
 
 from office.kit.roles import ORGANIZERS
-from office.kit.slice import Area, Entry, Page, Slice
+from office.kit.slice import SESSIONS, Area, Entry, Page, Slice
 from office.next_session import views
 
 SLICE = Slice(
     # A long programme is more than a plain form may hold.
     pages=[Page(views.PATH, ORGANIZERS, views.index, views.create, file=True)],
-    entries=[Entry(Area.PREPARE, "start.next_session", views.PATH)],
+    entries=[Entry(Area.MEETINGS, "start.next_session", views.PATH, parent=SESSIONS, action=True)],
     manual="preparing",
 )

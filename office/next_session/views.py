@@ -68,8 +68,7 @@ def create(request: PageRequest) -> Response:
 
 
 def _page(request: PageRequest, form: NextSessionForm, error: UserError | None = None) -> Response:
-    status = 400 if error or form.errors else 200
-    return render(request, "next_session/form.html", status, form=form, refusal=error)
+    return render(request, "next_session/form.html", form=form, refusal=error)
 
 
 def _plan(request: PageRequest, form: NextSessionForm) -> Plan:

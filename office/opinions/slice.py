@@ -22,7 +22,7 @@ SLICE = Slice(
             f"{OWN}/{{form}}", DELEGATES, delegate_views.one, delegate_views.answer, doors=SEAT_DOOR
         ),
     ],
-    entries=[Entry(Area.PREPARE, "opinions.title", PATH)],
+    entries=[Entry(Area.MEETINGS, "opinions.title", PATH, order=4)],
     jobs=[mail.LETTERS, mail.REMIND],
     today=today,
     manual="convening",

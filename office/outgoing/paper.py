@@ -89,7 +89,7 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
     values |= {"files": FILES.panel(request, row), "today": today, "refusal": refusal}
     values["in_ink"] = needs_ink(request, row)
     values["notes"] = operations.signing_notes(request, row.id)
-    return render(request, "outgoing/paper.html", 400 if refusal else 200, **values)
+    return render(request, "outgoing/paper.html", **values)
 
 
 def _history_verb(step: Revision) -> str:

@@ -8,7 +8,7 @@ from office.outgoing import annulment, entry_views, lists, numbers, paper, today
 from office.outgoing.queries import findable, hit_of
 from office.outgoing.recipients import MOST_RECIPIENTS
 from office.outgoing.tables import outgoing
-from office.registers.books import IN, OUT, REFUSED, WAITING
+from office.registers.books import OUT, REFUSED, WAITING
 from office.registers.permissions import KEEP, OVERSEE
 
 READERS, KEEPERS, ONE = OVERSEE.allowed, KEEP.allowed, f"{OUT}/{{id}}"
@@ -32,7 +32,9 @@ SLICE = Slice(
         Page(f"{ONE}/annulment", READERS, annulment.record),
         *paper.FILES.pages(),
     ],
-    entries=[Entry(Area.REGISTERS, "outgoing.books", OUT, today.waiting, also=IN)],
+    entries=[
+        Entry(Area.DOCUMENTS, "menu.outgoing", OUT, today.waiting, order=2, tab="outgoing.books")
+    ],
     jobs=[lists.PRINTER.job, paper.RECEIVE],
     search=[TableSearch("outgoing.title", outgoing, hit_of, findable)],
     today=today.today,

@@ -46,8 +46,7 @@ def form_page(request: PageRequest) -> Response:
     form = _form(request, row)
     if request.form:
         form.accepted()
-    status = 400 if form.errors and "check" not in request.form else 200
-    return render(request, "petitions/form.html", status, form=form, row=row)
+    return render(request, "petitions/form.html", form=form, row=row)
 
 
 def save(request: PageRequest) -> Response:

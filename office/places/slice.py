@@ -3,7 +3,11 @@
 from msgspec.structs import replace
 
 from office.kit.register import register_slice
-from office.kit.slice import Area
+from office.kit.slice import Area, Entry
 from office.places.register import COMMUNES
 
-SLICE = replace(register_slice(COMMUNES, Area.SETTINGS), manual="council")
+SLICE = replace(
+    register_slice(COMMUNES, Area.SETTINGS),
+    entries=[Entry(Area.SETTINGS, "menu.places", COMMUNES.path, order=5, tab="places.title")],
+    manual="council",
+)

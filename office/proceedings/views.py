@@ -166,7 +166,6 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
     return render(
         request,
         "proceedings/paper.html",
-        400 if refusal else 200,
         paper=paper,
         draft=draft,
         edition=edition,

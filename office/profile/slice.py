@@ -14,8 +14,8 @@ SLICE = Slice(
         Page(MODULES_PAGE, EDITORS, views.modules_page, views.switch),
     ],
     entries=[
-        Entry(Area.SETTINGS, "profile.title", PROFILE_PAGE),
-        Entry(Area.SETTINGS, "profile.modules", MODULES_PAGE),
+        Entry(Area.SETTINGS, "profile.title", PROFILE_PAGE, order=2),
+        Entry(Area.SETTINGS, "profile.modules", MODULES_PAGE, parent="/office/council"),
     ],
     manual="council",
 )

@@ -2,7 +2,7 @@
 
 from office.kit.hooks import Section, Slot
 from office.kit.roles import RECORD_KEEPERS
-from office.kit.slice import SESSION, Area, Entry, Page, Slice
+from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.publishing import notifications, secrecy, views
 from office.publishing.audit import AUDIT
 from office.publishing.checklist import checklist
@@ -30,9 +30,16 @@ SLICE = Slice(
         Page(outdated_files.PATH, RECORD_KEEPERS, get=outdated_files.page),
     ],
     entries=[
-        Entry(Area.PORTAL, "publishing.title", views.PATH),
-        Entry(Area.PORTAL, "publishing.session", OF_SESSION, after_opening=True),
-        Entry(Area.PORTAL, "redaction.list", outdated_files.PATH),
+        Entry(Area.PORTAL, "publishing.title", views.PATH, order=1),
+        Entry(
+            Area.MEETINGS,
+            "publishing.session",
+            OF_SESSION,
+            after_opening=True,
+            period=Period.AFTER,
+            order=16,
+        ),
+        Entry(Area.PORTAL, "redaction.list", outdated_files.PATH, parent="/office/publishing"),
     ],
     sections=[
         Section(Slot.MEETING, "publishing/body_access.html", "access", session.meeting_access)

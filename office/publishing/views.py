@@ -61,7 +61,7 @@ def overview(request: PageRequest, error: UserError | None = None) -> Response:
     page = min(parse_id(request.query.get("page", "")) or 1, last)
     counts = Counter(publication_status.state for publication_status in every)
     return render(
-        request, "publishing/overview.html", 400 if error else 200, refusal=error,
+        request, "publishing/overview.html", refusal=error,
         kinds=kinds().values(), kind=kind, rows=rows[(page - 1) * A_PAGE : page * A_PAGE],
         counts={state: counts[state] for state in SHAPES if counts[state] or state == wanted},
         wanted=wanted, words=words, page=page, last=last, total=len(rows),
@@ -100,7 +100,7 @@ def _review(
         offers, key=lambda offer: not (offer.flagged or offer.has_outdated_edits)
     )
     return render(
-        request, "publishing/review.html", 400 if error else 200, refusal=error, kind=kind,
+        request, "publishing/review.html", refusal=error, kind=kind,
         offers=flagged_first, chosen=request.form_lists.get("chosen", ()), **_common(request),
     )  # fmt: skip
 
@@ -113,7 +113,7 @@ def one(request: PageRequest, error: UserError | None = None) -> Response:
         values = about(connection, request, kind, offer)
     content = offer.draft.content if offer.draft else None
     values |= {"it": content, "texts": list(dict.fromkeys(texts_in(to_builtins(content))))}
-    return render(request, "publishing/one.html", 400 if error else 200, refusal=error, **values)
+    return render(request, "publishing/one.html", refusal=error, **values)
 
 
 def publish(request: PageRequest) -> Response:

@@ -27,5 +27,5 @@ SLICE = Slice(
         Page(f"{PATH}/{{id}}/resume", KEEPERS, post=delegate_views.resume),
         *(Page(PATH + path, KEEPERS, get=view, post=view) for path, view in _FORMS.items()),
     ],
-    entries=[Entry(Area.PREPARE, "roster.title", PATH)],
+    entries=[Entry(Area.SETTINGS, "menu.people", PATH, order=1, tab="roster.title")],
 )

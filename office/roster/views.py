@@ -59,13 +59,11 @@ def render_form(
     request: PageRequest, form: Form, name: str, error: UserError | None = None, **values: object
 ) -> Response:
     """Show a form under the words `roster.form_<name>`."""
-    status = 400 if (error or form.errors) and "check" not in request.form else 200
     title = text(request.user.language, f"roster.form_{name}")
     hint = text(request.user.language, f"roster.hint_{name}")
     return render(
         request,
         "roster/form.html",
-        status,
         form=form,
         title=title,
         hint=hint,

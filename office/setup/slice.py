@@ -11,7 +11,7 @@ SLICE = Slice(
         Page(f"{GUIDE}/skip", ADMINISTRATOR, post=views.skip),
         Page(f"{GUIDE}/end", ADMINISTRATOR, post=views.end),
     ],
-    entries=[Entry(Area.SETTINGS, "setup.title", GUIDE, last=True)],
+    entries=[Entry(Area.SETTINGS, "setup.title", GUIDE, parent="/office/council", action=True)],
     today=views.today,
     manual="first-run",
 )

@@ -44,9 +44,8 @@ def signing_of(request: PageRequest) -> Signing:
 
 
 def page(request: PageRequest, template: str, **values: object) -> Response:
-    status = 400 if values.get("refusal") else 200
     values["notes_on"] = partial(signing_notes, request)
-    return render(request, f"signing/{template}.html", status, minute=format_timestamp, **values)
+    return render(request, f"signing/{template}.html", minute=format_timestamp, **values)
 
 
 def page_with_token(request: PageRequest, template: str, **values: object) -> Response:

@@ -49,8 +49,8 @@ SLICE = Slice(
         Page(f"{ONE}/return", ANY_SIGNER, views.send_back, views.send_back),
     ],
     entries=[
-        Entry(Area.MINUTES, "signing.title", PATH, count=views.count),
-        Entry(Area.MINUTES, "signing.check", CHECK),
+        Entry(Area.DOCUMENTS, "signing.title", PATH, count=views.count, parent="/office/outgoing"),
+        Entry(Area.DOCUMENTS, "signing.check", CHECK, parent="/office/outgoing"),
     ],
     connections=[PLUGIN, REMOTE, TIME],
     today=today,

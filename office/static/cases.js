@@ -67,7 +67,7 @@ async function deliver(form, key) {
   for (const photo of chosen.values()) body.append("photo", photo, "photo.jpg");
   const answer = await fetch(address, { method: "POST", body, signal });
   if (answer.status >= 500) return "offline";
-  if (!answer.redirected && answer.status !== 400) return "refused";
+  if (!answer.redirected && ![400, 404].includes(answer.status)) return "refused";
   removeEventListener("beforeunload", warn);
   if (answer.redirected) location.assign(answer.url);
   else showRefusal(form, key);

@@ -1,6 +1,6 @@
 // The frame of an office page: menus, folded keys and shortcuts. Every page works without it.
 
-const account = document.querySelector(".me");
+const menus = document.querySelectorAll(".me, .session-menu details");
 const areas = document.querySelector(".areas");
 const areasTab = document.querySelector('.tabs-foot [href="#areas"]');
 const shortcuts = document.getElementById("shortcuts");
@@ -21,7 +21,7 @@ function setUpMenus() {
   });
   for (const type of ["click", "focusin"]) {
     document.addEventListener(type, ({ target }) => {
-      if (!account.contains(target)) account.open = false;
+      for (const menu of menus) if (!menu.contains(target)) menu.open = false;
       if (!areas.contains(target) && !areasTab?.contains(target)) showAreas(false);
     });
   }
@@ -52,7 +52,7 @@ function visible(selector) {
 
 /** Returns whether one was open. */
 function closeMenu() {
-  const opener = document.querySelector('.me[open] > summary, :is(.tabs-foot a, .other-acts)[aria-expanded="true"]');
+  const opener = document.querySelector('.me[open] > summary, .session-menu [open] > summary, :is(.tabs-foot a, .other-acts)[aria-expanded="true"]');
   opener?.click();
   opener?.focus();
   return opener !== null;

@@ -83,7 +83,7 @@ export class Outbox {
     const { address, body, patience } = this.packed(what, fields && { ...fields, token: this.token });
     const answer = await fetchPatiently(address, { method: body ? "POST" : "GET", body, redirect: "manual" }, patience);
     if (answer.status < 500 && answer.headers.get("content-type") === "application/json") return answer.json();
-    throw answer.type === "opaqueredirect" || [400, 403].includes(answer.status) ? "signed_out" : "away";
+    throw answer.type === "opaqueredirect" || [400, 403, 404].includes(answer.status) ? "signed_out" : "away";
   }
 
   async #run() {

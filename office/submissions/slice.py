@@ -14,7 +14,16 @@ SLICE = Slice(
         Page(f"{PATH}/{{id}}/erase", ORGANIZERS, views.erase, views.erase),
         Page(f"{PATH}/{{id}}/refuse", ORGANIZERS, views.refuse, views.refuse),
     ],
-    entries=[Entry(Area.PORTAL, "submissions.title", PATH, count=today.count_waiting, last=True)],
+    entries=[
+        Entry(
+            Area.VOTERS,
+            "submissions.title",
+            PATH,
+            count=today.count_waiting,
+            last=True,
+            parent="/office/inbox",
+        )
+    ],
     jobs=[OUTBOX.job, MAIL_AGAIN, FINISH, EXPIRE],
     today=today.today,
     manual="erasure",

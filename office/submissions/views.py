@@ -36,7 +36,6 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
     return render(
         request,
         "submissions/list.html",
-        400 if error else 200,
         listed=listed,
         typed=request.form.get("code", ""),
         this_day=request.today,
@@ -68,6 +67,7 @@ def detail(request: PageRequest) -> Response:
     return render(
         request,
         "submissions/request.html",
+        200,  # the obstacle is only announced
         row=row,
         subject=subject,
         kept=kept,

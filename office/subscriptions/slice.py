@@ -9,7 +9,11 @@ SLICE = Slice(
         Page(views.PATH, ORGANIZERS, views.overview, views.erase),
         Page(f"{views.PATH}/send", ORGANIZERS, post=views.send_now),
     ],
-    entries=[Entry(Area.PORTAL, "subscriptions.title", views.PATH, last=True)],
+    entries=[
+        Entry(
+            Area.PORTAL, "subscriptions.title", views.PATH, last=True, parent="/office/portal-look"
+        )
+    ],
     jobs=[jobs.INVITE, jobs.SEND, jobs.CLEAN_UP],
     manual="following",
 )

@@ -24,7 +24,6 @@ def overview(request: PageRequest, refusal: UserError | None = None) -> Response
         return render(
             request,
             "subscriptions/overview.html",
-            400 if refusal else 200,
             refusal=refusal,
             outcome=outcome if outcome in OUTCOMES else "",
             typed=request.form.get("address", ""),

@@ -67,8 +67,7 @@ def edit(request: PageRequest) -> Response:
     values: dict[str, object]
     values = {"ticked": request.form_lists or ticked, "guests": request.form.get("guests", guests)}
     values |= {"row": row, "offered": offered.values(), "seen": fingerprint_of(present)}
-    status = 400 if error else 200
-    return render(request, "supervision/delegation.html", status, refusal=error, **values)
+    return render(request, "supervision/delegation.html", refusal=error, **values)
 
 
 def _members(rows: Sequence[RowMapping]) -> list[Member]:

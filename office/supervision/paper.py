@@ -91,9 +91,7 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
         "keeps": keeps and not dossier.row["closed_on"],
         "signers": _signers(request, dossier),
     }
-    return render(
-        request, "supervision/paper.html", 400 if refusal else 200, refusal=refusal, **values
-    )
+    return render(request, "supervision/paper.html", refusal=refusal, **values)
 
 
 def file(request: PageRequest) -> Response:

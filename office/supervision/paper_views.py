@@ -54,15 +54,12 @@ def _form(request: PageRequest, paper_context: PaperContext) -> TextForm:
 def _editor(
     request: PageRequest, paper_context: PaperContext, form: TextForm, **more: object
 ) -> Response:
-    status = 400 if more.get("refusal") or (form.errors and "check" not in request.form) else 200
     more |= {
         "row": paper_context.dossier.row,
         "kind": paper_context.kind,
         "has_facts": paper_context.kind in WITH_FACTS,
     }
-    return render(
-        request, "supervision/text.html", status, form=form, path=paper_context.path, **more
-    )
+    return render(request, "supervision/text.html", form=form, path=paper_context.path, **more)
 
 
 def read_word(request: PageRequest) -> Response:
@@ -106,9 +103,8 @@ def record(request: PageRequest) -> Response:
             return request.redirect(path)
     with request.site.office.connect() as connection:
         paper_context = get_editable_draft(connection, request, complete=True)
-    status = 400 if form.errors and "check" not in request.form else 200
     values = {"row": paper_context.dossier.row, "kind": paper_context.kind, "form": form}
-    return render(request, "supervision/issued.html", status, **values)
+    return render(request, "supervision/issued.html", **values)
 
 
 def unrecord(request: PageRequest) -> Response:

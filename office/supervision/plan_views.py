@@ -53,8 +53,7 @@ def edit(request: PageRequest) -> Response:
 
     if request.form and (path := run_idempotent(request, save)):
         return request.redirect(path)
-    status = 400 if form.errors and "check" not in request.form else 200
-    return render(request, "supervision/form.html", status, form=form, row=row)
+    return render(request, "supervision/form.html", form=form, row=row)
 
 
 def _form(

@@ -121,5 +121,4 @@ def edit(request: PageRequest) -> Response:
     if request.form and form.accepted():
         run_idempotent(request, save)
         return request.redirect(f"{PATH}?year={year}")
-    status = 400 if form.errors and "check" not in request.form else 200
-    return render(request, "supervision/programme.html", status, form=form, year=year)
+    return render(request, "supervision/programme.html", form=form, year=year)

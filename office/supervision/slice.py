@@ -59,7 +59,7 @@ SLICE = Slice(
         ),
         *detail_views.FILES.pages(),
     ],
-    entries=[Entry(Area.SUPERVISION, "areas.supervision", PATH)],
+    entries=[Entry(Area.FOLLOW_UP, "areas.supervision", PATH, order=3)],
     search=today.SEARCH,
     today=today.today,
     manual="supervision",

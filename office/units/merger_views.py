@@ -27,12 +27,11 @@ def page(request: PageRequest) -> Response:
             unit_mergers.merger_of(connection, row["id"]),
         )
         by = history(connection, mergers, merger.id)[-1].actor if merger else ""
-    status = 400 if form.errors and "check" not in request.form else 200
     done = {
         "moved": json.loads(merger.moved) if merger else {},
         "own": by == request.session.person,
     }
-    return render(request, "units/merger.html", status, unit=row, form=form, merger=merger, **done)
+    return render(request, "units/merger.html", unit=row, form=form, merger=merger, **done)
 
 
 def save(request: PageRequest) -> Response:

@@ -5,7 +5,7 @@ from functools import partial
 from msgspec.structs import replace
 
 from office.kit.register import register_slice
-from office.kit.slice import Area, Page
+from office.kit.slice import Area, Entry, Page
 from office.units import merger_views
 from office.units.appointment_views import edit, save, undo
 from office.units.appointments import DEPUTY, POST, Kind
@@ -33,5 +33,6 @@ SLICE = replace(
         Page("/office/units/undo", DEPUTY.policy.allowed, post=undo),
         Page("/office/units/{id}/merge", KEEP.allowed, merger_views.page, merger_views.save),
     ],
+    entries=[Entry(Area.SETTINGS, "units.title", UNITS.path, parent="/office/roster")],
     manual="staff-accounts",
 )

@@ -113,7 +113,6 @@ def _show(
     return render(
         request,
         "voter_questions/question.html",
-        400 if refusal or form.errors else 200,
         held=context,
         refusal=refusal,
         form=form,

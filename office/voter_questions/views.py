@@ -48,7 +48,6 @@ def queue(request: PageRequest, refusal: UserError | None = None) -> Response:
     return render(
         request,
         "voter_questions/queue.html",
-        400 if refusal else 200,
         held=context,
         refusal=refusal,
         view=view,

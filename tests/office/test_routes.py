@@ -31,10 +31,21 @@ ROLES = {
 }
 # tests/hub/web/test_access.py puts every role before the guard, so one person is enough at first.
 PEOPLE = [pytest.param(it, marks=() if it == "A5" else pytest.mark.slow) for it in ROLES]
+# These need something that the test's council lacks, although their paths name no row.
+NEED_A_ROW = (
+    "/office/addresses/edit",
+    "/office/bills",
+    "/office/delegation",
+    "/office/rehearsal/report",
+)
 
 
 def filled(path: str) -> str:
     return re.sub(r"\{([^}]+)\}", lambda found: FILLED.get(found[1], "1"), path)
+
+
+def names_a_row(path):
+    return "{" in path.replace("/sessions/{session}", "") or path.startswith(NEED_A_ROW)
 
 
 def test_every_page_says_beside_its_tests_who_reaches_it() -> None:
@@ -55,7 +66,7 @@ def test_each_of_a_session_reaches_their_pages_and_no_other(
     for method, path in asks:
         answer = visitor.browser.request(method, filled(path))
         let_in = (200, 303, 400) if method == "GET" else (400,)  # the form has no token
-        let_in += (404,) if path in AT_SEATS else ()  # scripts are told by the status
+        let_in += (404,) if path in AT_SEATS or (method == "GET" and names_a_row(path)) else ()
         assert answer.status_code in (let_in if path in wanted else (403,)), path
         if answer.status_code == 303:
             assert where(answer).partition("?")[0] in map(filled, wanted), path
@@ -74,7 +85,7 @@ def test_whoever_is_nothing_in_another_session_does_not_see_it(office: Secretari
     clerk = office.visitor("C1")
     assert clerk.open("/office/sessions/2/people").status_code == 200
     for other in ("1", "3", "x"):
-        assert clerk.open(f"/office/sessions/{other}/people").status_code == 400, other
+        assert clerk.open(f"/office/sessions/{other}/people").status_code == 404, other
     clerk.open("/office/prepare")
     assert 'href="/office/sessions/2"' in clerk.page
     assert 'href="/office/sessions/1"' not in clerk.page

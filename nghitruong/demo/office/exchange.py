@@ -134,5 +134,5 @@ DEMO_POST = JobKind("exchange.demo_post", _post, attempts=1)
 
 def add_demo_organs(site: Site) -> None:
     rows = Path(__file__).with_name("exchange_organs.csv")
-    if add_rows := register_slice(ORGANS, Area.REGISTERS, demo=rows).demo:
+    if add_rows := register_slice(ORGANS, Area.DOCUMENTS, demo=rows).demo:
         add_rows(site)

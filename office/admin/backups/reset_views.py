@@ -16,7 +16,6 @@ def show(request: PageRequest, error: UserError | None = None) -> Response:
     return render(
         request,
         "backups/reset.html",
-        400 if error else 200,
         refusal=error,
         at_server=_is_at_server(request),
         form=request.form,

@@ -82,7 +82,6 @@ def _render_form(request: PageRequest, error: UserError | None = None) -> Respon
     return render(
         request,
         "backups/restore.html",
-        400 if error else 200,
         refusal=error,
         sources=restoring.find_sources(request.site.auth.settings),
         unreadable=restoring.unreadable_folders(request.site.auth.settings),

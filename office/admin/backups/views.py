@@ -30,7 +30,6 @@ def show_backups(request: PageRequest, error: UserError | None = None) -> Respon
     return render(
         request,
         "backups/backups.html",
-        400 if error else 200,
         refusal=error,
         backup=backup_status(auth.settings, auth.engine),
         disks=[] if is_open_demonstration(request) else disks.detect_disks(auth.settings),

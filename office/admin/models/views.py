@@ -37,7 +37,6 @@ def show(request: PageRequest, error: UserError | None = None) -> Response:
     return render(
         request,
         "models/index.html",
-        400 if error else 200,
         sections=[_section(request, purpose) for purpose in PURPOSES],
         limit_mb=MAX_MEGABYTES,
         refusal=error,

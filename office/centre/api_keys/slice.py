@@ -14,6 +14,6 @@ SLICE = Slice(
         Page(views.PATH, KEEP.allowed, views.every, views.make),
         Page(f"{views.PATH}/{{id}}/revoke", KEEP.allowed, post=views.revoke),
     ],
-    entries=[Entry(Area.CENTRE, "api_keys.title", views.PATH)],
+    entries=[Entry(Area.REPORTS, "api_keys.title", views.PATH, parent="/office/centre")],
     manual="feedback-setup",
 )

@@ -17,7 +17,7 @@ SLICE = Slice(
         Page(f"{REPORTS}/{{id}}/file", READ.allowed, views.as_file),
         Page(f"{REPORTS}/{{id}}/submit", OFFICE, post=submission.submit_report),
     ],
-    entries=[Entry(Area.CENTRE, "periodic.title", REPORTS)],
+    entries=[Entry(Area.REPORTS, "periodic.title", REPORTS, order=2)],
     jobs=[WATCH, SEND],
     today=today,
     manual="centre",

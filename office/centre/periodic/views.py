@@ -116,4 +116,4 @@ def set_plan(request: PageRequest) -> Response:
             own = {"owner": request.acting_user.actor, "council": head.council, "mark": head.mark}
             tx.insert(plans, **form.data, **own, since=request.today)
         return request.redirect(REPORTS)
-    return render(request, "periodic/plan.html", 400 if form.errors else 200, form=form)
+    return render(request, "periodic/plan.html", form=form)

@@ -11,7 +11,15 @@ DECIDERS = frozenset[Role | PostRole]({Role.ADMINISTRATOR, Role.PRESIDING, PostR
 
 SLICE = Slice(
     pages=[Page(views.PATH, DECIDERS, views.page, views.save)],
-    entries=[Entry(Area.SETTINGS, "sharing.title", views.PATH, shown=views.is_offered)],
+    entries=[
+        Entry(
+            Area.REPORTS,
+            "sharing.title",
+            views.PATH,
+            shown=views.is_offered,
+            parent="/office/centre",
+        )
+    ],
     jobs=[SEND],
     manual="levels",
 )

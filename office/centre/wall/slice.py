@@ -31,8 +31,8 @@ SLICE = Slice(
         Page(displays.PATH, TECHNICAL, get=displays.every, post=displays.choose),
     ],
     entries=[
-        Entry(Area.CENTRE, "wall.title", views.FOR_PEOPLE),
-        Entry(Area.SETTINGS, "wall.displays", displays.PATH),
+        Entry(Area.REPORTS, "wall.title", views.FOR_PEOPLE, parent="/office/centre"),
+        Entry(Area.SETTINGS, "wall.displays", displays.PATH, parent="/office/devices"),
     ],
     manual="centre",
 )

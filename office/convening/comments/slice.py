@@ -3,7 +3,7 @@
 from hub.web.access import SEAT_DOOR
 from office.convening.comments import delegate_views, views
 from office.kit.roles import ORGANIZERS
-from office.kit.slice import SESSION, Area, Entry, Page, Slice
+from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.members.views import DELEGATES, MY
 
 COLLECTED = f"{SESSION}/comments"
@@ -22,7 +22,16 @@ SLICE = Slice(
             doors=SEAT_DOOR,
         ),
     ],
-    entries=[Entry(Area.PREPARE, "comments.title", COLLECTED, count=views.unread)],
+    entries=[
+        Entry(
+            Area.MEETINGS,
+            "comments.title",
+            COLLECTED,
+            count=views.unread,
+            period=Period.BEFORE,
+            order=3,
+        )
+    ],
     today=views.today,
     manual="convening",
 )

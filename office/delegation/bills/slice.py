@@ -12,7 +12,7 @@ from office.kit.workspaces import (
 )
 
 ONE = f"{BILLS.path}/{{id}}"
-_REGISTER = register_slice(BILLS, Area.DELEGATION)
+_REGISTER = register_slice(BILLS, Area.DOCUMENTS)
 
 SLICE = replace(
     _REGISTER,
@@ -23,7 +23,7 @@ SLICE = replace(
         Page(f"{ONE}/report", DELEGATION_STAFF, views.report_file),
         Page(f"{ONE}/submit", OFFICE, post=views.submit_report),
     ],
-    entries=[Entry(Area.DELEGATION, "bills.title", BILLS.path, shown=serves_delegation)],
+    entries=[Entry(Area.DOCUMENTS, "bills.title", BILLS.path, shown=serves_delegation, order=6)],
     today=views.today,
     manual="delegation",
 )

@@ -61,9 +61,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     shown["unplaced"] = [
         answer for key, answer in comparison.answers.items() if key not in keys and answer[1]
     ]
-    return render(
-        request, "compare/front.html", 400 if refusal else 200, **shown, **payload, **form
-    )
+    return render(request, "compare/front.html", **shown, **payload, **form)
 
 
 def respond(request: PageRequest) -> Response:

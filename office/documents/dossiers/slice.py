@@ -19,7 +19,7 @@ from office.documents.dossiers.bundle.storage import DROP_OLD
 from office.documents.dossiers.checklist import checklist
 from office.documents.dossiers.paths import ITEM, LIST, READ, VERSION
 from office.documents.dossiers.questions import DELETE, RETURN, WITHDRAW
-from office.kit.slice import Area, Entry, Page, Slice
+from office.kit.slice import Area, Entry, Page, Period, Slice
 
 LOOKING = KEEPERS | APPROVERS
 
@@ -44,7 +44,15 @@ SLICE = Slice(
         Page(f"{READ}/original", InAnySession(LOOKING), get=viewer.original),
     ],
     entries=[
-        Entry(Area.DOCUMENTS, "dossiers.title", LIST, count=today.count, also="/office/documents")
+        Entry(
+            Area.MEETINGS,
+            "dossiers.title",
+            LIST,
+            count=today.count,
+            also="/office/documents",
+            period=Period.BEFORE,
+            order=2,
+        )
     ],
     jobs=[PACK, DROP_OLD],
     today=today.today,

@@ -15,7 +15,7 @@ SLICE = Slice(
         Page(FRONT, KEEPERS, get=views.index),
         Page("/shelf/search", READERS, get=views.for_screens, doors=SEAT_DOOR),
     ],
-    entries=[Entry(Area.DOCUMENTS, "fulltext.title", FRONT)],
+    entries=[Entry(Area.DOCUMENTS, "fulltext.title", FRONT, order=4)],
     search=[
         OwnSearch(
             "fulltext.document",

@@ -19,7 +19,7 @@ SLICE = Slice(
         Page(f"{FILE}/picture", KEEPERS, get=views.picture),
         Page(f"{FILE}/pdf", KEEPERS, get=views.pdf),
     ],
-    entries=[Entry(Area.DOCUMENTS, "intake.title", PATH, views.waiting)],
+    entries=[Entry(Area.MEETINGS, "intake.title", PATH, views.waiting, action=True)],
     jobs=[RECEIVE, SORT],
     today=views.today,
     manual="documents",

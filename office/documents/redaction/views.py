@@ -62,7 +62,6 @@ def edit(request: PageRequest, error: UserError | None = None) -> Response:
     return render(
         request,
         "redaction/edit.html",
-        400 if error else 200,
         refusal=error,
         typed=request.form,
         path=path_of(version.id),

@@ -5,7 +5,7 @@ from msgspec.structs import replace
 from office.exchange.organs.forms import OrganForm
 from office.exchange.organs.tables import organs
 from office.kit.register import Register, register_slice
-from office.kit.slice import Area
+from office.kit.slice import Area, Entry
 from office.registers.permissions import KEEP
 
 ORGANS = Register(
@@ -27,4 +27,8 @@ ORGANS = Register(
     },
 )
 
-SLICE = replace(register_slice(ORGANS, Area.REGISTERS), manual="exchange")
+SLICE = replace(
+    register_slice(ORGANS, Area.DOCUMENTS),
+    entries=[Entry(Area.DOCUMENTS, "organs.title", ORGANS.path, parent="/office/exchange")],
+    manual="exchange",
+)

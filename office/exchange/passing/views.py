@@ -103,9 +103,8 @@ def pass_up(request: PageRequest) -> Response:
         refusal = error
     if not commune.may_pass(row):
         raise UserError("petitions.moved_on")
-    status = 400 if refusal or (form.errors and "check" not in request.form) else 200
     values = {"form": form, "row": row, "superior": superior, "refusal": refusal}
-    return render(request, "passing/pass_up.html", status, **values)
+    return render(request, "passing/pass_up.html", **values)
 
 
 def send_back(request: PageRequest) -> Response:

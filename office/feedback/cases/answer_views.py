@@ -62,8 +62,7 @@ def page(
     values["assignee"] = barred and accounts.names(request.site.auth).get(case["person"])
     # A link may be forwarded, and the exact position may be the reporter's home.
     values["position"] = public_position(case) if hold.link else (case["lat"], case["lon"])
-    status = 400 if refusal or form.errors else 200
-    response = render(request, "cases/case.html", status, **values)
+    response = render(request, "cases/case.html", **values)
     if not hold.on_paper:
         response.headers.update(WITH_POSITION)
     return response

@@ -66,8 +66,7 @@ def page(name: str, request: PageRequest) -> Response:
                 f"{store.PATH}/{hold.case['id']}" if hold.on_paper else hold.home
             )
     values = {"hold": hold, "name": name, "form": form, "late": days_late(hold.case, request.today)}
-    status = 400 if error or form.errors else 200
-    return render(request, "cases/asking.html", status, refusal=error, **values)
+    return render(request, "cases/asking.html", refusal=error, **values)
 
 
 def _do(tx: Change, request: PageRequest, name: str, form: Form) -> str:

@@ -64,7 +64,7 @@ def page(
     values |= {"code": format_code(review.case["code"]), "today": request.today, "refusal": refusal}
     values |= {"reused": reused}
     values["preview"] = settings.portal_url and preview_url(settings, id, request.now)
-    return render(request, "cases/review.html", 400 if refusal or form.errors else 200, **values)
+    return render(request, "cases/review.html", **values)
 
 
 def _form(request: PageRequest, review: Review) -> ReviewForm:

@@ -54,7 +54,14 @@ SLICE = Slice(
         ]
     ),
     entries=[
-        Entry(Area.FEEDBACK, "cases.title", WORK, partial(count_owed, lists.WORKLIST), outside=4)
+        Entry(
+            Area.FOLLOW_UP,
+            "cases.title",
+            WORK,
+            partial(count_owed, lists.WORKLIST),
+            outside=4,
+            parent="/office/assignments",
+        )
     ],
     search=[OwnSearch("cases.title", lists.find, {})],
     jobs=[OUTBOX.job, MAIL_AGAIN],

@@ -128,7 +128,7 @@ def _render_page(
     }
     values |= {"grounds": GROUNDS, "ratings": RATINGS, "today": request.today}
     values["by_phone"] = may(actor_of(request), SCREEN, None)
-    return render(request, "counter/visit.html", 400 if refusal else 200, **values, **result)
+    return render(request, "counter/visit.html", **values, **result)
 
 
 def _case_context(

@@ -16,6 +16,6 @@ SLICE = Slice(
         Page(f"{COUNTER}/slip", TAKE_DOWN, return_views.page, return_views.page),
         Page(f"{PATH}/worker.js", TAKE_DOWN, worker),
     ],
-    entries=[Entry(Area.FEEDBACK, "counter.title", COUNTER, outside=5)],
+    entries=[Entry(Area.VOTERS, "counter.title", COUNTER, outside=5, parent="/office/feedback")],
     manual="feedback-counter",
 )

@@ -27,7 +27,7 @@ SLICE = Slice(
         views.EXPORTER.page,
         *IMPORTER.pages,
     ],
-    entries=[Entry(Area.FEEDBACK, "old_cases.title", PATH)],
+    entries=[Entry(Area.VOTERS, "old_cases.title", PATH, parent="/office/feedback")],
     jobs=[IMPORTER.job, views.EXPORTER.job],
     search=[
         TableSearch(

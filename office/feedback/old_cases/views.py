@@ -61,10 +61,7 @@ def every(request: PageRequest, error: UserError | None = None) -> Response:
             "done": get_action_summary(connection, request, origins),
             "drafts": IMPORTER.waiting(connection, request),
         }
-    status = 400 if error else 200
-    return render(
-        request, "old_cases/list.html", status, importer=IMPORTER, refusal=error, **values
-    )
+    return render(request, "old_cases/list.html", importer=IMPORTER, refusal=error, **values)
 
 
 def one(request: PageRequest) -> Response:

@@ -44,7 +44,7 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
     }
     values |= {"fields": ROWS * COLUMNS, "refusal": refusal, "way": _way(request)}
     values["preview"] = preview_url(request.site.auth.settings, case["id"], request.now)
-    return render(request, "photos/page.html", 400 if refusal else 200, **values)
+    return render(request, "photos/page.html", **values)
 
 
 def _way(request: PageRequest) -> str:

@@ -47,7 +47,7 @@ def contact(request: PageRequest) -> Response:
     values: dict[str, object] = {"case": case, "looks": seen, "voices": voices}
     values |= {"contacts": contacts, "typed": request.form.get("reason", ""), "refusal": error}
     names = accounts.names(request.site.auth)
-    return render(request, "screening/contact.html", 400 if error else 200, names=names, **values)
+    return render(request, "screening/contact.html", names=names, **values)
 
 
 def _look(request: PageRequest) -> list[identity.Contact]:

@@ -65,16 +65,25 @@ SLICE = Slice(
         *(Page(path, STAFF, page, page) for path, page in ACT_PAGES.items()),
     ],
     entries=[
-        Entry(Area.FEEDBACK, "screening.all", PATH),
+        Entry(Area.VOTERS, "menu.feedback", PATH, order=6, tab="screening.all"),
         Entry(
-            Area.FEEDBACK,
+            Area.VOTERS,
             "screening.screen",
             action_views.PILE,
             today.unscreened,
             pages=[f"{ONE}/screen"],
+            parent="/office/feedback",
         ),
-        Entry(Area.FEEDBACK, "screening.looks", f"{PATH}/looks", last=True),
-        Entry(Area.FEEDBACK, "screening.settings", settings_views.SETTINGS, last=True),
+        Entry(
+            Area.VOTERS, "screening.looks", f"{PATH}/looks", last=True, parent="/office/feedback"
+        ),
+        Entry(
+            Area.VOTERS,
+            "screening.settings",
+            settings_views.SETTINGS,
+            last=True,
+            parent="/office/feedback",
+        ),
     ],
     jobs=[*list_views.JOBS, FINISH, END_WAITS],
     search=[TableSearch("screening.title", cases, _hit, list_views.visible)],

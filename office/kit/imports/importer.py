@@ -134,10 +134,7 @@ class Importer:
         with request.site.office.connect() as connection:
             drafts = self.waiting(connection, request)
         context = {"drafts": drafts, "sent": request.form, "form": self.form(request.user.language)}
-        status = 400 if error else 200
-        return render(
-            request, "imports/front.html", status, importer=self, refusal=error, **context
-        )
+        return render(request, "imports/front.html", importer=self, refusal=error, **context)
 
     def _upload(self, request: PageRequest) -> Response:
         try:
@@ -160,7 +157,6 @@ class Importer:
         self, request: PageRequest, draft: Draft, error: UserError | None = None
     ) -> Response:
         labels = self._labels(request.user.language)
-        status = 400 if error else 200
         view = View(draft.review, draft.problems, draft.decisions, labels, request.query)
         context = {
             "draft": draft,
@@ -168,7 +164,7 @@ class Importer:
             "again": "again" in request.query,
             "refusal": error,
         }
-        return render(request, "imports/preview.html", status, importer=self, **context)
+        return render(request, "imports/preview.html", importer=self, **context)
 
     def _submit(self, request: PageRequest) -> Response:
         """Save the user's corrections, then handle the button that was pressed."""

@@ -101,7 +101,9 @@ SLICE = Slice(
         Page(f"{PATH}/server", TECHNICAL, get=server_jobs),
         Page(f"{PATH}/{{job}}", OFFICE | POST_HOLDERS, post=update_job),
     ],
-    entries=[Entry(Area.SETTINGS, "jobs.title", f"{PATH}/server", count_failed)],
+    entries=[
+        Entry(Area.SETTINGS, "jobs.title", f"{PATH}/server", count_failed, parent="/office/admin")
+    ],
     today=todos,
     jobs=[JobKind("jobs.forget_ended", delete_old_jobs, every=timedelta(days=1), deletes=True)],
 )

@@ -101,9 +101,7 @@ def _settings(request: PageRequest, form: MailboxForm, muted: list[str]) -> Resp
         "topics": topics(request.user.language),
         "saved": "saved" in request.query,
     }
-    return render(
-        request, "notices/settings.html", 400 if form.errors else 200, form=form, **values
-    )
+    return render(request, "notices/settings.html", form=form, **values)
 
 
 def _summarize(request: PageRequest, row: Row[Any]) -> NoticeSummary:

@@ -45,7 +45,6 @@ def _consent_page(request: PageRequest, recipient: str, layout: str, path: str) 
     return render(
         request,
         "zalo/consent.html",
-        400 if error else 200,
         refusal=error,
         layout=layout,
         by_link=not path,

@@ -103,11 +103,9 @@ def _respond(
     extension = request.query.get("as", "")
     if extension in MAKERS:
         return download(request, make_file(MAKERS[extension], paper), f"{say('title')}.{extension}")
-    status = 400 if refusal else 200
     return render(
         request,
         "followup/report.html",
-        status,
         paper=paper,
         report=report,
         refusal=refusal,

@@ -148,9 +148,8 @@ def _render_page(
         value: by_id.get(request.query.get(value, "")) for value in ("came", "saved", "ended")
     }
     values |= {"rows": rows, "shown": shown, "inside": inside, "form": form, "refusal": refusal}
-    status = 400 if refusal or (form and form.errors) else 200
     today = localtime(request.now).date()
-    return render(request, "reception/day.html", status, row=row, today=today, **values)
+    return render(request, "reception/day.html", row=row, today=today, **values)
 
 
 def _beside(

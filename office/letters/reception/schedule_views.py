@@ -68,9 +68,7 @@ def add(request: PageRequest) -> Response:
             form.place.data = connection.scalar(latest) or ""
         form.day.data = localtime(request.now).date()
     if not (request.form and form.accepted()):
-        return render(
-            request, "reception/day_form.html", 400 if form.errors else 200, form=form, row=None
-        )
+        return render(request, "reception/day_form.html", form=form, row=None)
     values = form.data | {"host": _host_name(request, form.person.data)}
     repeat, until = values.pop("repeat"), values.pop("until")
     try:
@@ -93,9 +91,7 @@ def edit(request: PageRequest) -> Response:
             "host": row["host"] if same else _host_name(request, form.person.data)
         }
     else:
-        return render(
-            request, "reception/day_form.html", 400 if form.errors else 200, form=form, row=row
-        )
+        return render(request, "reception/day_form.html", form=form, row=row)
     try:
         run_idempotent(request, lambda tx: schedule.amend(tx, row["id"], **values))
     except UserError as error:

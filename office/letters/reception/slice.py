@@ -58,9 +58,9 @@ SLICE = Slice(
         Page(OWN, DELEGATES, get=schedule_views.my_schedule, doors=SEAT_DOOR),
     ],
     entries=[
-        Entry(Area.LETTERS, "reception.title", PATH, count=waiting),
-        Entry(Area.LETTERS, "reception.register", REGISTER),
-        Entry(Area.LETTERS, "reception.schedule", SCHEDULE),
+        Entry(Area.VOTERS, "reception.title", PATH, count=waiting, order=5),
+        Entry(Area.VOTERS, "reception.register", REGISTER, parent="/office/reception"),
+        Entry(Area.VOTERS, "reception.schedule", SCHEDULE, parent="/office/reception"),
     ],
     jobs=[recording.RECEIVE],
     search=[TableSearch("reception.title", entries, _hit, _current_entries)],

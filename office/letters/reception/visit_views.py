@@ -124,10 +124,9 @@ def _filled(
             return request.redirect(str(run_idempotent(request, work)))
     except UserError as refused:
         error = refused
-    status = 400 if error or form.errors else 200
     if visit:
         scrub_form(request, form, visit["writer"], operations.FREE_TEXTS)
     elif form.fields["kind"].data in PROTECTED:
         values["sealed"] = hold_back(request, form)
     values |= {"form": form, "visit": visit, "refusal": error}
-    return render(request, "reception/visit_form.html", status, **values)
+    return render(request, "reception/visit_form.html", **values)

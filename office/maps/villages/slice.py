@@ -12,7 +12,7 @@ from hub.meeting.base import UserError
 from office.kit.imports.importer import Importer
 from office.kit.register import Register, register_slice
 from office.kit.rights.groups import OFFICE_ONLY
-from office.kit.slice import Area
+from office.kit.slice import Area, Entry
 from office.maps.tables import villages
 from office.maps.villages.forms import VillageForm, VillageReader
 from office.places.queries import gazetteer
@@ -74,4 +74,8 @@ VILLAGES = Villages(
     },
 )
 
-SLICE = replace(register_slice(VILLAGES, Area.SETTINGS), manual="feedback-setup")
+SLICE = replace(
+    register_slice(VILLAGES, Area.SETTINGS),
+    entries=[Entry(Area.SETTINGS, "villages.title", VILLAGES.path, parent="/office/places")],
+    manual="feedback-setup",
+)

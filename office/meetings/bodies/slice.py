@@ -15,5 +15,5 @@ SLICE = Slice(
         Page(PATH, EDITORS, get=views.index),
         Page(f"{PATH}/{{kind}}/{{id}}", EDITORS, get=views.edit, post=views.edit),
     ],
-    entries=[Entry(Area.MEETINGS, "bodies.title", PATH, last=True)],
+    entries=[Entry(Area.SETTINGS, "bodies.title", PATH, order=3)],
 )

@@ -34,10 +34,7 @@ def edit(request: PageRequest) -> Response:
             if form.accepted():
                 _save(tx, body, form)
                 return request.redirect(f"{PATH}?saved")
-    status = 400 if form.errors else 200
-    return render(
-        request, "bodies/form.html", status, body=body, form=form, names=names, guests=guests
-    )
+    return render(request, "bodies/form.html", body=body, form=form, names=names, guests=guests)
 
 
 def _load(

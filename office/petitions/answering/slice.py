@@ -49,7 +49,12 @@ SLICE = Slice(
     ),
     entries=[
         Entry(
-            Area.PETITIONS, "answering.title", PATH, partial(count_owed, lists.WORKLIST), outside=2
+            Area.FOLLOW_UP,
+            "answering.title",
+            PATH,
+            partial(count_owed, lists.WORKLIST),
+            outside=2,
+            parent="/office/assignments",
         )
     ],
     jobs=[OUTBOX.job, MAIL_AGAIN],

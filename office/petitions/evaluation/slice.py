@@ -18,13 +18,21 @@ SLICE = Slice(
         Page(CONFIRM, LISTEN, get=confirmation_views.page, post=confirmation_views.answer),
     ],
     entries=[
-        Entry(Area.PETITIONS, "evaluation.title", views.PATH, count=to_judge, pages=[JUDGE]),
         Entry(
-            Area.PETITIONS,
+            Area.VOTERS,
+            "evaluation.title",
+            views.PATH,
+            count=to_judge,
+            pages=[JUDGE],
+            parent="/office/petitions",
+        ),
+        Entry(
+            Area.VOTERS,
             "evaluation.asking",
             confirmation_views.PATH,
             count=to_confirm,
             pages=[CONFIRM],
+            parent="/office/petitions",
         ),
     ],
     today=today,

@@ -52,7 +52,7 @@ def following(request: PageRequest, error: UserError | None = None) -> Response:
         carried = f"?done={request.query['done']}" if done else ""
         return request.redirect(f"{store.PATH}/{petition}/evaluate{carried}")
     values = {"done": done, "act": request.query.get("done"), "refusal": error, "more": petition}
-    return render(request, "evaluation/none.html", 400 if error else 200, **values)
+    return render(request, "evaluation/none.html", **values)
 
 
 def take_back(request: PageRequest) -> Response:
@@ -85,8 +85,7 @@ def page(
     values |= {"petition": row, "answers": given, "today": today, "refusal": refusal, "form": form}
     values |= {"own": is_own(actor, row), "open": row["state"] in HAS_ANSWER, "dated": DATED}
     values |= {"act": request.query.get("done")}
-    status = 400 if refusal or form.errors else 200
-    return render(request, "evaluation/answer.html", status, underlined=highlight_answer, **values)
+    return render(request, "evaluation/answer.html", underlined=highlight_answer, **values)
 
 
 def evidence(request: PageRequest) -> Response:

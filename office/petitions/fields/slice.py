@@ -10,7 +10,7 @@ from hub.meeting.base import HUB_ACTOR
 from hub.web.requests import PageRequest
 from office.kit.changes import change
 from office.kit.register import register_slice
-from office.kit.slice import Area, Handler
+from office.kit.slice import Area, Entry, Handler
 from office.petitions.fields.register import FIELDS
 from office.petitions.usual_fields import is_untouched, store_usual_fields
 
@@ -31,5 +31,6 @@ SLICE = replace(
     pages=[
         replace(page, get=page.get and partial(_stored_first, page.get)) for page in _REGISTER.pages
     ],
+    entries=[Entry(Area.SETTINGS, "fields.title", FIELDS.path, parent="/office/places")],
     manual="council",
 )

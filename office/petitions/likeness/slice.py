@@ -11,7 +11,15 @@ SLICE = Slice(
         Page(views.PAIR, READ.allowed, views.compare, views.judge_pair),
         Page(views.SPLIT, KEEP.allowed, views.splitting, views.split),
     ],
-    entries=[Entry(Area.PETITIONS, "likeness.title", views.PILE, pages=[views.PAIR])],
+    entries=[
+        Entry(
+            Area.VOTERS,
+            "likeness.title",
+            views.PILE,
+            pages=[views.PAIR],
+            parent="/office/petitions",
+        )
+    ],
     jobs=[SWEEP],
     today=views.today,
     manual="petitions",

@@ -130,7 +130,7 @@ def _render_page(
 ) -> Response:
     did = request.query.get("did", "")
     done = {"did": did if did in operations.DONE else "", "done": request.query.get("done", "")}
-    return render(request, template, 400 if refusal else 200, refusal=refusal, **done, **values)
+    return render(request, template, refusal=refusal, **done, **values)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:

@@ -47,9 +47,7 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
     editing = next((entry for entry in said if entry["key"] == request.query.get("edit")), None)
     values = {"row": row, "said": said, "kept": kept, "editing": editing, "refusal": refusal}
     values |= {"typed": request.form or editing or {}, **choices}
-    return render(
-        request, "meetings/typing.html", 400 if refusal else 200, **values, **helpers(request)
-    )
+    return render(request, "meetings/typing.html", **values, **helpers(request))
 
 
 def save_without_script(request: PageRequest) -> Response:

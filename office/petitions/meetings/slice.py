@@ -53,8 +53,8 @@ SLICE = Slice(
         Page(f"{OWN}/{{id}}/{{file}}", DELEGATES, invitation_views.my_invitation, doors=SEAT_DOOR),
     ],
     entries=[
-        Entry(Area.PETITIONS, "meetings.title", PATH),
-        Entry(Area.PETITIONS, "meetings.counter", counter.PATH),
+        Entry(Area.VOTERS, "meetings.title", PATH, order=2),
+        Entry(Area.VOTERS, "meetings.counter", counter.PATH, parent="/office/petitions"),
     ],
     jobs=[invitation_views.LETTERS],
     search=[

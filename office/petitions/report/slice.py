@@ -16,8 +16,8 @@ SLICE = Slice(
         Page(f"{PATH}/submit", KEEP.allowed, get=submission.index, post=submission.approve),
     ],
     entries=[
-        Entry(Area.PETITIONS, "report.entry", SHORTCUT),
-        Entry(Area.REPORTS, "report.title", PATH),
+        Entry(Area.REPORTS, "menu.petition_report", SHORTCUT, order=3, tab="report.entry"),
+        Entry(Area.REPORTS, "report.title", PATH, parent="/office/petitions/reports"),
     ],
     jobs=[submission.SUBMIT],
     manual="petition-report",

@@ -60,7 +60,7 @@ def reword(request: PageRequest) -> Response:
                 texts.reword(tx, round, form.data)
                 return request.redirect(f"{PATH}/submit?{query_of(round)}")
     values = {"query": query_of(round), "round": round_told(request.user.language, round)}
-    return render(request, "report/wording.html", 400 if form.errors else 200, form=form, **values)
+    return render(request, "report/wording.html", form=form, **values)
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
@@ -83,7 +83,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
         "query": query_of(round),
         "round": round_told(request.user.language, round),
     }
-    return render(request, "report/submit.html", 400 if refusal else 200, refusal=refusal, **values)
+    return render(request, "report/submit.html", refusal=refusal, **values)
 
 
 def approve(request: PageRequest) -> Response:

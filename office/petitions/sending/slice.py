@@ -15,7 +15,7 @@ SLICE = Slice(
         Page(f"{PATH}/{{id}}", OFFICE, letter.page, letter.act),
         Page(f"{PATH}/{{id}}/file/{{format}}", OFFICE, letter.file),
     ],
-    entries=[Entry(Area.PETITIONS, "sending.title", PATH, views.count)],
+    entries=[Entry(Area.VOTERS, "sending.title", PATH, views.count, parent="/office/petitions")],
     jobs=[operations.SUBMIT_ALL],
     today=views.today,
     manual="petition-answers",

@@ -181,7 +181,7 @@ def wording(request: PageRequest) -> Response:
             choose_days(tx, form.data["before"], form.data["after"])
         return request.redirect(PATH)
     values = {"form": form, "slots": WORDING.spelled(language).values(), "sender": sender}
-    return render(request, "sending/wording.html", 400 if form.errors else 200, **values)
+    return render(request, "sending/wording.html", **values)
 
 
 def count(request: PageRequest) -> int:

@@ -51,8 +51,7 @@ def question(request: PageRequest) -> Response:
         group, asked = _group_of(connection, request, row), question_of(connection, row["id"])
         reached = _members(connection, request, group)
     values = {"form": form, "row": row, "asked": asked, "group": group if reached else None}
-    status = 400 if form.errors and "check" not in request.form else 200
-    return render(request, "triage/question.html", status, what="ask", **values)
+    return render(request, "triage/question.html", what="ask", **values)
 
 
 def _put(request: PageRequest, words: str, tx: Change) -> int:
@@ -79,10 +78,7 @@ def reply(request: PageRequest) -> Response:
         run_idempotent(request, partial(_note, request, form.data["reply"]))
         back = "/triage" if may(actor_of(request), KEEP, row) and is_free(row) else ""
         return request.redirect(f"{store.PATH}/{row['id']}{back}")
-    status = 400 if form.errors and "check" not in request.form else 200
-    return render(
-        request, "triage/question.html", status, what="reply", form=form, row=row, asked=asked
-    )
+    return render(request, "triage/question.html", what="reply", form=form, row=row, asked=asked)
 
 
 def _note(request: PageRequest, words: str, tx: Change) -> int:

@@ -25,7 +25,12 @@ SLICE = Slice(
     ],
     entries=[
         Entry(
-            Area.PETITIONS, "triage.entry", queue.PILE, count=queue.waiting, pages=[f"{ONE}/triage"]
+            Area.VOTERS,
+            "triage.entry",
+            queue.PILE,
+            count=queue.waiting,
+            pages=[f"{ONE}/triage"],
+            parent="/office/petitions",
         )
     ],
     today=queue.today,

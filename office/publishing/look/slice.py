@@ -14,8 +14,10 @@ SLICE = Slice(
         Page(views.EMBLEM, SETTERS, views.emblem, views.change_emblem, file=True),
     ],
     entries=[
-        Entry(Area.PORTAL, "look.title", views.PATH, last=True),
-        Entry(Area.PORTAL, "look.statement", views.STATEMENT, last=True),
+        Entry(Area.PORTAL, "menu.portal", views.PATH, order=4, tab="look.title"),
+        Entry(
+            Area.PORTAL, "look.statement", views.STATEMENT, last=True, parent="/office/portal-look"
+        ),
     ],
     manual="publishing",
 )

@@ -74,7 +74,6 @@ def choose(request: PageRequest, error: UserError | None = None) -> Response:
     return render(
         request,
         "outcomes/proofs.html",
-        400 if error else 200,
         refusal=error,
         offered=offered,
         ticked=ticked,

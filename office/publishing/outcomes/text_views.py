@@ -45,7 +45,7 @@ def edit(request: PageRequest) -> Response:
             save_edits(connection, offer.path, edits)
         return request.redirect(back)
     return render(
-        request, "outcomes/texts.html", 400 if error else 200, refusal=error, offer=offer,
+        request, "outcomes/texts.html", refusal=error, offer=offer,
         sources=sources, labels=labels, texts=texts, seen=seen, back=back,
     )  # fmt: skip
 

@@ -71,7 +71,7 @@ def enter(request: PageRequest, error: UserError | None = None) -> Response:
         "text": request.form.get("text", as_typed(blocks)),
     }
     values |= {"orders": as_typed(context.orders).splitlines(), "refusal": error}
-    return render(request, "outcomes/wording.html", 400 if error else 200, **values)
+    return render(request, "outcomes/wording.html", **values)
 
 
 def keep(request: PageRequest) -> Response:

@@ -113,7 +113,7 @@ def preview(request: PageRequest, error: UserError | None = None) -> Response:
             values["left_out"] = [*_left_out(public, new, request.user.language), *along]
     making = describe(request, job) if job and job.state != "done" and not ready else None
     values |= {"ready": ready[0] if ready else None, "making": making, "refusal": error}
-    return render(request, "publishing/preview.html", 400 if error else 200, **values)
+    return render(request, "publishing/preview.html", **values)
 
 
 def publish(request: PageRequest) -> Response:

@@ -1,7 +1,7 @@
 """Registers the annexes and the extracts."""
 
 from office.kit.roles import RECORD_READERS
-from office.kit.slice import SESSION, Area, Entry, Page, Slice
+from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.record.annexes import certification, dossier_copies, views
 
 PATH = f"{SESSION}/annexes"
@@ -13,7 +13,11 @@ SLICE = Slice(
         Page(f"{PATH}/pictures/{{file}}", RECORD_READERS, get=views.picture),
         Page(f"{PATH}/extracts/{{file}}", RECORD_READERS, get=views.extract),
     ],
-    entries=[Entry(Area.MINUTES, "annexes.title", PATH, after_opening=True)],
+    entries=[
+        Entry(
+            Area.MEETINGS, "annexes.title", PATH, after_opening=True, period=Period.AFTER, order=15
+        )
+    ],
     jobs=[certification.SUBMIT, dossier_copies.FILE_EXTRACTS],
     manual="minutes",
     made_secret=certification.forget,

@@ -106,8 +106,7 @@ def index(
         "typed": request.form,
         "saved": request.query.get("saved"),
     }
-    status = 400 if refusal or form.errors else 200
-    return render(request, "minutes/wording.html", status, refusal=refusal, **values)
+    return render(request, "minutes/wording.html", refusal=refusal, **values)
 
 
 def save(request: PageRequest) -> Response:

@@ -3,7 +3,7 @@
 from sqlalchemy import select
 
 from office.kit.roles import CLOSED_RECORD_READERS, RECORD_KEEPERS, RECORD_READERS
-from office.kit.slice import Area, Entry, Page, Slice
+from office.kit.slice import Area, Entry, Page, Period, Slice
 from office.record.minutes import next_session, settings_views, submission, views, word_views
 from office.record.minutes.access import CLOSED, OPEN, SECRETARY
 from office.record.minutes.checklist import checklist
@@ -35,7 +35,15 @@ SLICE = Slice(
         Page(settings_views.PATH, RECORD_KEEPERS, settings_views.index, settings_views.save),
     ],
     entries=[
-        Entry(Area.MINUTES, "minutes.title", OPEN, also=settings_views.PATH, after_opening=True)
+        Entry(
+            Area.MEETINGS,
+            "minutes.title",
+            OPEN,
+            also=settings_views.PATH,
+            after_opening=True,
+            period=Period.AFTER,
+            order=13,
+        )
     ],
     jobs=[submission.SUBMIT],
     today=today,

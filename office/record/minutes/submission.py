@@ -71,7 +71,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
         "typed": request.form,
         "refusal": refusal,
     }
-    return render(request, "minutes/submit.html", 400 if refusal else 200, **values, **shown)
+    return render(request, "minutes/submit.html", **values, **shown)
 
 
 def approve(request: PageRequest) -> Response:

@@ -73,7 +73,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
         "progress": progress,
         "asked": bool(key),
     }
-    return render(request, "minutes/front.html", 400 if refusal else 200, **values)
+    return render(request, "minutes/front.html", **values)
 
 
 def _side(request: PageRequest, context: MinutesContext, chosen: Entry) -> dict[str, object]:

@@ -1,7 +1,7 @@
 """Registers the recordings."""
 
 from office.kit.roles import RECORD_KEEPERS, RECORD_READERS
-from office.kit.slice import SESSION, Area, Entry, Page, Slice
+from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.record.recordings import views
 
 SLICE = Slice(
@@ -13,6 +13,13 @@ SLICE = Slice(
         Page(f"{SESSION}/recordings/{{sitting}}/{{file}}", RECORD_READERS, get=views.file),
     ],
     entries=[
-        Entry(Area.ARCHIVE, "office.way_recordings", f"{SESSION}/recordings", after_opening=True)
+        Entry(
+            Area.MEETINGS,
+            "office.way_recordings",
+            f"{SESSION}/recordings",
+            after_opening=True,
+            period=Period.AFTER,
+            order=18,
+        )
     ],
 )

@@ -2,7 +2,7 @@
 
 from hub.meeting.people import Role
 from office.kit.roles import RECORD_READERS
-from office.kit.slice import SESSION, Area, Entry, Page, Slice
+from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.record.replay import frame, presented, views
 
 PATH = f"{SESSION}/replay"
@@ -20,6 +20,10 @@ SLICE = Slice(
         Page(PRESENTED, LOOKERS, get=presented.picture),
         Page(f"{PRESENTED}/words", LOOKERS, get=presented.words),
     ],
-    entries=[Entry(Area.ARCHIVE, "replay.title", PATH, after_opening=True)],
+    entries=[
+        Entry(
+            Area.MEETINGS, "replay.title", PATH, after_opening=True, period=Period.AFTER, order=19
+        )
+    ],
     manual="looking-back",
 )

@@ -52,7 +52,6 @@ def index(request: PageRequest) -> Response:
     page = render(
         request,
         "replay/front.html",
-        400 if error else 200,
         refusal=error,
         instead="instead" in request.query,
         delegates=_delegates(context),

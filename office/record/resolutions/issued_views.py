@@ -51,9 +51,7 @@ def every(request: PageRequest) -> Response:
     values = {"listed": listed[start : start + PAGE], "count": len(listed), "older": older}
     paging = {"start": start, "size": PAGE, "states": STATES, "asked": request.query}
     shown = {"effects": effects, "on": day, "refusal": error}
-    return render(
-        request, "resolutions/issued.html", 400 if error else 200, **values, **paging, **shown
-    )
+    return render(request, "resolutions/issued.html", **values, **paging, **shown)
 
 
 def index(request: PageRequest) -> Response:
@@ -65,7 +63,7 @@ def index(request: PageRequest) -> Response:
     values["sections"] = load_sections(
         request, Slot.RESOLUTION, f"resolution:{row.session}:{row.item}"
     )
-    return render(request, "resolutions/one_issued.html", 400 if error else 200, **values, **own)
+    return render(request, "resolutions/one_issued.html", **values, **own)
 
 
 def signed(request: PageRequest) -> Response:

@@ -1,6 +1,6 @@
 """Registers the resolutions of a session, and the list of all that are issued."""
 
-from office.kit.slice import Area, Entry, Page, Slice
+from office.kit.slice import Area, Entry, Page, Period, Slice
 from office.record.resolutions import actions, issued_views, source_views, sync, views
 from office.record.resolutions.checklist import checklist
 from office.record.resolutions.secrecy import ERASE, forget_items, forget_secrets
@@ -21,8 +21,15 @@ SLICE = Slice(
         Page(ISSUED + "/{id}/pdf", READERS, get=issued_views.signed),
     ],
     entries=[
-        Entry(Area.MINUTES, "resolutions.title", LIST, after_opening=True),
-        Entry(Area.MINUTES, "resolutions.issued", ISSUED),
+        Entry(
+            Area.MEETINGS,
+            "resolutions.title",
+            LIST,
+            after_opening=True,
+            period=Period.AFTER,
+            order=14,
+        ),
+        Entry(Area.DOCUMENTS, "resolutions.issued", ISSUED, order=3),
     ],
     jobs=[sync.WATCH, sync.FOLLOW, sync.READ, SUBMIT, FILE, ERASE],
     search=[issued_views.SEARCH],

@@ -47,9 +47,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
         "typed": request.form,
         "refusal": refusal,
     }
-    return render(
-        request, "resolutions/source.html", 400 if refusal else 200, held=result.held, **values
-    )
+    return render(request, "resolutions/source.html", held=result.held, **values)
 
 
 def choose(request: PageRequest) -> Response:

@@ -97,10 +97,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
         "asked": request.form or request.query,
         "clock": localtime,
     }
-    status = 400 if refusal else 200
-    return render(
-        request, "resolutions/front.html", status, held=result.held, refusal=refusal, **values
-    )
+    return render(request, "resolutions/front.html", held=result.held, refusal=refusal, **values)
 
 
 def _beside(request: PageRequest, resolution: Resolution) -> dict[str, object]:

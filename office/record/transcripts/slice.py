@@ -1,7 +1,7 @@
 """Registers the texts of speeches, and the job that writes them."""
 
 from office.kit.roles import RECORD_KEEPERS, RECORD_READERS
-from office.kit.slice import SESSION, Area, Entry, Page, Slice
+from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.record.transcripts import search, views
 from office.record.transcripts.erasure import OVERWRITE
 from office.record.transcripts.jobs import WRITE_DOWN
@@ -26,7 +26,16 @@ SLICE = Slice(
         # An hour's report is larger than an ordinary form may be.
         Page(f"{PATH}/{{speech}}/save", RECORD_KEEPERS, post=views.save, fields=4_000, file=True),
     ],
-    entries=[Entry(Area.ARCHIVE, "transcripts.title", PATH, after_opening=True)],
+    entries=[
+        Entry(
+            Area.MEETINGS,
+            "transcripts.title",
+            PATH,
+            after_opening=True,
+            period=Period.AFTER,
+            order=17,
+        )
+    ],
     jobs=[WRITE_DOWN, OVERWRITE],
     search=[search.SEARCH],
     today=search.today,

@@ -55,7 +55,6 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     return render(
         request,
         "details/front.html",
-        400 if refusal else 200,
         held=context,
         page="overview",
         refusal=refusal,

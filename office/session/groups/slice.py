@@ -1,7 +1,7 @@
 """Registers the discussion groups."""
 
 from office.kit.roles import ORGANIZERS
-from office.kit.slice import SESSION, Area, Entry, Page, Slice
+from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.session.groups import views
 
 SLICE = Slice(
@@ -12,5 +12,9 @@ SLICE = Slice(
         Page(f"{SESSION}/groups/{{room}}", ORGANIZERS, post=views.change),
         Page(f"{SESSION}/groups/{{room}}/give-up", ORGANIZERS, post=views.give_up),
     ],
-    entries=[Entry(Area.PREPARE, "office.way_groups", f"{SESSION}/groups")],
+    entries=[
+        Entry(
+            Area.MEETINGS, "office.way_groups", f"{SESSION}/groups", period=Period.BEFORE, order=7
+        )
+    ],
 )

@@ -92,7 +92,6 @@ def _front(
     return render(
         request,
         "groups/front.html",
-        400 if refusal else 200,
         held=context,
         page="groups",
         refusal=refusal,

@@ -1,7 +1,7 @@
 """Registers the import of a session."""
 
 from office.kit.roles import ORGANIZERS
-from office.kit.slice import Area, Entry, Page, Slice
+from office.kit.slice import SESSIONS, Area, Entry, Page, Slice
 from office.session.importing import views
 
 imports = views.ImportPages()
@@ -21,5 +21,7 @@ SLICE = Slice(
         ),
         Page("/office/sessions", ORGANIZERS, post=views.write_down),
     ],
-    entries=[Entry(Area.PREPARE, "office.bring_in", "/office/import")],
+    entries=[
+        Entry(Area.MEETINGS, "office.bring_in", "/office/import", parent=SESSIONS, action=True)
+    ],
 )

@@ -63,10 +63,7 @@ UPLOADS = ParsedUploads("roster", ListWork, DAY)
 
 def index(request: PageRequest, error: UserError | None = None) -> Response:
     day = parse_day(request.form.get("day", "")) or requested_day(request)
-    status = 400 if error else 200
-    return render(
-        request, "membership/front.html", status, refusal=error, form=request.form, shown=day
-    )
+    return render(request, "membership/front.html", refusal=error, form=request.form, shown=day)
 
 
 def hand_in(request: PageRequest) -> Response:

@@ -97,7 +97,6 @@ def _front(
     return render(
         request,
         "paper/counts.html",
-        400 if refusal else 200,
         held=context,
         page="counts",
         refusal=refusal,

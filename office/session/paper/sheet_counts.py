@@ -105,7 +105,6 @@ def _page(
     return render(
         request,
         "paper/sheet_counts.html",
-        400 if error else 200,
         **_vote_context(context, vote),
         held=context,
         page="counts",

@@ -1,7 +1,7 @@
 """Registers printed sheets and counts from paper."""
 
 from office.kit.roles import ORGANIZERS, ORGANIZERS_AND_CHAIR, VOTE_COUNT_ROLES
-from office.kit.slice import SESSION, Area, Entry, Page, Slice
+from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.session.paper import counts, desk_counts, misjudged, sheet_counts, today, views
 
 SLICE = Slice(
@@ -44,8 +44,17 @@ SLICE = Slice(
         Page(f"{SESSION}/counts/{{vote}}/record", VOTE_COUNT_ROLES, get=desk_counts.record),
     ],
     entries=[
-        Entry(Area.MINUTES, "office.way_paper", f"{SESSION}/paper"),
-        Entry(Area.MINUTES, "office.way_counts", f"{SESSION}/counts", after_opening=True),
+        Entry(
+            Area.MEETINGS, "office.way_paper", f"{SESSION}/paper", period=Period.DURING, order=12
+        ),
+        Entry(
+            Area.MEETINGS,
+            "office.way_counts",
+            f"{SESSION}/counts",
+            after_opening=True,
+            period=Period.DURING,
+            order=11,
+        ),
     ],
     today=today.today,
     checklist=misjudged.checklist,

@@ -129,7 +129,6 @@ def _front(
     return render(
         request,
         "people/cards.html",
-        400 if refusal else 200,
         held=context,
         page="cards",
         refusal=refusal,

@@ -2,7 +2,7 @@
 
 from office.kit.roles import CARD_ISSUERS, ORGANIZERS
 from office.kit.search.sources import ListSearch
-from office.kit.slice import SESSION, Area, Entry, Page, Slice
+from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.session.people import card_views, search, views
 
 SLICE = Slice(
@@ -18,8 +18,10 @@ SLICE = Slice(
         ),
     ],
     entries=[
-        Entry(Area.PREPARE, "office.way_people", f"{SESSION}/people"),
-        Entry(Area.PREPARE, "office.way_cards", f"{SESSION}/cards"),
+        Entry(
+            Area.MEETINGS, "office.way_people", f"{SESSION}/people", period=Period.BEFORE, order=4
+        ),
+        Entry(Area.MEETINGS, "office.way_cards", f"{SESSION}/cards", period=Period.BEFORE, order=5),
     ],
     search=[ListSearch("search.person", search.people)],
 )

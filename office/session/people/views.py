@@ -158,7 +158,6 @@ def _people(
     return render(
         request,
         "people/list.html",
-        400 if error else 200,
         held=context,
         page="people",
         refusal=error,
@@ -181,7 +180,6 @@ def _one(
     return render(
         request,
         "people/person.html",
-        400 if error else 200,
         held=context,
         page="people",
         refusal=error,

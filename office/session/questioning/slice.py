@@ -1,7 +1,7 @@
 """Registers questioning and its report."""
 
 from office.kit.roles import QUESTION_TIME_ROLES
-from office.kit.slice import SESSION, Area, Entry, Page, Slice
+from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.session.questioning import today, views
 
 SLICE = Slice(
@@ -19,10 +19,12 @@ SLICE = Slice(
     ],
     entries=[
         Entry(
-            Area.PREPARE,
+            Area.MEETINGS,
             "office.way_questioning",
             f"{SESSION}/questioning",
             pages=[f"{SESSION}/voter-questions", f"{SESSION}/voter-questions/{{page}}"],
+            period=Period.DURING,
+            order=10,
         )
     ],
     today=today.today,

@@ -114,7 +114,6 @@ def _front(
     return render(
         request,
         "questioning/front.html",
-        400 if refusal else 200,
         held=context,
         page="questioning",
         refusal=refusal,

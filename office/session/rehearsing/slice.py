@@ -1,7 +1,7 @@
 """Registers the rehearsal."""
 
 from office.kit.roles import OPERATORS
-from office.kit.slice import Area, Entry, Page, Slice
+from office.kit.slice import SESSIONS, Area, Entry, Page, Slice
 from office.session.rehearsing import views
 
 rehearsal = views.RehearsalPages()
@@ -15,6 +15,13 @@ SLICE = Slice(
         Page("/office/rehearsal/report", OPERATORS, get=rehearsal.report),
     ],
     entries=[
-        Entry(Area.PREPARE, "doors.rehearsal", "/office/rehearsal", shown=views.has_own_machine)
+        Entry(
+            Area.MEETINGS,
+            "doors.rehearsal",
+            "/office/rehearsal",
+            shown=views.has_own_machine,
+            parent=SESSIONS,
+            action=True,
+        )
     ],
 )

@@ -37,7 +37,6 @@ class RehearsalPages:
         return render(
             request,
             "rehearsing/front.html",
-            400 if refusal else 200,
             refusal=refusal,
             standing=rehearsal_status,
             picture=qr_data_uri,

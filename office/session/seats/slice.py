@@ -1,7 +1,7 @@
 """Registers the seating plan."""
 
 from office.kit.roles import ORGANIZERS
-from office.kit.slice import SESSION, Area, Entry, Page, Slice
+from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.session.seats import views
 
 plans = views.SeatPages()
@@ -17,5 +17,7 @@ SLICE = Slice(
         Page(f"{SESSION}/seats/plan/{{upload}}", ORGANIZERS, get=plans.preview),
         Page(f"{SESSION}/seats/plan/{{upload}}/store", ORGANIZERS, post=plans.store),
     ],
-    entries=[Entry(Area.PREPARE, "office.way_seats", f"{SESSION}/seats")],
+    entries=[
+        Entry(Area.MEETINGS, "office.way_seats", f"{SESSION}/seats", period=Period.BEFORE, order=6)
+    ],
 )

@@ -61,7 +61,6 @@ class SeatPages:
         return render(
             request,
             "seats/preview.html",
-            400 if error else 200,
             held=context,
             page="seats",
             refusal=error,

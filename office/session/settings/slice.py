@@ -1,7 +1,7 @@
 """Registers a session's settings and voting rules."""
 
 from office.kit.roles import OFFICE_AND_CHAIR, ORGANIZERS_AND_CHAIR
-from office.kit.slice import SESSION, Area, Entry, Page, Slice
+from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.session.settings import views
 
 SLICE = Slice(
@@ -18,5 +18,13 @@ SLICE = Slice(
         Page(f"{SESSION}/rules", ORGANIZERS_AND_CHAIR, post=views.add_rule),
         Page(f"{SESSION}/rules/drop", ORGANIZERS_AND_CHAIR, post=views.drop_rule),
     ],
-    entries=[Entry(Area.PREPARE, "office.way_settings", f"{SESSION}/settings")],
+    entries=[
+        Entry(
+            Area.MEETINGS,
+            "office.way_settings",
+            f"{SESSION}/settings",
+            period=Period.BEFORE,
+            order=8,
+        )
+    ],
 )

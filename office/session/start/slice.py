@@ -12,8 +12,8 @@ SLICE = Slice(
         Page(SESSION, OFFICE, get=views.session),
     ],
     entries=[
-        Entry(Area.PREPARE, "doors.sessions_office", "/office/prepare"),
-        Entry(Area.PREPARE, "office.way_overview", SESSION),
+        Entry(Area.MEETINGS, "doors.sessions_office", "/office/prepare", order=1),
+        Entry(Area.MEETINGS, "office.way_overview", SESSION, action=True),
     ],
     search=[
         ListSearch("start.session", search.sessions),

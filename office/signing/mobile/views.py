@@ -46,7 +46,6 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
     return render(
         request,
         "mobile/accounts.html",
-        400 if error else 200,
         refusal=error,
         linked=read_accounts(request.site.office, request.site.auth.settings, **own),
         recent=recent,

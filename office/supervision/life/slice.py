@@ -22,7 +22,7 @@ SLICE = Slice(
         Page(f"{ONE}/relate", KEEP.allowed, edit_views.relation, edit_views.relation),
         Page(f"{ONE}/stages/{{stage}}", KEEP.allowed, edit_views.stage, edit_views.stage),
     ],
-    entries=[Entry(Area.SUPERVISION, "life.title", LIFE)],
+    entries=[Entry(Area.FOLLOW_UP, "life.title", LIFE, order=4)],
     search=[views.SEARCH],
     typed_numbers=select(entered.c.notation, entered.c.day),
     today=today.today,

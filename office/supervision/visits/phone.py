@@ -79,9 +79,7 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
         "typed": request.form,
         "refusal": refusal,
     }
-    return render(
-        request, "visits/notes.html", 400 if refusal else 200, visit=visit, row=row, **values
-    )
+    return render(request, "visits/notes.html", visit=visit, row=row, **values)
 
 
 def save_without_script(request: PageRequest) -> Response:

@@ -37,10 +37,9 @@ def form_page(request: PageRequest, error: UserError | None = None) -> Response:
         review = review_of(connection, request, matter.task)
     if request.form:
         form.accepted()
-    status = 400 if (form.errors or error) and "check" not in request.form else 200
     about = step.about.name if step.about is not None else ""
     own = {"form": form, "step": request.path["step"], "about": about, **matter._asdict()}
-    return render(request, "detail/step.html", status, refusal=error, review=review, **own)
+    return render(request, "detail/step.html", refusal=error, review=review, **own)
 
 
 def take(request: PageRequest) -> Response:

@@ -46,7 +46,14 @@ SLICE = Slice(
         ]
     ),
     entries=[
-        Entry(Area.TASKS, "doing.title", WORK, partial(count_owed, lists.WORKLIST), outside=3)
+        Entry(
+            Area.FOLLOW_UP,
+            "doing.title",
+            WORK,
+            partial(count_owed, lists.WORKLIST),
+            outside=3,
+            parent="/office/assignments",
+        )
     ],
     jobs=[OUTBOX.job, MAIL_AGAIN],
     search=[OwnSearch("doing.title", lists.find, {})],

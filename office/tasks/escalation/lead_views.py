@@ -40,8 +40,7 @@ def page(request: PageRequest) -> Response:
         error = refused
     values = {"who": who, "ladder": ladder, "form": form, "refusal": error}
     layout = "assignments/outside.html" if who.link else "office/base.html"
-    status = 400 if error or form.errors else 200
-    return render(request, "escalation/explain.html", status, layout=layout, **values)
+    return render(request, "escalation/explain.html", layout=layout, **values)
 
 
 def _give(request: PageRequest, who: Doer, text: str, notation: str) -> None:

@@ -86,7 +86,7 @@ def paper(request: PageRequest, error: UserError | None = None) -> Response:
     values = {"ladder": ladder, "step": step, "signer": signer, "unissued": unissued}
     values |= {"outdated": unissued and ladder.is_outdated(step), "refusal": error}
     values |= {"way": ways_on(request, ladder).get(step.rung)}
-    return render(request, "escalation/paper.html", 400 if error else 200, **values)
+    return render(request, "escalation/paper.html", **values)
 
 
 def withdraw(request: PageRequest) -> Response:
@@ -133,4 +133,4 @@ def wording(request: PageRequest) -> Response:
         sender_named(request, stored["signer"]),
     )
     values = {"form": form, "slots": slots, "sender": sender}
-    return render(request, "escalation/wording.html", 400 if form.errors else 200, **values)
+    return render(request, "escalation/wording.html", **values)

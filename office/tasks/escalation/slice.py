@@ -39,7 +39,11 @@ SLICE = Slice(
         *_of_lead(f"{WORK}/{{id}}", LEAD.allowed, STAFF_DOOR),
         *LINKS.logged(_of_lead(f"{LINKS.keys.path}/{{key}}", ANYBODY, ())),
     ],
-    entries=[Entry(Area.TASKS, "escalation.title", LIST, pages=OWN_PAGES)],
+    entries=[
+        Entry(
+            Area.FOLLOW_UP, "escalation.title", LIST, pages=OWN_PAGES, parent="/office/tasks/board"
+        )
+    ],
     today=lists.today,
     manual="escalation",
     typed_numbers=select(steps.c.notation, steps.c.day).filter_by(paper=None),

@@ -58,7 +58,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     }
     values = {"ladder": ladder, "form": form, "done": done, "refusal": refusal}
     values |= {"ways": ways_on(request, ladder)}
-    return render(request, "escalation/front.html", 400 if refusal else 200, **values, **rights)
+    return render(request, "escalation/front.html", **values, **rights)
 
 
 def act(request: PageRequest) -> Response:

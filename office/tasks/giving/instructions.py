@@ -36,8 +36,7 @@ def page(request: PageRequest) -> Response:
     if request.form:
         form.accepted()
     action = f"{NEW}?instruction={id}" if id else NEW
-    status = 400 if form.errors else 200
-    return render(request, "giving/instruction.html", status, form=form, action=action)
+    return render(request, "giving/instruction.html", form=form, action=action)
 
 
 def _form(connection: Connection, request: PageRequest, id: int) -> InstructionForm:

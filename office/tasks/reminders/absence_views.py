@@ -97,9 +97,8 @@ def page(request: PageRequest) -> Response:
             "done": get_action_summary(connection, request, absences),
             "sets_days": any(may(actor, SET_DAYS, {"id": value}) for value in _units(request)),
         }
-    status = 400 if form.errors and "check" not in request.form else 200
     mine = {"me": actor.person, "home": task_home(actor)}
-    return render(request, "reminders/absences.html", status, form=form, **mine, **values)
+    return render(request, "reminders/absences.html", form=form, **mine, **values)
 
 
 def save(request: PageRequest) -> Response:

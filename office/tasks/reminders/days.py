@@ -46,10 +46,9 @@ def page(request: PageRequest) -> Response:
     form = DaysForm(request.user.language, request.form or None, chosen.days_of(whose["id"]))
     if request.form:
         form.accepted()
-    status = 400 if form.errors and "check" not in request.form else 200
     values = {"whose": whose, "chosen": chosen, "units": units, "action": _path(whose)}
     flags = {"may_set_council": may(actor, SET_DAYS, COUNCIL), "saved": "saved" in request.query}
-    return render(request, "reminders/days.html", status, form=form, **flags, **values)
+    return render(request, "reminders/days.html", form=form, **flags, **values)
 
 
 def save(request: PageRequest) -> Response:

@@ -18,7 +18,13 @@ SLICE = Slice(
         Page(feed.SECRET_PATH, ANYBODY, feed.subscribed, doors=()),  # the handler checks the key
     ],
     entries=[
-        Entry(Area.TASKS, "reminders.title", absence_views.PATH, pages=(days.PATH, feed.PATH))
+        Entry(
+            Area.FOLLOW_UP,
+            "reminders.title",
+            absence_views.PATH,
+            pages=(days.PATH, feed.PATH),
+            parent="/office/tasks/board",
+        )
     ],
     jobs=[JobKind("reminders.reminding", REMIND.run)],  # queued by older versions
     today=absence_views.today,

@@ -31,8 +31,16 @@ SLICE = Slice(
         changes_page(f"{PATH}/changes", READ.allowed, tables=tasks.name),
     ],
     entries=[
-        Entry(Area.TASKS, "views.title", f"{PATH}/board", count=todos.count, also=PATH),
-        Entry(Area.TASKS, "views.bodies", f"{PATH}/bodies"),
+        Entry(
+            Area.FOLLOW_UP,
+            "menu.tasks",
+            f"{PATH}/board",
+            count=todos.count,
+            also=PATH,
+            order=1,
+            tab="views.title",
+        ),
+        Entry(Area.FOLLOW_UP, "views.bodies", f"{PATH}/bodies", parent="/office/tasks/board"),
     ],
     jobs=[EXPORTER.job],
     search=[TableSearch("views.task", tasks, _hit, visible)],

@@ -134,7 +134,7 @@ def test_unknown_act_does_nothing(house: House) -> None:
     token = re.search(r'name="token" value="(\w+)"', guest.page)
     assert token is not None
     answer = guest.browser.post("/office/people/NA001/explode", data={"token": token[1]})
-    assert answer.status_code == 400
+    assert answer.status_code == 404
 
 
 @pytest.mark.slow

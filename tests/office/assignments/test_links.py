@@ -99,7 +99,7 @@ def test_a_link_shows_nothing_unapproved_and_nothing_of_another_case(council):
     assert visitor.open(link).status_code == 200
     assert "bà Hoa" not in visitor.page
     for wrong in ("/photo/1", "/photo/2", "/photo/x", "x"):
-        assert visitor.open(link + wrong).status_code == 400
+        assert visitor.open(link + wrong).status_code == 404
 
 
 @pytest.mark.slow

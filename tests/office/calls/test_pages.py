@@ -38,7 +38,7 @@ async def test_a_link_opens_one_call_until_it_ends(office: Secretariat) -> None:
     member = office.visitor("A12", Door.SEAT).browser
     assert member.get(link).headers["location"] == "/call/2"
     paths = ("/call/2", "/call/2/link", "/call/3", "/call/99", "/call/1")
-    assert [member.get(path).status_code for path in paths] == [200, 400, 400, 400, 400]
+    assert [member.get(path).status_code for path in paths] == [200, 404, 404, 404, 404]
 
     assert "/call/2" in office.visitor("A10").browser.get("/office/meetings/2").text
 

@@ -260,7 +260,7 @@ def test_an_address_that_names_nothing_is_refused_in_words(backoffice):
     for query in ("work=x", "klass=x", "step=x", "commune=9", "work=tasks&word=5", "body=%00"):
         assert "Không có danh sách này" in backoffice.clerk.open(f"{LIST}?{query}").text
     assert "Không có phạm vi này" in backoffice.clerk.open(f"{DESK}?scope=commune:9").text
-    assert backoffice.clerk.open(f"{DESK}/file?kind=exe").status_code == 400
+    assert backoffice.clerk.open(f"{DESK}/file?kind=exe").status_code == 404
     assert "Không có việc nào" in read(backoffice.clerk, f"{LIST}?page=99&print=1&klass=late")
 
 

@@ -159,8 +159,8 @@ def test_a_message_is_sealed_when_its_petition_becomes_a_denunciation(council):
     clerk, delegate = council.clerk, council.delegate()
     submit(delegate, "/my/messages/1/petition", text="Địa chính vòi tiền.")
     submit(clerk, "/office/petitions/1/letter", kind="denunciation", neutral="Về một cán bộ.")
-    assert delegate.open("/my/messages/1").status_code == 400
-    assert clerk.open("/office/delegate-messages/1").status_code == 400
+    assert delegate.open("/my/messages/1").status_code == 404
+    assert clerk.open("/office/delegate-messages/1").status_code == 404
     found = submit(clerk, "/office/inbox", "/office/inbox/find", code=code)
     assert 'href="/office/letters/1"' in clerk.page
     assert not re.search("Thị Hoa|vòi tiền", found)

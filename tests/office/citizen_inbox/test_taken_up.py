@@ -71,7 +71,7 @@ def test_a_protected_message_takes_its_petition_to_the_letters(council):
     take_up(council.start())
     clerk, delegate = council.clerk, council.delegate()
     submit(delegate, OWN, f"{OWN}/protect")
-    assert delegate.open(OWN).status_code == 400
+    assert delegate.open(OWN).status_code == 404
     assert not re.search("phong bì|Thị Hoa", page(clerk, MESSAGE))
     submit(clerk, MESSAGE, f"{ITEM}/take")
     submit(clerk, f"{ITEM}?way=letter", summary="Về một cán bộ.", **DENOUNCE)
@@ -108,7 +108,7 @@ def test_a_question_is_protected_and_comes_back_as_handed_in(council):
     code, delegate = council.start(HOLDER).write(SAID, name="Lê Thị Hoa"), council.delegate()
     submit(delegate, f"{OWN}/question", topic="Đất", text=REWORDED, to="I1")
     submit(delegate, OWN, f"{OWN}/protect")
-    assert delegate.open(OWN).status_code == 400
+    assert delegate.open(OWN).status_code == 404
     assert "Văn phòng đang xem xét" in council.status(code)
     permit(council)
     submit(council.clerk, MESSAGE, f"{MESSAGE}/deliver", delegate=FIVE)

@@ -94,7 +94,7 @@ def test_a_denunciation_needs_a_permit_and_every_look_is_logged(citizen, house):
     item, clerk = denounce(citizen), house.clerk
     for path in (INBOX, item, f"{item}?way=petition", f"{item}?way=report"):
         assert not [word for word in ("Xuyến", "y tá") if word in clerk.open(path).text]
-    assert clerk.open(f"{item}/files/1").status_code == 400
+    assert clerk.open(f"{item}/files/1").status_code == 404
     form = proposed(clerk, item, "letter")
     headers = {"origin": clerk.origin}
     for action in (f"{item}/look", f"{item}?way=decline", f"{item}?way=petition"):

@@ -52,7 +52,7 @@ def test_only_its_delegate_reads_a_message_and_the_voter_gets_the_answer(council
     file = re.search(r'href="(/my/messages/1/files/\d+)"', five.page)[1]
     assert five.browser.get(file).content == PDF
     assert "Hoa" not in page(four, "/my/messages")
-    assert [four.browser.get(path).status_code for path in (OWN, file)] == [400, 400]
+    assert [four.browser.get(path).status_code for path in (OWN, file)] == [404, 404]
 
     submit(five, OWN, text="Tuần sau sẽ sửa.")
     assert "Tuần sau sẽ sửa." in council.status(code)
@@ -126,10 +126,10 @@ def test_a_possible_denunciation_is_hidden_from_delegate_and_clerk(council):
     page(clerk, ONE)
     file, delivery = re.search(r'href="([^"]+/files/\d+)"', clerk.page)[1], clerk.page
     assert "hối lộ" not in submit(five, OWN, f"{OWN}/protect")
-    assert five.open(OWN).status_code == 400
+    assert five.open(OWN).status_code == 404
     assert "1 thư gửi đại biểu cần Văn phòng xử lý" in page(clerk, "/office")
     assert not re.search("hối lộ|Hoa", page(clerk, ONE))
-    assert clerk.browser.get(file).status_code == 400
+    assert clerk.browser.get(file).status_code == 404
     clerk.page = delivery
     clerk.fill_in(f"{ONE}/deliver", delegate=FOUR)
     assert "Chỉ người được phép" in clerk.text()
@@ -203,5 +203,5 @@ def test_answers_go_with_an_erased_message_and_a_moved_one_leaves_the_delegate(c
     assert not any("Đã sửa cầu" in council.status(code) for code in codes[:2])
     council.run(REMIND)
     assert set(rows(council, steps.c.words)) == {(None,)}
-    assert five.open("/my/messages/3").status_code == 400
+    assert five.open("/my/messages/3").status_code == 404
     assert five.browser.get("/shelf/waiting").json() == []

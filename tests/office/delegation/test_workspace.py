@@ -65,7 +65,7 @@ def test_without_a_delegation_nothing_names_it(backoffice) -> None:
     assert "workspace" not in backoffice.clerk.open("/office/petitions").text
     assert "/office/delegation" not in backoffice.clerk.page
     for path in ("/office/delegation", "/office/bills", "/office/letters?workspace=delegation"):
-        assert backoffice.clerk.open(path).status_code == 400
+        assert backoffice.clerk.open(path).status_code == 404
 
 
 @pytest.mark.slow
@@ -79,13 +79,13 @@ def test_each_body_reads_only_its_own(house) -> None:
         assert f"{path}/1" not in councillor.open(f"/office/search?q={words}").text
         assert words not in councillor.open(f"{path}/1").text
         assert words not in house.clerk.open(f"{path}?workspace=council").text
-        assert member.open(f"{path}?workspace=council").status_code == 400
+        assert member.open(f"{path}?workspace=council").status_code == 404
     assert "/office/petitions/3" not in member.open("/office/search?q=cống").text
     assert "Ưu Lộc" in house.clerk.open("/office/calendar/council").text
     assert "Ưu Lộc" not in councillor.open("/office/calendar/council").text
-    assert member.open("/office/petitions/3").status_code == 400
-    assert member.open("/office/tasks/new?subject=petition:3").status_code == 400
-    assert house.clerk.open("/office/petitions/3/compare/1").status_code == 400
+    assert member.open("/office/petitions/3").status_code == 404
+    assert member.open("/office/tasks/new?subject=petition:3").status_code == 404
+    assert house.clerk.open("/office/petitions/3/compare/1").status_code == 404
     for path in ("/office/ledger", "/office/guests", "/office/reception", "/office/centre"):
         assert member.open(path).status_code == 403
 

@@ -45,7 +45,7 @@ def test_numbers_run_through_the_year_and_a_double_is_noticed(backoffice):
     assert fill(clerk, f"{IN}/4/edit", arrived="02/01/2027").status_code == 400
     fill(clerk, f"{IN}/4/edit", title="Thư chúc Tết")
     assert "Thư cuối năm → Thư chúc Tết" in read(clerk, f"{IN}/4")
-    assert clerk.open(f"{IN}/year/x").status_code == 400
+    assert clerk.open(f"{IN}/year/x").status_code == 404
 
 
 @on_sqlite
@@ -90,7 +90,7 @@ def test_the_chair_assigns_a_paper_and_its_assignee_reads_only_that(backoffice):
     for page in (IN, "/office/search?q=so+tai+chinh"):
         assert "thu ngân sách" in read(member, page)
         assert "Không phải của Ban" not in member.page
-    assert member.open(f"{IN}/2").status_code == 400
+    assert member.open(f"{IN}/2").status_code == 404
     fill(member, f"{IN}/1", act="receive")
     clerk = clerk_on(backoffice, date(2026, 12, 4))
     assert "Đôn đốc 1 văn bản" in read(clerk, "/office")

@@ -139,4 +139,4 @@ def a_member_reads_and_cannot_act(member, bridge):
         token = re.search('name="token" value="(.*?)"', member.page)[1]
         sent = {"data": forged | {"token": token}, "headers": {"origin": member.origin}}
         answer = member.browser.post(LEDGER, **sent)
-        assert (answer.status_code, "Cầu treo" in answer.text) == (400, True)
+        assert (answer.status_code, "Cầu treo" in answer.text) == (404, True)

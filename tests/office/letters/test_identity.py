@@ -180,7 +180,7 @@ def test_another_key_opens_nothing_and_the_old_one_brings_it_back(backoffice):
     file.write_bytes(old)
     assert WRITER["name"] in read(clerk, f"{PATH}/1")
     clerk.fill_in(f"{PATH}/1/scans/1", act="remove")
-    assert clerk.open(f"{PATH}/1/scans/1").status_code == 400
+    assert clerk.open(f"{PATH}/1/scans/1").status_code == 404
     assert backoffice.rows(letters, "state") == [("received",)]
 
 
@@ -193,4 +193,4 @@ def test_the_outgoing_register_takes_no_scan_of_a_letters_paper(backoffice):
     token = re.search(r'name="token" value="(.*?)"', page)[1]
     told = {"token": token, "name": "a.pdf", "size": 9, "modified": "1"}
     assert f"{paper}/files" not in page
-    assert clerk.browser.post(f"{paper}/files", data=told).status_code == 400
+    assert clerk.browser.post(f"{paper}/files", data=told).status_code == 404

@@ -118,7 +118,7 @@ def test_a_photo_is_redrawn_and_public_only_with_its_article(backoffice, public)
     )
     stolen = f'<figure><img src="/office/news/photos/{other}.jpg"></figure>'
     path = publish(clerk, body=figure(clerk) + stolen)
-    assert clerk.open(f"/office/news/photos/{other}.jpg").status_code == 400
+    assert clerk.open(f"/office/news/photos/{other}.jpg").status_code == 404
     assert citizen.open(f"/news/1/photos/{other}.jpg").status_code == 404
     (source,) = fromstring(citizen.open(PATH).text).xpath("//article//img/@src")
     jpeg = citizen.browser.get(source).content

@@ -18,7 +18,7 @@ def draft_and_send(clerk, five):
     clerk.fill_in(NEW, **typed, most="4", proposed="9", hour="chiều")
     assert clerk.page.count("aria-invalid") == 3
     clerk.follow(clerk.fill_in(NEW, most="2", proposed="1", hour="17h"))
-    assert five.open(OWN).status_code == 400, "a draft is the office's alone"
+    assert five.open(OWN).status_code == 404, "a draft is the office's alone"
     assert "Hạn trả lời đã qua" in clerk.text()
     assert "Gửi 6 đại biểu" not in clerk.text()
     clerk.send(FORM, act="send")

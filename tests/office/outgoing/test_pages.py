@@ -96,7 +96,7 @@ def test_minutes_signed_in_ink_get_their_number_first_and_are_issued_with_their_
     row = row_of(backoffice.office, paper)
     assert (row.state, row.by_hand, row.pdf) == ("issued", True, sha256(scan).hexdigest())
     assert 'name="title"' not in clerk.open(f"{OUT}/{paper}/edit").text
-    assert clerk.open(f"{OUT}/{paper}/secret").status_code == 400
+    assert clerk.open(f"{OUT}/{paper}/secret").status_code == 404
 
 
 @pytest.mark.slow
@@ -105,7 +105,7 @@ def test_an_annulled_number_stays_with_its_reason_and_record(backoffice):
     clerk = backoffice.clerk
     paper, unwanted = issue(clerk, "một", recipients="Sở Y tế"), enter(clerk, "thừa")
     do(clerk, paper, "deliver", state="sent")
-    assert clerk.open(f"{OUT}/{paper}/annulment").status_code == 400
+    assert clerk.open(f"{OUT}/{paper}/annulment").status_code == 404
     assert fill(clerk, f"{OUT}/{paper}/annul", reason=" ").status_code == 400
     fill(clerk, f"{OUT}/{paper}/annul", reason="ký nhầm bản")
     fill(clerk, f"{OUT}/{unwanted}/withdraw", reason="gõ hai lần")
@@ -192,7 +192,7 @@ def test_only_the_number_is_shown_of_a_secret_item_and_of_a_strangers_session(ba
     assert not any("phòng thủ" in it or "họp kín" in it for it in (*pages, printed))
     assert "01/NQ-HĐND" in printed
     assert "01/NQ-HĐND" not in read(clerk, f"{OUT}?q=phong")
-    assert [clerk.open(f"{OUT}/{it}").status_code for it in (secret, other)] == [400, 400]
+    assert [clerk.open(f"{OUT}/{it}").status_code for it in (secret, other)] == [404, 404]
     with on(backoffice.office, TODAY) as tx:
         forget(tx, 0, {"7"})
         logged = tx.connection.execute(changed_rows.select()).all()

@@ -98,7 +98,7 @@ def test_a_petition_tells_its_deadline_answers_and_kin(backoffice, clerk) -> Non
         assert [it for it in words if it not in clerk.text()] == []
         assert "Bản nháp" not in clerk.page
     assert "Quá hạn" not in clerk.text()
-    assert {clerk.open(f"{LIST}/{it}").status_code for it in ("7", "x", "9" * 30)} == {400}
+    assert {clerk.open(f"{LIST}/{it}").status_code for it in ("7", "x", "9" * 30)} == {404}
     (member,) = backoffice.committee(HA)
     assert member.open(f"{LIST}/1").status_code == 200
     assert "key gold" not in member.page

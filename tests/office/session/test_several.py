@@ -296,7 +296,7 @@ def test_deleting_keeps_the_register_and_a_sound_record(
     clerk.follow(clerk.send(path))
     assert "was deleted" in clerk.text()
     assert "nhập nhầm" not in clerk.text()
-    assert statuses(clerk, "/office/sessions/2") == {400}
+    assert statuses(clerk, "/office/sessions/2") == {404}
     assert served(clerk, "/desk") == 1
     assert statuses(delegate, f"/shelf/versions/{version}") == {404}
     assert statuses(clerk, READ.format(version=version)) == {200}

@@ -162,10 +162,10 @@ def test_papers_of_other_sessions_and_state_secrets_stay_hidden(bureau, withdraw
     with change(bureau.office, ActingUser("C1", ""), 1) as tx:
         tx.connection.execute(editions.insert().values(paper=secret, entries=[], withheld=True))
     for paper in (other, secret, "x"):
-        assert bureau.chair.browser.get(f"/office/signing/{paper}/pdf").status_code == 400
+        assert bureau.chair.browser.get(f"/office/signing/{paper}/pdf").status_code == 404
     assert bureau.secretary.browser.get(f"/office/signing/{other}/pdf").status_code == 200
     withdraw_slices("office.record.minutes")
-    assert bureau.chair.browser.get(f"/office/signing/{secret}/pdf").status_code == 400
+    assert bureau.chair.browser.get(f"/office/signing/{secret}/pdf").status_code == 404
 
 
 @pytest.mark.slow

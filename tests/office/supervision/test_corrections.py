@@ -116,7 +116,7 @@ def test_a_body_opens_the_notice_of_its_own_task_while_it_is_issued(shop):
     assert 'href="/office/work/1/notice"' in official.open("/office/work/1").text
     assert "Lê An, bác sĩ" in read_pdf(official.open("/office/work/1/notice").content)
     for other in (2, shop.give()):
-        assert official.open(f"/office/work/{other}/notice").status_code == 400
+        assert official.open(f"/office/work/{other}/notice").status_code == 404
     annul(shop)
     assert "đã hủy số" in said(official, "/office/work/1/notice")
 

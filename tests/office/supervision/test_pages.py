@@ -173,7 +173,7 @@ def test_mistakes_are_named_and_undone_and_others_only_read(shop):
     head = house.signed_in(HEAD, Door.DESK)
     assert head.open(ONE).status_code == 200
     for path in (f"{ONE}/edit", f"{ONE}/close", f"{ONE}/delegation", NOTICE, f"{NOTICE}/file"):
-        assert head.open(path).status_code == 400
+        assert head.open(path).status_code == 404
     assert "Hội đồng nhân dân</option>" not in head.open(f"{PATH}/new").text
     clerk.fill_in(f"{ONE}/undo?undo")
     assert sorted(house.rows(members, "person", "rank")) == [("", "member"), (HEAD, "head")]

@@ -91,7 +91,7 @@ def test_an_outside_official_sees_their_own_while_the_post_lasts(backoffice, adm
         assert "Y tế" in page
         assert "Tài chính" not in page
         assert "<i>head" not in lam.page
-    assert {lam.open(f"{UNITS}/{it}").status_code for it in (2, 3, "x", 10**20)} == {400}
+    assert {lam.open(f"{UNITS}/{it}").status_code for it in (2, 3, "x", 10**20)} == {404}
     assert backoffice.signed_in("lam", Door.SEAT).open("/account").status_code == 403
     assert lam.open("/account").status_code == 200
     session = sessions.find(backoffice.doors, lam.browser.cookies["nt-desk"], backoffice.now)
@@ -111,11 +111,11 @@ def test_holder_and_head_name_a_colleague_who_cannot_pass_it_on(backoffice, admi
         assert name(**wrong) == 400
     assert name() == 303
     forms = [*(f"{UNITS}/posts/{it}/deputies/new" for it in (1, 2, 3)), f"{UNITS}/deputies/1"]
-    assert [khoi.open(it).status_code for it in forms] == [400, 200, 400, 400]
+    assert [khoi.open(it).status_code for it in forms] == [404, 200, 404, 404]
     assert "Được ủy quyền làm thay" in khoi.open("/office/notices").text
     assert send(lam, "/posts/3/deputies/new", person="khoi", last_day="9/12/2026") == 303
     send(admin, "/posts/1", rank="member")
-    assert lam.fill_in(f"{UNITS}/undo?undo").status_code == 400
+    assert lam.fill_in(f"{UNITS}/undo?undo").status_code == 404
     assert backoffice.rows(deputy, "post") == [(1,), (3,)]
 
 

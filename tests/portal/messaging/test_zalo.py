@@ -41,7 +41,7 @@ def test_a_reporter_agrees_hears_of_the_answer_and_stops(zalo, street, public):
     run(street)
     assert zalo.run() == [8]
     link = zalo.link.removeprefix(public.origin)
-    assert street.house.guest().open(link).status_code == 400
+    assert street.house.guest().open(link).status_code == 404
     assert citizen.open("/zalo/%00").status_code == 404
     assert f'href="{path}"' in citizen.open(link).text
     citizen.send(link, stop="yes")

@@ -55,7 +55,7 @@ def test_changed_words_are_marked_from_publication_until_the_amendment_is_void(p
             links, resolution=f"n{made}", kind="amends", notation="01/NQ-HĐND", year=2025
         )
     publish(public, "resolutions", KEY)
-    assert [clerk.open(f"{FORM}/{it}").status_code for it in (KEY, f"{KEY}?by=x", "x")] == [400] * 3
+    assert [clerk.open(f"{FORM}/{it}").status_code for it in (KEY, f"{KEY}?by=x", "x")] == [404] * 3
     assert enter(clerk, f"{KEY}?by={OTHER}") == 400, "nothing is changed yet"
     assert enter(clerk, OTHER, ORDER) == enter(clerk, f"{KEY}?by={OTHER}") == 303
     assert "chưa gồm thay đổi này" in read(guest, PAGE)

@@ -73,7 +73,7 @@ def test_only_chosen_files_are_public_and_only_while_their_resolution_is(public,
         files[it][0] for it in ("bien-ban.pdf", "zzanh.jpg", "zzghi.txt", "zzsau.pdf")
     )
     assert choose(clerk, txt) == choose(clerk, pdf, title=" ") == 400
-    assert [clerk.open(f"{FORM}/{it}").status_code for it in (pdf, later)] == [200, 400]
+    assert [clerk.open(f"{FORM}/{it}").status_code for it in (pdf, later)] == [200, 404]
     publish(public, "resolutions", KEY)
     assert choose(clerk, pdf, jpg, later) == 303
     for _, digest in files.values():

@@ -83,7 +83,7 @@ def test_a_display_gets_the_wall_only_while_a_technician_allows_it(street) -> No
     assert answers(display) == [403, 403]
     with pytest.raises(WebSocketDisconnect), listen(house, display):
         pass
-    assert (choose(house, allow="nobody"), choose(house, allow=id)) == (400, 303)
+    assert (choose(house, allow="nobody"), choose(house, allow=id)) == (404, 303)
     with listen(house, display) as socket:
         assert socket.receive_text() == "changed"
     street.pass_days(30)

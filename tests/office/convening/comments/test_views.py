@@ -37,7 +37,7 @@ def test_comments_reach_the_office_and_nobody_else(office):
     text = page(four, OWN)
     assert not [words for words in ("Trang 2", "Dự toán", SECRET, "thành mật") if words in text]
     for hidden in (f"version={version}", "item=6", "item=none"):
-        assert four.open(f"{OWN}/write?{hidden}").status_code == 400
+        assert four.open(f"{OWN}/write?{hidden}").status_code == 404
     assert "2 góp ý mới" in page(clerk, "/office")
     assert "Trang 2 <i>sai số" in page(clerk, COLLECTED)
     comment(four, "item=", "Nên họp muộn")

@@ -15,7 +15,7 @@ def test_comments_are_collected_summed_up_and_locked(house) -> None:
     clerk = house.clerk
     clerk.open(BILL)
     assert BILL in member.open("/office").text
-    assert member.open(f"{BILL}?comment=1").status_code == 400
+    assert member.open(f"{BILL}?comment=1").status_code == 404
     member.open(BILL)
     member.follow(member.fill_in(BILL, article="3", text="Bổ sung định nghĩa"))
     assert clerk.fill_in(f"{BILL}/submit", signer="QH02").status_code == 400

@@ -85,7 +85,7 @@ def test_a_wrong_mark_is_taken_back(office: Secretariat, papers: Papers) -> None
     assert on_tablet(delegate) == [harmless]
     clerk.open(at)
     assert clerk.send(at, act="erase").status_code == 400  # only what a mark hides
-    assert clerk.open(f"{LIST}/items/-/paper").status_code == 400
+    assert clerk.open(f"{LIST}/items/-/paper").status_code == 404
 
 
 def test_a_closed_sitting_takes_its_item_from_list_and_zip(
@@ -101,5 +101,5 @@ def test_a_closed_sitting_takes_its_item_from_list_and_zip(
     assert rows(clerk) == [other]
     assert "No draft resolution" not in clerk.page
     assert "sitting in private" in clerk.open(f"{LIST}/items/3").text
-    assert clerk.open(f"/office/documents/versions/{held_back}/original").status_code == 400
+    assert clerk.open(f"/office/documents/versions/{held_back}/original").status_code == 404
     assert "Documents: 1 (" in clerk.open(f"{LIST}/zip").text

@@ -157,7 +157,7 @@ def test_the_list_loses_no_document_and_says_what_is_missing(
     assert clerk.send(ACTS, item="gone").status_code == 400
     clerk.page = moving
     clerk.follow(clerk.send(ACTS, item="4"))
-    assert clerk.open(f"{LIST}/items/gone").status_code == 400
+    assert clerk.open(f"{LIST}/items/gone").status_code == 404
 
 
 def test_facts_and_item_are_corrected_and_the_history_shows_how(

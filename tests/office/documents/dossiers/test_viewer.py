@@ -21,7 +21,7 @@ def test_a_version_opens_where_the_sought_words_are(office: Secretariat, papers:
         assert f"Page {shown} of 3" in clerk.page
     assert "No page has" in clerk.open(f"{at}?q=lua+dai+bieu").text
     assert clerk.browser.get(f"{at}/original").content.startswith(b"%PDF")
-    assert clerk.open("/office/documents/versions/77").status_code == 400
+    assert clerk.open("/office/documents/versions/77").status_code == 404
 
 
 def test_whoever_had_a_withdrawn_version_is_told_why(office: Secretariat, papers: Papers) -> None:

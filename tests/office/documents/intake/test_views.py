@@ -80,7 +80,7 @@ def test_the_clerk_settles_a_doubtful_file_and_nothing_typed_is_lost(intake: Int
     intake.view()
     assert [clerk.fill_in(vague).status_code for _ in range(2)] == [303, 303]
     assert intake.rows(documents, "item", "number", "title") == [("i3", "7/TTr-UBND", VAGUE)]
-    assert clerk.browser.get(f"{vague}/picture").status_code == 400
+    assert clerk.browser.get(f"{vague}/picture").status_code == 404
 
 
 @pytest.mark.slow

@@ -124,7 +124,7 @@ def test_nothing_typed_is_lost_when_the_case_goes_elsewhere(street):
     street.routed(), street.reported()
     street.do(dispatch.route, 2, street.roads)
     lead, clerk = street.official(), street.house.clerk
-    assert lead.open("/office/cases/2").status_code == 400
+    assert lead.open("/office/cases/2").status_code == 404
     lead.open(CASE)
     street.do(dispatch.pass_on, 1, street.roads, "Việc của Sở Xây dựng.")
     lead.follow(lead.hand_in(CASE, "sau.jpg", AFTER, **DONE))

@@ -71,7 +71,7 @@ def test_the_lead_gets_a_photo_only_once_it_is_covered_and_passed(street):
     house = street.house
     street.routed(photos=(store_photo(house.office, house.doors.settings, shot(), house.now),))
     clerk, lead = house.clerk, street.official()
-    assert (clerk.open(PHOTO).status_code, lead.open(PHOTO).status_code) == (200, 400)
+    assert (clerk.open(PHOTO).status_code, lead.open(PHOTO).status_code) == (200, 404)
     clerk.open(PAGE)
     clerk.fill_in(PAGE, act="pass", boxes="[[0, 0, 0.2, 0.2]]", field=["11"])
     seen = lead.open(PHOTO).content
@@ -80,7 +80,7 @@ def test_the_lead_gets_a_photo_only_once_it_is_covered_and_passed(street):
     assert "Ảnh như người dân sẽ thấy" in clerk.open(PAGE).text
     clerk.open(f"{PAGE}?photo=1")
     clerk.fill_in(PAGE, act="hold")
-    assert lead.open(PHOTO).status_code == 400
+    assert lead.open(PHOTO).status_code == 404
     assert [(len(boxes), it) for boxes, it in house.rows(photos, "boxes", "covered")] == [(2, None)]
 
 
@@ -92,4 +92,4 @@ def test_a_department_gets_no_photo_of_another_departments_case(street):
     clerk.open(PAGE)
     clerk.fill_in(PAGE, act="pass", boxes="[]")
     assert clerk.open(f"{PHOTO}?public=1").status_code == 200
-    assert street.official().open(PHOTO).status_code == 400
+    assert street.official().open(PHOTO).status_code == 404

@@ -96,19 +96,19 @@ def test_files_uploads_and_jobs_of_others_do_not_exist(backoffice, clerk):
     (member,) = backoffice.committee(SON)
     add_guest(member)
     upload(clerk)
-    assert post(member, "/office/jobs/1", act="stop").status_code == 400
+    assert post(member, "/office/jobs/1", act="stop").status_code == 404
     assert "Giấy mời" not in member.open("/office/jobs").text
     assert "Giấy mời" in clerk.open("/office/jobs").text
     assert "Giấy mời" in clerk.open("/office").text.split("Máy đang làm")[1]
     assert "chờ người khác" not in clerk.page.casefold()
     backoffice.work()
     for path in (FILE, "/office/guests/2/files/1", f"{GUEST}/files/{10**30}"):
-        assert member.open(path).status_code == post(member, path, act="remove").status_code == 400
-    assert announce(member, 3).status_code == 400
+        assert member.open(path).status_code == post(member, path, act="remove").status_code == 404
+    assert announce(member, 3).status_code == 404
     address = announce(clerk, 3).headers["location"]
     assert patch(member, address, 0, b"123").status_code == 404
     assert patch(backoffice.guest(), address, 0, b"123").status_code == 303
-    for act, status in (("remove", 400), ("restore", 200)):
+    for act, status in (("remove", 404), ("restore", 200)):
         post(clerk, FILE, act=act)
         assert clerk.open(FILE).status_code == status
 

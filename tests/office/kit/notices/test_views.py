@@ -26,7 +26,7 @@ def test_only_ones_own_are_read_and_only_those_that_were_shown(backoffice: BackO
     tell(backoffice, "của người khác", ADMIN)
     for days in (7, 3, 0):
         tell(backoffice, "<u>{x}", days_ago=days)
-    assert clerk.open(f"{NOTICES}/1").status_code == 400
+    assert clerk.open(f"{NOTICES}/1").status_code == 404
     assert where(clerk.open(f"{NOTICES}/3")) == "/office/jobs"
     page = clerk.open(NOTICES).text
     assert all(it in page for it in ("07:53", "Thứ Sáu", "23/11/26", "&lt;u&gt;{x}", "<b>2<"))

@@ -249,7 +249,7 @@ def test_a_day_with_visitors_is_not_cancelled_under_them(backoffice, clerk):
     turn(clerk, 2, "called")
     assert fill(clerk, f"{SCHEDULE}/1", day="1/12/2026") == 400
     assert "Đã có người được tiếp" in clerk.refusal()
-    assert clerk.open(f"{VISITS}/9").status_code == clerk.open(f"{DAYS}/x").status_code == 400
+    assert clerk.open(f"{VISITS}/9").status_code == clerk.open(f"{DAYS}/x").status_code == 404
 
 
 @pytest.mark.slow

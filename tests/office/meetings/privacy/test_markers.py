@@ -196,7 +196,7 @@ def test_a_task_reaches_the_committee_that_owes_it_and_the_leaders_who_decide(
     for visitor in (marked.visitor("A21"), chair):
         assert markers_in(visitor.open("/office/tasks/1").content) == {"task"}
     assert "/office/tasks/1/decide/" in chair.page
-    assert marked.visitor("A41").open("/office/tasks/1").status_code == 400
+    assert marked.visitor("A41").open("/office/tasks/1").status_code == 404
 
 
 @pytest.mark.slow

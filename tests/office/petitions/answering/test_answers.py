@@ -29,7 +29,7 @@ def test_a_body_sees_only_what_was_sent_to_it(desk) -> None:
         assert "cầu treo" not in official.text()
         assert "Chưa chuyển" not in official.text()
     for hidden in (other, unsent, f"{other}/decline", f"{other}/letter", f"{own}/files/1", "x"):
-        assert official.open(f"{HOME}/{hidden}").status_code == 400
+        assert official.open(f"{HOME}/{hidden}").status_code == 404
     official.open("/office")
     assert "Kiến nghị cần trả lời · KN-0001" in official.text()
     sheet = load_workbook(io.BytesIO(official.open(f"{HOME}/xlsx").content)).active

@@ -42,8 +42,8 @@ def test_a_wrong_meeting_is_told_why_and_a_right_one_can_be_undone(backoffice, c
     assert backoffice.rows(meetings, "hour", "online") == [("19:30", True)]
     for wrong in ({"act": "invite"}, {"act": "x"}):
         clerk.open(ONE)
-        assert clerk.send(ACT, **wrong).status_code == 400
-    assert clerk.open(f"{ONE}/files/khac.pdf").status_code == 400
+        assert clerk.send(ACT, **wrong).status_code == 404
+    assert clerk.open(f"{ONE}/files/khac.pdf").status_code == 404
     clerk.follow(plan(clerk))
     assert clerk.follow(clerk.send(f"{ACT.replace('1', '2')}?undo")) == PATH
     assert backoffice.rows(meetings, "id") == [(1,)]
@@ -86,7 +86,7 @@ def test_a_commune_confirms_its_own_meeting_and_again_when_it_is_moved(backoffic
     assert all(it in office_day for it in ("typing/2", "chưa gõ xong", "chờ xã xác nhận"))
     assert HOSTING in host.open("/office").text
     assert "Ưu Lộc" not in other.open(HOSTING).text
-    assert other.send(HOSTING, meeting="1").status_code == 400
+    assert other.send(HOSTING, meeting="1").status_code == 404
     host.open(HOSTING)
     host.follow(host.send(HOSTING))
     assert backoffice.rows(meetings, "state")[0] == ("confirmed",)

@@ -71,14 +71,14 @@ def act(office, postbox, clerk):
 
 def test_the_group_is_invited_once_and_told_of_each_change(office, postbox, clerk, act):
     delegate = office.visitor("A1", Door.SEAT)
-    assert delegate.open("/my/meetings/1/lich.ics").status_code == 400
+    assert delegate.open("/my/meetings/1/lich.ics").status_code == 404
     act("invite", "invite")
     first = postbox.take(1)["A1"]
     assert re.search("01/GM-HĐND.*Nhà văn hóa thôn 3", read_pdf(enclosed(first, ".pdf")), re.S)
     assert "Tiếp xúc cử tri xã Ưu Lộc" in delegate.open("/my").text
     assert "Nhà văn hóa thôn 3" in delegate.open("/my/meetings").text
     assert "BEGIN:VEVENT" in delegate.open("/my/meetings/1/lich.ics").text
-    assert delegate.open("/my/meetings/1/bien-ban.pdf").status_code == 400
+    assert delegate.open("/my/meetings/1/bien-ban.pdf").status_code == 404
     clerk.open(f"{ONE}/edit")
     clerk.follow(clerk.fill_in(f"{ONE}/edit", hour="15h"))
     assert "Báo thay đổi cho đại biểu" in clerk.text()

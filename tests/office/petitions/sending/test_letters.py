@@ -159,7 +159,7 @@ def test_an_overdue_body_is_urged_in_writing(desk) -> None:
     desk.clerk.open(PATH)
     assert desk.clerk.text().count("Đã đôn đốc ngày") == 1
     for wrong in ("new/other/1", "99", f"{paper}/file/exe"):
-        assert desk.clerk.open(f"{PATH}/{wrong}").status_code == 400
+        assert desk.clerk.open(f"{PATH}/{wrong}").status_code == 404
 
 
 @pytest.mark.slow

@@ -150,7 +150,7 @@ def test_only_the_group_of_the_commune_is_asked_back(backoffice):
     clerk.fill_in(asking, question="Cầu ở thôn nào?")
     asked, other = (backoffice.signed_in(it, Door.DESK) for it in (SON, HA))
     reply = "/office/petitions/1/reply"
-    assert other.open(reply).status_code == 400
+    assert other.open(reply).status_code == 404
     assert backoffice.rows(notice, "person", "link") == [(SON, reply)]
     assert "Cầu ở thôn nào?" in asked.open(reply).text
     assert where(asked.fill_in(reply, reply="Thôn 5.")) == "/office/petitions/1"

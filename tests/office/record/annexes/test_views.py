@@ -65,10 +65,10 @@ def test_the_chair_reads_and_downloads_annexes_and_extracts_until_one_is_secret(
     assert "18 present cast no vote" in extract
     assert "Thảo luận" not in extract
     for wrong in ("files/x.csv", "pictures/x.png", "extracts/x.pdf"):
-        assert chair.browser.get(f"{PAGE}/{wrong}").status_code == 400
+        assert chair.browser.get(f"{PAGE}/{wrong}").status_code == 404
 
     mark_secret(office, "3")
-    assert {get(name).status_code for name in ("trich.*pdf", "so-do", "bieu-quyet-theo")} == {400}
+    assert {get(name).status_code for name in ("trich.*pdf", "so-do", "bieu-quyet-theo")} == {404}
 
 
 def issue(engine, settings, subject):

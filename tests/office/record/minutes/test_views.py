@@ -94,7 +94,7 @@ def test_a_running_sitting_is_edited_beside_its_journal(office, papers):
 
 
 def heard(secretary, papers, speech):
-    assert secretary.open(clip := f"{MINUTES}/clip/{speech[7:]}").status_code == 400
+    assert secretary.open(clip := f"{MINUTES}/clip/{speech[7:]}").status_code == 404
     (folder := Shelf.of(papers.settings, 1, "B1").folder / MADE).mkdir(parents=True)
     (folder / f"{clip_name(speech[7:])}.mp3").write_bytes(b"sound")
     assert "Nghe 0 giây" in page(secretary, f"{MINUTES}?line={speech}")

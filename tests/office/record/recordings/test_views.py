@@ -165,7 +165,7 @@ def test_a_sitting_that_is_not_over_is_told_as_such(
     clerk.open(B1)
     assert said in clerk.page
     assert clerk.open(f"{PAGE}/B2").status_code == 200
-    assert clerk.open(f"{PAGE}/B9").status_code == 400
+    assert clerk.open(f"{PAGE}/B9").status_code == 404
 
 
 def test_a_sitting_nobody_recorded_says_so(office: Secretariat) -> None:

@@ -162,16 +162,16 @@ def test_the_presented_page_and_the_recording_are_for_whoever_may_have_them(
         assert '/recordings/B1"' in clerk.open(f"{REPLAY}?event=5").text
         assert "may not read" in technician.open(REPLAY).text
         assert "/recordings/" not in technician.page
-        assert technician.browser.get(page).status_code == 400
+        assert technician.browser.get(page).status_code == 404
         for other in (f"{elsewhere}/1", f"{version}/9"):
-            assert clerk.browser.get(f"{REPLAY}/presented/{other}").status_code == 400
+            assert clerk.browser.get(f"{REPLAY}/presented/{other}").status_code == 404
         with papers.change() as tx:
             tx.insert(paper_items, session=1, item="2")
         is_gone(clerk, page, meeting.items["2"].title)
 
 
 def is_gone(clerk: Visitor, page: str, title: str) -> None:
-    assert clerk.browser.get(page).status_code == 400
+    assert clerk.browser.get(page).status_code == 404
     assert page not in clerk.open(f"{REPLAY}?screen=tablet").text
     assert title not in json.dumps(frames(clerk, ""), ensure_ascii=False)
 

@@ -99,7 +99,7 @@ def test_ballots_are_as_many_as_present_and_name_nobody(office: Secretariat) -> 
     assert printed(office, "C1", "ballots", "?item=3&copies=7").count("BALLOT") == 7
     clerk = office.visitor("C1")
     assert clerk.open(f"{PAPER}/ballots?copies=501").status_code == 400
-    assert clerk.open(f"{PAPER}/nothing").status_code == 400
+    assert clerk.open(f"{PAPER}/nothing").status_code == 404
 
 
 @pytest.mark.slow

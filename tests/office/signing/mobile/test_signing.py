@@ -124,7 +124,7 @@ def test_only_the_signer_finds_and_stops_a_batch(phone, bureau, service):
     for path in ("/office", "/office/signing", PATH):
         bureau.chair.open(path)
         assert f'href="{phone.path}"' in bureau.chair.page
-    assert bureau.clerk.open(phone.path).status_code == 400
+    assert bureau.clerk.open(phone.path).status_code == 404
     assert text("vi", "doors.no_page") in bureau.clerk.text()
     bureau.submit(CHAIR)
     phone.press()

@@ -142,9 +142,9 @@ def test_a_form_without_scripts_and_the_papers_of_those_who_go(house):
     assert house.rows(entries, "text", "site") == [("Cửa hỏng", "Kho <b>")]
     assert member.browser.get(f"{OWN}/files/1").content == PDF
     assert member.browser.get(f"{OWN}/papers/chuong-trinh.pdf").content.startswith(b"%PDF")
-    assert member.browser.get(f"{OWN}/papers/bien-ban.pdf").status_code == 400
-    assert Phone(house).post(f"{ONE}/files/1", act="remove").status_code == 400
-    assert press(member, act="cancelled") == 400
+    assert member.browser.get(f"{OWN}/papers/bien-ban.pdf").status_code == 404
+    assert Phone(house).post(f"{ONE}/files/1", act="remove").status_code == 404
+    assert press(member, act="cancelled") == 404
 
 
 @pytest.mark.both_databases
@@ -182,7 +182,7 @@ def test_a_closed_record_stays_as_it_is_and_keeps_what_comes_late(house):
     phone.send("a", "Mái dột")
     phone.send("b", "Chuyện riêng", site="")
     phone.send("c", "Cổng", photo=camera_photo())
-    assert [press(clerk, omit=id) for id in ("2", "9")] == [303, 400]
+    assert [press(clerk, omit=id) for id in ("2", "9")] == [303, 404]
     clerk.open(words := f"{ONE}/record")
     clerk.fill_in(words, findings="Sửa mái ngay")
     press(clerk, act="closed")
@@ -190,7 +190,7 @@ def test_a_closed_record_stays_as_it_is_and_keeps_what_comes_late(house):
     assert "đã chốt" in phone.send("a", "Mái tốt", 2)["refused"]
     assert phone.send("d", "Về muộn")["line"]["late"]
     assert press(clerk, keep="2") == press(clerk, act="going") == 400
-    assert phone.post(words, findings="x").status_code == clerk.open(words).status_code == 400
+    assert phone.post(words, findings="x").status_code == clerk.open(words).status_code == 404
     press(clerk, act="signed")
     assert all(said in clerk.page for said in ("Biên bản đã ký", "1 mục về sau khi chốt"))
     paper, photos = record_of(clerk)

@@ -154,7 +154,7 @@ def test_only_whoever_gave_a_task_decides_and_only_about_its_own_reports(shop):
     shop.report(other)
     shop.report(task)
     for address in ("decide/accept?of=1", "decide/accept?of=x", "decide/erase", "moment"):
-        assert clerk.open(f"{ONE}/{address}").status_code == 400
+        assert clerk.open(f"{ONE}/{address}").status_code == 404
     assert shop.official().open(ONE).headers["location"] == "/office/work/1"
     member = shop.house.committee(SON)[0]
     member.open(ONE)

@@ -33,7 +33,7 @@ def test_a_report_is_drafted_sent_once_and_taken_back(shop):
     assert "cần ít nhất một minh chứng" in official.text()
     assert "Xong &lt;i&gt;kè." in official.page
     official.follow(official.hand_in(path, "bien-ban.pdf", PDF, **said, act="draft"))
-    assert shop.house.clerk.open(proof := f"/office/tasks/{task}/files/1").status_code == 400
+    assert shop.house.clerk.open(proof := f"/office/tasks/{task}/files/1").status_code == 404
     form, first = official.page, official.fill_in(path, **said, act="send")
     official.page = form
     assert official.fill_in(path, **said, act="send").status_code == 303
@@ -89,7 +89,7 @@ def test_more_time_is_asked_once_and_only_by_the_lead(shop):
         page = f"/office/{home}/{task}"
         assert f"{page}/files/1" in reader.open(page).text
         assert reader.open(f"{page}/files/1").content == PDF
-        assert reader.open(f"/office/{home}/{helped}/files/1").status_code == 400
+        assert reader.open(f"/office/{home}/{helped}/files/1").status_code == 404
     assert shop.house.rows(extensions, "asked_due", "reason") == [(later, "Mưa lũ.")]
     assert official.open(path).status_code == 400
     with shop.change() as tx:
@@ -136,7 +136,7 @@ def test_what_is_typed_while_the_task_changes_hands_reaches_the_office(shop):
     kept = ("Sở Y tế", "sent", "Được 7 trạm.\nKhối lượng đã xong: bảy")
     assert shop.house.rows(reports, "body", "state", "text")[1:] == [kept]
     assert shop.house.clerk.open(f"/office/tasks/{task}/files/2").content == PDF
-    assert official.open(f"{path}/files/1").status_code == 400
+    assert official.open(f"{path}/files/1").status_code == 404
     assert (shop.notices(CLERK), shop.notices(SON)) == (["reported"] * 2, ["given", "taken"])
     assert shop.notices(ROADS_OFFICIAL) == ["given"]
     shop.house.now += 4 * A_DAY

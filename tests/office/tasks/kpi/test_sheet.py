@@ -76,7 +76,7 @@ def test_an_extension_explains_and_each_count_opens_its_list(shop, clerk):
     assert counts(clerk, KPI) == []
     assert "%</b>" not in clerk.page
     for address in ("?period=x", "/secrets", "/file?kind=exe"):
-        assert clerk.open(KPI + address).status_code == 400
+        assert clerk.open(KPI + address).status_code == 404
 
 
 def test_the_files_hold_the_same_figures(clerk):

@@ -49,7 +49,7 @@ def test_the_deputy_is_told_and_the_giver_warned_until_it_is_removed(shop: Works
 
     ha = shop.house.signed_in(HA, Door.DESK)
     assert "Cao Đình Quốc Sơn" in ha.open(PATH).text
-    assert ha.fill_in(PATH, remove="1").status_code == 400
+    assert ha.fill_in(PATH, remove="1").status_code == 404
     son.open(PATH)
     son.follow(son.fill_in(f"{PATH}?remove=1"))
     assert shop.house.rows(deputy, "id") == shop.house.rows(absences, "id") == []

@@ -38,7 +38,7 @@ def test_it_has_what_the_person_may_see_just_now(shop: Workshop) -> None:
         tx.update(post, 1, last_day=shop.today - DAY)
     assert "VEVENT" not in phone.open(address).text
     accounts.set_closed(house.doors, SON, True, THE_HUB, house.now)
-    assert phone.open(address).status_code == 400
+    assert phone.open(address).status_code == 404
 
 
 def test_a_revoked_address_stays_closed_and_none_is_stored(shop: Workshop) -> None:
@@ -47,6 +47,6 @@ def test_a_revoked_address_stays_closed_and_none_is_stored(shop: Workshop) -> No
     with shop.house.office.connect() as connection:
         assert first.split("/")[2] not in str(connection.execute(feeds.select()).all())
     son.follow(son.fill_in(f"{PATH}?revoke"))
-    assert phone.open(first).status_code == 400
+    assert phone.open(first).status_code == 404
     second = subscribe(son)
-    assert [phone.open(it).status_code for it in (first, second)] == [400, 200]
+    assert [phone.open(it).status_code for it in (first, second)] == [404, 200]

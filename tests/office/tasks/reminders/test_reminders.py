@@ -118,7 +118,7 @@ def test_the_office_sets_the_councils_days_and_a_head_their_own(shop: Workshop) 
     with shop.change() as tx:
         tx.update(post, 1, rank="head")
     head = shop.official()
-    assert head.open(f"{days.PATH}?unit={shop.roads.unit}").status_code == 400
+    assert head.open(f"{days.PATH}?unit={shop.roads.unit}").status_code == 404
     head.open(days.PATH)
     head.follow(head.fill_in(own, before="2"))
     head.follow(head.fill_in(own, before="2, 0"))
