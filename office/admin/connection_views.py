@@ -65,7 +65,6 @@ def render_connection(
         summary=summarize(request, service, form.settings),
         extra=service.load(request, form.settings) if service.load else None,
         query=request.query,
-        current_tab=CONNECTIONS_PATH,
         **context,
     )
 

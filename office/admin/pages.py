@@ -1,5 +1,7 @@
 """What the administrator's pages share. Their templates extend `admin/base.html`."""
 
+from collections.abc import Iterator
+
 from starlette.responses import Response
 
 from hub.addresses import LOOPBACK
@@ -8,14 +10,15 @@ from hub.meeting.kinds import Stage
 from hub.web.requests import MAX_FIELDS, PageRequest
 from office.accounts.reauthentication import reauthenticated
 from office.kit.roles import ADMINISTRATOR
-from office.kit.slice import Handler, Page
+from office.kit.slice import Area, Entry, Handler, Page
 
 PATH = "/office/admin"
 CONNECTIONS_PATH = f"{PATH}/connections"
+HEALTH_PATH = f"{PATH}/health"
 MODELS_PATH = f"{PATH}/models"
 # Catalogue keys by path. A tab shows only if a slice registers its page.
 TABS = {
-    f"{PATH}/health": "admin.tab_health",
+    HEALTH_PATH: "admin.tab_health",
     f"{PATH}/backups": "admin.tab_backups",
     f"{PATH}/recovery": "admin.tab_recovery",
     CONNECTIONS_PATH: "admin.tab_connections",
@@ -33,6 +36,27 @@ CURES = {
     "exchange.not_set_up": "settings/exchange",
     "notices.mail_off": "mail",
 }
+
+
+def tab_entries() -> Iterator[Entry]:
+    for path, label in TABS.items():
+        first = path == HEALTH_PATH
+        old_pages = [f"{PATH}/mail"] if path == CONNECTIONS_PATH else []
+        yield Entry(
+            Area.SETTINGS,
+            "admin.title" if first else label,
+            path,
+            pages=[f"{path}/{{page}}", *old_pages],
+            shown=_has_own_pc if path in OWN_PC_TABS else None,
+            order=7,
+            keywords=f"{label}_keywords",
+            tab=label,
+            parent="" if first else HEALTH_PATH,
+        )
+
+
+def _has_own_pc(request: PageRequest) -> bool:
+    return not request.site.auth.settings.on_province_server
 
 
 def admin_page(

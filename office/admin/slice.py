@@ -12,14 +12,14 @@ from office.admin import (
 from office.admin.pages import (
     CONNECTIONS_PATH,
     CURES,
-    OWN_PC_TABS,
     PATH,
     TABS,
     admin_page,
     first_tab,
+    tab_entries,
 )
 from office.kit.roles import ADMINISTRATOR
-from office.kit.slice import Area, Entry, Page, Slice
+from office.kit.slice import Page, Slice
 
 SLICE = Slice(
     pages=[
@@ -39,8 +39,8 @@ SLICE = Slice(
         admin_page(f"{PATH}/settings/{{group}}", settings_views.edit, settings_views.edit),
         admin_page(f"{PATH}/log", log.show),
     ],
-    entries=[Entry(Area.SETTINGS, "menu.server", PATH, order=7, tab="admin.title")],
+    entries=list(tab_entries()),
     connections=[mail_views.CONNECTION, zalo_views.CONNECTION],
-    for_macros={"admin_tabs": TABS, "admin_cures": CURES, "admin_own_pc_tabs": OWN_PC_TABS},
+    for_macros={"admin_tabs": TABS, "admin_cures": CURES},
     manual="administrator",
 )

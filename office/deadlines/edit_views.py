@@ -39,13 +39,12 @@ def edit(
         return request.redirect(
             f"{run_idempotent(request, lambda tx: save(tx, form))}done={submission_key(request)}"
         )
-    origin = LIMITS_PATH if what == "rule" else CALENDAR_PATH
-    return render(request, "deadlines/form.html", form=form, what=what, origin=origin)
+    return render(request, "deadlines/form.html", form=form, what=what, origin=LIMITS_PATH)
 
 
 def undo(request: PageRequest) -> Response:
-    """`query` is the year of the calendar, or empty on the page of the limits."""
+    """`query` is the year of the calendar, or empty for a limit."""
     undo_action(request, rules, days)
     year = parse_id(request.form.get("query", ""))
-    back = f"{CALENDAR_PATH}?year={year}&" if year else f"{LIMITS_PATH}?"
+    back = f"{LIMITS_PATH}?year={year}&" if year else f"{LIMITS_PATH}?"
     return request.redirect(f"{back}done={submission_key(request)}")

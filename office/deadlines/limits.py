@@ -1,4 +1,4 @@
-"""The page of the limits. A rule is never changed: a later one follows it."""
+"""The page of the limits and days off. A rule is never changed: a later one follows it."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from office.deadlines.edit_views import LIMITS_PATH, edit
 from office.deadlines.forms import RuleForm, limits_in_use
 from office.deadlines.rules import Rule, rule_on
 from office.deadlines.tables import rules
+from office.deadlines.year import calendar_context
 from office.kit.acts import get_action_summary
 from office.kit.rendering import render
 
@@ -35,13 +36,20 @@ def index(request: PageRequest) -> Response:
     today = localtime(request.now).date()
     with request.site.office.connect() as connection:
         deadlines, done = Deadlines(connection), get_action_summary(connection, request, rules)
+        calendar = calendar_context(connection, request, deadlines)
     lines = {code: _lines(deadlines, code, today) for code in limits_in_use()}
     ends = {
         code: describe_deadline(request.user.language, deadlines.due(code, today))
         for code in limits_in_use()
     }
     return render(
-        request, "deadlines/limits.html", lines=lines, ends=ends, limits=BY_CODE, done=done
+        request,
+        "deadlines/limits.html",
+        lines=lines,
+        ends=ends,
+        limits=BY_CODE,
+        done=done,
+        **calendar,
     )
 
 

@@ -4,6 +4,7 @@ from office.deadlines import edit_views, limits, year
 from office.deadlines.days_off import day_off_note
 from office.deadlines.edit_views import CALENDAR_PATH, LIMITS_PATH
 from office.kit.rights.groups import OFFICE_ONLY
+from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 
 KEEPERS = OFFICE_ONLY.allowed
@@ -13,13 +14,20 @@ SLICE = Slice(
         Page(LIMITS_PATH, KEEPERS, limits.index),
         Page(f"{LIMITS_PATH}/new", KEEPERS, limits.add, limits.add),
         Page(f"{LIMITS_PATH}/undo", KEEPERS, post=edit_views.undo),
-        Page(CALENDAR_PATH, KEEPERS, year.index),
+        Page(CALENDAR_PATH, KEEPERS, redirect_to(f"{LIMITS_PATH}?year=")),
         Page(f"{CALENDAR_PATH}/new", KEEPERS, year.add, year.add),
         Page(f"{CALENDAR_PATH}/drop", KEEPERS, post=year.drop),
     ],
     entries=[
-        Entry(Area.SETTINGS, "menu.deadlines", LIMITS_PATH, order=4, tab="deadlines.title"),
-        Entry(Area.SETTINGS, "deadlines.calendar", CALENDAR_PATH, parent="/office/deadlines"),
+        Entry(Area.SETTINGS, "deadlines.page", LIMITS_PATH, order=4, keywords="deadlines.keywords"),
+        Entry(
+            Area.SETTINGS,
+            "deadlines.add_days",
+            f"{CALENDAR_PATH}/new",
+            parent=LIMITS_PATH,
+            action=True,
+            keywords="deadlines.days_keywords",
+        ),
     ],
     for_macros={"day_off_note": day_off_note},
     manual="council",

@@ -1,4 +1,4 @@
-"""The page of a year's calendar: the nation's days, and those that the council has entered."""
+"""A year's calendar: the nation's days, and those that the council has entered."""
 
 from __future__ import annotations
 
@@ -9,9 +9,8 @@ from typing import TYPE_CHECKING, NamedTuple
 from sqlalchemy import select
 
 from hub.catalogue import text
-from hub.clock import localtime
 from office.deadlines.calculator import Deadlines, has_announced_swaps, national
-from office.deadlines.edit_views import CALENDAR_PATH, edit
+from office.deadlines.edit_views import LIMITS_PATH, edit
 from office.deadlines.forms import DaysForm
 from office.deadlines.room import compare
 from office.deadlines.rules import is_weekend, stretch
@@ -19,7 +18,6 @@ from office.deadlines.tables import days
 from office.kit.acts import get_action_summary, run_idempotent, submission_key
 from office.kit.formats import format_weekday, parse_id
 from office.kit.forms.fields import YEARS
-from office.kit.rendering import render
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -41,26 +39,27 @@ class Special(NamedTuple):
     own: int
 
 
-def index(request: PageRequest) -> Response:
-    today, session = localtime(request.now).date(), request.site.sessions.schedule().council
+def calendar_context(
+    connection: Connection, request: PageRequest, deadlines: Deadlines
+) -> dict[str, object]:
+    today, session = request.today, request.site.sessions.schedule().council
     year = _year(request.query.get("year", ""), today)
-    with request.site.office.connect() as connection:
-        deadlines, done = Deadlines(connection), get_action_summary(connection, request, days)
-        special = dict(_national(request.user.language, year))
-        special |= dict(_custom_days(connection, request.user.language, year))
-    return render(
-        request,
-        "deadlines/calendar.html",
-        year=year,
-        today=today,
-        months={value: Calendar().monthdatescalendar(year, value) for value in range(1, 13)},
-        special=dict(sorted(special.items())),
-        announced=has_announced_swaps(year),
-        done=done,
-        session=session,
-        room=session
-        and compare(deadlines.works, request.site.council_session().settings.days_off, today),
-    )
+    special = dict(_national(request.user.language, year))
+    special |= dict(_custom_days(connection, request.user.language, year))
+    days_off = request.site.council_session().settings.days_off
+    return {
+        "year": year,
+        "today": today,
+        "months": {month: Calendar().monthdatescalendar(year, month) for month in range(1, 13)},
+        "special": dict(sorted(special.items())),
+        "announced": has_announced_swaps(year),
+        "days_done": get_action_summary(connection, request, days)
+        if "year" in request.query
+        else None,
+        "days_open": "year" in request.query,
+        "session": session,
+        "room": session and compare(deadlines.works, days_off, today),
+    }
 
 
 def _year(raw_value: str, today: date) -> int:
@@ -98,7 +97,7 @@ def _add(tx: Change, form: Form) -> str:
             tx.update(days, entered, **values)
         else:
             tx.insert(days, day=day, **values)
-    return f"{CALENDAR_PATH}?year={said['first_day'].year}&"
+    return f"{LIMITS_PATH}?year={said['first_day'].year}&"
 
 
 def drop(request: PageRequest) -> Response:
@@ -108,4 +107,4 @@ def drop(request: PageRequest) -> Response:
 
     run_idempotent(request, delete)
     year = parse_id(request.form.get("year", ""))
-    return request.redirect(f"{CALENDAR_PATH}?year={year}&done={submission_key(request)}")
+    return request.redirect(f"{LIMITS_PATH}?year={year}&done={submission_key(request)}")

@@ -1,13 +1,18 @@
-"""Helpers that answer "no such page" when something is missing."""
+"""Short answers for handlers: 404 for something missing, a redirect for a page that has moved."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, TypeVar
+from urllib.parse import parse_qsl, quote, urlencode, urlsplit
 
 from hub.meeting.base import UserError
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, RowMapping, Table
+    from starlette.responses import Response
+
+    from hub.web.requests import PageRequest
+    from office.kit.slice import Handler
 
 T = TypeVar("T")
 
@@ -27,3 +32,15 @@ def truthy_or_404(value: T | None) -> T:
 def get_row_or_404(connection: Connection, table: Table, id: int) -> RowMapping:
     """Return a row by its id. The caller checks the user's rights."""
     return or_404(connection.execute(table.select().filter_by(id=id)).mappings().first())
+
+
+def redirect_to(url: str) -> Handler:
+    """Return the handler of an old address. It adds the request's query to that of `url`."""
+    target = urlsplit(url)
+
+    def handler(request: PageRequest) -> Response:
+        path = target.path.format(**{name: quote(value) for name, value in request.path.items()})
+        query = urlencode(dict(parse_qsl(target.query, keep_blank_values=True)) | request.query)
+        return request.redirect(target._replace(path=path, query=query).geturl())
+
+    return handler

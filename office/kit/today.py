@@ -13,7 +13,7 @@ class Todo(Struct, frozen=True, kw_only=True):
     path: str
     act: str  # the label of the primary button while this item is the most urgent
     detail: str = ""
-    due: date | None = None  # None means as soon as possible
+    due: date | None = None  # the real deadline, if there is one; of several things, the earliest
     hour: time | None = None
     until: time | None = None  # an appointment is under way, not late, from `hour` until then
     urgent: bool = False  # it is blocking people now, so it sorts first

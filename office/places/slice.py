@@ -8,6 +8,15 @@ from office.places.register import COMMUNES
 
 SLICE = replace(
     register_slice(COMMUNES, Area.SETTINGS),
-    entries=[Entry(Area.SETTINGS, "menu.places", COMMUNES.path, order=5, tab="places.title")],
+    entries=[
+        Entry(
+            Area.SETTINGS,
+            "places.page",
+            COMMUNES.path,
+            order=5,
+            keywords="places.keywords",
+            tab="places.title",
+        )
+    ],
     manual="council",
 )

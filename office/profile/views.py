@@ -49,18 +49,16 @@ def profile_page(request: PageRequest) -> Response:
         )
     with request.site.office.connect() as connection:
         form = build_form(request, connection)
-    place = place_of(request.site.council())
-    return render_form(
-        request, form, "profile/form.html", place=place, saved="saved" in request.query
-    )
-
-
-def modules_page(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
         open_work = count_open_work(connection, request.now)
-    changed = request.query.get("changed")
-    return render(
-        request, "profile/modules.html", needs=rules.NEEDS, open_work=open_work, changed=changed
+    return render_form(
+        request,
+        form,
+        "profile/form.html",
+        place=place_of(request.site.council()),
+        saved="saved" in request.query,
+        needs=rules.NEEDS,
+        open_work=open_work,
+        changed=request.query.get("changed"),
     )
 
 
@@ -83,7 +81,7 @@ def switch(request: PageRequest) -> Response:
     back = request.form.get("back", "")
     if back.startswith("/office/"):
         return request.redirect(back)
-    return request.redirect(f"{MODULES_PAGE}?changed={module}")
+    return request.redirect(f"{PROFILE_PAGE}?changed={module}#modules")
 
 
 def module_off(request: PageRequest, module: str) -> Response:

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
     from office.kit.today import Todo
 
-HEADINGS = "today", "week", "later", "running", "waiting"
+HEADINGS = "today", "week", "undated", "later", "running", "waiting"
 SOON = 180  # minutes within which the time that is left is said
 
 
@@ -26,24 +26,35 @@ class When(NamedTuple):
 
 
 def by_heading(todos: Iterable[Todo], today: date) -> dict[str, list[Todo]]:
-    """Return what is for today, this week, later, the server and others, the most urgent first."""
+    """Group the to-dos by their deadlines, the earliest first."""
     result: dict[str, list[Todo]] = {heading: [] for heading in HEADINGS}
-    sunday = today + timedelta(days=6 - today.weekday())
     for todo in sorted(todos, key=_urgency):
-        due = todo.due or today
-        heading = "today" if due <= today else "week" if due <= sunday else "later"
-        result["running" if todo.running else "waiting" if todo.waiting else heading].append(todo)
+        result[_heading(todo, today)].append(todo)
     return result
 
 
+def _heading(todo: Todo, today: date) -> str:
+    if todo.running:
+        return "running"
+    if todo.waiting:
+        return "waiting"
+    if todo.urgent or (todo.due and todo.due <= today):
+        return "today"
+    if todo.due is None:
+        return "undated"
+    return "week" if todo.due <= today + timedelta(days=7) else "later"
+
+
 def _urgency(todo: Todo) -> tuple[bool, date, time]:
-    return not todo.urgent, todo.due or date.min, todo.hour or time.max
+    return not todo.urgent, todo.due or date.max, todo.hour or time.max
 
 
 def when(language: str, now: datetime, todo: Todo) -> When:
     """Return when something is due as it is said on this day at this hour."""
     if todo.due is None:
-        return When(text(language, "today.pending" if todo.waiting else "today.now"))
+        if todo.waiting:
+            return When(text(language, "today.pending"))
+        return When(text(language, "today.now") if todo.urgent or todo.running else "")
     hour, late = f"{todo.hour:%H:%M}" if todo.hour else "", (now.date() - todo.due).days
     if late:
         note = text(language, "today.late_days", count=late) if late > 0 else hour

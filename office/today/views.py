@@ -67,8 +67,8 @@ def waiting(request: PageRequest) -> Response:
 
 
 def count(request: PageRequest) -> int:
-    """Return how many things wait for the visitor."""
-    return sum(not (todo.waiting or todo.running) for todo in _gather(request).todos)
+    """Return how many things cannot wait until tomorrow."""
+    return len(by_heading(_gather(request).todos, request.today)["today"])
 
 
 def _gather(request: PageRequest) -> TodayItems:

@@ -87,6 +87,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
             detail=convert(row.finding, Finding).message(language),
             path=PATH,
             act=text(language, "health.see_cure"),
+            urgent=True,
         )
 
 

@@ -102,7 +102,13 @@ SLICE = Slice(
         Page(f"{PATH}/{{job}}", OFFICE | POST_HOLDERS, post=update_job),
     ],
     entries=[
-        Entry(Area.SETTINGS, "jobs.title", f"{PATH}/server", count_failed, parent="/office/admin")
+        Entry(
+            Area.SETTINGS,
+            "jobs.title",
+            f"{PATH}/server",
+            count_failed,
+            parent="/office/admin/health",
+        )
     ],
     today=todos,
     jobs=[JobKind("jobs.forget_ended", delete_old_jobs, every=timedelta(days=1), deletes=True)],

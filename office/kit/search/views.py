@@ -7,12 +7,12 @@ import re
 from collections import Counter
 from datetime import date
 from functools import cache, lru_cache, partial
+from operator import itemgetter
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from sqlalchemy.exc import SQLAlchemyError
 
-from hub.catalogue import text
 from hub.web.rendering import may_see
 from office.kit.council.workspace import (
     COUNCIL_WORK,
@@ -20,10 +20,10 @@ from office.kit.council.workspace import (
     call_in_workspace,
 )
 from office.kit.forms.fields import normalize_phone
-from office.kit.navigation import allowed_entries
 from office.kit.registry import active_slices, shared_slices
 from office.kit.rendering import render
 from office.kit.search.index import MAX_HITS, find_matches, matches_by_table
+from office.kit.search.pages import find_pages
 from office.kit.search.rules import Query, clean_query, highlight, parse, snippet, terms_of
 from office.kit.search.sources import Hit, ListSearch, OwnSearch, Source
 from office.kit.workspaces import (
@@ -38,6 +38,7 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
 
 PAGE_SIZE = 20
+PINNED_PAGES = 3  # the best pages and actions stand above all records
 # The guard's decision depends on a session's number, but not on a row's id.
 _NUMBER = re.compile(r"(?<=/)(?<!/sessions/)(?<!/meetings/)\d+")
 # List sources repeat their texts in every search.
@@ -51,6 +52,7 @@ class Result(Struct, frozen=True):
     kind: str
     hit: Hit
     rank: tuple[int, ...]
+    pinned: bool = False
 
 
 class Results(Struct):
@@ -96,6 +98,11 @@ def search_page(request: PageRequest) -> Response:
 def search(request: PageRequest, query: Query) -> Results:
     """Query every source. List sources still work when the office database is unavailable."""
     matches = Results()
+    pages = sorted(find_pages(request, query), key=itemgetter(1), reverse=True)
+    matches.rows += [
+        Result("search.page", hit, (), pinned=position < PINNED_PAGES)
+        for position, (hit, _) in enumerate(pages)
+    ]
     get_counts = cache(partial(_count_matches, request, query))
     may_open = cache(partial(may_see, request.site, request.user))
     for workspace, source in _sources(request):
@@ -120,13 +127,6 @@ def _sources(request: PageRequest) -> Iterator[tuple[str, Source]]:
         yield from ((COUNCIL_WORK, source) for source in slice_.search)
         if slice_ in shared:
             yield from ((DELEGATION_WORK, source) for source in slice_.search)
-
-
-def page_hits(request: PageRequest) -> Iterator[Hit]:
-    """Yield the navigation's pages, searchable by their label and their area's."""
-    t = partial(text, request.user.language)
-    for path, entry in allowed_entries(request).items():
-        yield Hit(t(entry.label), path, t(f"areas.{entry.area}"))
 
 
 def _count_matches(request: PageRequest, query: Query) -> dict[str, int]:
@@ -154,4 +154,4 @@ def _hits(
 
 def _sort_key(newest: bool, row: Result) -> tuple[int, ...]:
     day = (row.hit.day or date.min).toordinal()
-    return (day, *row.rank) if newest else (*row.rank, day)
+    return (day, *row.rank) if newest else (row.pinned, *row.rank, day)

@@ -30,3 +30,7 @@ class StatementForm(Form):
     help = LongTextField("look.help")
     tested_on = DateField("look.tested_on")
     tested_by = TextField("look.tested_by")
+
+
+class PortalForm(LookForm, StatementForm):
+    pass

@@ -2,6 +2,7 @@
 
 from hub.auth.posts import PostRole
 from office.kit.roles import ORGANIZERS
+from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 from office.publishing.look import views
 
@@ -10,14 +11,9 @@ SETTERS = ORGANIZERS | {PostRole.OFFICE_HEAD}
 SLICE = Slice(
     pages=[
         Page(views.PATH, SETTERS, views.look_page, views.look_page, file=True),
-        Page(views.STATEMENT, SETTERS, views.statement_page, views.statement_page),
+        Page(views.STATEMENT, SETTERS, redirect_to(f"{views.PATH}#field-works"), views.look_page),
         Page(views.EMBLEM, SETTERS, views.emblem, views.change_emblem, file=True),
     ],
-    entries=[
-        Entry(Area.PORTAL, "menu.portal", views.PATH, order=4, tab="look.title"),
-        Entry(
-            Area.PORTAL, "look.statement", views.STATEMENT, last=True, parent="/office/portal-look"
-        ),
-    ],
+    entries=[Entry(Area.PORTAL, "look.title", views.PATH, order=4, keywords="look.keywords")],
     manual="publishing",
 )

@@ -15,7 +15,7 @@ from office.kit.council.store import save
 from office.kit.files.content import save_file, send_file
 from office.kit.forms.views import render_form, save_form
 from office.kit.processes import apart
-from office.publishing.look.forms import LookForm, StatementForm
+from office.publishing.look.forms import LookForm, PortalForm, StatementForm
 from office.publishing.look.public import Look, look_of
 
 if TYPE_CHECKING:
@@ -32,31 +32,31 @@ EMBLEM_SIDE = 96  # pixels: twice what the header shows
 
 
 def look_page(request: PageRequest) -> Response:
+    kind = _form_class(request)
     try:
         chosen = _chosen_emblem(request)
     except UserError as error:
-        return _render_page(request, LookForm, "look/page.html", refusal=error)
-    if save_form(request, partial(_form, LookForm, request), partial(_save_form, **chosen)):
+        return _render_page(request, kind, refusal=error)
+    if save_form(request, partial(_form, kind, request), partial(_save_form, **chosen)):
         return request.redirect(f"{PATH}?saved")
-    return _render_page(
-        request, LookForm, "look/page.html", refusal=None, again=bool(chosen.get("emblem"))
-    )
+    return _render_page(request, kind, again=bool(chosen.get("emblem")))
 
 
-def statement_page(request: PageRequest) -> Response:
-    if save_form(request, partial(_form, StatementForm, request), _save_form):
-        return request.redirect(f"{STATEMENT}?saved")
-    return _render_page(request, StatementForm, "look/statement.html")
+def _form_class(request: PageRequest) -> type[Form]:
+    """Older forms send only the names or only the statement, and must not blank the other half."""
+    names = not request.form.keys().isdisjoint(LookForm(request.user.language).fields)
+    statement = not request.form.keys().isdisjoint(StatementForm(request.user.language).fields)
+    if names == statement:
+        return PortalForm
+    return LookForm if names else StatementForm
 
 
-def _render_page(
-    request: PageRequest, kind: type[Form], template: str, **values: object
-) -> Response:
+def _render_page(request: PageRequest, kind: type[Form], **values: object) -> Response:
     with request.site.office.connect() as connection:
         form, values["look"] = _form(kind, request, connection), look_of(connection)
     outcome = "look.saved" if "saved" in request.query else "look.public"
     portal = request.site.auth.settings.portal_url
-    return render_form(request, form, template, outcome=outcome, portal=portal, **values)
+    return render_form(request, form, "look/page.html", outcome=outcome, portal=portal, **values)
 
 
 def _stored(look: Look) -> dict[str, object]:
@@ -65,7 +65,7 @@ def _stored(look: Look) -> dict[str, object]:
 
 def _form(kind: type[Form], request: PageRequest, connection: Connection) -> Form:
     form = kind(request.user.language, request.form or None, _stored(look_of(connection)))
-    if kind is LookForm and current_profile().level:
+    if issubclass(kind, LookForm) and current_profile().level:
         del form["name"], form["size"]
     return form
 
@@ -90,7 +90,7 @@ def change_emblem(request: PageRequest) -> Response:
     try:
         chosen = _chosen_emblem(request)
     except UserError as error:
-        return _render_page(request, LookForm, "look/page.html", refusal=error)
+        return _render_page(request, LookForm, refusal=error)
     with change(request.site.office, request.acting_user, request.now) as tx:
         save(tx, **chosen)
     return request.redirect(f"{PATH}?saved")

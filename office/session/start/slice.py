@@ -12,8 +12,20 @@ SLICE = Slice(
         Page(SESSION, OFFICE, get=views.session),
     ],
     entries=[
-        Entry(Area.MEETINGS, "doors.sessions_office", "/office/prepare", order=1),
-        Entry(Area.MEETINGS, "office.way_overview", SESSION, action=True),
+        Entry(
+            Area.MEETINGS,
+            "doors.sessions_office",
+            "/office/prepare",
+            order=1,
+            keywords="start.keywords",
+        ),
+        Entry(
+            Area.MEETINGS,
+            "office.way_overview",
+            SESSION,
+            action=True,
+            keywords="start.overview_keywords",
+        ),
     ],
     search=[
         ListSearch("start.session", search.sessions),

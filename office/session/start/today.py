@@ -30,7 +30,11 @@ def today(request: PageRequest) -> Iterator[Todo | Panel]:
     if context is None:
         title, detail = t("start.first"), t("office.no_sessions")
         yield Todo(
-            title=title, detail=detail, path="/office/next-session", act=t("office.make_session")
+            title=title,
+            detail=detail,
+            path="/office/next-session",
+            act=t("office.make_session"),
+            urgent=True,
         )
     elif context.roles & OFFICE:
         over = context.meeting.session.stage is Stage.CLOSED

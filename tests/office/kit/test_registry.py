@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
 from typing import Any
+from urllib.parse import urlsplit
 
 import pytest
 
@@ -40,7 +41,7 @@ def test_every_slice_with_a_secrecy_hook_is_in_secrecy_slices() -> None:
 
 
 def test_every_entry_leads_to_a_page() -> None:
-    paths = {entry.path for one in slices() for entry in one.entries}
+    paths = {urlsplit(entry.path).path for one in slices() for entry in one.entries}
     assert paths - page_table().rules.keys() == set()
 
 
@@ -68,14 +69,14 @@ def test_a_slice_that_cannot_read_its_tables_takes_no_other_with_it(
         with request.site.office.connect() as connection:
             return connection.exec_driver_sql("SELECT * FROM lost").all()
 
-    entry = Entry(Area.TASKS, "areas.tasks", "/account", count=read)
+    entry = Entry(Area.FOLLOW_UP, "doors.account", "/account", count=read)
     both = (Slice(entries=[entry], today=read, search=[ListSearch("", read)]), *slices())
     for module in ("today.views", "kit.search.views", "kit.navigation"):
         monkeypatch.setattr(f"office.{module}.active_slices", lambda: both)
     house.app.router.routes[:0] = office_routes()
     guest = house.signed_in(ADMIN, Door.DESK)
     guest.open("/office")
-    assert re.search("Giao việc.*có thể thiếu việc.*Lập kỳ họp đầu tiên", guest.text())
+    assert re.search("Giám sát, đôn đốc.*có thể thiếu việc.*Lập kỳ họp đầu tiên", guest.text())
     assert guest.browser.get("/office/counts").json() == {"/office": 1}
     guest.open("/office/search?q=viec+hom+nay")
     assert re.search("1 kết quả.*kết quả có thể thiếu", guest.text())

@@ -18,11 +18,16 @@ def todo(**fields: object) -> Todo:
 def test_things_stand_under_their_headings_the_most_urgent_first() -> None:
     wanted = {
         "today": [
-            *(todo(urgent=True), todo(), todo(due=date(2026, 11, 2))),
+            *(
+                todo(urgent=True, due=date(2026, 12, 20)),
+                todo(urgent=True),
+                todo(due=date(2026, 11, 2)),
+            ),
             *(todo(due=TODAY, hour=time(11)), todo(due=TODAY, hour=time(16)), todo(due=TODAY)),
         ],
-        "week": [todo(due=date(2026, 12, 1)), todo(due=date(2026, 12, 6))],
-        "later": [todo(due=date(2026, 12, 7))],
+        "week": [todo(due=date(2026, 12, 1)), todo(due=date(2026, 12, 7))],
+        "undated": [todo()],
+        "later": [todo(due=date(2026, 12, 8))],
         "running": [todo(running=True)],
         "waiting": [todo(due=TODAY, waiting=True)],
     }
@@ -32,7 +37,8 @@ def test_things_stand_under_their_headings_the_most_urgent_first() -> None:
 @pytest.mark.parametrize(
     ("one", "said"),
     [
-        (todo(), ("Bây giờ", "", False)),
+        (todo(), ("", "", False)),
+        (todo(urgent=True), ("Bây giờ", "", False)),
         (todo(waiting=True), ("Đang chờ", "", False)),
         (todo(due=TODAY), ("Hôm nay", "", False)),
         (todo(due=TODAY, hour=time(9, 19)), ("09:19", "đã quá giờ", True)),
