@@ -9,8 +9,8 @@ from sqlalchemy import func, literal, select, union_all
 
 from hub.catalogue import text
 from office.assignments.kinds import Worklist, assignment_kinds
-from office.kit.formats import parse_id
 from office.kit.navigation import is_outside
+from office.kit.paging import Paginator
 from office.kit.rendering import render
 from office.kit.rights import actor_of
 from office.kit.search.sources import joined
@@ -136,9 +136,8 @@ def _page(
     request: PageRequest, connection: Connection, selections: list[Selection], view: str, total: int
 ) -> dict[str, Any]:
     """Sort and cut by ids and deadlines alone, then let each kind load its rows of the page."""
-    last_page = max(0, total - 1) // PAGE_SIZE
-    start = PAGE_SIZE * min(parse_id(request.query.get("page", "")), last_page)
-    keys = _sorted_keys(connection, selections, view, start) if total else []
+    paginator = Paginator(request, total, PAGE_SIZE, first=0)
+    keys = _sorted_keys(connection, selections, view, paginator.offset) if total else []
     rows = {}
     for kind, _ in selections:
         ids = [id for prefix, id in keys if prefix == kind.prefix]
@@ -148,8 +147,7 @@ def _page(
         "rows": [rows[key] for key in keys if key in rows],
         "view": view,
         "total": total,
-        "start": start,
-        "size": PAGE_SIZE,
+        "paginator": paginator,
         "today": request.today,
         "gist": gist,
     }

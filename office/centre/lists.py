@@ -19,6 +19,7 @@ from office.centre.selection import SORTS, Selection
 from office.centre.steps import STEPS
 from office.kit.derived_columns import text_key
 from office.kit.formats import format_number, parse_id, to_iso_date
+from office.kit.paging import Paginator
 from office.kit.rendering import render
 from office.kit.rights import actor_of
 from office.kit.tables.cells import format_value
@@ -40,14 +41,16 @@ def page(request: PageRequest) -> Response:
     most = PRINTED if printing else A_PAGE
     with request.site.office.connect() as connection:
         chosen = Selection(Choice(connection, request), request.query)
-        count, at, _, rows = chosen.page(request.query.get("page", ""), most)
-        first, titled = (at - 1) * most, reads_titles(actor_of(request), chosen.work)
+        count = chosen.count()
+        paginator = Paginator(request, count, most)
+        rows = chosen.rows(paginator.offset, most)
+        titled = reads_titles(actor_of(request), chosen.work)
         values: dict[str, Any] = {"about": list(about(chosen)), "offered": _offered(chosen, count)}
     lines = [
         (row, summarize_work(request.user.language, chosen.work, row, titled=titled))
         for row in rows
     ]
-    values |= {"count": count, "at": at, "first": first, "lines": lines, "printing": printing}
+    values |= {"paginator": paginator, "lines": lines, "printing": printing}
     values |= {"heading": title_of(chosen, count), "placed": chosen.work in PLACED}
     kinds = {"works": tuple(Work), "klasses": tuple(Klass), "sorts": SORTS, "links": links}
     return render(

@@ -200,9 +200,8 @@ def _render(
         "handler": item.handled_by and accounts.names(request.site.auth).get(item.handled_by),
         "size": AttachmentPanel.size,
     }
-    failed = (error or (form is not None and form.errors)) and "check" not in request.form
     values |= {"ways": ways, "way": way, "form": form, "refusal": error}
-    return render(request, "citizen_inbox/item.html", 400 if failed else 200, **values)
+    return render(request, "citizen_inbox/item.html", **values)
 
 
 def _open_ways(connection: Connection, request: PageRequest, item: Row[Any]) -> list[Way]:

@@ -17,7 +17,7 @@ from office.feedback import store as cases
 from office.feedback.rules import code_in
 from office.kit.changes import change
 from office.kit.council.profile import MODULES_PAGE, module_on
-from office.kit.formats import parse_id
+from office.kit.paging import paginate
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.kit.rights.groups import OFFICE_ONLY
@@ -37,29 +37,25 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
 
-PAGE_SIZE = 50
-
 
 def index(request: PageRequest, error: UserError | None = None) -> Response:
     """What waits comes oldest first, and what is done newest first."""
-    done, page = (
-        request.query.get("view") == "done",
-        max(1, parse_id(request.query.get("page", ""))),
-    )
+    done = request.query.get("view") == "done"
     query = queries.ITEMS.where(~queries.WAITING if done else queries.WAITING)
     query = query.order_by(items.c.id.desc() if done else items.c.id)
     with request.site.office.connect() as connection:
-        rows = connection.execute(query.offset((page - 1) * PAGE_SIZE).limit(PAGE_SIZE + 1)).all()
+        rows, paginator = paginate(connection, request, query, path=PATH)
         values = {
             "waiting": queries.count_waiting(connection),
             "switched_on": queries.takes_submissions(connection),
             "lacking": list(_lacking(connection)),
         }
-    listed = [(row, _excerpt(request, row)) for row in rows[:PAGE_SIZE]]
-    paging = {"page": page, "more": len(rows) > PAGE_SIZE, "done": done}
+    listed = [(row, _excerpt(request, row)) for row in rows]
     values["delivered"] = "delivered" in request.query
     shown = {"rows": listed, "refusal": error, "code": request.form.get("code", "")}
-    return render(request, "citizen_inbox/list.html", **shown, **paging, **values)
+    return render(
+        request, "citizen_inbox/list.html", **shown, done=done, paginator=paginator, **values
+    )
 
 
 def _lacking(connection: Connection) -> Iterator[tuple[str, str, str]]:

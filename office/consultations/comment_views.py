@@ -14,6 +14,7 @@ from office.consultations.rules import GENERAL, State, Verdict
 from office.consultations.views import page
 from office.kit.acts import run_idempotent
 from office.kit.formats import parse_id
+from office.kit.paging import Paginator
 from office.kit.shortcuts import or_404
 from office.kit.tables.cells import tidy
 from office.privacy.detection import require_confirmation
@@ -64,9 +65,8 @@ def index(request: PageRequest, refusal: UserError | None = None, **values: obje
         rows = sorted(
             queries.comments_on(connection, it.id, VIEWS[view]), key=lambda row: order[row.part]
         )
-        pages = max(1, -(-len(rows) // PAGE_SIZE))
-        number = min(parse_id(request.query.get("page", "")) or 1, pages)
-        rows = rows[(number - 1) * PAGE_SIZE : number * PAGE_SIZE]
+        paginator = Paginator(request, len(rows), PAGE_SIZE)
+        rows = list(paginator.slice(rows))
         alike = PUBLIC_VIEWS if view in PUBLIC_VIEWS else (view,)
         moved = [row for name in alike for row in ticked.get(name, ()) if row not in rows]
         rows = moved + rows
@@ -74,14 +74,14 @@ def index(request: PageRequest, refusal: UserError | None = None, **values: obje
             (row, comments.wording_of(connection, request.site.auth.settings, row)) for row in rows
         ]
     shown = {"it": it, "parts": parts, "counts": counts, "view": view, "listed": listed}
-    shown |= {"number": number, "pages": pages, "chosen": request.form_lists.get("chosen", ())}
+    shown |= {"paginator": paginator, "chosen": request.form_lists.get("chosen", ())}
     latest = str(max((row.answer or 0 for row in rows), default=0))
     # A form that is only corrected must still notice a colleague's answer.
     is_told = refusal and refusal.reason == ANSWERED_MEANWHILE
     shown["seen"] = latest if is_told else request.form.get("seen", latest)
     shown["tick_all"] = "all" in request.query
     shown |= {"form": AnswerForm(request.user.language), "refusal": refusal, **values}
-    return page(request, "comments", 400 if refusal or values else 200, **shown)
+    return page(request, "comments", **shown)
 
 
 def _ticked_by_view(
@@ -233,5 +233,4 @@ def _save_comment(
             refusal = error
     if refusal and refusal.reason == "consultations.rejected_meanwhile":
         values["restoring"] = True
-    status = 400 if refusal or form.errors else 200
-    return page(request, "comment", status, form=form, refusal=refusal, **values)
+    return page(request, "comment", form=form, refusal=refusal, **values)

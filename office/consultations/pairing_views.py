@@ -28,12 +28,11 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
         parts = [part for part in queries.parts_of(connection, it.id) if part.key]
         outcome = Outcomes(connection, request.now).issued(it)
     if outcome is None or not (adopted := outcome.parts):
-        return page(request, "pairing", 400 if refusal else 200, it=it, adopted=[], refusal=refusal)
+        return page(request, "pairing", it=it, adopted=[], refusal=refusal)
     confirmed = outcome.pairs
     return page(
         request,
         "pairing",
-        400 if refusal else 200,
         it=it,
         parts=parts,
         adopted=adopted,

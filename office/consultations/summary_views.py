@@ -31,7 +31,7 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
         filed = queries.summary_of(connection, summary.consultation)
         current = is_published(connection, summary)
     values = {"it": summary.consultation, "summary": summary, "filed": filed, "current": current}
-    return page(request, "summary", 400 if refusal else 200, refusal=refusal, **values)
+    return page(request, "summary", refusal=refusal, **values)
 
 
 def as_file(request: PageRequest) -> Response:

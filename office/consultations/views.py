@@ -35,7 +35,7 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 
-def page(request: PageRequest, template: str, status: int = 200, **values: object) -> Response:
+def page(request: PageRequest, template: str, **values: object) -> Response:
     shared = {
         "name_of": partial(queries.name_of, request.user.language),
         "written": format_value,
@@ -43,7 +43,7 @@ def page(request: PageRequest, template: str, status: int = 200, **values: objec
         "organizer": is_organizer(request),
         "typed": request.form,
     }
-    return render(request, f"consultations/{template}.html", status, **shared | values)
+    return render(request, f"consultations/{template}.html", **shared | values)
 
 
 def index(request: PageRequest) -> Response:
@@ -71,14 +71,14 @@ def new(request: PageRequest) -> Response:
         for id, row in offered.items()
     }
     if not (request.form and form.accepted()):
-        return page(request, "new", 400 if form.errors else 200, form=form)
+        return page(request, "new", form=form)
     version = offered[int(form.version.data)]
     details = _details(request, form, drafts.title_of(version))
     try:
         pieces = drafts.read_text(site.office, site.auth.settings, version)
         id = run_idempotent(request, lambda tx: operations.create(tx, version.id, details, pieces))
     except UserError as error:
-        return page(request, "new", 400, form=form, refusal=error)
+        return page(request, "new", form=form, refusal=error)
     return request.redirect(f"{PATH}/{id}/draft")
 
 
@@ -92,14 +92,14 @@ def edit(request: PageRequest) -> Response:
         form.today, form.unit.labels = request.today, _units(connection, request, it.unit)
     words = [form.title.data, form.about.data] if it.published_at and request.form else []
     if not (request.form and form.accepted()):
-        return page(request, "edit", 400 if form.errors else 200, it=it, form=form, words=words)
+        return page(request, "edit", it=it, form=form, words=words)
     try:
         require_confirmation(words, request.form)
         with change(request.site.office, request.acting_user, request.now) as tx:
             details = _details(request, form, form.title.data)
             operations.update(tx, get_consultation(tx.connection, request), details)
     except UserError as error:
-        return page(request, "edit", 400, it=it, form=form, words=words, refusal=error)
+        return page(request, "edit", it=it, form=form, words=words, refusal=error)
     return request.redirect(f"{PATH}/{it.id}/draft")
 
 
@@ -134,7 +134,7 @@ def draft(request: PageRequest, refusal: UserError | None = None) -> Response:
         "gaps": drafts.gaps_of(parts),
         "from_pages": from_pages,
     }
-    return page(request, "draft", 400 if refusal else 200, **values)
+    return page(request, "draft", **values)
 
 
 def act(request: PageRequest) -> Response:
@@ -201,7 +201,7 @@ def edit_part(request: PageRequest) -> Response:
         except UserError as error:
             refusal = error
     values = {"it": it, "parts": parts, "part": parts[index], "refusal": refusal}
-    return page(request, "part", 400 if refusal else 200, **values)
+    return page(request, "part", **values)
 
 
 STEPS = {

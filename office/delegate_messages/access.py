@@ -12,6 +12,7 @@ from office.delegate_messages.rules import WITH_DELEGATE, State
 from office.delegate_messages.tables import messages
 from office.delegate_messages.track import history
 from office.kit.formats import parse_id
+from office.kit.paging import paginate
 from office.kit.shortcuts import or_404
 from office.publishing.sessions.public import delegate_key
 from office.submissions import store
@@ -25,11 +26,9 @@ if TYPE_CHECKING:
 
     from hub.auth.keys import Key
     from hub.web.requests import PageRequest
-    from office.kit.forms import Form
 
 # A session's secretaries are left out: they are often delegates themselves.
 CLERKS = frozenset({Role.ADMINISTRATOR, Role.CLERK})
-PAGE_SIZE = 50
 
 
 class Message(NamedTuple):
@@ -67,10 +66,8 @@ def opened(request: PageRequest, row: Row[Any]) -> Message:
 
 def page_of(connection: Connection, request: PageRequest, query: Select[Any]) -> dict[str, Any]:
     """Return the requested page of a list, as values for its template."""
-    page = parse_id(request.query.get("page", "")) or 1
-    rows = connection.execute(query.offset((page - 1) * PAGE_SIZE).limit(PAGE_SIZE + 1)).all()
-    listed = [opened(request, row) for row in rows[:PAGE_SIZE]]
-    return {"messages": listed, "page_number": page, "has_more": len(rows) > PAGE_SIZE}
+    rows, paginator = paginate(connection, request, query)
+    return {"messages": [opened(request, row) for row in rows], "paginator": paginator}
 
 
 def details(connection: Connection, request: PageRequest, row: Row[Any]) -> dict[str, Any]:
@@ -85,8 +82,3 @@ def send_file(request: PageRequest, row: Row[Any]) -> Response:
     if row.state == State.PROTECTED:
         raise UserError("doors.no_page")
     return send_sealed(request, row.id, parse_id(request.path["file"]))
-
-
-def status_of(request: PageRequest, form: Form) -> int:
-    """A request that only checks a field is not refused."""
-    return 400 if form.errors and "check" not in request.form else 200

@@ -49,8 +49,7 @@ def one(request: PageRequest) -> Response:
         row = access.get_own(connection, request)
         values = access.details(connection, request, row)
     values |= {"saved": "saved" in request.query, "can_take_up": row.state in CAN_BE_TAKEN_UP}
-    status = access.status_of(request, form)
-    return render(request, "delegate_messages/own_message.html", status, form=form, **values)
+    return render(request, "delegate_messages/own_message.html", form=form, **values)
 
 
 def petition(request: PageRequest) -> Response:
@@ -75,8 +74,7 @@ def petition(request: PageRequest) -> Response:
             "place": message.content.details.get("place", ""),
         }
         form = PetitionForm(request.user.language, None, proposed)
-    status = access.status_of(request, form)
-    return render(request, "delegate_messages/petition.html", status, form=form, message=message)
+    return render(request, "delegate_messages/petition.html", form=form, message=message)
 
 
 def protect(request: PageRequest) -> Response:

@@ -57,7 +57,6 @@ def question(request: PageRequest) -> Response:
     return render(
         request,
         "delegate_messages/question.html",
-        400 if refusal else access.status_of(request, form),
         form=form,
         refusal=refusal,
         message=access.opened(request, row),

@@ -63,8 +63,7 @@ def one(request: PageRequest) -> Response:
             "owed": row.state in OWED,
             "saved": "saved" in request.query,
         }
-    status = access.status_of(request, form)
-    return render(request, "delegate_messages/message.html", status, form=form, **values)
+    return render(request, "delegate_messages/message.html", form=form, **values)
 
 
 def deliver(request: PageRequest) -> Response:
@@ -105,5 +104,4 @@ def settings(request: PageRequest) -> Response:
         with change(request.site.office, request.acting_user, request.now) as tx:
             operations.save_switches(tx, new)
         return request.redirect(PATH)
-    status = access.status_of(request, form)
-    return render(request, "delegate_messages/settings.html", status, form=form)
+    return render(request, "delegate_messages/settings.html", form=form)

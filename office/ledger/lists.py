@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import case, func, select, true
 
+from office.kit.paging import Paginator
 from office.ledger import work
 from office.ledger.rules import Rank, Thread, Verdict, count_verdicts, rank
 from office.ledger.thread import HEAD, lone_threads, spoken_threads, with_tasks
@@ -16,9 +17,9 @@ from office.petitions.tables import petitions
 from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
-    from datetime import date
-
     from sqlalchemy import ColumnElement, Connection
+
+    from hub.web.requests import PageRequest
 
 SIZE = 20
 HAVING = {"question": "question", "promise": "promises", "resolution": "articles", "task": "tasks"}
@@ -53,7 +54,6 @@ class ThreadFilter(NamedTuple):
     session: int
     field: str
     newest: bool
-    start: int
     unheard: bool
     having: str = ""  # only the threads that have this step, one of `HAVING`
     verdict: str = ""  # only the threads with such a promise
@@ -61,14 +61,15 @@ class ThreadFilter(NamedTuple):
 
 class ThreadList(NamedTuple):
     threads: list[Thread]
-    total: int
+    paginator: Paginator
     counts: dict[str, int]  # by step
     fields: list[str]
     lists: dict[str, str]  # by step, where the list of petitions can show what was counted
     verdicts: dict[Verdict, int]
 
 
-def list_threads(connection: Connection, wanted: ThreadFilter, today: date) -> ThreadList:
+def list_threads(connection: Connection, request: PageRequest, wanted: ThreadFilter) -> ThreadList:
+    today = request.today
     every = spoken_threads(connection, unheard=wanted.unheard)
     spoken = with_tasks(connection, [thread for thread in every if _is_wanted(thread, wanted)])
     chosen = _chosen(wanted)
@@ -89,7 +90,8 @@ def list_threads(connection: Connection, wanted: ThreadFilter, today: date) -> T
         and wanted.verdict in ("", *thread.verdicts(today))
     )
     order += [(rank(thread), sign * thread.moved.toordinal(), thread.key, 0) for thread in having]
-    page = sorted(order)[wanted.start : wanted.start + SIZE]
+    paginator = Paginator(request, len(order), SIZE)
+    page = paginator.slice(sorted(order))
     alone = with_tasks(connection, lone_threads(connection, [id for *_, id in page if id]))
     by_key = {thread.key: thread for thread in (*spoken, *alone)}
     shown = (by_key.get(key or f"petition:{id}") for *_, key, id in page)
@@ -99,7 +101,7 @@ def list_threads(connection: Connection, wanted: ThreadFilter, today: date) -> T
     verdicts = count_verdicts(
         thread.judgement(promise, today) for thread in spoken for promise in thread.promises
     )
-    return ThreadList(list(filter(None, shown)), len(order), counts, fields, lists, verdicts)
+    return ThreadList(list(filter(None, shown)), paginator, counts, fields, lists, verdicts)
 
 
 def _lists(connection: Connection, wanted: ThreadFilter, confirmed: int) -> dict[str, str]:

@@ -43,26 +43,28 @@ if TYPE_CHECKING:
 PATH = "/office/ledger"
 THREAD, LINKS = f"{PATH}/thread", f"{PATH}/links"
 NAMED = ("petition", "question", "promise", "resolution")
-KEPT = (*NAMED, "session", "field", "order", "view", "from", "skip", "having", "verdict")
+KEPT = (*NAMED, "session", "field", "order", "view", "page", "skip", "having", "verdict")
 CHOICES = 200  # of questions or resolutions in a menu, the newest first
 
 
 def picture(request: PageRequest, error: UserError | None = None) -> Response:
     query = _query(request)
-    session, start = (parse_id(query.get(name, "")) for name in ("session", "from"))
+    if "from" in request.query and not request.form:  # older addresses name the first row
+        return request.redirect(_address(request, page=parse_id(request.query["from"]) // SIZE + 1))
+    session = parse_id(query.get("session", ""))
     newest = query.get("order") == "newest"
     having = query["having"] if query.get("having") in HAVING else ""
     verdict = query["verdict"] if query.get("verdict") in tuple(Verdict) else ""
     wanted = ThreadFilter(
-        session, query.get("field", ""), newest, start, _knows_forms(request), having, verdict
+        session, query.get("field", ""), newest, _knows_forms(request), having, verdict
     )
     with request.site.office.connect() as connection:
-        thread_list = list_threads(connection, wanted, request.today)
+        thread_list = list_threads(connection, request, wanted)
         waiting = count_waiting(connection) if request.user.may(KEEP.allowed) else 0
-        narrowed = session or wanted.field or having or start
+        narrowed = session or wanted.field or having or thread_list.paginator.offset
         supervisions = [] if narrowed else list_supervisions(connection, limit=SIZE)
     sessions = sorted(session_names(request).items(), reverse=True)
-    own = {"listed": thread_list, "wanted": wanted, "size": SIZE, "sessions": sessions}
+    own = {"listed": thread_list, "wanted": wanted, "sessions": sessions}
     return _render_page(
         request,
         "ledger/picture.html",

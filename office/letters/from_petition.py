@@ -57,9 +57,8 @@ def to_letters(request: PageRequest) -> Response:
     if not request.form:  # no kind is proposed, so that a second Enter moves nothing
         summary = "\n".join(entry["text"] for entry in (row, *merged))
         form = MoveForm(language, None, {"summary": summary})
-    status = 400 if request.form and "check" not in request.form else 200
     values = {"form": form, "row": row, "merged": merged, "sent": sent}
-    return render(request, "letters/from_petition.html", status, **values)
+    return render(request, "letters/from_petition.html", **values)
 
 
 def _move(request: PageRequest, data: dict[str, Any], tx: Change) -> int:

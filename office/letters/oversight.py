@@ -10,6 +10,7 @@ from hub.auth import accounts
 from office.kit.changes import change
 from office.kit.formats import parse_id
 from office.kit.notices import notify
+from office.kit.paging import paginate
 from office.kit.rendering import render
 from office.letters.permissions import has_permit
 from office.letters.store import PATH
@@ -21,11 +22,10 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
 
 LOOKS = f"{PATH}/looks"
-A_PAGE = 50
 
 
 def review(request: PageRequest) -> Response:
-    query = select(looks).order_by(looks.c.id.desc()).limit(A_PAGE + 1)
+    query = select(looks).order_by(looks.c.id.desc())
     narrowed = {
         value: request.query[value]
         for value in ("writer", "person")
@@ -38,14 +38,14 @@ def review(request: PageRequest) -> Response:
     if before := parse_id(request.query.get("before", "")):
         query = query.where(looks.c.id < before)
     with request.site.office.connect() as connection:
-        rows = connection.execute(query).all()
+        rows, paginator = paginate(connection, request, query)
         theirs = select(letters).where(letters.c.writer.in_({row.writer for row in rows}))
         values = {
             "letters": {row.writer: row for row in connection.execute(theirs)},
             "permits": connection.execute(select(permits).order_by(permits.c.at)).all(),
         }
     people = {account.person: account for account in accounts.list_accounts(request.site.auth)}
-    shown = {"looks": rows[:A_PAGE], "more": len(rows) > A_PAGE, "narrowed": narrowed}
+    shown = {"looks": rows, "paginator": paginator, "narrowed": narrowed}
     return render(request, "letters/looks.html", 200, people=people, **values, **shown)
 
 

@@ -9,6 +9,7 @@ from sqlalchemy import case, select
 from hub.meeting.base import UserError
 from office.kit.changes import change
 from office.kit.formats import parse_id
+from office.kit.paging import Paginator
 from office.kit.rendering import render
 from office.kit.tables.cells import tidy
 from office.kit.tables.words import normalize_text
@@ -45,7 +46,6 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
     from office.kit.slice import Handler
 
-PAGE_SIZE = 50
 LONGEST_REMARK = 1000
 _LISTED = (
     select(*drafts.c["id", "kind", "source", "state", "title", "category", "updated_at"])
@@ -62,19 +62,15 @@ def index(request: PageRequest) -> Response:
         statuses = publication_statuses(connection, kind, map(offer_of, every), request.now)
     by_key, wanted = {status.offer.key: status for status in statuses}, normalize_text(query)
     found = [row for row in every if not wanted or wanted in normalize_text(row.title)]
-    last = max(1, -(-len(found) // PAGE_SIZE))
-    page = min(parse_id(request.query.get("page", "")) or 1, last)
-    shown = found[(page - 1) * PAGE_SIZE : page * PAGE_SIZE]
+    paginator = Paginator(request, len(found))
     return render(
         request,
         "news/list.html",
         kind=kind,
-        rows=[(row, by_key[edition_key(row)]) for row in shown],
+        rows=[(row, by_key[edition_key(row)]) for row in paginator.slice(found)],
         ready=[name for name in READY_PAGES if kind == PAGES and name not in by_key],
         query=query,
-        page=page,
-        last=last,
-        total=len(found),
+        paginator=paginator,
         may_edit=request.user.may(EDITORS),
         when=format_timestamp,
     )

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import case, select
 
 from hub.catalogue import text
 from hub.meeting.base import UserError
 from office.kit.changes import change
 from office.kit.confirm import confirm_action
 from office.kit.formats import parse_id
+from office.kit.paging import paginate
 from office.kit.rendering import render
 from office.submissions import erasure, subjects
 from office.submissions.erasure import State
@@ -22,21 +23,23 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
 
 PATH = "/office/erasure"
-SHOWN = 200  # of those waiting, and of those decided
 
 
 def index(request: PageRequest, error: UserError | None = None) -> Response:
     requests = erasure_requests.c
-    query = select(erasure_requests).limit(SHOWN)
-    waiting = query.where(requests.state == State.WAITING).order_by(requests.due, requests.id)
-    decided = query.where(requests.state != State.WAITING).order_by(requests.id.desc())
+    waiting = requests.state == State.WAITING
+    # Those that wait come first, by deadline; then the decided ones, from the newest.
+    query = select(erasure_requests).order_by(
+        case((waiting, requests.due)).nulls_last(), case((waiting, requests.id), else_=-requests.id)
+    )
     with request.site.office.connect() as connection:
-        rows = [*connection.execute(waiting), *connection.execute(decided)]
+        rows, paginator = paginate(connection, request, query)
         listed = [(row, subjects.load(connection, row.subject)) for row in rows]
     return render(
         request,
         "submissions/list.html",
         listed=listed,
+        paginator=paginator,
         typed=request.form.get("code", ""),
         this_day=request.today,
         refusal=error,

@@ -43,10 +43,10 @@ def every(request: PageRequest, form: KeyForm | None = None, secret: str = "") -
     order = api_keys.c.revoked_on.is_not(None), api_keys.c.id.desc()
     with request.site.office.connect() as connection:
         rows = connection.execute(select(api_keys).order_by(*order).limit(SHOWN)).all()
-    status, again = 400 if form and form.errors else 200, "again" in request.query
+    again = "again" in request.query
     values = {"rows": rows, "secret": secret, "portal": request.site.auth.settings.portal_url}
     form = form or KeyForm(request.user.language)
-    return render(request, "api_keys/page.html", status, form=form, again=again, **values)
+    return render(request, "api_keys/page.html", form=form, again=again, **values)
 
 
 def make(request: PageRequest) -> Response:

@@ -18,6 +18,7 @@ from office.kit.acts import run_idempotent
 from office.kit.changes import change
 from office.kit.download import download, make_file
 from office.kit.formats import parse_id
+from office.kit.paging import paginate
 from office.kit.rendering import paper_mark, render
 from office.kit.rights.groups import OFFICE
 from office.kit.shortcuts import get_row_or_404
@@ -43,14 +44,13 @@ def letterhead(site: Site) -> snapshot.Letterhead:
 
 
 def every(request: PageRequest) -> Response:
-    page = max(1, parse_id(request.query.get("page", "")))
     query = select(*reports.c["id", "title", "owner", "code", "at"], LATER.label("later"))
     query = query.order_by(reports.c.id.desc())
     with request.site.office.connect() as connection:
-        rows = connection.execute(query.offset((page - 1) * ROWS).limit(ROWS + 1)).all()
+        rows, paginator = paginate(connection, request, query, ROWS, path=REPORTS)
         plan = mail.plan_of(connection)
         coming = sorted(mail.coming(connection, plan, request.today)) if plan else []
-    values: dict[str, Any] = {"rows": rows[:ROWS], "page": page, "more": len(rows) > ROWS}
+    values: dict[str, Any] = {"rows": rows, "paginator": paginator}
     values |= {"plan": plan, "coming": coming, "names": accounts.names(request.site.auth)}
     return render(request, "periodic/every.html", 200, **values)
 

@@ -53,8 +53,9 @@ def page(request: PageRequest, links: dict[str, Any] | None = None) -> Response:
     with request.site.office.connect() as connection:
         hold = hold_of(request, connection)
         advice = _advice(connection, hold.case, request.now)
-    status = 400 if links["form"].errors else 200
-    return render(request, "cases/link.html", status, hold=hold, links=links, advice=advice)
+    return render(
+        request, "cases/link.html", form=links["form"], hold=hold, links=links, advice=advice
+    )
 
 
 def act(request: PageRequest) -> Response:

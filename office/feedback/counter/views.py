@@ -59,7 +59,7 @@ def page(
     values |= {"kinds": KINDS, "communes": communes, "villages": villages, "cues": FOR_BROWSER}
     values["portal"] = request.site.auth.settings.portal_url.partition("//")[2]
     values |= {"typed": request.form or {"commune": str(home.id) if home else ""}, "slip": slip}
-    status = 400 if refusal and not slip else 200
+    status = 200 if slip else None  # the report is saved, even if its photo was refused
     return render(
         request, "counter/page.html", status, refusal=refusal, longest=LONGEST_WORDS, **values
     )

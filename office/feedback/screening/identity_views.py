@@ -15,6 +15,7 @@ from office.feedback.screening.queries import Voices, get_case
 from office.feedback.tables import cases, looks, reporters
 from office.kit.changes import change
 from office.kit.formats import parse_id
+from office.kit.paging import paginate
 from office.kit.rendering import render
 from office.kit.tables.cells import tidy
 from office.letters.identity import REASON
@@ -22,15 +23,13 @@ from office.letters.permissions import REVIEW
 from office.privacy.reporters import extract_reporter_name, mask_personal_data
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import ColumnElement, Connection, RowMapping
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
 
 OVERSEERS = REVIEW.allowed | {PostRole.OFFICE_HEAD}
 A_PAGE = 100
+LOOKS = select(looks, cases.c.code).join_from(looks, cases).order_by(looks.c.id.desc())
 
 
 def contact(request: PageRequest) -> Response:
@@ -42,7 +41,7 @@ def contact(request: PageRequest) -> Response:
         error = refused
     with request.site.office.connect() as connection:
         case = get_case(connection, request, SCREEN)
-        seen = _looks(connection, looks.c.feedback == case["id"])
+        seen = connection.execute(LOOKS.where(looks.c.feedback == case["id"]).limit(A_PAGE)).all()
         voices = None if contacts is None else Voices(connection, request, case["id"], whole=True)
     values: dict[str, object] = {"case": case, "looks": seen, "voices": voices}
     values |= {"contacts": contacts, "typed": request.form.get("reason", ""), "refusal": error}
@@ -70,19 +69,14 @@ def _look(request: PageRequest) -> list[identity.Contact]:
 
 
 def every(request: PageRequest) -> Response:
-    person, before = (
-        tidy(request.query.get("person", "")),
-        parse_id(request.query.get("before", "")),
-    )
-    which = [looks.c.person == person] if person else []
+    query = LOOKS
+    if person := tidy(request.query.get("person", "")):
+        query = query.where(looks.c.person == person)
+    if before := parse_id(request.query.get("before", "")):
+        query = query.where(looks.c.id < before)
     with request.site.office.connect() as connection:
-        rows = _looks(connection, *which, *([looks.c.id < before] if before else []))
-    values = {"looks": rows, "more": len(rows) == A_PAGE, "person": person}
+        rows, paginator = paginate(connection, request, query, A_PAGE)
+    values = {"looks": rows, "paginator": paginator, "person": person}
     return render(
         request, "screening/looks.html", 200, names=accounts.names(request.site.auth), **values
     )
-
-
-def _looks(connection: Connection, *which: ColumnElement[bool]) -> Sequence[RowMapping]:
-    query = select(looks, cases.c.code).join_from(looks, cases).where(*which)
-    return connection.execute(query.order_by(looks.c.id.desc()).limit(A_PAGE)).mappings().all()

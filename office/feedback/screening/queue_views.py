@@ -176,7 +176,7 @@ def _render_page(
     values |= {"back": back[-1] if back else None, "refusal": refusal}
     values |= _around(connection, request, case, leads)
     values |= {"alike": alike(connection, request, case, voices)}
-    return render(request, "screening/screen.html", 400 if request.form else 200, **values)
+    return render(request, "screening/screen.html", **values)
 
 
 def _around(

@@ -48,9 +48,9 @@ class Answerer(Struct, frozen=True, kw_only=True):
             return row
         raise UserError("answering.not_here" if self.link else "doors.no_page")
 
-    def show(self, template: str, status: int, **values: object) -> Response:
+    def show(self, template: str, **values: object) -> Response:
         layout = "assignments/outside.html" if self.link else "office/base.html"
-        return render(self.ask, f"answering/{template}", status, who=self, layout=layout, **values)
+        return render(self.ask, f"answering/{template}", who=self, layout=layout, **values)
 
 
 def answerer(request: PageRequest) -> Answerer:

@@ -87,7 +87,7 @@ def every(request: PageRequest) -> Response:
     if who.link:
         with request.site.office.connect() as connection:
             context["number"] = letter_number(connection, who.link.paper)
-    return who.show("list.html", 200, home=who.home, **context)
+    return who.show("list.html", home=who.home, **context)
 
 
 def _latest(connection: Connection, rows: Sequence[Row[Any]], skip: str = "") -> dict[int, Any]:

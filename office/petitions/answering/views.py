@@ -68,9 +68,8 @@ def _shown(
     }
     for name, field in form.fields.items():  # a draft needs none, yet none is "optional"
         field.required = name != "notation"
-    status = 400 if refusal or form.errors else 200
     fixed = {"needs": NEEDS, "pictures": IMAGE_TYPES, "today": today}
-    return who.show("answer.html", status, row=row, form=form, refusal=refusal, **values, **fixed)
+    return who.show("answer.html", row=row, form=form, refusal=refusal, **values, **fixed)
 
 
 def _about(connection: Connection, row: RowMapping) -> dict[str, Any]:
@@ -187,7 +186,7 @@ def decline(request: PageRequest) -> Response:
         error = refused
     with request.site.office.connect() as connection:
         row = who.petition(connection)
-    return who.show("decline.html", 400 if error else 200, row=row, refusal=error)
+    return who.show("decline.html", row=row, refusal=error)
 
 
 def undo(request: PageRequest) -> Response:

@@ -11,6 +11,7 @@ from hub.meeting.base import UserError
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.formats import parse_id
+from office.kit.paging import paginate
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.petitions import store
@@ -34,7 +35,6 @@ if TYPE_CHECKING:
     from office.petitions.evaluation.places import Place
 
 PATH = f"{store.PATH}/confirmations"
-PAGE = 50
 ON_THE_PAGE = "page"
 TOLD = voices.join(petitions, petitions.c.id == voices.c.petition)
 STANDS = (petitions.c.state == State.EVALUATED) & STILL_MERGED
@@ -43,7 +43,7 @@ OPEN = voices.c.word == Confirmation.ASKED
 
 def every(request: PageRequest) -> Response:
     """List what a place is asked, then what it was told. The office sees all places."""
-    actor, number = actor_of(request), max(1, parse_id(request.query.get("page", "")))
+    actor = actor_of(request)
     said = voices.c["petition", "place", "word"]
     first = select(
         *said, func.min(voices.c.origin).label("origin"), func.max(voices.c.day).label("day")
@@ -59,9 +59,8 @@ def every(request: PageRequest) -> Response:
     )
     query = query.order_by(mine.c.word != Confirmation.ASKED, mine.c.origin.desc())
     with request.site.office.connect() as connection:
-        rows = connection.execute(query.offset((number - 1) * PAGE).limit(PAGE + 1)).all()
-    values = {"rows": rows[:PAGE], "more": len(rows) > PAGE, "number": number}
-    return render(request, "evaluation/asked.html", 200, **values)
+        rows, paginator = paginate(connection, request, query)
+    return render(request, "evaluation/asked.html", rows=rows, paginator=paginator)
 
 
 def page(
@@ -84,8 +83,7 @@ def page(
         "judges": _judges(actor, row),
         "act": done and action,
     }
-    status = 400 if refusal or (form and form.errors) else 200
-    return render(request, "evaluation/confirm.html", status, refusal=refusal, **values)
+    return render(request, "evaluation/confirm.html", refusal=refusal, **values)
 
 
 def answer(request: PageRequest) -> Response:

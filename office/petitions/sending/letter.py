@@ -72,8 +72,9 @@ def page(
             "mailed": bool(rows and sends_mail and mailed_links(connection, rows)),
             "declined": _declined(connection, letter),
         }
-    status = 400 if refusal or links["form"].errors else 200
-    return render(request, "sending/letter.html", status, links=links, refusal=refusal, **context)
+    return render(
+        request, "sending/letter.html", form=links["form"], links=links, refusal=refusal, **context
+    )
 
 
 def _declined(connection: Connection, letter: Row[Any]) -> dict[int, Row[Any]]:

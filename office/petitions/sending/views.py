@@ -24,6 +24,7 @@ from office.kit.jobs import enqueue
 from office.kit.jobs.display import describe
 from office.kit.jobs.tables import State as JobState
 from office.kit.jobs.tables import jobs
+from office.kit.paging import paginate
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.kit.today import Todo
@@ -57,29 +58,29 @@ class AddressForm(Form):
 
 
 def every(request: PageRequest) -> Response:
-    today, page = localtime(request.now).date(), parse_id(request.query.get("page", ""))
+    today = request.today
     letters = (
         batches.letters()
         .where(outgoing.c.series.in_(map(own_series, operations.SERIES.values())))
         .order_by(transfers.c.id.desc())
     )
-    past = letters.where(~ON_ITS_WAY).limit(PAGE + 1).offset(page * PAGE)
     query = select(jobs).filter_by(kind=operations.SUBMIT_ALL.name, owner=request.session.person)
     with request.site.office.connect() as connection:
         job = connection.execute(query.order_by(jobs.c.id.desc()).limit(1)).first()
         waiting, late = (batches.batches(connection, kind, today) for kind in Kind)
+        past, paginator = paginate(connection, request, letters.where(~ON_ITS_WAY), PAGE, first=0)
         signing = connection.execute(letters.where(ON_ITS_WAY)).all()
         values: dict[str, object] = {
             "reach": _reach(connection, waiting, request.now),
             "urged": batches.last_urged(connection, today),
             "bodiless": connection.scalar(select(func.count()).where(batches.BODILESS)),
-            "past": connection.execute(past).all(),
+            "past": past,
             "outdated": {row.id for row in signing if _is_outdated(connection, row.id, row.kind)},
         }
     running = describe(request, job) if job and job.state != JobState.DONE else None
     lists = {"waiting": waiting, "late": late, "signing": signing, "running": running}
     values["bodiless_path"] = list_link(state="classified", body="")
-    return render(request, "sending/every.html", 200, page=page, size=PAGE, **lists, **values)
+    return render(request, "sending/every.html", paginator=paginator, **lists, **values)
 
 
 def _is_outdated(connection: Connection, letter: int, kind: str) -> bool:
@@ -137,7 +138,7 @@ def compose(request: PageRequest) -> Response:
     values |= {"form": form if by_mail else None, "refusal": error, "to": to}
     values["remember"] = "remember" in request.form if request.form else not stored["address"]
     values["ticked"] = request.form_lists.get("row", ()) if form.errors else ()
-    return render(request, "sending/compose.html", 400 if error or form.errors else 200, **values)
+    return render(request, "sending/compose.html", **values)
 
 
 def _tick(row: RowMapping) -> str:

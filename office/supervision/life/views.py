@@ -10,7 +10,7 @@ from sqlalchemy import func, select
 from office.deadlines.calculator import Deadlines
 from office.documents.access import reader_of
 from office.kit.acts import get_action_summary
-from office.kit.formats import parse_id
+from office.kit.paging import Paginator
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.kit.search.sources import Hit, TableSearch, joined
@@ -75,7 +75,7 @@ def _done(connection: Connection, request: PageRequest) -> tuple[ActionSummary, 
 
 
 def every(request: PageRequest) -> Response:
-    today, page = request.today, parse_id(request.query.get("page", ""))
+    today = request.today
     words, state = (
         set(normalize_text(request.query.get("q", "")[:200]).split()),
         request.query.get("state"),
@@ -93,9 +93,10 @@ def every(request: PageRequest) -> Response:
         if (not state or state == states[life.key])
         and (not words or words <= set(normalize_text(f"{life.notation} {life.title}").split()))
     ]
-    values = {"listed": listed[page * PAGE :][:PAGE], "count": len(listed), "any": bool(lives)}
+    paginator = Paginator(request, len(listed), PAGE, first=0)
+    values = {"listed": paginator.slice(listed), "paginator": paginator, "any": bool(lives)}
     values |= {"states": states, "choices": (COMING, *STATES), "sums": _summed(tallies)}
-    values |= {"effects": effects, "page": page, "size": PAGE, "asked": request.query, "done": done}
+    values |= {"effects": effects, "asked": request.query, "done": done}
     return render(request, "life/every.html", 200, list_link=list_link, **values)
 
 

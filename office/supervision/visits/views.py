@@ -12,6 +12,7 @@ from office.kit.acts import get_action_summary, run_idempotent, submission_key, 
 from office.kit.changes import change
 from office.kit.files.attachments import Attachments
 from office.kit.formats import parse_id
+from office.kit.forms.views import render_form
 from office.kit.rendering import render
 from office.kit.rights import actor_of
 from office.supervision import permissions
@@ -48,10 +49,7 @@ def plan(request: PageRequest) -> Response:
         return request.redirect(f"{PATH}/{saved}?done={submission_key(request)}")
     with request.site.office.connect() as connection:
         subject, row, form = _planning(connection, request)
-        wrong = bool(request.form) and not form.accepted() and bool(form.errors)
-    return render(
-        request, "visits/plan.html", 400 if wrong else 200, form=form, row=row, subject=subject
-    )
+        return render_form(request, form, "visits/plan.html", row=row, subject=subject)
 
 
 def _planning(
@@ -89,9 +87,7 @@ def wording(request: PageRequest) -> Response:
         row = store.get_managed_visit(connection, request)
     form = RecordForm(request.user.language, request.form or None, row._mapping)
     error = None if row.state == State.OPEN else UserError("visits.moved_on")
-    wrong = bool(request.form) and not form.accepted() and bool(form.errors)
-    status = 400 if wrong or error else 200
-    return render(request, "visits/wording.html", status, form=form, row=row, refusal=error)
+    return render_form(request, form, "visits/wording.html", row=row, refusal=error)
 
 
 def _save_wording(tx: Change, request: PageRequest) -> int | None:

@@ -50,10 +50,10 @@ class Doer(Struct, frozen=True, kw_only=True):
         whose = {"body": self.hold.body.body} if self.on_paper else {}
         return f"{path}?{urlencode(whose | query)}".removesuffix("?")
 
-    def show(self, template: str, status: int, **values: object) -> Response:
+    def show(self, template: str, **values: object) -> Response:
         layout = "assignments/outside.html" if self.link else "office/base.html"
         values |= {"who": self, "hold": self.hold, "task": self.hold.task, "today": self.ask.today}
-        return render(self.ask, f"doing/{template}", status, layout=layout, **values)
+        return render(self.ask, f"doing/{template}", layout=layout, **values)
 
 
 def doer(request: PageRequest, connection: Connection) -> Doer:

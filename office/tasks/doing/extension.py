@@ -40,8 +40,7 @@ def page(request: PageRequest) -> Response:
             form["asked_due"].errors = [text(form.language, refused.reason)]
         else:
             error = refused
-    status = 400 if error or form.errors else 200
-    return who.show("extension.html", status, form=form, refusal=error)
+    return who.show("extension.html", form=form, refusal=error)
 
 
 def _check(who: Doer) -> None:

@@ -41,7 +41,7 @@ def page(request: PageRequest, links: dict[str, Any] | None = None) -> Response:
             "bodies": [row["body"] for row in bodies],
             "accounts": len(people_of_lead(connection, task, request.now)),
         }
-    return render(request, "doing/link.html", 400 if links["form"].errors else 200, **context)
+    return render(request, "doing/link.html", form=links["form"], **context)
 
 
 def act(request: PageRequest) -> Response:

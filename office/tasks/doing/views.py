@@ -69,9 +69,9 @@ def page(
     if "amount_done" in form:
         whole = f"{format_number(language, task['amount'])} {task['amount_of']}".strip()
         form["amount_done"].label.text = text(language, "doing.amount_of", whole=whole)
-    status, shown = 400 if refusal or form.errors else 200, {"form": form, "refusal": refusal}
+    shown = {"form": form, "refusal": refusal}
     return written.who.show(
-        "report.html", status, written=written, late=late, pictures=IMAGE_TYPES, **shown, **values
+        "report.html", written=written, late=late, pictures=IMAGE_TYPES, **shown, **values
     )
 
 

@@ -8,7 +8,7 @@ from sqlalchemy import func, select
 
 from hub.catalogue import text
 from office.kit.council.workspace_sql import in_workspace
-from office.kit.formats import parse_id
+from office.kit.paging import Paginator
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may, permitted
 from office.kit.today import Todo
@@ -78,7 +78,7 @@ def _counts(
 
 
 def every(request: PageRequest) -> Response:
-    day, page = request.today, parse_id(request.query.get("page", ""))
+    day = request.today
     among, mine = views(day), request.query.get("mine") == "yes"
     view = request.query.get("view", "") if request.query.get("view") in among else "due"
     whose = permitted(actor_of(request), DECIDE, tasks) if mine else readable(actor_of(request))
@@ -88,10 +88,12 @@ def every(request: PageRequest) -> Response:
         .order_by(tasks.c.due, tasks.c.id)
     )
     with request.site.office.connect() as connection:
-        rows = connection.execute(listed.limit(PAGE).offset(page * PAGE)).mappings().all()
-        ladders, counts = ladders_of(connection, rows, day), _counts(connection, among, whose)
+        counts = _counts(connection, among, whose)
+        paginator = Paginator(request, counts[view], PAGE, first=0)
+        rows = connection.execute(listed.limit(PAGE).offset(paginator.offset)).mappings().all()
+        ladders = ladders_of(connection, rows, day)
     values = {"ladders": ladders, "counts": counts, "view": view, "mine": mine}
-    return render(request, "escalation/every.html", 200, page=page, size=PAGE, **values)
+    return render(request, "escalation/every.html", paginator=paginator, **values)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:

@@ -42,7 +42,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
             "address": address_of(subject),
         }
     values |= {"sheet": sheet, "subject": subject, "today": request.today, "refusal": refusal}
-    return render(request, "giving/sheet.html", 400 if request.form else 200, **values)
+    return render(request, "giving/sheet.html", **values)
 
 
 def act(request: PageRequest) -> Response:

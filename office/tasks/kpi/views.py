@@ -87,7 +87,7 @@ def one(request: PageRequest) -> Response:
         rows = load_entries(connection, measure, figures.period) if measure in ENTERED else ()
         counted |= {"entered": rows, "done_entry": get_action_summary(connection, request, entries)}
     own = {"measure": measure, "target": target, "done": done, "most": MOST_LINES}
-    return _render_page(request, "kpi/measure.html", 200, by_quarter=quarters, **counted, **own)
+    return _render_page(request, "kpi/measure.html", by_quarter=quarters, **counted, **own)
 
 
 def set_target(request: PageRequest) -> Response:
@@ -110,8 +110,7 @@ def set_target(request: PageRequest) -> Response:
     if request.form and form.accepted():
         run_idempotent(request, save)
         return request.redirect(f"{PATH}/{measure}?period={period}&done={submission_key(request)}")
-    status = 400 if form.errors and "check" not in request.form else 200
-    return _render_page(request, "kpi/target.html", status, form=form, measure=measure)
+    return _render_page(request, "kpi/target.html", form=form, measure=measure)
 
 
 def enter(request: PageRequest) -> Response:
@@ -127,8 +126,7 @@ def enter(request: PageRequest) -> Response:
         run_idempotent(request, lambda tx: tx.insert(entries, measure=measure, **form.data))
         period = Period(min(max(form.data["day"].year, 2000), request.today.year))
     else:
-        status = 400 if form.errors and "check" not in request.form else 200
-        return _render_page(request, "kpi/entry.html", status, form=form, measure=measure)
+        return _render_page(request, "kpi/entry.html", form=form, measure=measure)
     return request.redirect(f"{PATH}/{measure}?period={period}&done={submission_key(request)}")
 
 
@@ -139,18 +137,14 @@ def _drop(measure: str, id: int, tx: Change) -> bool:
     return True
 
 
-def _render_page(
-    request: PageRequest, template: str, status: int = 200, **values: object
-) -> Response:
+def _render_page(request: PageRequest, template: str, **values: object) -> Response:
     period = _period(request)
     values |= {
         "period": period,
         "periods": [Period(period.year, value) for value in (0, *QUARTERS)],
     }
     values |= {"told": partial(period_told, request.user.language), "as_of": note_of(request)}
-    return render(
-        request, template, status, rules=rules, share=share, today=request.today, **values
-    )
+    return render(request, template, rules=rules, share=share, today=request.today, **values)
 
 
 def _period(request: PageRequest) -> Period:

@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select
 
-from office.kit.formats import parse_id
 from office.kit.lists.listing import Selection
+from office.kit.paging import Paginator
 from office.kit.rendering import render
 from office.kit.tables.cells import tidy
 from office.tasks.links import EXTENDED, body_link, list_link, timeliness
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
 
-BODIES, OPEN_ROWS, ENDED_ROWS = 50, 20, 10
+OPEN_ROWS, ENDED_ROWS = 20, 10
 _LINKS = {"list_link": list_link, "body_link": body_link}
 
 
@@ -38,13 +38,13 @@ def _figures(today: date) -> Select[*tuple[Any, ...]]:
 
 def every(request: PageRequest) -> Response:
     """Those with the most overdue tasks come first."""
-    page = max(1, parse_id(request.query.get("page", "")))
     query = _figures(request.today).add_columns(tasks.c.body).where(visible(request), COUNTED)
     order = query.selected_columns.overdue.desc(), func.min(tasks.c.body_order), tasks.c.body
     query = query.group_by(tasks.c.body).order_by(*order)
     with request.site.office.connect() as connection:
-        rows = connection.execute(query.offset((page - 1) * BODIES).limit(BODIES + 1)).all()
-    values = {"rows": rows[:BODIES], "page": page, "more": len(rows) > BODIES}
+        rows = connection.execute(query).all()  # counting them would group all tasks again
+    paginator = Paginator(request, len(rows))
+    values = {"rows": paginator.slice(rows), "paginator": paginator}
     return render(request, "views/bodies.html", 200, **values, **_LINKS)
 
 
