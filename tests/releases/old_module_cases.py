@@ -25,6 +25,7 @@ def test_an_office_module_renders_writes_notifies_and_runs_a_job(backoffice):
     clerk = backoffice.clerk
     clerk.open("/office/guests/new")
     clerk.fill_in("/office/guests/new", name="Lê Văn Ân", body="Sở Y tế")
+    assert 'href="/office/advice" class="entry"' in clerk.open("/office/incoming").text
     assert re.search(r"Lê Văn Ân\s+\(Sở Y tế\)", clerk.open("/office/advice").text)
     assert "Chưa chọn khách nào" in clerk.fill_in("/office/advice").text
     clerk.open("/office/advice")

@@ -34,7 +34,7 @@ def test_a_rule_follows_the_last_and_can_be_taken_back(backoffice):
 @pytest.mark.slow
 def test_the_calendar_shows_swapped_days_and_takes_a_councils_own(backoffice):
     clerk, new = backoffice.clerk, f"{CALENDAR}/new"
-    clerk.open(f"{CALENDAR}?year=x")
+    clerk.follow(clerk.open(f"{CALENDAR}?year=x"))
     assert "Thứ Bảy 22/8 · Làm việc" in clerk.text()
     assert "chưa biết lịch hoán đổi" not in clerk.text()
     clerk.open(new)
@@ -60,9 +60,9 @@ def test_a_session_says_how_it_differs_and_takes_the_calendars_days(office: Secr
     week = {"first_day": f"{today + 20 * DAY}", "last_day": f"{today + 26 * DAY}", "note": "Lũ"}
     clerk.open(f"{CALENDAR}/new")
     clerk.fill_in(f"{CALENDAR}/new", **week)
-    for page in (CALENDAR, settings):
+    for page in (LIMITS, settings):
         assert f'href="{settings}?calendar#days_off"' in clerk.open(page).text
     clerk.open(f"{settings}?calendar")
     assert clerk.fill_in(f"{settings}/change").status_code == 303
-    for page in (CALENDAR, settings):
+    for page in (LIMITS, settings):
         assert "?calendar" not in clerk.open(page).text

@@ -6,6 +6,7 @@ from contextlib import ExitStack
 from datetime import date
 
 import pytest
+from lxml import html
 from playwright.sync_api import expect
 from websockets.asyncio.client import connect
 from websockets.exceptions import ConnectionClosed
@@ -210,16 +211,18 @@ def test_a_committees_secretary_cannot_promote_their_meeting(council, fields) ->
 
 
 @pytest.mark.parametrize(("who", "session"), [(CLERK, "1"), (CHAIR, "1"), ("A11", "4")])
-def test_the_menu_leads_to_the_papers_of_the_last_meeting_held(council, who, session) -> None:
-    visitor = council.visitor(who)
-    work = r'/sessions/(\d)/(?:minutes|annexes|resolutions|archive|replay|transcripts|counts)"'
-    for path in (
-        "/office",
-        "/office/signing",
-        f"/office/sessions/{2 if who == CHAIR else 4}/documents",
-    ):
-        menu = visitor.open(path).text.split('<nav class="areas"')[1].split("</nav>")[0]
-        assert set(re.findall(work, menu)) == {session}
+def test_search_leads_to_the_minutes_of_the_last_meeting_held(council, who, session) -> None:
+    page = council.visitor(who).open("/office/search?q=minutes").text
+    assert set(re.findall(r'/sessions/(\d)/minutes"', page)) == {session}
+
+
+def test_a_sessions_menu_stays_in_it_and_names_any_other(council) -> None:
+    page = html.fromstring(council.visitor(CHAIR).open("/office/sessions/2/documents").text)
+    *periods, others = page.xpath("//nav[@class='session-menu']/details")
+    assert [period.findtext("summary") for period in periods] == ["Before", "During", "After"]
+    paths = [path for period in periods for path in period.xpath(".//a/@href")]
+    assert {path.split("/")[3] for path in paths} == {"2"}
+    assert "/office/sessions/1/documents" in others.xpath(".//a/@href")
 
 
 def test_screens_leave_a_deleted_meeting(chromium, office: Secretariat) -> None:

@@ -23,7 +23,7 @@ def save(clerk, path: str, **fields: str) -> None:
 def test_names_address_and_statement_are_shown_as_typed(public, backoffice) -> None:
     clerk, citizen = backoffice.clerk, public.guest()
     assert "chưa công bố lần kiểm tra" in citizen.open("/accessibility").text
-    save(clerk, STATEMENT, lacks="- Bản đồ <b>\r\n\r\n• Phụ đề", tested_on="20.11.2026")
+    save(clerk, PATH, lacks="- Bản đồ <b>\r\n\r\n• Phụ đề", tested_on="20.11.2026")
     save(clerk, PATH, name=" HĐND  xã <Ưu Lộc>", title_en="Our council", phone="(0238) 384.1022")
     assert found(citizen, "/accessibility", "//li[@lang='vi']/text()") == ["Bản đồ <b>", "Phụ đề"]
     assert "20/11/2026" in citizen.page
@@ -61,17 +61,35 @@ def test_an_emblem_is_saved_with_the_name_shrunk_and_without_its_notes(public, b
     assert citizen.open(address).status_code == 200
 
 
-def test_a_commune_has_shorter_menus_and_loses_no_page(public, backoffice) -> None:
-    clerk, citizen, areas = backoffice.clerk, public.guest(), "//nav[@id='areas']"
+def test_a_commune_has_a_shorter_menu_and_loses_no_page(public, backoffice) -> None:
+    clerk, citizen = backoffice.clerk, public.guest()
     menu = found(citizen, "/", "//header//nav//a/@href")
-    every = set(found(clerk, PATH, f"{areas}/a/@href"))
     save(clerk, PATH, name="HĐND xã Ưu Lộc", size="commune")
     assert len(found(citizen, "/", "//header//nav//a")) == 4 < len(menu)
     assert set(menu) < set(found(citizen, "/", "//footer//a/@href"))
-    kept, folded = (set(found(clerk, PATH, f"{areas}/{it}/@href")) for it in ("a", "details/a"))
-    assert "/office/centre" in folded - kept
-    assert kept | folded == every
-    assert "/office/centre" in found(clerk, "/office/centre", f"{areas}/a/@href")
+
+
+def test_the_released_forms_each_save_their_own_half(backoffice):
+    clerk = backoffice.clerk
+    save(clerk, PATH, name="HĐND xã Một", works="Đọc bằng giọng nói")
+    statement = ("works", "lacks", "help", "tested_on", "tested_by")
+    clerk.follow(clerk.fill_in(PATH, name="HĐND xã Hai", **dict.fromkeys(statement)))
+    fields = filled(clerk.page, PATH)
+    old_form = {
+        name: value
+        for name, value in fields.items()
+        if name.removeprefix("was:") in ("token", "ask", *statement)
+    }
+    headers = {"origin": clerk.origin}
+    clerk.follow(
+        clerk.browser.post(STATEMENT, data=old_form | {"help": "Gọi 1022"}, headers=headers)
+    )
+    saved = filled(clerk.page, PATH)
+    assert [saved[name].strip() for name in ("name", "works", "help")] == [
+        "HĐND xã Hai",
+        "Đọc bằng giọng nói",
+        "Gọi 1022",
+    ]
 
 
 @pytest.mark.both_databases
