@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from functools import cached_property
+from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
+from msgspec.structs import replace
 from sqlalchemy.exc import SQLAlchemyError
 
 from db import journal
@@ -30,12 +31,15 @@ from office.session.importing.labels import KIND
 from office.session.importing.placement import NO_ROSTER, Placement, RosterDays, lists_offered
 from office.session.matching.rules import existing_people
 from office.session.membership.queries import known_people
+from office.session.settings.rule_set import RuleSet
+from office.session.settings.store import COUNCIL, saved_rules
 
 if TYPE_CHECKING:
     from contextlib import ExitStack
 
     from sqlalchemy import Engine
 
+    from hub.app.operations import SubmitCommand
     from hub.batch import Checkpoint
     from hub.meeting.sitting.outline import Outline
     from hub.meeting.sitting.session import Plan
@@ -95,8 +99,7 @@ class ImportRecord:
     @cached_property
     def roster_days(self) -> RosterDays:
         """The days with a roster. The office's database is neither created nor migrated here."""
-        settings = self._settings
-        if not (settings.database_url or (settings.data_dir / OFFICE_FILE).exists()):
+        if not self._has_office:
             return NO_ROSTER
         try:
             with self._office.connect() as connection:
@@ -112,15 +115,15 @@ class ImportRecord:
 
     def store(self, plan: Plan, target: int) -> int:
         """Write a new session, or over the `target`, and let its people in; return its number."""
-        engine, now, command = self._doors.engine, Clock().now(), PlanSession(plan=plan)
+        engine, now = self._doors.engine, Clock().now()
         if target:
             # Whoever can write to the record from a shell is its administrator.
             seen, rights = self._seen[target], frozenset({Role.ADMINISTRATOR})
             context = CommandContext(HUB_ACTOR, resumed(seen.meeting, now), standing=rights)
-            stored_session = change_session(engine, target, seen, context, command)
+            stored_session = change_session(engine, target, seen, context, PlanSession(plan=plan))
         else:
             stored_session = create_session(
-                engine, lambda ask: ask(CommandContext(HUB_ACTOR, now), command)
+                engine, partial(_plan_new, plan, self._council_rules(), now)
             )
         enrol(self._doors, stored_session.meeting, now)
         return stored_session.number
@@ -129,6 +132,19 @@ class ImportRecord:
         """Give an account to everybody of a session that is stored already."""
         if meeting := self.meeting(number):
             enrol(self._doors, meeting, Clock().now())
+
+    def _council_rules(self) -> RuleSet | None:
+        if not self._has_office:
+            return None
+        try:
+            with self._office.connect() as connection:
+                return saved_rules(connection, COUNCIL)
+        except SQLAlchemyError:  # not migrated yet: the plan has the last session's rules
+            return None
+
+    @property
+    def _has_office(self) -> bool:
+        return bool(self._settings.database_url) or (self._settings.data_dir / OFFICE_FILE).exists()
 
     @cached_property
     def _office(self) -> Engine:
@@ -142,3 +158,11 @@ class ImportRecord:
         self._closing.callback(engine.dispose)
         upgrade(engine)
         return AuthService(engine, load_key(self._settings.keys_dir), self._settings)
+
+
+def _plan_new(plan: Plan, rules: RuleSet | None, now: int, submit: SubmitCommand) -> None:
+    rules = rules or RuleSet(plan.settings, plan.rules)
+    context = CommandContext(HUB_ACTOR, now, standing=frozenset({Role.ADMINISTRATOR}))
+    submit(context, PlanSession(plan=replace(plan, settings=rules.settings, rules=rules.rules)))
+    for command in replace(rules, citations={}).commands_to(rules):
+        submit(context, command)

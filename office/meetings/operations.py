@@ -10,7 +10,6 @@ from hub.catalogue import text
 from hub.meeting.base import HALL, CommandContext, UserError
 from hub.meeting.kinds import ItemStage
 from hub.meeting.people import Person, Role, Sex
-from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.session import Plan, PlanSession, ReplanMeeting
 from hub.meeting.state.host_state import Body, Host
 from hub.meeting.state.meeting import Meeting, Room, Session, Sitting
@@ -28,15 +27,10 @@ from office.meetings.rules import (
     without_leavers,
 )
 from office.roster.queries import delegates_on, term_on
+from office.session.settings.store import body_settings
 
 SITTING = "B1"
 USUAL_LENGTH = timedelta(hours=2)
-SETTINGS = Settings(
-    hands_confirmed_by_second=False,
-    committee_needed=False,
-    agenda_change="reason",
-    record_sittings=False,
-)
 
 
 def create_meeting(site: Site, organizer: str, draft: MeetingDraft, key: str = "") -> int:
@@ -114,6 +108,7 @@ def plan_meeting(site: Site, organizer: str, draft: MeetingDraft) -> Plan:
     invited = () if draft.instant else tuple(dict.fromkeys(names))
     with site.office.connect() as connection:
         term = term_on(connection, day)
+        settings = body_settings(connection, bodies[0].key if bodies else "")
         usual = representatives(connection, invited if draft.usual_guests else (), day)
     usual_secretary = bodies[0].rules.secretary if bodies and not draft.instant else ""
     host = Host(
@@ -151,7 +146,7 @@ def plan_meeting(site: Site, organizer: str, draft: MeetingDraft) -> Plan:
         people=list_people(host, chair, guests, list_clerks(site), _directory(site, host, day)),
         rules=(voting_rule(host),),
         rooms=(Room(id=HALL, name=draft.venue or text("vi", "bodies.room")),),
-        settings=replace(SETTINGS, **draft.settings),
+        settings=replace(settings, **draft.settings),
         presiding=chair,
         mark=site.mark(),
         host=host,

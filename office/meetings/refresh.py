@@ -4,6 +4,7 @@ import logging
 from datetime import date
 from functools import cache, partial
 
+from msgspec.structs import asdict
 from sqlalchemy import Connection, func, select
 
 from hub.clock import localtime
@@ -15,11 +16,13 @@ from office.meetings.operations import list_clerks, update_meeting
 from office.meetings.queries import list_bodies
 from office.meetings.rules import is_outdated
 from office.session.membership.following import follow_roster, is_behind
+from office.session.settings.following import apply_rules, follow_rules, waiting_meetings
+from office.session.settings.rule_set import RuleSet
 
 log = logging.getLogger(__name__)
 
 SOURCES = (
-    *("unit", "post", "body_rules", "supervision", "supervision_member"),
+    *("unit", "post", "body_rules", "rule_set", "supervision", "supervision_member"),
     *("roster_term", "roster_mandate", "roster_detail"),
 )
 MAX_PER_ROUND = 3  # each loads a journal, and a hub keeps few of them in memory
@@ -38,9 +41,11 @@ class MemberRefresher:
         self._site = site
         self._seen: object = None
         self._waiting: list[int] = []
+        self._refused: set[int] = set()  # their rules wait for the next change
 
     def run_once(self) -> None:
         schedule = self._site.sessions.schedule()
+        self._follow_rules(schedule)
         clerks = list_clerks(self._site)
         latest = select(func.max(changed_rows.c.change)).where(
             changed_rows.c.table_name.in_(SOURCES)
@@ -58,6 +63,7 @@ class MemberRefresher:
             with self._site.office.connect() as connection:
                 self._waiting = behind + _outdated(connection, schedule, clerks)
             self._seen = state
+            self._refused.clear()
         for number in self._waiting[:MAX_PER_ROUND]:
             try:
                 self._update(number, schedule)
@@ -69,11 +75,30 @@ class MemberRefresher:
                 )
             self._waiting.remove(number)
 
+    def _follow_rules(self, schedule: Schedule) -> None:
+        waiting = [number for number in waiting_meetings(self._site) if number not in self._refused]
+        for number in waiting[:MAX_PER_ROUND]:
+            try:
+                follow_rules(
+                    self._site, number, _replan if number in schedule.private else apply_rules
+                )
+            except UserError as error:
+                if error.reason not in TRANSIENT:
+                    self._refused.add(number)
+                    log.warning(
+                        "a meeting keeps its rules",
+                        extra={"meeting": number, "reason": error.reason},
+                    )
+
     def _update(self, number: int, schedule: Schedule) -> None:
         if number in schedule.private:
             update_meeting(self._site, HUB_ACTOR, number)
         else:
             follow_roster(self._site, number)
+
+
+def _replan(site: Site, number: int, rules: RuleSet) -> None:
+    update_meeting(site, HUB_ACTOR, number, settings=asdict(rules.settings))
 
 
 def _outdated(connection: Connection, schedule: Schedule, clerks: list[str]) -> list[int]:

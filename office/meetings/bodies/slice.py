@@ -1,19 +1,20 @@
 """Registers the pages on which each body's rules are set."""
 
 from hub.auth.posts import DELEGATION_POSTS, INSIDE
-from office.kit.roles import RECORD_READERS
+from office.kit.roles import OFFICE_AND_DESK, RECORD_READERS
 from office.kit.slice import Area, Entry, Page, Slice
 from office.meetings.bodies import views
 from office.meetings.bodies.views import PATH
+from office.session.settings.views import FIELDS
 
 # The handlers show each of them only the bodies that they organize for.
 EDITORS = RECORD_READERS | INSIDE | DELEGATION_POSTS
 
 SLICE = Slice(
-    manual="invitations",
+    manual="rules",
     pages=[
-        Page(PATH, EDITORS, get=views.index),
-        Page(f"{PATH}/{{kind}}/{{id}}", EDITORS, get=views.edit, post=views.edit),
+        Page(PATH, EDITORS | OFFICE_AND_DESK, get=views.index),
+        Page(f"{PATH}/{{kind}}/{{id}}", EDITORS, get=views.edit, post=views.edit, fields=FIELDS),
     ],
-    entries=[Entry(Area.SETTINGS, "bodies.title", PATH, order=3)],
+    entries=[Entry(Area.SETTINGS, "bodies.title", PATH, order=3, keywords="bodies.keywords")],
 )

@@ -1,5 +1,6 @@
 """Lists the bodies that a user organizes for, and edits their rules."""
 
+from msgspec.structs import replace
 from sqlalchemy import Connection, select
 from starlette.responses import Response
 
@@ -7,13 +8,17 @@ from hub.auth import accounts
 from hub.meeting.base import UserError
 from hub.meeting.state.host_state import Body, BodyKind
 from hub.web.requests import PageRequest
-from office.kit.changes import Change, change
+from office.kit.changes import Change
+from office.kit.forms.views import render_form, save_form
 from office.kit.rendering import render
 from office.meetings.bodies.forms import RulesForm, form_values
 from office.meetings.operations import list_clerks
 from office.meetings.permissions import may_organize, organized_bodies
 from office.meetings.queries import list_bodies, representatives
 from office.meetings.tables import body_rules
+from office.session.settings.rule_set import RuleSet
+from office.session.settings.rules import parse_settings_form, setting_rows
+from office.session.settings.store import BODY_DEFAULTS, body_settings, save_rules
 
 PATH = "/office/bodies"
 
@@ -25,16 +30,35 @@ def index(request: PageRequest) -> Response:
 
 def edit(request: PageRequest) -> Response:
     names = accounts.names(request.site.auth)
+    schedule = request.site.sessions.schedule()
+    parsed = parse_settings_form(request.form, request.user.language)
     with request.site.office.connect() as connection:
         body, form = _load(request, connection, names)
         guests = representatives(connection, body.rules.invited, request.today)
-    if request.form and form.accepted():
-        with change(request.site.office, request.acting_user, request.now) as tx:
-            body, form = _load(request, tx.connection, names)  # a colleague may just have saved
-            if form.accepted():
-                _save(tx, body, form)
-                return request.redirect(f"{PATH}?saved")
-    return render(request, "bodies/form.html", body=body, form=form, names=names, guests=guests)
+        settings = body_settings(connection, body.key)
+
+    def save(tx: Change, form: RulesForm) -> int:
+        old = body_settings(tx.connection, body.key)
+        save_rules(tx, schedule, body.key, RuleSet(old), RuleSet(replace(old, **parsed.changes)))
+        _save(tx, body, form)
+        return body.unit
+
+    refusal = None
+    if parsed.wrong:
+        refusal = UserError("office.settings_wrong", count=len(parsed.wrong))
+    elif save_form(request, lambda connection: _load(request, connection, names)[1], save):
+        return request.redirect(f"{PATH}?saved")
+    return render_form(
+        request,
+        form,
+        "bodies/form.html",
+        body=body,
+        names=names,
+        guests=guests,
+        refusal=refusal,
+        groups=setting_rows(settings, BODY_DEFAULTS, parsed.wrong),
+        posted=request.form,
+    )
 
 
 def _load(

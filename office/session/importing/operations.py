@@ -9,7 +9,6 @@ from msgspec.structs import replace
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import write
-from hub.auth import first_run
 from hub.auth.audit import AuditAction, record_audit
 from hub.meeting.sitting.session import PlanSession
 from office.roster.queries import roster_spans
@@ -17,6 +16,8 @@ from office.session.access import accessible_sessions, command_context, command_
 from office.session.clerks import office_clerks, with_clerks
 from office.session.importing.differences import changes_nothing
 from office.session.importing.placement import NO_ROSTER, RosterDays
+from office.session.settings.following import apply_rules
+from office.session.settings.store import get_or_create_council_rules
 
 if TYPE_CHECKING:
     from hub.meeting.sitting.outline import Outline
@@ -32,18 +33,13 @@ def store(request: PageRequest, plan: Plan, target: SessionContext | None, file:
     """Store a plan as a new session or in place of one; return its number."""
     if target is None and (clerk := office_clerks(request).get(request.session.person)):
         plan = replace(plan, people=with_clerks(plan.people, [clerk]))
-    first = target is None and request.site.sessions.schedule().council is None
-    if first and first_run.progress(request.site.auth).started:
-        settings = replace(plan.settings, check_in_at_sign_in=True, open_with_programme=True)
-        plan = replace(plan, settings=settings)
-    command = PlanSession(plan=plan)
     if target is None:
-        number = request.site.sessions.make(command_context(request), command, command_id(request))
+        number = _create(request, plan)
     elif changes_nothing(target.meeting, plan):
         return target.number
     else:
         number = target.number
-        run_commands(request, target, command)
+        run_commands(request, target, PlanSession(plan=plan))
     with write(request.site.auth.engine) as connection:
         record_audit(
             connection,
@@ -56,6 +52,15 @@ def store(request: PageRequest, plan: Plan, target: SessionContext | None, file:
     return number
 
 
+def _create(request: PageRequest, plan: Plan) -> int:
+    rules = get_or_create_council_rules(request)
+    command = PlanSession(plan=replace(plan, settings=rules.settings, rules=rules.rules))
+    number = request.site.sessions.make(command_context(request), command, command_id(request))
+    if rules.citations:  # a plan has no place for them
+        apply_rules(request.site, number, rules)
+    return number
+
+
 def mark_plan(request: PageRequest, plan: Plan) -> Plan:
     """Return the plan marked as what the house holds, where that is no real session."""
     outlines = request.site.sessions.outlines().values()
@@ -64,7 +69,7 @@ def mark_plan(request: PageRequest, plan: Plan) -> Plan:
 
 
 def council_session(request: PageRequest) -> Meeting | None:
-    """Return the council's session, whose staff and settings a new one keeps."""
+    """Return the council's session, whose staff a new one keeps."""
     number = request.site.sessions.schedule().council
     return None if number is None else request.site.sessions.meeting(number)
 

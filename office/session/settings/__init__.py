@@ -1,1 +1,1 @@
-"""What the council settles for itself, with the law beside it."""
+"""The rules that a body sets once, and the exceptions of one meeting."""

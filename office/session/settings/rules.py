@@ -5,23 +5,26 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from msgspec.structs import asdict
 
 from hub.meeting.base import UserError
-from hub.meeting.conditions import has_begun
-from hub.meeting.people import Role
 from hub.meeting.rules.setting_table import BY_KEY, Setting, Value, refuse_wrong_setting
 from office.kit.formats import format_duration, parse_days_off
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from hub.meeting.state.meeting import Meeting
+    from hub.meeting.rules.settings import Settings
 
 GROUPS: dict[str, tuple[str, ...]] = {
-    "speaking": (
+    "common": (
         "first_speech",
         "next_speech",
+        "vote_duration",
+        "visibility",
+        "hands_confirmed_by_second",
+        "record_sittings",
+    ),
+    "speaking": (
         "debate_speech",
         "explanation_speech",
         "point_of_order_speech",
@@ -42,12 +45,14 @@ GROUPS: dict[str, tuple[str, ...]] = {
         "quorum_needed",
         "total_counts",
         "elected_total",
-        "vote_duration",
         "vote_alarm",
         "vote_continue",
         "receipt_grace",
-        "visibility",
         "show_names_after_declaring",
+        "agenda_change",
+        "amendments_waiting",
+    ),
+    "personnel": (
         "secret_electronic",
         "secret_verifiable",
         "committee_needed",
@@ -57,26 +62,22 @@ GROUPS: dict[str, tuple[str, ...]] = {
         "election_tie",
         "election_no_majority",
         "election_none_chosen",
-        "hands_confirmed_by_second",
-        "open_with_programme",
-        "agenda_change",
-        "amendments_waiting",
     ),
     "attendance": (
         "late_after_minutes",
         "check_in_at_sign_in",
+        "open_with_programme",
+        "undo",
     ),
     "private": (
         "closed_stops_public",
         "closed_stops_invitees",
         "closed_stops_observers",
         "remote_lobby",
-        "record_sittings",
         "closed_stops_remote",
         "closed_stops_recording",
         "closed_stops_export",
     ),
-    "desk": ("undo",),
 }
 
 
@@ -85,8 +86,19 @@ class SettingRow(Struct, frozen=True):
 
     setting: Setting
     value: Value
+    usual: Value  # the default, or for a meeting its body's value
     locked: bool
     wrong: UserError | None = None
+
+    @property
+    def differs(self) -> bool:
+        return self.value != self.usual
+
+    @property
+    def field_value(self) -> str:
+        if isinstance(self.value, bool):
+            return "on" if self.value else ""
+        return str(self.value)
 
 
 class ParsedSettings(Struct, frozen=True):
@@ -96,19 +108,16 @@ class ParsedSettings(Struct, frozen=True):
     wrong: dict[str, UserError]
 
 
-def lines(
-    meeting: Meeting,
-    roles: frozenset[Role],
-    wrong: Mapping[str, UserError],
+def setting_rows(
+    settings: Settings, usual: Settings, wrong: Mapping[str, UserError], *, chair_only: bool = False
 ) -> dict[str, tuple[SettingRow, ...]]:
-    """Return every setting in its group; binding ones are the chair's once the session is open."""
-    now = asdict(meeting.settings)
-    chair_only = has_begun(meeting) and Role.PRESIDING not in roles
+    """Return every setting in its group. `chair_only` locks the binding ones."""
     return {
         group: tuple(
             SettingRow(
                 BY_KEY[key],
-                now[key],
+                getattr(settings, key),
+                getattr(usual, key),
                 chair_only and BY_KEY[key].binding,
                 wrong.get(key),
             )
@@ -136,13 +145,6 @@ def parse_settings_form(form: Mapping[str, str], language: str = "vi") -> Parsed
             changes.pop(key, None)
             wrong[key] = _refusal(setting, language)
     return ParsedSettings(changes, wrong)
-
-
-def shown(value: Value) -> str:
-    """Return a value as a form's field holds it."""
-    if isinstance(value, bool):
-        return "on" if value else ""
-    return str(value)
 
 
 def _given(form: Mapping[str, str], setting: Setting) -> str:

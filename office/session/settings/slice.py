@@ -1,27 +1,33 @@
-"""Registers a session's settings and voting rules."""
+"""Registers the council's rules, and the exceptions of one meeting."""
 
-from office.kit.roles import OFFICE_AND_CHAIR, ORGANIZERS_AND_CHAIR
+from office.kit.roles import OFFICE_AND_DESK, ORGANIZERS_AND_CHAIR
 from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.session.settings import views
+from office.session.settings.scopes import COUNCIL_PATH
+
+FORMS = {
+    "settings/change": views.change,
+    "settings/cite": views.cite,
+    "rules": views.add_rule,
+    "rules/drop": views.drop_rule,
+}
 
 SLICE = Slice(
-    manual="preparing",
+    manual="rules",
     pages=[
-        Page(f"{SESSION}/settings", OFFICE_AND_CHAIR, get=views.index),
-        Page(
-            f"{SESSION}/settings/change",
-            ORGANIZERS_AND_CHAIR,
-            post=views.change,
-            fields=views.FIELDS,
+        Page(COUNCIL_PATH, OFFICE_AND_DESK, get=views.index),
+        Page(f"{SESSION}/settings", OFFICE_AND_DESK, get=views.index),
+        Page(f"{SESSION}/settings/reset", ORGANIZERS_AND_CHAIR, post=views.reset),
+        *(
+            Page(f"{base}/{name}", ORGANIZERS_AND_CHAIR, post=handler, fields=views.FIELDS)
+            for base in (COUNCIL_PATH, SESSION)
+            for name, handler in FORMS.items()
         ),
-        Page(f"{SESSION}/settings/cite", ORGANIZERS_AND_CHAIR, post=views.cite),
-        Page(f"{SESSION}/rules", ORGANIZERS_AND_CHAIR, post=views.add_rule),
-        Page(f"{SESSION}/rules/drop", ORGANIZERS_AND_CHAIR, post=views.drop_rule),
     ],
     entries=[
         Entry(
             Area.MEETINGS,
-            "office.way_settings",
+            "settings.exceptions",
             f"{SESSION}/settings",
             period=Period.BEFORE,
             order=8,

@@ -1,33 +1,30 @@
-"""The page of the settings: what holds, why, and how it is changed."""
+"""The rules page, for the council or for one meeting."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Mapping
+from typing import Any
 
 from msgspec.structs import asdict
+from starlette.responses import Response
 
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
 from hub.meeting.base import UserError
 from hub.meeting.conditions import has_begun
-from hub.meeting.kinds import Base
+from hub.meeting.kinds import Base, Stage
 from hub.meeting.people import Role
 from hub.meeting.rules.citations import Citation
 from hub.meeting.rules.rule_book import OF_THE_LAW, ChangeRules
 from hub.meeting.rules.rule_table import rule_table
-from hub.meeting.rules.setting_table import ChangeSettings
+from hub.meeting.rules.setting_table import DEFAULTS, ChangeSettings
+from hub.web.requests import PageRequest
 from office.deadlines.room import compare_days_off
-from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import to_iso_date
 from office.kit.rendering import render
-from office.session.access import SessionContext, get_session, require_unchanged, run_commands
+from office.kit.roles import OFFICE_AND_CHAIR
 from office.session.settings import rules, voting_rules
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.meeting.state.vote_state import Rule
-    from hub.web.requests import PageRequest
+from office.session.settings.rule_set import RuleSet
+from office.session.settings.scopes import CouncilScope, MeetingScope, Scope, get_scope
+from office.session.what_if.calculator import Calculator
 
 FIELDS = 200
 # What an installation decides outside any session; folders and secrets are nobody's business here.
@@ -53,152 +50,138 @@ INSTALLATION = (
 
 
 def index(request: PageRequest) -> Response:
-    """Show every setting with its value, default and law."""
-    return _front(request, get_session(request))
+    return _page(request, get_scope(request))
 
 
 def change(request: PageRequest) -> Response:
-    """Change what was changed on the form; saved unchanged it is reviewed all the same."""
-    context, parsed_settings = (
-        get_session(request),
-        rules.parse_settings_form(request.form, request.user.language),
-    )
-    if parsed_settings.wrong:
-        return _front(request, context, wrong=parsed_settings.wrong)
-    if parsed_settings.changes:
-        command = ChangeSettings(
-            changes=parsed_settings.changes, reason=request.form.get("reason", "")
-        )
-        try:
-            run_commands(request, context, command)
-        except UserError as error:
-            return _front(request, context, error)
-    with write(request.site.auth.engine) as connection:
-        subject = f"session-{context.number}"
-        for key in parsed_settings.changes:
-            record_audit(
-                connection,
-                AuditAction.SETTINGS_CHANGED,
-                request.acting_user,
-                subject,
-                request.now,
-                setting=key,
-            )
-        record_audit(
-            connection, AuditAction.SETTINGS_REVIEWED, request.acting_user, subject, request.now
-        )
-    return request.redirect(f"{context.path}/settings?saved")
+    scope = get_scope(request)
+    parsed = rules.parse_settings_form(request.form, request.user.language)
+    if parsed.wrong:
+        refusal = UserError("office.settings_wrong", count=len(parsed.wrong))
+        return _page(request, scope, refusal, wrong=parsed.wrong)
+    try:
+        if parsed.changes:
+            scope.run(ChangeSettings(changes=parsed.changes, reason=request.form.get("reason", "")))
+    except UserError as error:
+        return _page(request, scope, error)
+    return _saved(request, scope, parsed.changes)
+
+
+def reset(request: PageRequest) -> Response:
+    scope = MeetingScope(request)
+    try:
+        scope.reset()
+    except UserError as error:
+        return _page(request, scope, error)
+    return _saved(request, scope, ["rules"])
 
 
 def add_rule(request: PageRequest) -> Response:
-    """Put a rule of the council's own before the law's."""
-    context = get_session(request)
+    """Add a rule of the council's own, which comes before the law's."""
+    scope = get_scope(request)
     try:
-        rule = voting_rules.parse_rule_form(request.form, context.meeting)
-        _change_rules(request, context, voting_rules.with_rule(context.meeting.rules, rule))
+        rule = voting_rules.parse_rule_form(request.form, scope.meeting, scope.rule_prefix)
+        wanted = voting_rules.with_rule(scope.meeting.rules, rule)
+        scope.run(ChangeRules(rules=wanted, reason=request.form.get("reason", "")))
     except UserError as error:
-        return _front(request, context, rule_refusal=error)
-    return request.redirect(f"{context.path}/settings?saved#rules")
+        return _page(request, scope, error, "rules")
+    return _saved(request, scope, ["rules"], "rules")
 
 
 def drop_rule(request: PageRequest) -> Response:
-    """Take one of the council's own rules away: the law's holds again."""
-    context = get_session(request)
+    scope = get_scope(request)
     name, _, day = request.form.get("rule", "").rpartition("/")
+    wanted = voting_rules.without_rule(scope.meeting.rules, name, day)
     try:
-        _change_rules(request, context, voting_rules.without_rule(context.meeting.rules, name, day))
+        scope.run(ChangeRules(rules=wanted, reason=request.form.get("reason", "")))
     except UserError as error:
-        return _front(request, context, rule_refusal=error)
-    return request.redirect(f"{context.path}/settings?saved#rules")
+        return _page(request, scope, error, "rules")
+    return _saved(request, scope, ["rules"], "rules")
 
 
 def cite(request: PageRequest) -> Response:
-    """Word anew where a setting or a ground is laid down."""
-    context = get_session(request)
-    subject = request.form.get("subject", "")
-    reason = request.form.get("reason", "")
+    """Change the legal basis of a setting or of a refusal."""
+    scope = get_scope(request)
+    form = request.form
+    subject = form.get("subject", "")
     try:
-        citation = Citation(
-            request.form.get("text", ""), to_iso_date(request.form.get("effective_from", ""))
-        )
-        run_commands(
-            request,
-            context,
-            ChangeSettings(changes={}, citations={subject: citation}, reason=reason),
-        )
+        citation = Citation(form.get("text", ""), to_iso_date(form.get("effective_from", "")))
+        reason = form.get("reason", "")
+        scope.run(ChangeSettings(changes={}, citations={subject: citation}, reason=reason))
     except UserError as error:
-        return _front(request, context, cite_refusal=error)
+        return _page(request, scope, error, "citations")
+    return _saved(request, scope, [subject], "citations")
+
+
+def _saved(request: PageRequest, scope: Scope, keys: Iterable[str], part: str = "") -> Response:
+    action = AuditAction.SETTINGS_CHANGED
     with write(request.site.auth.engine) as connection:
-        of = f"session-{context.number}"
-        record_audit(
-            connection,
-            AuditAction.SETTINGS_CHANGED,
-            request.acting_user,
-            of,
-            request.now,
-            setting=subject,
-        )
-    return request.redirect(f"{context.path}/settings?saved#citations")
+        for key in keys:
+            record_audit(
+                connection, action, request.acting_user, scope.subject, request.now, setting=key
+            )
+    return request.redirect(f"{scope.page}?saved" + (f"={part}#{part}" if part else ""))
 
 
-def _change_rules(request: PageRequest, context: SessionContext, wanted: tuple[Rule, ...]) -> None:
-    require_unchanged(request, context.meeting.rules)
-    run_commands(request, context, ChangeRules(rules=wanted, reason=request.form.get("reason", "")))
-    with write(request.site.auth.engine) as connection:
-        subject = f"session-{context.number}"
-        record_audit(
-            connection,
-            AuditAction.SETTINGS_CHANGED,
-            request.acting_user,
-            subject,
-            request.now,
-            setting="rules",
-        )
-
-
-def _front(
+def _page(
     request: PageRequest,
-    context: SessionContext,
+    scope: Scope,
     refusal: UserError | None = None,
-    *,
-    wrong: dict[str, UserError] | None = None,
-    rule_refusal: UserError | None = None,
-    cite_refusal: UserError | None = None,
+    part: str = "",
+    wrong: Mapping[str, UserError] | None = None,
 ) -> Response:
-    if wrong:
-        refusal = UserError("office.settings_wrong", count=len(wrong))
+    """`part` names the folded part whose form was refused."""
+    meeting = scope.meeting
+    # The rest of the presidium gets only the council's thresholds and the calculator.
+    may_read = bool(scope.roles & OFFICE_AND_CHAIR)
+    if meeting.host and not may_read:
+        raise UserError("doors.not_allowed")
+    usual = scope.usual_rules() if isinstance(scope, MeetingScope) else None
+    chair_only = has_begun(meeting) and Role.PRESIDING not in scope.roles
+    closed = meeting.session.stage is Stage.CLOSED
+    calculator = Calculator(meeting, request.query)
+    table = rule_table(meeting)
     return render(
         request,
         "settings/front.html",
-        400 if refusal or rule_refusal or cite_refusal else 200,
-        held=context,
-        page="settings",
+        scope=scope,
+        held=scope.held,
         refusal=refusal,
-        rule_refusal=rule_refusal,
-        cite_refusal=cite_refusal,
-        groups=rules.lines(context.meeting, context.roles, wrong or {}),
+        part=part or request.query.get("saved", ""),
         saved="saved" in request.query,
-        form=request.form,
-        **_beside(request, context),
+        posted=request.form,
+        form=calculator,
+        may_read=may_read,
+        may_change=bool(ChangeSettings.allowed & scope.roles) and not closed,
+        begun=has_begun(meeting),
+        closed=closed,
+        chair_only=chair_only,
+        usual=usual,
+        differences=usual and RuleSet.of(meeting).differences(usual),
+        groups=rules.setting_rows(
+            meeting.settings,
+            usual.settings if usual else DEFAULTS,
+            wrong or {},
+            chair_only=chair_only,
+        ),
+        room=compare_days_off(request, meeting.settings.days_off),
+        from_calendar="calendar" in request.query,
+        rules=voting_rules.rule_lines(meeting, calculator.total),
+        laws=sorted(OF_THE_LAW),
+        bases=tuple(Base),
+        cited={line.key: line for line in (*table.settings, *table.grounds)},
+        **(_council_context(request, scope) if isinstance(scope, CouncilScope) else {}),
     )
 
 
-def _beside(request: PageRequest, context: SessionContext) -> dict[str, object]:
-    """Return what stands beside the values: who may change them, lists, the installation."""
+def _council_context(request: PageRequest, scope: CouncilScope) -> dict[str, Any]:
     settings = request.site.auth.settings
     installed = asdict(settings) | {"origins": settings.public_origins}
+    usual = RuleSet.of(scope.meeting)
     return {
-        "open": has_begun(context.meeting),
-        "chair": Role.PRESIDING in context.roles,
-        "may_change": bool(ChangeSettings.allowed & context.roles),
-        "shown": rules.shown,
-        "room": compare_days_off(request, context.meeting.settings.days_off),
-        "from_calendar": "calendar" in request.query,
-        "rules": voting_rules.rule_lines(context.meeting),
-        "rules_seen": fingerprint_of(context.meeting.rules),
-        "laws": sorted(OF_THE_LAW),
-        "table": (table := rule_table(context.meeting)),
-        "cited": {line.key: line for line in table.settings},
-        "bases": tuple(Base),
+        "sessions": [
+            (number, meeting.session, RuleSet.of(meeting).differences(usual))
+            for number, meeting in scope.sessions().items()
+        ],
         "installed": {key: installed[key] for key in INSTALLATION},
     }

@@ -18,7 +18,6 @@ from hub.meeting.rules.thresholds import (
     needed,
     rules_of,
 )
-from hub.meeting.sitting.attendance import total_delegates
 from hub.meeting.state.vote_state import Rule
 from hub.web.typed_text import within
 from office.kit.formats import to_iso_date
@@ -41,11 +40,10 @@ class RuleLine(Struct, frozen=True):
     needed: int | None
 
 
-def rule_lines(meeting: Meeting) -> tuple[RuleLine, ...]:
+def rule_lines(meeting: Meeting, total: int) -> tuple[RuleLine, ...]:
     """Return the council's own rules, then the law's, all versions."""
     in_force = (*rules_of(meeting), *consequence_rules_of(meeting))
     laws = (law for law in (*RULES, *CONSEQUENCES) if law not in meeting.rules)
-    total = total_delegates(meeting)
     return tuple(
         RuleLine(
             as_counted(rule),
@@ -59,12 +57,12 @@ def rule_lines(meeting: Meeting) -> tuple[RuleLine, ...]:
     )
 
 
-def parse_rule_form(form: Mapping[str, str], meeting: Meeting) -> Rule:
-    """Return the rule a form asks for; a new one is named after its name."""
+def parse_rule_form(form: Mapping[str, str], meeting: Meeting, prefix: str) -> Rule:
+    """Return the rule a form asks for; the id of a new one starts with `prefix`."""
     own = within(" ".join(form.get("name", "").split()), NAME)
     chosen = form.get("rule", "")
     if chosen not in OF_THE_LAW and chosen not in {rule.id for rule in meeting.rules}:
-        chosen = _free_id(meeting)
+        chosen = _free_id(meeting, prefix)
     if form.get("base") not in set(Base):
         raise UserError("rule_without_citation")
     return Rule(
@@ -96,6 +94,6 @@ def _whole(form: Mapping[str, str], field: str) -> int:
     return int(given)
 
 
-def _free_id(meeting: Meeting) -> str:
+def _free_id(meeting: Meeting, prefix: str) -> str:
     taken = {rule.id for rule in meeting.rules}
-    return next(name for number in range(1, 10_000) if (name := f"own-{number}") not in taken)
+    return next(name for number in range(1, 10_000) if (name := f"{prefix}-{number}") not in taken)

@@ -6,9 +6,8 @@ from typing import NamedTuple
 
 from sqlalchemy.exc import SQLAlchemyError
 
-from hub.auth import accounts, audit, desks
+from hub.auth import accounts, desks
 from hub.auth import sessions as signed_in
-from hub.auth.audit import AuditAction
 from hub.catalogue import text
 from hub.meeting.base import HALL
 from hub.meeting.kinds import Stage
@@ -63,14 +62,13 @@ def steps_of(request: PageRequest, context: SessionContext) -> tuple[Step, ...]:
     """Return what has to be done before a session can sit, and how far each is."""
     auth = request.site.auth
     known = {account.person: account for account in accounts.list_accounts(auth)}
-    reviewed = audit.has_entry(auth, AuditAction.SETTINGS_REVIEWED, f"session-{context.number}")
     displays = len(signed_in.display_tokens(auth, request.now))
     chair = context.meeting.rooms[HALL].presiding or ""
     opened_on = desks.opened_on(auth, chair, context.number, request.now)
     last = desk_step(context.meeting, context.path, known, len(desks.list_desks(auth)), opened_on)
     clerk = request.session.person if Role.CLERK in context.roles else None
     steps = (
-        *checklist(context.meeting, context.path, known, displays, reviewed),
+        *checklist(context.meeting, context.path, known, displays),
         *staff_steps(context.meeting, context.path, clerk),
         last,
     )

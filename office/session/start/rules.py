@@ -46,7 +46,6 @@ def checklist(
     path: str,
     accounts: Mapping[str, Account],
     displays: int,
-    reviewed: bool,
 ) -> tuple[Step, ...]:
     """Return the list for a session whose pages are at `path`."""
     attending = [person for person in meeting.people.values() if ATTENDING & set(person.roles)]
@@ -63,7 +62,6 @@ def checklist(
         Step("accounts", known, len(meeting.people), f"{path}/people"),
         Step("seats", seated, len(delegates), f"{path}/seats"),
         *_groups(meeting, path),
-        Step("settings", int(reviewed), 1, f"{path}/settings"),
         Step("cards", carded, len(attending), f"{path}/cards"),
         Step("displays", displays, max(displays, 1), "/office/displays"),
     )

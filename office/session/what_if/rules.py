@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
-from hub.meeting.kinds import Base
 from hub.meeting.personnel.consequences import (
     Consequence,
     Limits,
@@ -26,7 +25,6 @@ from hub.meeting.rules.outcomes import (
     vote_outcome,
 )
 from hub.meeting.rules.thresholds import needed, rules_of
-from hub.meeting.sitting.attendance import quorum_needed
 from hub.meeting.state.vote_state import Rule
 
 if TYPE_CHECKING:
@@ -82,13 +80,6 @@ class Trial(Struct, frozen=True, kw_only=True):
     returned: int | None = None
 
 
-class RequiredCount(Struct, frozen=True):
-    """How many a rule needs of N; without a rule it is the quorum."""
-
-    rule: Rule | None
-    count: int
-
-
 Wrong = dict[str, Impossible]
 Given = dict[str, int | None]
 
@@ -109,13 +100,6 @@ def simulate_vote(meeting: Meeting, typed: Mapping[str, str]) -> Trial | Wrong:
         return _person(meeting, kind, _base(typed), figures, given)
     except Impossible as problem:
         return {_field(kind, problem.field): problem}
-
-
-def needed_of(meeting: Meeting, total: int) -> tuple[RequiredCount, ...]:
-    """Return what each rule of the session needs of so many delegates, the quorum first."""
-    rules = (rule for rule in rules_of(meeting) if rule.base is not Base.PRESENT)
-    quorum = RequiredCount(None, quorum_needed(total))
-    return (quorum, *(RequiredCount(rule, needed(rule, total)) for rule in rules))
 
 
 class _Reading:

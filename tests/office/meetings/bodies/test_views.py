@@ -27,7 +27,7 @@ def test_rules_are_checked_and_saved(backoffice: BackOffice) -> None:
     clerk = backoffice.clerk
     clerk.open("/office/bodies")
     assert path in clerk.page
-    for wrong in ({"majority": "none"}, {"secretary": "nobody"}):
+    for wrong in ({"majority": "none"}, {"secretary": "nobody"}, {"first_speech": "1"}):
         clerk.open(path)
         assert clerk.fill_in(path, **wrong).status_code == 400
     for fields in (
@@ -77,7 +77,7 @@ def test_only_unopened_meetings_follow_posts_and_rules(office: Secretariat) -> N
     head = office.visitor("A10")
     head.open(path)
     assert "Ban Pháp chế</h1>" in head.page
-    head.follow(head.fill_in(path, quorum="two_thirds"))
+    head.follow(head.fill_in(path, quorum="two_thirds", first_speech="240"))
 
     def refreshed() -> bool:
         outlines = council.schedule().outlines
@@ -87,6 +87,13 @@ def test_only_unopened_meetings_follow_posts_and_rules(office: Secretariat) -> N
     meetings = [office.meeting(number) for number in (running, soon, later)]
     assert [one.host.rules.quorum for one in meetings] == ["majority", "two_thirds", "two_thirds"]
     assert [one.rooms["hall"].presiding for one in meetings] == ["A10", "A10", "A11"]
+    wait_until(lambda: office.meeting(later).settings.first_speech == 240, 60)
+    assert [office.meeting(number).settings.first_speech for number in (1, running, soon)] == [
+        420,
+        420,
+        240,
+    ]
+    assert [council.plan(body).settings.first_speech for body in (LEGAL, STANDING)] == [240, 420]
     assert "A10" not in meetings[2].people
     clerk = office.visitor(CLERK)
     clerk.open("/office/roster")

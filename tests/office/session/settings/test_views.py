@@ -41,7 +41,7 @@ def test_every_setting_stands_in_one_group() -> None:
 def test_every_group_and_installed_setting_has_its_words() -> None:
     for language in LANGUAGES:
         words = catalogue(language)
-        assert all(f"office.settings_{group}" in words for group in GROUPS)
+        assert all(f"settings.group_{group}" in words for group in GROUPS)
         assert all(f"office.installed_{key}" in words for key in INSTALLATION)
 
 
@@ -90,18 +90,6 @@ def test_a_refused_form_keeps_its_ticks_and_numbers(office: Secretariat) -> None
     assert clerk.fill_in(CHANGE, round_least="2").status_code == 303
     settings = office.meeting().settings
     assert (settings.round_most, settings.speak_only_present) == (6, True)
-
-
-@pytest.mark.slow
-def test_saved_unchanged_they_are_reviewed(office: Secretariat) -> None:
-    clerk = office.opens().visitor("C1")
-    clerk.open("/office/prepare")
-    assert "Done · look at each value" not in clerk.text()
-    clerk.open(PAGE)
-    assert clerk.fill_in(CHANGE).status_code == 303
-    assert office.meeting().number == 1
-    clerk.open("/office/prepare")
-    assert "Done · look at each value" in clerk.text()
 
 
 @pytest.mark.slow
@@ -161,7 +149,7 @@ def test_a_rule_never_met_without_law_or_seen_before_another_change_is_refused(
 def test_the_technician_sees_them_without_a_key(office: Secretariat) -> None:
     technician = office.opens().visitor("T1")
     technician.open(PAGE)
-    assert "Save the settings" not in technician.text()
+    assert 'form="settings"' not in technician.page
     assert technician.browser.post(CHANGE).status_code == 403
 
 

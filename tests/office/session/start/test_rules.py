@@ -38,28 +38,27 @@ def account(person: str, *, card: bool = True, pin: bool = True) -> Account:
     )  # fmt: skip
 
 
-def next_of(meeting: Meeting, accounts: list[Account], displays: int, reviewed: bool) -> str:
+def next_of(meeting: Meeting, accounts: list[Account], displays: int) -> str:
     known = {one.person: one for one in accounts}
-    steps = checklist(meeting, "/s", known, displays, reviewed)
+    steps = checklist(meeting, "/s", known, displays)
     return next((step.key for step in steps if not step.done), "nothing")
 
 
 def test_the_list_goes_from_the_agenda_to_the_displays() -> None:
     both = [account("A1"), account("C1", card=False, pin=False)]
-    assert next_of(Meeting(), [], 0, False) == "agenda"
-    assert next_of(Meeting(items={"1": ITEM}, agenda=("1",)), [], 0, False) == "people"
-    assert next_of(READY, [account("A1")], 0, False) == "accounts"
+    assert next_of(Meeting(), [], 0) == "agenda"
+    assert next_of(Meeting(items={"1": ITEM}, agenda=("1",)), [], 0) == "people"
+    assert next_of(READY, [account("A1")], 0) == "accounts"
     unseated = replace(READY, people={"A1": replace(AN, seat="S9"), "C1": CLERK})
-    assert next_of(unseated, both, 0, False) == "seats"
-    assert next_of(READY, both, 0, False) == "settings"
-    assert next_of(READY, [account("A1", pin=False), both[1]], 0, True) == "cards"
-    assert next_of(READY, both, 0, True) == "displays"
-    assert next_of(READY, both, 1, True) == "nothing"
+    assert next_of(unseated, both, 0) == "seats"
+    assert next_of(READY, [account("A1", pin=False), both[1]], 0) == "cards"
+    assert next_of(READY, both, 0) == "displays"
+    assert next_of(READY, both, 1) == "nothing"
 
 
 def test_only_those_who_come_by_a_seat_need_a_card() -> None:
     known = {"A1": account("A1"), "C1": account("C1", card=False, pin=False)}
-    steps = {step.key: step for step in checklist(READY, "/s", known, 1, True)}
+    steps = {step.key: step for step in checklist(READY, "/s", known, 1)}
     assert (steps["cards"].count, steps["cards"].whole) == (1, 1)
 
 
@@ -67,9 +66,9 @@ def test_where_groups_discuss_the_delegates_have_to_be_shared_out() -> None:
     discussed = replace(ITEM, kind=ItemKind.GROUP_DISCUSSION)
     meeting = replace(READY, items={"1": discussed})
     known = [account("A1"), account("C1")]
-    assert next_of(meeting, known, 1, True) == "groups"
+    assert next_of(meeting, known, 1) == "groups"
     room = Room(id="to1", name="Tổ 1", kind="group", members=("A1",))
-    assert next_of(replace(meeting, rooms={"to1": room}), known, 1, True) == "nothing"
+    assert next_of(replace(meeting, rooms={"to1": room}), known, 1) == "nothing"
 
 
 def test_sessions_stand_under_their_years_the_latest_first() -> None:
@@ -88,7 +87,7 @@ def test_groups_without_leader_or_secretary_are_named_and_hold_nothing_up() -> N
     led = Room(id="1", name="Tổ 1", kind="group", members=("A1",), presiding="A1", secretary="C1")
     rooms = {"1": led, "2": Room(id="2", name="Tổ 2", kind="group")}
     items = {"1": replace(ITEM, kind=ItemKind.GROUP_DISCUSSION)}
-    steps = checklist(replace(READY, items=items, rooms=rooms), "/s", {}, 1, True)
+    steps = checklist(replace(READY, items=items, rooms=rooms), "/s", {}, 1)
     assert [(one.name, one.done) for one in steps if one.how == "unled"] == [("Tổ 2", True)]
 
 

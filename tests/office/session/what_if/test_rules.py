@@ -7,7 +7,7 @@ import pytest
 from hub.meeting.personnel.consequences import Consequence
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Rule
-from office.session.what_if.rules import Mark, Trial, needed_of, simulate_vote
+from office.session.what_if.rules import Mark, Trial, simulate_vote
 
 VOTE = {"kind": "vote", "rule": "majority_of_total", "total": "85", "present": "80",
         "for": "61", "against": "10", "abstain": " 9 "}  # fmt: skip
@@ -56,7 +56,6 @@ def test_council_s_own_rule_is_tried_too() -> None:
     own = Rule(id="own-1", name="Ba phần tư", numerator=3, denominator=4, at_least=True)
     meeting = Meeting(rules=(own,))
     assert trial(VOTE | {"rule": "own-1"}, meeting).required == 64
-    assert [line.count for line in needed_of(meeting, 85)] == [57, 64, 43, 57, 57, 29]
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""The what-if page shows outcome, law and needed numbers, keeps what was typed, stores nothing."""
+"""The calculator shows outcome, law and needed numbers, keeps what was typed, stores nothing."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from tests.office.session.what_if.test_rules import RATING, TRUST, VOTE
 if TYPE_CHECKING:
     from tests.office.secretariat import Secretariat, Visitor
 
-PAGE = f"{ONE}/what-if"
+PAGE = f"{ONE}/settings"
 OWN = Rule(id="own-1", name="Ba phần tư", numerator=3, denominator=4, at_least=True, citation="QC")
 
 
@@ -64,7 +64,9 @@ def test_it_begins_with_the_figures_of_this_moment_and_the_council_s_rules(
 @pytest.mark.slow
 def test_whoever_presides_is_led_to_the_session_at_hand(office: Secretariat) -> None:
     chair = office.opens().visitor(CHAIR)
-    assert chair.follow(chair.open("/office/what-if")) == PAGE
+    for old in ("/office/what-if", f"{ONE}/what-if"):
+        assert chair.follow(chair.open(f"{old}?{urlencode(VOTE)}")).startswith(PAGE)
+        assert "71,76" in chair.text()
 
 
 def test_delegates_tablet_gives_no_such_page(office: Secretariat) -> None:
@@ -76,5 +78,5 @@ def test_delegates_tablet_gives_no_such_page(office: Secretariat) -> None:
 def test_without_a_session_the_law_is_tried(office: Secretariat) -> None:
     office.hub.start()
     admin = office.visitor("admin")
-    assert admin.open("/office/what-if").status_code == 200
+    admin.follow(admin.open("/office/what-if"))
     assert "57/85" in admin.text()

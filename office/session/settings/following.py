@@ -1,0 +1,60 @@
+"""Writes a body's changed rules into the journals of its unopened meetings."""
+
+import secrets
+from collections.abc import Callable
+
+from msgspec import convert
+from sqlalchemy import select
+
+from db.engine import write
+from hub.meeting.base import HUB_ACTOR, Command, CommandContext, UserError
+from hub.meeting.conditions import has_begun
+from hub.meeting.people import Role
+from hub.web.users import OPEN_SECONDS, Site
+from office.session.settings.rule_set import RuleSet
+from office.session.settings.tables import rule_updates
+
+
+def apply_rules(site: Site, number: int, wanted: RuleSet) -> None:
+    """Give a session these rules. If it opens meanwhile, it refuses them for lack of a reason."""
+    meeting = site.sessions.meeting(number, OPEN_SECONDS)
+    commands: list[tuple[str, Command]] = [
+        (secrets.token_hex(16), command) for command in RuleSet.of(meeting).commands_to(wanted)
+    ]
+    if has_begun(meeting) or not commands:
+        return
+    context = CommandContext(HUB_ACTOR, site.now(), standing=frozenset({Role.ADMINISTRATOR}))
+    try:
+        site.sessions.ask(number, context, commands)
+    except UserError as error:
+        if error.reason != "nothing_changed":  # another thread or hub was quicker
+            raise
+
+
+def waiting_meetings(site: Site) -> list[int]:
+    """Return the meetings that have yet to get a change of their body's rules."""
+    query = select(rule_updates.c.session).order_by(rule_updates.c.id)
+    with site.office.connect() as connection:
+        return list(dict.fromkeys(connection.scalars(query)))
+
+
+def follow_rules(
+    site: Site, number: int, apply: Callable[[Site, int, RuleSet], None] = apply_rules
+) -> None:
+    """Apply a meeting's queued changes. They stay queued if that fails, and are safe to repeat."""
+    query = select(rule_updates).filter_by(session=number).order_by(rule_updates.c.id)
+    with site.office.connect() as connection:
+        updates = connection.execute(query).all()
+    if not updates:
+        return
+    outline = site.sessions.schedule().outlines.get(number)
+    if outline and not outline.begun:
+        own = RuleSet.of(site.sessions.meeting(number, OPEN_SECONDS))
+        wanted = own
+        for update in updates:
+            wanted = wanted.merge(convert(update.old, RuleSet), convert(update.new, RuleSet))
+        if wanted != own:
+            apply(site, number, wanted)
+    done = rule_updates.c.id.in_([update.id for update in updates])
+    with write(site.office) as connection:
+        connection.execute(rule_updates.delete().where(done))

@@ -1,0 +1,84 @@
+"""All that a body decides about its meetings, and how a meeting's copy differs from it."""
+
+from collections.abc import Iterator, Mapping
+from typing import Self, TypeVar
+
+from msgspec import Struct
+from msgspec.structs import asdict, replace
+
+from hub.meeting.rules.citations import Citation, Versions
+from hub.meeting.rules.rule_book import ChangeRules
+from hub.meeting.rules.setting_table import ChangeSettings
+from hub.meeting.rules.settings import Settings
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Rule
+
+K = TypeVar("K")
+V = TypeVar("V")
+
+
+class Differences(Struct, frozen=True):
+    settings: list[str]
+    rules: list[Rule]
+    citations: list[str]  # their subjects
+
+    def __len__(self) -> int:
+        return len(self.settings) + len(self.rules) + len(self.citations)
+
+
+class RuleSet(Struct, frozen=True):
+    settings: Settings = Settings()
+    rules: tuple[Rule, ...] = ()
+    citations: Versions = {}
+
+    @classmethod
+    def of(cls, meeting: Meeting) -> Self:
+        return cls(meeting.settings, meeting.rules, meeting.citations)
+
+    def applied_to(self, meeting: Meeting) -> Meeting:
+        return replace(meeting, **asdict(self))
+
+    def differences(self, other: Self) -> Differences:
+        rules = other._rule_versions() | self._rule_versions()
+        return Differences(
+            _differing(asdict(self.settings), asdict(other.settings)),
+            [rules[key] for key in _differing(self._rule_versions(), other._rule_versions())],
+            _differing(self.citations, other.citations),
+        )
+
+    def merge(self, old: Self, new: Self) -> Self:
+        """Take the changes from `old` to `new`. Keep exceptions: all that differs from `old`."""
+        settings = _merge(asdict(self.settings), asdict(old.settings), asdict(new.settings))
+        rules = _merge(self._rule_versions(), old._rule_versions(), new._rule_versions())
+        citations = _merge(self.citations, old.citations, new.citations)
+        return type(self)(Settings(**settings), tuple(rules.values()), citations)
+
+    def commands_to(self, wanted: Self) -> Iterator[ChangeSettings | ChangeRules]:
+        """Yield the commands that give a meeting with these rules the wanted ones."""
+        differences = self.differences(wanted)
+        if differences.settings:
+            changes = {key: getattr(wanted.settings, key) for key in differences.settings}
+            yield ChangeSettings(changes=changes)
+        if differences.rules:
+            yield ChangeRules(rules=wanted.rules)
+        for subject in differences.citations:
+            texts = wanted._citation_texts(subject)
+            for day in _differing(self._citation_texts(subject), texts):
+                citation = Citation(texts.get(day, ""), day)
+                yield ChangeSettings(changes={}, citations={subject: citation})
+
+    def _rule_versions(self) -> dict[tuple[str, str], Rule]:
+        return {(rule.id, rule.effective_from): rule for rule in self.rules}
+
+    def _citation_texts(self, subject: str) -> dict[str, str]:
+        return {entry.effective_from: entry.text for entry in self.citations.get(subject, ())}
+
+
+def _differing(first: Mapping[K, V], second: Mapping[K, V]) -> list[K]:
+    return [key for key in {**first, **second} if first.get(key) != second.get(key)]
+
+
+def _merge(own: Mapping[K, V], old: Mapping[K, V], new: Mapping[K, V]) -> dict[K, V]:
+    exceptions = _differing(own, old)
+    merged = {key: (own if key in exceptions else new).get(key) for key in {**new, **own}}
+    return {key: value for key, value in merged.items() if value is not None}
