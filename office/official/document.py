@@ -113,6 +113,7 @@ class Official(Struct, frozen=True, kw_only=True):
     recipients: tuple[str, ...] = ()
     annexes: tuple[Annex, ...] = ()
     number: str = ""  # "12/NQ-HĐND"
+    symbol: str = ""  # "NQ-HĐND", which follows the blank for a number
     place: str = ""
     day: str = ""  # ISO
     mark: str = ""  # on every page: a demonstration, a draft

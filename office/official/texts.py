@@ -67,6 +67,15 @@ def dateline(official: Official) -> tuple[str, str]:
     return place and f"{place},", day
 
 
+def blank_number(official: Official) -> str:
+    """Return what stands for the number until it is stamped or written in: `……/TB-HĐND`."""
+    return f"……/{official.symbol or '…………'}"
+
+
+def blank_day(language: str) -> str:
+    return text(language, "official.day", day="…", month="…", year="……")
+
+
 def recipients(official: Official) -> list[str]:
     """Return the lines under `Nơi nhận`: each ends with a semicolon, the last with a full stop."""
     names = [name for recipient in official.recipients if (name := recipient.strip("-–;. \n"))]

@@ -8,12 +8,11 @@ from xml.sax.saxutils import escape
 from fpdf.annotations import PDFAnnotation
 from fpdf.enums import DocumentCompliance, OutputIntentSubType
 from fpdf.output import AcroForm, OutputProducer, PDFICCProfile
-from fpdf.syntax import PDFArray
+from fpdf.syntax import PDFArray, Raw
 from fpdf.util import builtin_srgb2014_bytes
 
 from hub.clock import localtime
 from office.kit.fonts import clean_for_print
-from office.official.document import DATE_FIELD, NUMBER_FIELD
 
 if TYPE_CHECKING:
     from fpdf import FPDF
@@ -35,17 +34,19 @@ _XMP = """<x:xmpmeta xmlns:x="adobe:ns:meta/">
 </rdf:RDF></x:xmpmeta>"""
 
 
-def add_field(paper: FPDF, name: str, box: Box) -> None:
-    """Put an empty signature field on the page. Number and date show dots until they are signed."""
+def add_field(paper: FPDF, name: str, box: Box, blank: str = "") -> None:
+    """Put an empty signature field on the page. Its signature replaces the text `blank`."""
     x, y, width, height = (measure * paper.k for measure in box)
-    dots = f"q 1 J 0.9 w [0 3.5] 0 d 1 4 m {width:.2f} 4 l S Q"
-    look = dots if name in {NUMBER_FIELD, DATE_FIELD} and width else "q Q"
+    look = "q Q"
+    if blank and (font := paper.current_font):
+        size = paper.font_size_pt * min(1, box.width / paper.get_string_width(blank))
+        look = f"BT /F{font.i} {size:.2f} Tf 0 4 Td {font.encode_text(blank)} ET"
     widget = PDFAnnotation(
         "Widget",
         *(x, paper.h_pt - y, width, height),
         field_type="Sig",
         title=name,
-        appearance_stream=look.encode(),
+        appearance_stream=look.encode("latin-1"),
     )
     paper.pages[paper.page].add_annotation(widget)
 
@@ -69,6 +70,21 @@ def to_archival_pdf(paper: FPDF, official: Official) -> bytes:
 
 
 class _Producer(OutputProducer):
+    _appearances: list[Any]
+
+    def _add_annotation_appearance_streams(self) -> None:
+        first = len(self.pdf_objs)
+        super()._add_annotation_appearance_streams()
+        self._appearances = self.pdf_objs[first:]
+
+    def _add_fonts(self, *args: Any, **kwargs: Any) -> Any:
+        """Let the fields use the fonts: fpdf2 gives an appearance no resources."""
+        fonts = super()._add_fonts(*args, **kwargs)
+        names = " ".join(f"/F{index} {font.ref}" for index, font in fonts.items())
+        for appearance in self._appearances:
+            appearance.resources = Raw(f"<< /Font << {names} >> >>")
+        return fonts
+
     def _insert_resources(self, page_objs: Any) -> None:
         """Write fonts as PDF/A wants them; left on, the switch would drop the Info dictionary."""
         self.fpdf._compliance = DocumentCompliance.PDFA_1B

@@ -13,6 +13,7 @@ from office.official.pdf.line_breaks import Frame
 from office.official.pdf.strips import (
     POINT,
     WIDTH,
+    Blank,
     Box,
     Face,
     Strip,
@@ -29,6 +30,7 @@ ISSUER, STATE = Frame(0, 65), Frame(65, 100)
 STRONG, TITLE = Face(13, bold=True), Face(14, bold=True)
 SIGNATURE, SIGNING_ROOM, SEAL = 50.0, 32.0, 36.0
 PEN_ROOM = 18.0  # the height of a signature by hand
+LABEL_ROOM = 9.0  # for "Số:", however long a body's code is
 NOTE = Face(10, italic=True)
 CARRIED = 2  # lines or rows that go to a new page with the signatures
 BESIDE = 20  # lines of recipients that stay with the signatures
@@ -72,26 +74,32 @@ def _letterhead(setter: Setter, official: Official) -> Strip:
     place, day = texts.dateline(official)
     longest = texts.dated(date(2000, 10, 20), language)
     number = (text(language, "official.number"), official.number, "000/0000/NQ-HĐND")
-    numbered = _blank(setter, number, Face(13), ISSUER, NUMBER_FIELD)
-    dated = _blank(setter, (place, day, longest), Face(13, italic=True), STATE, DATE_FIELD)
+    no_number = Blank(texts.blank_number(official), Face(13))
+    no_day = Blank(texts.blank_day(language), Face(13, italic=True))
+    numbered = _blank(setter, number, no_number, ISSUER, NUMBER_FIELD)
+    dated = _blank(setter, (place, day, longest), no_day, STATE, DATE_FIELD)
     return beside([names, beside(numbered, dated)])
 
 
 def _blank(
-    setter: Setter, words: tuple[str, str, str], face: Face, frame: Frame, field: str
+    setter: Setter, words: tuple[str, str, str], blank: Blank, frame: Frame, field: str
 ) -> list[Strip]:
     """Return a label with its value, or with room for the longest one that the field may take."""
     label, value, longest = words
+    face = blank.face
     if value:
         lines = setter.lines(f"{label} {value}", face, frame)
         lines[0].fields[field] = Box(frame.left, 0, 0, 0)
         return lines
-    room, space = setter.width(longest, face) + 1, setter.width(" ", face)
+    room = max(setter.width(longest, face), setter.width(blank.text, face)) + 1
+    room = min(room, frame.width - LABEL_ROOM)
+    space = setter.width(" ", face)
     lines = setter.lines(label, face, frame._replace(width=frame.width - room - space))
     end = frame.left + (frame.width - room) / 2
     for word in lines[-1].words:
         end = word.x + setter.width(word.text, face) + space
     lines[-1].fields[field] = Box(end, -0.4, room, 17 * POINT)
+    lines[-1].blanks[field] = blank
     return lines
 
 

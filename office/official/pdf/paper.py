@@ -114,7 +114,10 @@ class _Pages(Paper):
         for x, y, width, height in strip.rules:
             self.line(left + x, top + y, left + x + width, top + y + height)
         for name, box in strip.fields.items():
-            add_field(self, name, box._replace(x=left + box.x, y=top + box.y))
+            if blank := strip.blanks.get(name):
+                self._take(blank.face)
+            placed = box._replace(x=left + box.x, y=top + box.y)
+            add_field(self, name, placed, blank.text if blank else "")
         if strip.picture:
             picture, (x, y, width, height) = strip.picture
             png = io.BytesIO(picture.png if picture.png[:2] == JPEG else opaque(picture.png) or b"")

@@ -37,6 +37,13 @@ class Box(NamedTuple):
     height: float
 
 
+class Blank(NamedTuple):
+    """What a signature field shows until it is signed."""
+
+    text: str
+    face: Face
+
+
 @dataclass
 class Strip:
     """`gap` stands above it, except at the top of a page; `heads` stand there instead."""
@@ -45,6 +52,7 @@ class Strip:
     words: list[Word] = field(default_factory=list)
     rules: list[Box] = field(default_factory=list)
     fields: dict[str, Box] = field(default_factory=dict)
+    blanks: dict[str, Blank] = field(default_factory=dict)  # by field
     picture: tuple[Picture, Box] | None = None
     gap: float = 0
     keep: bool = False  # on one page with the next
@@ -62,6 +70,7 @@ def beside(*columns: Iterable[Strip]) -> Strip:
             whole.words += [word._replace(baseline=word.baseline + y) for word in strip.words]
             whole.rules += [rule._replace(y=rule.y + y) for rule in strip.rules]
             whole.fields |= {name: box._replace(y=box.y + y) for name, box in strip.fields.items()}
+            whole.blanks |= strip.blanks
             y += strip.height
         whole.height = max(whole.height, y)
     return whole

@@ -94,8 +94,10 @@ def _letterhead(official: Official) -> str:
         rows.append((reference, line(styles.DATELINE, official.dateline)))
     elif official.numbered:
         place, day = texts.dateline(official)
-        day = day or text(language, "official.day", day="…", month="…", year="……")
-        number = f"{text(language, 'official.number')} {official.number or '………………'}"
+        day = day or texts.blank_day(language)
+        number = (
+            f"{text(language, 'official.number')} {official.number or texts.blank_number(official)}"
+        )
         rows.append((line(styles.NUMBER, number), line(styles.DATELINE, f"{place} {day}".strip())))
     return xml.table((xml.row(cells, HALVES) for cells in rows), HALVES)
 
