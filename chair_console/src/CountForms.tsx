@@ -1,7 +1,7 @@
 /** What people enter by hand: the count of hands or paper, and the spoken choice of a delegate whose device failed. */
 
 import type { JSX } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { CHOICES } from "../../hub/client/parts/choices.ts";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { text } from "../../hub/client/catalogue.ts";
@@ -27,33 +27,56 @@ export function CountForm({ desk }: { desk: Desk }): JSX.Element | null {
   return vote.form === "hands" && may("EnterHands") ? <HandsForm desk={desk} vote={vote} /> : <CounterForm desk={desk} vote={vote} />;
 }
 
-function HandsForm({ desk, vote }: { desk: Desk; vote: VotePart }): JSX.Element {
-  const [figures, set] = useState<Figures>({ issued: 0, returned: 0, invalid: 0, in_favour: 0, against: 0, abstain: 0 });
+interface HandsProps { desk: Desk; vote: VotePart }
+
+/** The hands in favour start empty, so that a stray press cannot record none. */
+function useHands({ desk, vote }: HandsProps): { about: string; fields: JSX.Element; send: () => Promise<boolean> } {
+  const [typed, set] = useState<Partial<Record<keyof Figures, string>>>({ in_favour: "", against: "0", abstain: "0" });
   const [whole, setWhole] = useState(false);
+  const figures = { issued: 0, returned: 0, invalid: 0, in_favour: Number(typed.in_favour), against: Number(typed.against), abstain: Number(typed.abstain) };
   const all = whole ? figures : withRooms(vote, figures);
   const counted = all.in_favour + all.against + all.abstain;
   const bodies = desk.facts.value.session?.host?.bodies;
   const headDecides = bodies?.length === 1 && bodies[0]?.rules?.casting_vote && all.in_favour === all.against && 2 * all.in_favour === vote.total;
   const unanimous = (): void => {
-    set({ ...figures, in_favour: vote.present, against: 0, abstain: 0 });
+    set({ in_favour: String(vote.present), against: "0", abstain: "0" });
     setWhole(true);
   };
-  return (
-    <FormFrame
-      desk={desk} title={say("desk.enter_count")} about={say("desk.enter_count_then", { present: vote.present, counted })} submit={say("desk.record")}
-      onSubmit={() => desk.ask(commandOf(vote, figures, whole))}
-    >
+  const fields = (
+    <>
       <div class="figures">
         {HANDS.map((field) => (
           <label class="inp" key={field}><span>{say(`desk.count.${field}`)}</span>
-            <input type="number" min={0} max={vote.present} required value={figures[field]} onInput={(event) => set({ ...figures, [field]: Number(event.currentTarget.value) })} />
+            <input type="number" min={0} max={vote.present} required value={typed[field]} onInput={(event) => set({ ...typed, [field]: event.currentTarget.value })} />
           </label>
         ))}
       </div>
       {desk.facts.value.session?.host && <Key onPress={unanimous}>{say("laptop.unanimous")}</Key>}
       {headDecides && <p class="refused" role="alert">{say("laptop.tie")}</p>}
       <HandsAfar f={desk.facts.value} vote={vote} whole={whole} onWhole={setWhole} />
-    </FormFrame>
+    </>
+  );
+  return { about: say("desk.enter_count_then", { present: vote.present, counted }), fields, send: () => desk.ask(commandOf(vote, figures, whole)) };
+}
+
+function HandsForm(props: HandsProps): JSX.Element {
+  const { about, fields, send } = useHands(props);
+  return <FormFrame desk={props.desk} title={say("desk.enter_count")} about={about} submit={say("desk.record")} onSubmit={send}>{fields}</FormFrame>;
+}
+
+/** Enter or the gold button sends it. It takes the focus unless its user is typing elsewhere. */
+export function InlineHandsForm(props: HandsProps): JSX.Element {
+  const { about, fields, send } = useHands(props);
+  const form = useRef<HTMLFormElement>(null);
+  useEffect(() => {
+    if (!document.activeElement?.matches("input:not([type=checkbox]), textarea, select")) form.current?.querySelector("input")?.focus();
+  }, []);
+  return (
+    <form ref={form} id="hands-form" aria-label={say("desk.count_hands")} onSubmit={(event) => { event.preventDefault(); void send(); }}>
+      {fields}
+      <p>{about}</p>
+      <button type="submit" hidden />
+    </form>
   );
 }
 

@@ -29,6 +29,7 @@ export function Forms({ desk }: { desk: Desk }): JSX.Element | null {
     case undefined:
     case "conclude":
     case "saveNote":
+    case "saveHands":
     case "papers":
     case "explain": return null;
     case "ask": return <Ask key={opened.asking.danger[0]} desk={desk} asking={opened.asking} />;

@@ -1,4 +1,4 @@
-/** Facts to glance at: session, quorum, delay, the lobby, calls, the hub's time and link, who presides; each opens its panel. */
+/** Facts to glance at: session, quorum, delay, the lobby, calls, the hub's time and link, the user and who presides; each opens its panel. */
 
 import type { JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
@@ -22,7 +22,7 @@ import { type Phrase, say, told } from "./words.ts";
 
 export function Header({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
-  const room = desk.live.welcome.value?.room;
+  const chair = presidingOf(f, desk.live.welcome.value?.room);
   return (
     <header class="top">
       <Logo />
@@ -38,8 +38,8 @@ export function Header({ desk }: { desk: Desk }): JSX.Element {
           <LinkState link={linkShown(desk.live.link.value, f.now)} brief />
         </button>
         <button type="button" class="fact chair" onClick={() => desk.show("presiding")}>
-          <b>{nameOf(f, presidingOf(f, room))}</b>
-          <span>{told(chairWord(f))}</span>
+          <b>{f.own?.name}</b>
+          <span>{told(chairWord(f))}{chair !== f.own?.person && `: ${nameOf(f, chair)}`}</span>
         </button>
         <button type="button" class="fact r help" aria-label={text("words.manual")} onClick={() => { desk.opened.value = { is: "manual" }; }}><Icon name="help" /></button>
       </div>

@@ -10,7 +10,7 @@ import { personOf } from "./facts.ts";
 import { LeadMark } from "./Lead.tsx";
 import { type Group, type List, type Row, leavers } from "./lists.ts";
 import { ToQueue } from "./Side.tsx";
-import { noDeviceReady } from "./voting-act.ts";
+import { deviceWarning } from "./hands.ts";
 import { say, told } from "./words.ts";
 
 export function ListPanel({ desk, list }: { desk: Desk; list: List }): JSX.Element {
@@ -37,7 +37,7 @@ export function ListPanel({ desk, list }: { desk: Desk; list: List }): JSX.Eleme
 
 function SwitchToHands({ desk }: { desk: Desk }): JSX.Element | null {
   const { vote, may } = desk.facts.value;
-  if (!vote || vote.sheet || !noDeviceReady(vote) || !may("AnnulVote") || !may("PrepareVote")) return null;
+  if (vote?.stage !== "prepared" || !deviceWarning(desk.facts.value, vote) || !may("AnnulVote") || !may("PrepareVote")) return null;
   return (
     <div class="foot">
       <Key icon="hand" onPress={() => desk.run({ open: { is: "prepare", from: { ...vote, form: "hands" } } })}>{say("desk.switch_to_hands")}</Key>

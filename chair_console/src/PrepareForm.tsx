@@ -5,13 +5,13 @@ import { useState } from "preact/hooks";
 import { forRecord } from "../../hub/client/catalogue.ts";
 import type { PrepareVote, Visibility, VotePart } from "../../hub/client/protocol.ts";
 import { cited } from "../../hub/client/why.ts";
-import { votesByHands } from "./body/acts.ts";
 import { type Taking, formOf, isTimed, secondsFor, takingOf } from "./box/taking.ts";
 import { Takings } from "./box/Takings.tsx";
 import type { Desk } from "./desk.ts";
 import { type Facts, itemOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
 import { stepsOf } from "./guidance.ts";
+import { proposesHands } from "./hands.ts";
 import { type Question, readsAs } from "./series.ts";
 import { ruleName, say, told } from "./words.ts";
 
@@ -34,7 +34,7 @@ function begun(f: Facts, from: VotePart | undefined, question: Question | undefi
   const first = known?.order.includes("majority_of_total") ? "majority_of_total" : known?.order[0];
   return {
     title: from?.title ?? question?.title ?? itemOf(f, f.agenda?.under_way)?.title ?? "",
-    form: from ? takingOf(f, from) : votesByHands(f) ? "hands" : "named",
+    form: from ? takingOf(f, from) : proposesHands(f) ? "hands" : "named",
     rule: from?.rule.id ?? first ?? "",
     seconds: from?.seconds || known?.seconds || 30,
     visibility: from?.visibility ?? known?.visibility ?? "live",

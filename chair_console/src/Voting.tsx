@@ -16,12 +16,14 @@ import { cited, explainFailed } from "../../hub/client/why.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
 import { withOwnTexts } from "../../hub/client/vote-texts.ts";
 import { counterAt } from "./counter.ts";
+import { InlineHandsForm } from "./CountForms.tsx";
 import { CountStage } from "./CountStage.tsx";
 import { Drafts } from "./Drafts.tsx";
 import type { Desk } from "./desk.ts";
 import { itemOf } from "../../hub/client/series.ts";
 import { matterOf } from "../../hub/client/matter.ts";
 import { type Facts, delegatesOf, isHere, nameOf, numberOf } from "./facts.ts";
+import { countsInline } from "./hands.ts";
 import { Interrupted } from "./Interrupted.tsx";
 import { cutOff } from "./lists.ts";
 import { fillsMiddle, takesFigures, whoSees } from "./middle.ts";
@@ -194,6 +196,7 @@ function Counted({ desk, f, vote, children }: VoteProps & { children?: Component
   const { entry } = vote;
   if (takesFigures(vote)) return <CountStage desk={desk} vote={vote} />;
   if (vote.sheet) return <SheetEntries f={f} vote={vote} sheet={vote.sheet} />;
+  if (countsInline(f, vote)) return <InlineHandsForm key={vote.id} desk={desk} vote={vote} />;
   if (entry === undefined) {
     return <div class="quiet"><div class="figure"><div class="lb">{say("desk.entitled")}</div><div class="fg"><b>{vote.present}</b><b class="of">/{vote.total}</b></div></div><div class="about">{children}</div></div>;
   }

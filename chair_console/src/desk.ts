@@ -163,8 +163,14 @@ export function createDesk(live: Live): Desk {
   const open = (what: Opened): void => {
     switch (what.is) {
       case "explain": return show("people", EXPLAIN);
-      case "papers": return location.assign(`/office/meetings/${live.welcome.peek()?.session}`);
+      case "papers": {
+        const number = live.welcome.peek()?.session;
+        return location.assign(facts.peek().session?.host ? `/office/meetings/${number}` : `/office/sessions/${number}/minutes`);
+      }
       case "saveNote": return withNoteForm((form) => form?.querySelector<HTMLElement>("[type=submit]")?.click());
+      case "saveHands":
+        wide.value = false;
+        return document.querySelector<HTMLElement>("#hands-form [type=submit]")?.click();
       case "conclude":
         notebook.begin("conclusion");
         return withNoteForm((form) => form?.querySelector("textarea")?.focus());

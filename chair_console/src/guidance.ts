@@ -9,6 +9,7 @@ import { type Doing, annul } from "./asking.ts";
 import { presentGuests } from "./body/acts.ts";
 import { board } from "./committee.ts";
 import { type Facts, itemOf, nameOf } from "./facts.ts";
+import { withProposedForm } from "./hands.ts";
 import { groupsFor, voteOnIssues } from "./issue-decision.ts";
 import { prepares } from "./series.ts";
 import { type Phrase, say } from "./words.ts";
@@ -37,7 +38,7 @@ export function stepsOf(f: Facts): readonly StepShape[] {
 function does(f: Facts, step: StepShape): Doing | undefined {
   if (callsGuest(f, step)) return { command: { do: "GiveFloorTo", person: presentGuests(f)[0] ?? "", kind: step.kind === "explain" ? "explanation" : "discussion" } };
   if (f.session?.host && step.kind === "vote") return { open: { is: "prepare" } };
-  if (step.command !== undefined) return { command: step.command };
+  if (step.command !== undefined) return { command: withProposedForm(f, step.command) };
   const proposal = f.versions?.proposals[step.of ?? ""];
   switch (step.kind) {
     case "adopt_agenda": return prepares(adopting());
@@ -103,8 +104,9 @@ export function guided(f: Facts, presented = true): NextAct | undefined {
   const waits = !presented && !(step.kind === "adopt_agenda" && step.of !== undefined) && AFTER_PRESENTING.has(step.kind) && !TALKED.has(itemOf(f, step.item)?.kind);
   // It cuts short what goes on in other rooms, and can't be taken back.
   const held = waits || step.kind === "end_groups";
+  const byHands = "command" in what && what.command.do === "PrepareVote" && what.command.form === "hands";
   return {
-    mode: held ? "allowed" : "now", act: stepName(step), reason: callsGuest(f, step) ? nameOf(f, presentGuests(f)[0]) : ["desk.next_step"], label: label(f, step), does: what,
+    mode: held ? "allowed" : "now", act: stepName(step), reason: callsGuest(f, step) ? nameOf(f, presentGuests(f)[0]) : [byHands ? "desk.by_hands" : "desk.next_step"], label: label(f, step), does: what,
     small: held ? NOT_DUE : DUE, bold: waits ? ["desk.when_presented"] : why(f, step),
   };
 }

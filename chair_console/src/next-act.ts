@@ -24,12 +24,12 @@ const EARLY = 30 * MINUTE;
 
 const ACTS: { readonly [P in Phase]?: (f: Facts) => NextAct | undefined } = {
   planned: (f) => checkingIn(f) ?? opening(f), suspended: resuming, over: ending, idle: starting, item: proceeding, speech: speaking,
-  ready: (f) => checkingIn(f) ?? guided(f), declared: afterVote, annulled: afterVote,
+  ready: (f) => checkingIn(f) ?? guided(f), declared: afterVote, annulled: afterVote, session_closed: drafting,
 };
 
 /** The hall opens, resumes and closes the sitting: a group only waits for it. */
 const IN_GROUP: typeof ACTS = {
-  ...ACTS, planned: (f) => checkingIn(f) ?? awaiting(["desk.not_opened"]), suspended: () => awaiting(["desk.suspended"]), over: () => undefined,
+  ...ACTS, planned: (f) => checkingIn(f) ?? awaiting(["desk.not_opened"]), suspended: () => awaiting(["desk.suspended"]), over: () => undefined, session_closed: () => undefined,
 };
 
 function awaiting(bold: Phrase): NextAct {
@@ -124,6 +124,12 @@ function ending(f: Facts): NextAct | undefined {
     mode: "now", act: "close_session", icon: "done", label: ["desk.close_session"], reason: f.session.name,
     small: DUE, bold: ["desk.all_sittings_over"], does: closeSession(f),
   };
+}
+
+/** A body's papers are offered by `bodyAct`. */
+function drafting(f: Facts): NextAct | undefined {
+  if (f.session?.host || !f.own?.roles.some((role) => role === "secretary" || role === "clerk")) return undefined;
+  return { mode: "now", act: "papers", icon: "page", reason: ["desk.next_step"], label: ["desk.draft_minutes"], small: DUE, bold: ["desk.all_sittings_over"], does: { open: { is: "papers" } } };
 }
 
 function starting(f: Facts): NextAct | undefined {

@@ -14,6 +14,7 @@ import { boardMissing, choosingBoard } from "./committee.ts";
 import { type Counter, counterAt } from "./counter.ts";
 import { awaited, untyped } from "./counting.ts";
 import { type Facts, SECOND, nameOf } from "./facts.ts";
+import { countsInline, deviceWarning, repeatByHands } from "./hands.ts";
 import { cutOff } from "./lists.ts";
 import { whoSees } from "./middle.ts";
 import type { Phase } from "./phase.ts";
@@ -52,11 +53,6 @@ export function byPeople(vote: VotePart): boolean {
   return vote.form === "hands" || vote.form === "paper";
 }
 
-/** Nobody could answer this vote, as in a hall without tablets. */
-export function noDeviceReady(vote: VotePart): boolean {
-  return vote.form === "named" && vote.ready !== undefined && Object.keys(vote.ready).length === 0;
-}
-
 function waiting(act: string, label: Phrase, bold: Phrase, reason: RefusalReason): NextAct {
   return { mode: "locked", act, label, small: NOT_DUE, bold, why: { reason } };
 }
@@ -75,7 +71,7 @@ function opening(f: Facts, vote: VotePart): NextAct {
     ? ["desk.roll", { count: vote.present }]
     : ["desk.roll_seconds", { count: vote.present, seconds: vote.seconds }];
   const about = aboutOf(f.proceedings, vote.about);
-  const readiness: Phrase = noDeviceReady(vote) ? ["desk.no_device_ready"] : ["desk.quorum_can_open"];
+  const readiness: Phrase = deviceWarning(f, vote) ?? ["desk.quorum_can_open"];
   const quorum: Phrase = missing > 0 ? ["desk.quorum_missing", { missing }] : readiness;
   const bold: Phrase = about?.is === "consent" ? ["desk.drafts_read_first", { count: about.drafts.length }] : quorum;
   return { mode: "now", act: `open:${vote.id}`, label, reason, icon: "people", small: DUE, bold, does };
@@ -143,6 +139,7 @@ function entering(f: Facts, vote: VotePart): NextAct {
     mode: "now", act: `enter:${vote.id}:${by.length}`, icon: "page", label: ["desk.enter_count"], small: DUE, bold: ["desk.when_counted"],
     does: { open: { is: "count" } },
   };
+  if (countsInline(f, vote)) return { ...act, label: ["desk.record_hands"], does: { open: { is: "saveHands" } } };
   if (differing.length > 0) return { ...act, label: ["desk.count_anew"], reason: ["desk.sheets_differ", { count: differing.length }], small: NOT_DECLARABLE, bold: ["desk.sheets_again"] };
   if (by.length > 0) return { ...act, reason: ["desk.count_second"], small: NOT_DECLARABLE, bold: ["desk.sheets_entered", { count: by.length }] };
   return vote.form === "paper" ? { ...act, reason: ["desk.count_first"] } : act;
@@ -186,5 +183,5 @@ function declaring(f: Facts, vote: VotePart): NextAct {
     : ["desk.closed"];
   const act: NextAct = { mode: "now", act: `declare:${vote.id}`, icon: "call", label: ["words.declare"], reason: counts, small: DUE, bold: whoSees(f, vote), does };
   const count = vote.halt?.excluded;
-  return count === undefined ? act : { ...act, mode: "allowed", small: ["desk.halt_decisive"], bold: ["desk.halt_excluded", { count }] };
+  return count === undefined ? repeatByHands(f, vote) ?? act : { ...act, mode: "allowed", small: ["desk.halt_decisive"], bold: ["desk.halt_excluded", { count }] };
 }

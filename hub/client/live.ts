@@ -220,7 +220,7 @@ export function startLive(options: Options = pageOptions()): Live {
     welcome,
     ask: (command, id) => asks.ask(command, id).then((outcome) => explained(outcome, connection.link.peek())),
     pending: asks.pending,
-    allowed: (name) => mayAsk(name, store.parts.own.value?.roles ?? []),
+    allowed: (name) => mayAsk(name, store.parts.own.value?.roles ?? []) || store.parts.own.value?.for_chair?.includes(name) === true,
     media,
     following,
     ballot: voting.ballot,

@@ -200,6 +200,7 @@ export type RefusalReason =
   | "call_full"
   | "candidate_counts"
   | "candidate_no_mandate"
+  | "chair_absent"
   | "changed_meanwhile"
   | "check_in_too_early"
   | "citation_versions"
@@ -1916,6 +1917,7 @@ export interface PastBallotShape {
  * Neither is added while `hands_settled`: the desk has entered the sums of all places itself.
  * `texts` are the vote's restricted texts that this person may read.
  * `credential` is the label of the one enrolled for their next verifiable ballot.
+ * `for_chair` names the chair's commands that a body's secretary may send as well.
  */
 export interface OwnPart {
   readonly person: string;
@@ -1944,6 +1946,7 @@ export interface OwnPart {
   readonly hands_settled?: boolean;
   readonly texts?: readonly TextShape[];
   readonly credential?: string;
+  readonly for_chair?: readonly string[];
 }
 
 /**

@@ -24,6 +24,7 @@ class OwnPart(Shape, frozen=True):
     Neither is added while `hands_settled`: the desk has entered the sums of all places itself.
     `texts` are the vote's restricted texts that this person may read.
     `credential` is the label of the one enrolled for their next verifiable ballot.
+    `for_chair` names the chair's commands that a body's secretary may send as well.
     """
 
     person: str
@@ -52,3 +53,4 @@ class OwnPart(Shape, frozen=True):
     hands_settled: bool | None = None
     texts: tuple[TextShape, ...] | None = None
     credential: str | None = None
+    for_chair: tuple[str, ...] | None = None

@@ -14,6 +14,7 @@ from hub.meeting.questioning.question_views import own_questions
 from hub.meeting.shape import Shape
 from hub.meeting.sitting.closed import eyes_in, shut_out
 from hub.meeting.sitting.discussion import discussing_in
+from hub.meeting.sitting.for_chair import commands_for_chair
 from hub.meeting.sitting.notices import own_notices
 from hub.meeting.sitting.roll import own_attendance, whereabouts
 from hub.meeting.speaking.floor_shapes import can_write, own_request
@@ -54,6 +55,7 @@ def own_part(meeting: Meeting, person: str, room: str, viewer: ViewerKind) -> Sh
         entitled=not hidden and own_entitled(meeting, person),
         notices=notices,
         notices_order=order,
+        for_chair=commands_for_chair(meeting, roles) or None,
     )
     return part if hidden else replace(part, **_activity(meeting, person))
 

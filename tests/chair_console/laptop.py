@@ -81,9 +81,9 @@ async def vote_by_hands(page: Page) -> None:
     await page.locator(".roster").get_by_role("button", name="Biểu quyết").click()
     await page.get_by_role("radio", name="Giơ tay").check()
     await page.locator("dialog [type=submit]").click()
-    await follow_gold(page, "enter:", "open:")
+    await follow_gold(page, "open:", "open:")
     await page.get_by_role("button", name="Tất cả tán thành").click()
-    await page.locator("dialog [type=submit]").click()
+    await press_gold(page, "Ghi nhận số giơ tay")
     await press_gold(page, "công bố")
 
 

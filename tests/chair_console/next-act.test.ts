@@ -141,7 +141,7 @@ test("hands: the clerk enters, somebody else confirms, nobody confirms their own
   const hands = vote("open", { form: "hands", seconds: 0 });
   assert.equal(nextAct(moment({ vote: hands }, ["technician"]))?.mode, "locked");
   assert.deepEqual(nextAct(moment({ vote: hands }))?.does, { open: { is: "count" } });
-  assert.deepEqual(nextAct(moment({ vote: hands }, ["clerk"]))?.does, { open: { is: "count" } });
+  assert.deepEqual(nextAct(moment({ vote: hands }, ["clerk"]))?.does, { open: { is: "saveHands" } });
   const entry = { id: "e1", in_favour: 3, against: 1, abstain: 0, issued: 0, returned: 0, invalid: 0, entered_by: "C1" };
   assert.deepEqual(command(moment({ vote: { ...hands, entry } })), { do: "ConfirmCount", vote: "v1", entry: "e1" });
   assert.equal(nextAct(moment({ vote: { ...hands, entry: { ...entry, entered_by: "A1" } } }))?.mode, "locked");
@@ -191,11 +191,4 @@ test("an item that has hardly begun waits when another is taken out of order", (
   assert.deepEqual(starts(after(SECOND), "3"), { command: { do: "StartItem", item: "3", leave_waiting: true } });
   assert.deepEqual(starts(after(SECOND), "2"), { command: { do: "StartItem", item: "2" } });
   assert.deepEqual(starts(after(8 * MINUTE), "3"), { command: { do: "StartItem", item: "3" } });
-});
-
-test("the desk warns before a vote that no device is ready for", () => {
-  const advice = (more: Parameters<typeof vote>[1]): unknown => nextAct(moment({ vote: vote("prepared", more) }))?.bold;
-  assert.deepEqual(advice({ ready: {} }), ["desk.no_device_ready"]);
-  assert.deepEqual(advice({ ready: { A1: NINE } }), ["desk.quorum_can_open"]);
-  assert.deepEqual(advice({ ready: {}, form: "hands" }), ["desk.quorum_can_open"]);
 });

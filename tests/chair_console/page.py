@@ -66,6 +66,12 @@ async def press_gold(page: Page, words: str) -> None:
     await page.wait_for_function(TAKEN, arg=act)
 
 
+async def skip_hands(page: Page) -> None:
+    """Decline to repeat by show of hands a vote for which the test opened few tablets."""
+    await settled(page, "Biểu quyết lại bằng giơ tay")
+    await page.get_by_role("button", name="Bỏ qua gợi ý").click()
+
+
 async def other(page: Page, words: str) -> None:
     """Take something from "Việc khác"."""
     await page.locator(".edge .menu > button").click()

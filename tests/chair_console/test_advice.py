@@ -16,7 +16,7 @@ from hub.meeting.state.meeting import Item
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote
 from tests.chair_console.chamber import OPENED, PRESENT, present
-from tests.chair_console.page import gold, other, press_gold, settled, sound
+from tests.chair_console.page import gold, other, press_gold, settled, skip_hands, sound
 from tests.delegate_ui.sitting import CHAIR, RESOLUTION_TITLE, SITTING, council
 
 if TYPE_CHECKING:
@@ -59,8 +59,10 @@ async def test_no_draft_is_passed_over_by_another_matter_or_an_annulment(chamber
     await page.get_by_label("Nội dung biểu quyết").fill("Làm việc thêm đến 12 giờ")
     assert await page.get_by_label("Việc khác, không quyết định mục này").is_checked()
     await sound(page, "advice-other-matter")
+    await page.get_by_role("radio", name="Công khai, ghi tên").check()
     await page.get_by_role("button", name="Chuẩn bị", exact=True).click()
     await chamber.ask(CHAIR, CloseVote(vote=await opened_vote(chamber, page)))
+    await skip_hands(page)
     await press_gold(page, "Công bố kết quả")
     await press_gold(page, "Biểu quyết toàn văn dự thảo")
     await page.get_by_role("button", name="Hoàn tác").filter(has_text="Chuẩn bị").click()

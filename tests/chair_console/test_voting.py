@@ -13,7 +13,16 @@ from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.secret_ballots import DropSecretBallot
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote, ReadyToVote
 from tests.chair_console.chamber import LARGE, OPENED, PRESENT, present
-from tests.chair_console.page import gold, other, picture, press_gold, says, settled, sound
+from tests.chair_console.page import (
+    gold,
+    other,
+    picture,
+    press_gold,
+    says,
+    settled,
+    skip_hands,
+    sound,
+)
 from tests.delegate_ui.sitting import CHAIR, CLERK, CLERK_2, RESOLUTION, RESOLUTION_TITLE, YEN
 
 if TYPE_CHECKING:
@@ -63,6 +72,7 @@ async def test_a_vote_is_prepared_opened_closed_by_holding_declared_and_left(
     title = page.get_by_label("Nội dung biểu quyết, như sẽ đọc")
     assert await title.input_value() == RESOLUTION_TITLE
     await page.get_by_text("Căn cứ: Luật số 72/2025/QH15").wait_for()
+    await page.get_by_role("radio", name="Công khai, ghi tên").check()
     await page.get_by_label("Thời gian (giây)").fill("600")
     await sound(page, "prepare")
     await page.get_by_role("button", name="Chuẩn bị", exact=True).click()
@@ -101,7 +111,9 @@ async def take(chamber: Chamber, page: Page, vote: str) -> None:
     await page.locator(".bars").get_by_role("row", name="Không tán thành").wait_for()
     await sound(page, "vote-open-live")
     await page.get_by_role("button", name="15 giây").click()
-    await hold(page, "Hội trường đang thấy số liệu này")
+    await hold(page, "đại biểu có máy")
+    await skip_hands(page)
+    await says(page, "Hội trường đang thấy số liệu này")
     await sound(page, "vote-closed")
 
 
@@ -110,6 +122,7 @@ async def test_the_clock_closes_a_vote_and_the_chair_declares_it(chamber: Chambe
     await chamber.open(present(*PRESENT), OPENED, BEGUN, prepared(seconds=5))
     page = await chamber.desk()
     await press_gold(page, "Mở biểu quyết")
+    await skip_hands(page)
     await press_gold(page, "Công bố kết quả")
     await page.locator(".stage").get_by_text("cần 43/85, có 0", exact=True).wait_for()
 
@@ -215,7 +228,7 @@ async def test_an_annulled_vote_stays_on_record_and_is_repeated(chamber: Chamber
     await page.get_by_text("Lý do: Máy chủ dự phòng chưa sẵn sàng.").wait_for()
     await sound(page, "annulled")
     await press_gold(page, "Biểu quyết lại")
-    await page.get_by_text("Biểu quyết công khai, ghi tên · lượt 2").wait_for()
+    await page.get_by_text("Biểu quyết giơ tay · lượt 2").wait_for()
     assert await vote_of(chamber, "prepared") != vote
 
 
@@ -248,16 +261,18 @@ async def test_hands_are_entered_by_one_and_confirmed_by_another(chamber: Chambe
     vote = await vote_of(chamber, "prepared")
     page, clerk = await asyncio.gather(chamber.desk(), chamber.desk(CLERK))
     await press_gold(page, "Mở biểu quyết")
-    await press_gold(clerk, "Nhập kết quả kiểm phiếu")
+    await settled(clerk, "Ghi nhận số giơ tay")
+    await gold(clerk).click()  # an empty count is not sent
+    await clerk.locator("#hands-form input:invalid:focus").wait_for()
     await clerk.get_by_label("Tán thành", exact=True).fill("61")
     await clerk.get_by_label("Không tán thành").fill("30")
     await clerk.get_by_role("button", name="Ghi nhận").click()
     await clerk.get_by_text("Tổng số 91 nhiều hơn 80 đại biểu có mặt").first.wait_for()
-    await clerk.get_by_role("dialog").get_by_text("Vì sao?").click()
-    await clerk.get_by_role("dialog").get_by_text("về kiểm phiếu").wait_for()
+    await clerk.get_by_role("button", name="Vì sao?").click()
+    await clerk.get_by_role("region", name="Vì sao").get_by_text("về kiểm phiếu").wait_for()
     await sound(clerk, "hands-refused")
     await clerk.get_by_label("Không tán thành").fill("9")
-    await clerk.get_by_role("button", name="Ghi nhận").click()
+    await clerk.keyboard.press("Enter")
     await clerk.locator(".gold.lock").get_by_text("Chờ người thứ hai xác nhận").wait_for()
     await press_gold(page, "Xác nhận kết quả kiểm phiếu")
     await press_gold(page, "Công bố kết quả")
@@ -294,7 +309,7 @@ async def test_a_secret_vote_names_nobody_at_the_desk_and_who_has_not_only_to_th
 async def test_a_hall_without_devices_is_offered_a_show_of_hands(chamber: Chamber) -> None:
     await chamber.open(present(*PRESENT), OPENED, BEGUN, prepared())
     page = await chamber.desk()
-    await says(page, "Chưa máy nào sẵn sàng")
+    await says(page, "Chỉ 1/80 đại biểu có máy")
     await sound(page, "no-devices")
     await page.get_by_role("button", name="Chuyển sang giơ tay").click()
     await page.get_by_role("button", name="Chuẩn bị", exact=True).click()

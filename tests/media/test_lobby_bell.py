@@ -77,7 +77,7 @@ async def test_it_rings_once_touched_and_again_when_the_chair_asks(tmp_path: Pat
         await pictured(desk, ARTEFACTS / "referred.png")
         await desk.get_by_text("2 chờ thư ký xem").click()
         await desk.get_by_role("button", name="Cho cả 2 vào").click()
-        await desk.get_by_text("Cửa trực tuyến").wait_for()
+        await desk.get_by_text("Phòng chờ", exact=True).wait_for()
         assert await desk.get_by_text(NO_BELL).count() == 0
 
 

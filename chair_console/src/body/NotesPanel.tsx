@@ -23,7 +23,8 @@ export function NotesPanel({ desk }: { desk: Desk }): JSX.Element {
     return (
       <section class="pn notes" aria-label={say("laptop.how")}>
         <div class="ph"><h2>{say("laptop.how")}</h2></div>
-        {f.own?.roles.includes("presiding")
+        {f.own?.for_chair && <p class="empty"><b>{say("laptop.for_chair", { name: nameOf(f, presidingOf(f)) })}</b></p>}
+        {f.may("OpenSitting")
           ? <ol class="how">{STEPS.map((step) => <li key={step}>{say(`laptop.how_${step}`)}</li>)}</ol>
           : <p class="empty"><b>{say("laptop.chair_opens", { name: nameOf(f, presidingOf(f)) })}</b></p>}
         <p class="empty">{say("laptop.address")}<br /><b>{document.body.dataset.origin ?? location.origin}/meetings/{desk.live.welcome.value?.session}</b></p>

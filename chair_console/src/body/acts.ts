@@ -2,7 +2,7 @@
 
 import type { Command, PersonShape } from "../../../hub/client/protocol.ts";
 import { type NextAct, DUE, NOT_DUE } from "../act.ts";
-import { type Facts, delegatesOf, isHere, sittingOf } from "../facts.ts";
+import { type Facts, isHere, sittingOf } from "../facts.ts";
 import type { Phase } from "../phase.ts";
 
 const URGENT: ReadonlySet<Phase> = new Set(["ready", "open", "interrupted", "counting", "closed"]);
@@ -39,9 +39,4 @@ export function toggleAttendance(f: Facts, person: PersonShape): Command {
 
 function hasDevice(f: Facts, person: string): boolean {
   return Object.values(f.screens).some((screen) => screen.person === person);
-}
-
-/** A vote on devices would leave out a member who is present without one. */
-export function votesByHands(f: Facts): boolean {
-  return f.session?.host !== undefined && delegatesOf(f).some(({ id }) => isHere(f, id) && id !== f.own?.person && !hasDevice(f, id));
 }

@@ -37,7 +37,7 @@ class HandOverPresiding(Command, frozen=True):
 
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
         _check_may_preside(meeting, self.room, self.to)
-        if self.to == context.actor:
+        if self.to == meeting.rooms[self.room].presiding:
             raise UserError("nothing_changed")
         return [PresidingHandedOver(room=self.room, to=self.to)]
 

@@ -9,13 +9,14 @@ import pytest
 import pytest_asyncio
 from playwright.async_api import Browser, Page, expect
 
+from hub.auth.service import Door
 from hub.meeting.kinds import Stage
 from hub.meeting.state.host_state import MeetingPurpose
 from office.meetings.rules import Guest
 from tests.chair_console import laptop
 from tests.chair_console.page import gold, press_gold, sound
 from tests.delegate_ui.wire import Wire
-from tests.hub.meeting.sentences import CHAIR
+from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.documents.papers import papers_in
 from tests.office.meetings.council import AGENDA, LEGAL, STANDING, Council
 from tests.office.secretariat import Secretariat
@@ -42,11 +43,11 @@ class Room:
         hub.environment["NGHITRUONG_ORIGINS"] = f"{self.wire.url},{hub.url}"
         await asyncio.to_thread(hub.start)
 
-    async def enter(self, person: str, number: int) -> Page:
+    async def enter(self, person: str, number: int, door: Door = Door.SEAT) -> Page:
         view = {"width": 1366, "height": 768}
         context = await self._browser.new_context(viewport=view, reduced_motion="reduce")
         self._stack.push_async_callback(context.close)
-        cookies = (self.council.hub.cookies(person) | {"nt-language": "vi"}).items()
+        cookies = (self.council.hub.cookies(person, door) | {"nt-language": "vi"}).items()
         url = self.wire.url
         await context.add_cookies([{"name": k, "value": v, "url": url} for k, v in cookies])
         page = await context.new_page()
@@ -175,9 +176,14 @@ async def test_the_chair_votes_and_a_member_follows_on_a_tablet(room: Room) -> N
     await check(desk, "vote")
 
 
-async def test_a_secretary_is_told_who_opens_the_meeting(room: Room) -> None:
-    number = room.council.planned(LEGAL, secretary="A12")
+async def test_the_clerk_holds_a_meeting_for_its_chair(office: Secretariat, room: Room) -> None:
+    number = room.council.planned(LEGAL, agenda=AGENDA[:1])
     await room.start()
-    page = await room.enter("A12", number)
-    await expect(page.locator(".notes")).to_contain_text("hãy để chủ trì đăng nhập")
+    people = office.meeting(number).people
+    page = await room.enter(CLERK, number, Door.DESK)
+    await expect(page.locator(".fact.chair b")).to_have_text(people[CLERK].name)
     await check(page, "secretary")
+    await laptop.hold_meeting(page, [laptop.Topic("Thống nhất", vote=True)])
+    await laptop.to_papers(page)
+    await page.get_by_role("link", name="Biên bản").first.click()
+    await page.get_by_text(re.compile(f"^Chủ trì:.*{people['A10'].name}")).wait_for()
