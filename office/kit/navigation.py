@@ -71,18 +71,23 @@ def build_navigation(request: PageRequest) -> Navigation:
         path, first = next(iter(pages.items()))
         label = head.label if len(pages) > 1 or first.period else first.label
         links[head.area].append(make_link(request, label, path, pages, current))
-        # A row's own page leads back by its crumb, so only the lists have tabs.
-        at_list = request.user.path in pages or any(
-            _matches_route(request, route) for entry in pages.values() for route in entry.pages
-        )
-        if at_list and not number:
-            tabs = [
-                make_link(request, entry.tab or entry.label, path, {path: entry}, current)
-                for path, entry in pages.items()
-                if not entry.period
-            ]
+        if not number:
+            tabs = _tabs(request, pages, current) or tabs
     areas = [_area_link(request.user.language, *pair) for pair in links.items() if pair[1]]
-    return Navigation(areas=areas, tabs=tabs if len(tabs) > 1 else [])
+    return Navigation(areas=areas, tabs=tabs)
+
+
+def _tabs(request: PageRequest, pages: dict[str, Entry], current: str | None) -> list[Link]:
+    """A row's own page leads back by its crumb, so only an entry's lists have tabs."""
+    at_list = request.user.path in pages or any(
+        _matches_route(request, route) for entry in pages.values() for route in entry.pages
+    )
+    tabs = [
+        make_link(request, entry.tab or entry.label, path, {path: entry}, current)
+        for path, entry in pages.items()
+        if at_list and not entry.period
+    ]
+    return tabs if len(tabs) > 1 else []
 
 
 def _group_entries(entries: dict[str, Entry]) -> list[tuple[Entry, dict[str, Entry]]]:
@@ -144,14 +149,20 @@ def _outside_navigation(
     request: PageRequest, entries: dict[str, Entry], current: str | None
 ) -> Navigation:
     """A department or commune has a few pages and no areas."""
+    ordered = sorted(entries.items(), key=lambda pair: pair[1].outside)
+    groups = {path: {path: entry} for path, entry in ordered if entry.outside}
+    others: dict[str, Entry] = {}
+    for path, entry in entries.items():
+        if not entry.outside:
+            groups.get(entry.parent, others)[path] = entry
     links = [
-        make_link(request, entry.label, path, {path: entry}, current)
-        for path, entry in sorted(entries.items(), key=lambda pair: pair[1].outside)
-        if entry.outside
+        make_link(request, entries[path].label, path, pages, current)
+        for path, pages in groups.items()
     ]
     return Navigation(
         areas=[AreaLink(**structs.asdict(link), entries=[link]) for link in links],
-        account_pages={path: entry.label for path, entry in entries.items() if not entry.outside},
+        tabs=[tab for pages in groups.values() for tab in _tabs(request, pages, current)],
+        account_pages={path: entry.label for path, entry in others.items()},
     )
 
 

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 PAGE_SIZE = 50
 # These announce the result of an action, which the next page must not repeat.
-ONE_TIME_PARAMETERS = frozenset({"done", "saved"})
+ONE_TIME_PARAMETERS = frozenset({"done", "saved", "did", "delivered", "protected"})
 
 
 class Paginator:
@@ -72,6 +72,11 @@ def paginate(
     path: str = "",
 ) -> tuple[Sequence[Row[*tuple[Any, ...]]], Paginator]:
     """Count an ordered query, and return the rows of the requested page with their paginator."""
+    rows = None if "page" in request.query else connection.execute(query.limit(size)).all()
+    if rows is not None and len(rows) < size:  # most lists are short, and need no count
+        return rows, Paginator(request, len(rows), size, first=first, path=path)
     count = select(func.count()).select_from(query.order_by(None).subquery())
     paginator = Paginator(request, connection.scalar(count) or 0, size, first=first, path=path)
-    return connection.execute(query.offset(paginator.offset).limit(size)).all(), paginator
+    if rows is None:
+        rows = connection.execute(query.offset(paginator.offset).limit(size)).all()
+    return rows, paginator

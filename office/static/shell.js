@@ -1,6 +1,6 @@
 // The frame of an office page: menus, folded keys and shortcuts. Every page works without it.
 
-const menus = document.querySelectorAll(".me, .session-menu details");
+const menus = document.querySelectorAll(".me, .view-menu, .session-menu details");
 const areas = document.querySelector(".areas");
 const areasTab = document.querySelector('.tabs-foot [href="#areas"]');
 const shortcuts = document.getElementById("shortcuts");
@@ -52,7 +52,7 @@ function visible(selector) {
 
 /** Returns whether one was open. */
 function closeMenu() {
-  const opener = document.querySelector('.me[open] > summary, .session-menu [open] > summary, :is(.tabs-foot a, .other-acts)[aria-expanded="true"]');
+  const opener = document.querySelector(':is(.me, .view-menu)[open] > summary, .session-menu [open] > summary, :is(.tabs-foot a, .other-acts)[aria-expanded="true"]');
   opener?.click();
   opener?.focus();
   return opener !== null;
