@@ -2,29 +2,38 @@
 
 from office.assignments import addresses, hooks, views
 from office.assignments.reminders import REMIND
+from office.kit.hooks import Section, Slot
 from office.kit.live.sockets import changes_page
 from office.kit.rights import OUTSIDE
 from office.kit.rights.groups import OFFICE
+from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 
 SLICE = Slice(
     pages=[
         Page(views.PATH, OUTSIDE, views.index),
-        Page(addresses.PATH, OFFICE, addresses.index),
+        Page(addresses.PATH, OFFICE, redirect_to("/office/units")),
         Page(f"{addresses.PATH}/edit", OFFICE, addresses.edit, addresses.edit),
         changes_page(
             f"{views.PATH}/changes", OUTSIDE, tables=("petition", "task", "feedback_case")
         ),
     ],
     entries=[
-        Entry(Area.FOLLOW_UP, "assignments.title", views.PATH, views.count_all, outside=1, order=2),
         Entry(
-            Area.SETTINGS,
-            "assignments.addresses",
-            addresses.PATH,
-            last=True,
-            parent="/office/roster",
+            Area.FOLLOW_UP,
+            "assignments.title",
+            views.PATH,
+            tab="assignments.all",
+            outside=1,
+            order=2,
         ),
+    ],
+    sections=[
+        Section(
+            Slot.UNIT_ROWS, "assignments/addresses.html", "address_cell", addresses.address_book
+        ),
+        Section(Slot.UNITS, "assignments/addresses.html", "other_bodies", addresses.other_bodies),
+        Section(Slot.UNIT, "assignments/addresses.html", "address_form", addresses.unit_section),
     ],
     jobs=[REMIND],
     today=views.today,

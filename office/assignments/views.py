@@ -9,7 +9,6 @@ from sqlalchemy import func, literal, select, union_all
 
 from hub.catalogue import text
 from office.assignments.kinds import Worklist, assignment_kinds
-from office.kit.navigation import is_outside
 from office.kit.paging import Paginator
 from office.kit.rendering import render
 from office.kit.rights import actor_of
@@ -37,11 +36,11 @@ class Selection(NamedTuple):
 
 def index(request: PageRequest) -> Response:
     """Show what is owed of all kinds."""
-    tabs = _tabs(request)
-    total = sum(count for _, count in tabs)
+    owed = [_owed(kind, request) for kind in _worklists(request)]
     with request.site.office.connect() as connection:
-        page = _page(request, connection, [_owed(kind, request) for kind, _ in tabs], "owed", total)
-    return render(request, "assignments/list.html", 200, kind=None, tabs=tabs, home=PATH, **page)
+        total = sum(_count(connection, selection) for selection in owed)
+        page = _page(request, connection, owed, "owed", total)
+    return render(request, "assignments/list.html", kind=None, home=PATH, **page)
 
 
 def filtered(kind: Worklist, request: PageRequest) -> Response:
@@ -65,18 +64,12 @@ def list_context(
     with request.site.office.connect() as connection:
         counts = {name: _count(connection, selection) for name, selection in selections.items()}
         page = _page(request, connection, [selections[view]], view, counts[view])
-    has_tabs = "key" not in request.path and is_outside(request)
-    return page | {"kind": kind, "counts": counts, "tabs": _tabs(request) if has_tabs else []}
+    return page | {"kind": kind, "counts": counts}
 
 
 def count_owed(kind: Worklist, request: PageRequest) -> int:
     with request.site.office.connect() as connection:
         return _count(connection, _owed(kind, request))
-
-
-def count_all(request: PageRequest) -> int:
-    """Inside the council an area adds up its entries, and would count each item twice."""
-    return sum(count for _, count in _tabs(request)) if is_outside(request) else 0
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
@@ -112,10 +105,6 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 def _worklists(request: PageRequest) -> list[Worklist]:
     return [kind.worklist for kind in assignment_kinds() if request.user.may(kind.worklist.allowed)]
-
-
-def _tabs(request: PageRequest) -> list[tuple[Worklist, int]]:
-    return [(kind, count_owed(kind, request)) for kind in _worklists(request)]
 
 
 def _owed(kind: Worklist, request: PageRequest) -> Selection:

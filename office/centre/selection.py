@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func
 
@@ -31,13 +31,6 @@ _OPEN = (Klass.OVERDUE, Klass.WAITING, Klass.OPEN)
 _USUAL_SORTS = {Klass.RECEIVED: "newest"} | dict.fromkeys(
     (Klass.LATE, Klass.EXTENDED, Klass.OVERDUE, Klass.OPEN), "late"
 )
-
-
-class Leaf(NamedTuple):
-    total: int
-    at: int
-    pages: int
-    rows: Sequence[RowMapping]
 
 
 class Selection:
@@ -90,12 +83,6 @@ class Selection:
     def rows(self, first: int, most: int) -> Sequence[RowMapping]:
         ids = self.filtered(self.shape.id).order_by(*self._ordered()).offset(first).limit(most)
         return rows_of(self.figures, self.work, ids)
-
-    def page(self, typed: str, size: int) -> Leaf:
-        """A page beyond the end is the last one."""
-        pages = max(1, -(-(count := self.count()) // size))
-        at = max(1, min(parse_id(typed), pages))
-        return Leaf(count, at, pages, self.rows((at - 1) * size, size))
 
     def _ordered(self) -> Sequence[ColumnElement[Any]]:
         shape = self.shape

@@ -11,7 +11,6 @@ from office.kit.rights.groups import OFFICE_ONLY
 from office.kit.slice import Area, Entry, Page, Slice
 
 STAFF, ONE = OFFICE_ONLY.allowed, f"{PATH}/{{id}}"
-LOST_CODES = "/office/lost-codes"
 
 SLICE = Slice(
     pages=[
@@ -25,7 +24,12 @@ SLICE = Slice(
     ],
     entries=[
         Entry(
-            Area.VOTERS, "citizen_inbox.title", PATH, views.count_waiting, also=LOST_CODES, order=1
+            Area.VOTERS,
+            "citizen_inbox.title",
+            PATH,
+            views.count_waiting,
+            order=1,
+            tab="citizen_inbox.tab",
         )
     ],
     jobs=[CLOSE_ENDED],

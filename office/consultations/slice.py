@@ -39,6 +39,7 @@ SLICE = Slice(
         Page(f"{ONE}/summary/{{format}}", ANSWER.allowed, get=summary_views.as_file),
     ],
     entries=[
+        Entry(Area.PORTAL, "consultations.new", f"{PATH}/new", action=True),
         Entry(
             Area.PORTAL,
             "consultations.title",
@@ -47,7 +48,7 @@ SLICE = Slice(
             outside=6,
             shown=today.has_any,
             order=3,
-        )
+        ),
     ],
     jobs=[summary.ISSUE],
     today=today.today,

@@ -9,6 +9,7 @@ from office.delegate_messages.question_views import question
 from office.delegate_messages.rules import OWN_PATH, PATH
 from office.delegate_messages.track import TRACK
 from office.kit.hooks import Section, Slot
+from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 from office.members.views import DELEGATES
 
@@ -16,7 +17,7 @@ ONE, OWN = f"{PATH}/{{id}}", f"{OWN_PATH}/{{id}}"
 
 PAGES = [
     Page(PATH, CLERKS, views.every),
-    Page(f"{PATH}/settings", CLERKS, views.settings, views.settings),
+    Page(f"{PATH}/settings", CLERKS, redirect_to(f"{PATH}#form"), views.settings),
     Page(ONE, CLERKS, views.one, views.one),
     Page(f"{ONE}/deliver", CLERKS, post=views.deliver),
     Page(f"{ONE}/protect", CLERKS, post=views.protect),

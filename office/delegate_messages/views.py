@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING
 
 from hub.meeting.base import UserError
@@ -10,11 +11,12 @@ from office.delegate_messages.forms import AnswerForm, SwitchForm
 from office.delegate_messages.rules import OPEN, OWED, PATH, State
 from office.delegate_messages.tables import messages
 from office.kit.acts import run_idempotent
-from office.kit.changes import change
+from office.kit.forms.views import render_form, save_form
 from office.kit.rendering import render
 from office.letters.permissions import has_permit
 
 if TYPE_CHECKING:
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -33,12 +35,16 @@ def every(request: PageRequest) -> Response:
         view = request.query["view"] if request.query.get("view") in views else "open"
         order = messages.c.id.desc() if view == "done" else messages.c.id
         query = queries.MESSAGES.where(views[view]).order_by(order)
+        form = _switch_form(request, connection)
         values = access.page_of(connection, request, query) | {
             "counts": {name: queries.count(connection, where) for name, where in views.items()},
+            "saved": "saved" in request.query,
             "takes": queries.takes_messages(connection),
             "has_recipients": bool(queries.recipients(connection, request.now)),
         }
-    return render(request, "delegate_messages/list.html", view=view, departed=departed, **values)
+    return render_form(
+        request, form, "delegate_messages/list.html", view=view, departed=departed, **values
+    )
 
 
 def one(request: PageRequest) -> Response:
@@ -95,13 +101,16 @@ def file(request: PageRequest) -> Response:
 
 
 def settings(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        switches = queries.read_switches(connection)
+    saved = save_form(request, partial(_switch_form, request), _save_switches)
+    return request.redirect(f"{PATH}?saved") if saved else every(request)
+
+
+def _switch_form(request: PageRequest, connection: Connection) -> SwitchForm:
+    switches = queries.read_switches(connection)
     stored = {"takes": "yes" if switches.takes_messages else "no", "days": switches.answer_days}
-    form = SwitchForm(request.user.language, request.form or None, stored)
-    if request.form and form.accepted():
-        new = queries.Switches(form.data["takes"] == "yes", form.data["days"])
-        with change(request.site.office, request.acting_user, request.now) as tx:
-            operations.save_switches(tx, new)
-        return request.redirect(PATH)
-    return render(request, "delegate_messages/settings.html", form=form)
+    return SwitchForm(request.user.language, request.form or None, stored)
+
+
+def _save_switches(tx: Change, form: SwitchForm) -> bool:
+    operations.save_switches(tx, queries.Switches(form.takes.data == "yes", form.days.data))
+    return True

@@ -13,7 +13,9 @@ SLICE = Slice(
         Page(views.THREAD, READ.allowed, views.one_thread, views.acting(views.one_thread)),
         Page(views.LINKS, KEEP.allowed, views.pile, views.acting(views.pile)),
     ],
-    entries=[Entry(Area.FOLLOW_UP, "ledger.title", views.PATH, order=5)],
+    entries=[
+        Entry(Area.FOLLOW_UP, "ledger.title", views.PATH, order=5, keywords="ledger.keywords")
+    ],
     jobs=[FOLLOW, WATCH, tasks.FORGET],
     today=views.today,
     manual="ledger",

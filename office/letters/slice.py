@@ -57,8 +57,11 @@ SLICE = Slice(
         ),
     ],
     entries=[
-        Entry(Area.VOTERS, "letters.title", PATH, today.waiting, order=4),
-        Entry(Area.VOTERS, "letters.looks", oversight.LOOKS, parent="/office/letters"),
+        Entry(
+            Area.VOTERS, "letters.title", PATH, today.waiting, order=4, keywords="letters.keywords"
+        ),
+        Entry(Area.VOTERS, "letters.form_new", f"{PATH}/new", action=True),
+        Entry(Area.VOTERS, "letters.looks", oversight.LOOKS, action=True),
         Entry(Area.REPORTS, "letters.figures", f"{PATH}/figures", order=4),
     ],
     jobs=[lists.EXPORTER.job, OVERWRITE, MASK_NAMES, annulment.RETURN_MISSED],

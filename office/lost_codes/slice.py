@@ -1,12 +1,13 @@
 """Registers the page on which a clerk reissues a code."""
 
 from office.delegate_messages.access import CLERKS
-from office.kit.slice import Page, Slice
+from office.kit.slice import Area, Entry, Page, Slice
 from office.lost_codes import views
 
 PATH = "/office/lost-codes"
 
 SLICE = Slice(
     pages=[Page(PATH, CLERKS, views.page, views.page)],
+    entries=[Entry(Area.VOTERS, "lost_codes.title", PATH, parent="/office/inbox", action=True)],
     manual="citizen-inbox",
 )

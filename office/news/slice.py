@@ -29,7 +29,10 @@ SLICE = Slice(
         Page(f"{ONE}/refill", EDITORS, post=views.refill),
         Page(f"{ONE}/delete", EDITORS, post=views.delete),
     ],
-    entries=[Entry(Area.PORTAL, "news.title", PATH, order=2)],
+    entries=[
+        Entry(Area.PORTAL, "news.title", PATH, order=2, keywords="news.keywords"),
+        Entry(Area.PORTAL, "news.new_news", f"{PATH}/new", action=True),
+    ],
     jobs=[FOLLOW_SITTINGS, FORGET_PHOTOS],
     today=today,
     made_secret=on_made_secret,

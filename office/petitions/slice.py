@@ -30,7 +30,10 @@ SLICE = Slice(
         Page(f"{PATH}/{{id}}/edit", KEEP.allowed, edit_views.form_page, edit_views.save, 30),
         *detail_views.FILES.pages(),
     ],
-    entries=[Entry(Area.VOTERS, "menu.petitions", PATH, order=3, tab="petitions.all")],
+    entries=[
+        Entry(Area.VOTERS, "petitions.title", PATH, order=3, tab="petitions.all"),
+        Entry(Area.VOTERS, "petitions.import_file", f"{PATH}/import", action=True),
+    ],
     jobs=list_views.JOBS,
     search=[TableSearch("petitions.title", petitions, _hit, list_views.visible)],
     today=IMPORTER.today,

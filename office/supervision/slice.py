@@ -59,7 +59,10 @@ SLICE = Slice(
         ),
         *detail_views.FILES.pages(),
     ],
-    entries=[Entry(Area.FOLLOW_UP, "areas.supervision", PATH, order=3)],
+    entries=[
+        Entry(Area.FOLLOW_UP, "areas.supervision", PATH, order=3, keywords="supervision.keywords"),
+        Entry(Area.FOLLOW_UP, "supervision.add", f"{PATH}/new", action=True),
+    ],
     search=today.SEARCH,
     today=today.today,
     manual="supervision",

@@ -14,6 +14,15 @@ SLICE = Slice(
         Page(views.PATH, KEEP.allowed, views.every, views.make),
         Page(f"{views.PATH}/{{id}}/revoke", KEEP.allowed, post=views.revoke),
     ],
-    entries=[Entry(Area.REPORTS, "api_keys.title", views.PATH, parent="/office/centre")],
+    entries=[
+        Entry(
+            Area.PORTAL,
+            "api_keys.title",
+            views.PATH,
+            parent="/office/portal-look",
+            last=True,
+            keywords="api_keys.keywords",
+        )
+    ],
     manual="feedback-setup",
 )

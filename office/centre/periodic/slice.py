@@ -6,13 +6,14 @@ from office.centre.periodic.mail import SEND, WATCH
 from office.centre.periodic.today import today
 from office.centre.permissions import READ
 from office.kit.rights.groups import OFFICE
+from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 
 SLICE = Slice(
     pages=[
         Page(REPORTS, READ.allowed, views.every),
         Page(NEW_REPORT, READ.allowed, views.freeze, views.freeze),
-        Page(f"{REPORTS}/plan", OFFICE, views.set_plan, views.set_plan),
+        Page(f"{REPORTS}/plan", OFFICE, redirect_to(f"{REPORTS}#form"), views.set_plan),
         Page(f"{REPORTS}/{{id}}", READ.allowed, views.one),
         Page(f"{REPORTS}/{{id}}/file", READ.allowed, views.as_file),
         Page(f"{REPORTS}/{{id}}/submit", OFFICE, post=submission.submit_report),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select
@@ -15,9 +16,10 @@ from office.centre.periodic.forms import PlanForm
 from office.centre.periodic.tables import mails, plans, reports
 from office.centre.periods import parse_period, scope_in
 from office.kit.acts import run_idempotent
-from office.kit.changes import change
+from office.kit.changes import Change
 from office.kit.download import download, make_file
 from office.kit.formats import parse_id
+from office.kit.forms.views import render_form, save_form
 from office.kit.paging import paginate
 from office.kit.rendering import paper_mark, render
 from office.kit.rights.groups import OFFICE
@@ -27,10 +29,12 @@ from office.outgoing.operations import STANDING
 from office.petitions.report.texts import OFFICIAL
 
 if TYPE_CHECKING:
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from hub.web.users import Site
+    from office.kit.changes import Change
 
 ROWS, LONGEST_COMMENT = 30, 4000
 _other = reports.alias()
@@ -48,11 +52,11 @@ def every(request: PageRequest) -> Response:
     query = query.order_by(reports.c.id.desc())
     with request.site.office.connect() as connection:
         rows, paginator = paginate(connection, request, query, ROWS, path=REPORTS)
-        plan = mail.plan_of(connection)
+        plan, form = mail.plan_of(connection), _plan_form(request, connection)
         coming = sorted(mail.coming(connection, plan, request.today)) if plan else []
     values: dict[str, Any] = {"rows": rows, "paginator": paginator}
     values |= {"plan": plan, "coming": coming, "names": accounts.names(request.site.auth)}
-    return render(request, "periodic/every.html", 200, **values)
+    return render_form(request, form, "periodic/every.html", **values)
 
 
 def freeze(request: PageRequest) -> Response:
@@ -106,14 +110,17 @@ def as_file(request: PageRequest) -> Response:
 
 
 def set_plan(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        stored = mail.plan_of(connection)
-    form = PlanForm(request.user.language, request.form or None, stored)
+    head = letterhead(request.site)
+
+    def save(tx: Change, form: PlanForm) -> int:
+        own = {"owner": request.acting_user.actor, "council": head.council, "mark": head.mark}
+        return int(tx.insert(plans, **form.data, **own, since=request.today))
+
+    saved = save_form(request, partial(_plan_form, request), save)
+    return request.redirect(REPORTS) if saved else every(request)
+
+
+def _plan_form(request: PageRequest, connection: Connection) -> PlanForm:
+    form = PlanForm(request.user.language, request.form or None, mail.plan_of(connection))
     form.addresses.required = any(form.data[kind] for kind in mail.KINDS)
-    if request.form and form.accepted():
-        head = letterhead(request.site)
-        with change(request.site.office, request.acting_user, request.now) as tx:
-            own = {"owner": request.acting_user.actor, "council": head.council, "mark": head.mark}
-            tx.insert(plans, **form.data, **own, since=request.today)
-        return request.redirect(REPORTS)
-    return render(request, "periodic/plan.html", form=form)
+    return form

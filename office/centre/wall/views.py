@@ -20,6 +20,7 @@ from office.centre.wall import rules
 from office.centre.wall.displays import ON_DISPLAY, may_show
 from office.centre.wall.snapshot import latest
 from office.kit.formats import format_number
+from office.kit.paging import Paginator
 from office.kit.rendering import static_url, templates
 from office.kit.shell import describe_sitting
 from office.official.texts import place_of
@@ -70,10 +71,19 @@ def cases(request: PageRequest) -> Response:
         return _render_page(request, "refused", 403)
     with request.site.office.connect() as connection:
         chosen = Selection(Choice(connection, request), request.query)
-        leaf = chosen.page(request.query.get("page", ""), ROWS)
-        values = {"heading": title_of(chosen, leaf.total), "about": list(about(chosen))}
+        paginator = Paginator(request, chosen.count(), ROWS, path=request.user.path)
+        rows = chosen.rows(paginator.offset, ROWS)
+        values = {"heading": title_of(chosen, paginator.total), "about": list(about(chosen))}
     return _render_page(
-        request, "list", 200, request.now, chosen=chosen, leaf=leaf, at_desk=LIST, **values
+        request,
+        "list",
+        200,
+        request.now,
+        chosen=chosen,
+        rows=rows,
+        paginator=paginator,
+        at_desk=LIST,
+        **values,
     )
 
 

@@ -59,7 +59,7 @@ SLICE = Slice(
             "cases.title",
             WORK,
             partial(count_owed, lists.WORKLIST),
-            outside=4,
+            tab="cases.tab",
             parent="/office/assignments",
         )
     ],

@@ -4,6 +4,7 @@ from office.feedback.counter import return_views, views
 from office.feedback.counter.views import COUNTER
 from office.feedback.permissions import TAKE_DOWN
 from office.feedback.store import PATH
+from office.kit.navigation import is_outside
 from office.kit.slice import Area, Entry, Page, Slice
 from office.petitions.meetings.entry_views import worker
 
@@ -16,6 +17,10 @@ SLICE = Slice(
         Page(f"{COUNTER}/slip", TAKE_DOWN, return_views.page, return_views.page),
         Page(f"{PATH}/worker.js", TAKE_DOWN, worker),
     ],
-    entries=[Entry(Area.VOTERS, "counter.title", COUNTER, outside=5, parent="/office/feedback")],
+    entries=[
+        Entry(Area.VOTERS, "counter.title", COUNTER, action=True),
+        # A commune has no list of feedback with a button that leads here.
+        Entry(Area.VOTERS, "counter.title", COUNTER, outside=5, shown=is_outside),
+    ],
     manual="feedback-counter",
 )

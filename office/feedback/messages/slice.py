@@ -8,7 +8,7 @@ from office.kit.slice import Area, Entry, Page, Slice
 
 SLICE = Slice(
     pages=[Page(views.PAGE, SCREEN.allowed, views.page)],
-    entries=[Entry(Area.VOTERS, "messages.title", views.PAGE, parent="/office/feedback")],
+    entries=[Entry(Area.VOTERS, "messages.title", views.PAGE, action=True)],
     jobs=[SEND, ERASE],
     today=views.today,
     manual="feedback-reporting",

@@ -27,7 +27,7 @@ SLICE = Slice(
         views.EXPORTER.page,
         *IMPORTER.pages,
     ],
-    entries=[Entry(Area.VOTERS, "old_cases.title", PATH, parent="/office/feedback")],
+    entries=[Entry(Area.VOTERS, "old_cases.title", PATH, action=True)],
     jobs=[IMPORTER.job, views.EXPORTER.job],
     search=[
         TableSearch(

@@ -60,19 +60,29 @@ class LimitForm(CaseForm):
 def page(request: PageRequest) -> Response:
     if save_form(request, partial(_switches, request), _save):
         return request.redirect(f"{SETTINGS}?saved")
+    return _render_page(request)
+
+
+def _render_page(request: PageRequest, *, adding: bool = False) -> Response:
+    """Show both forms. With `adding`, what was submitted is a deadline."""
+    unsent = structs.replace(request, form={})
     query = select(limits, unit.c.name).outerjoin_from(limits, unit)
     with request.site.office.connect() as connection:
-        form, deadlines = _switches(request, connection), Deadlines(connection)
+        deadlines = Deadlines(connection)
+        switches_form = _switches(unsent if adding else request, connection)
+        limit_form = _limit(request if adding else unsent, connection)
         rows = connection.execute(query.order_by(unit.c.name_order.nulls_first(), limits.c.kind))
         values = {
+            "switches_form": switches_form,
+            "limit_form": limit_form,
+            "is_saved": "saved" in request.query,
             "limits": rows.all(),
             "usual": {rule: deadlines.due(rule, request.today).rule for rule in RULES},
             "lacking": _lacking(request, connection),
             "address": f"{request.site.auth.settings.portal_url}/feedback",
         }
-    return render_form(
-        request, form, "screening/settings.html", is_saved="saved" in request.query, **values
-    )
+    form = limit_form if adding else switches_form
+    return render_form(request, form, "screening/settings.html", **values)
 
 
 def _lacking(request: PageRequest, connection: Connection) -> list[tuple[str, str]]:
@@ -107,8 +117,7 @@ def limit(request: PageRequest) -> Response:
     if "drop" in request.form:
         run_idempotent(request, partial(_drop, parse_id(request.form["drop"])))
     elif not save_form(request, partial(_limit, request), _set):
-        with request.site.office.connect() as connection:
-            return render_form(request, _limit(request, connection), "screening/limit.html")
+        return _render_page(request, adding=True)
     return request.redirect(f"{SETTINGS}?saved")
 
 

@@ -21,11 +21,13 @@ from office.feedback.screening.erasure import FINISH
 from office.feedback.screening.jobs import END_WAITS
 from office.feedback.screening.lists import EXPORTER, SHAPES
 from office.feedback.screening.mergers import on_unit_merged
+from office.feedback.screening.settings_views import SETTERS, SETTINGS
 from office.feedback.store import PATH
 from office.feedback.tables import cases
 from office.kit.lists.page import MAX_FORM_FIELDS
 from office.kit.live.sockets import changes_page
 from office.kit.search.sources import Hit, TableSearch, joined
+from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 
 STAFF, ONE = SCREEN.allowed, f"{PATH}/{{id}}"
@@ -47,43 +49,18 @@ SLICE = Slice(
         Page(action_views.PILE, STAFF, queue_views.next_one),
         Page(f"{PATH}/undo", STAFF, post=action_views.undo),
         Page(f"{PATH}/looks", identity_views.OVERSEERS, identity_views.every),
-        Page(
-            settings_views.SETTINGS,
-            settings_views.SETTERS,
-            settings_views.page,
-            settings_views.page,
-        ),
-        Page(
-            f"{settings_views.SETTINGS}/limit",
-            settings_views.SETTERS,
-            settings_views.limit,
-            settings_views.limit,
-        ),
+        Page(SETTINGS, SETTERS, settings_views.page, settings_views.page),
+        Page(f"{SETTINGS}/limit", SETTERS, redirect_to(f"{SETTINGS}#limits"), settings_views.limit),
         Page(ONE, READ.allowed, detail_views.one),
         Page(f"{ONE}/screen", STAFF, queue_views.one, queue_views.one),
         Page(f"{ONE}/contact", STAFF, identity_views.contact, identity_views.contact),
         *(Page(path, STAFF, page, page) for path, page in ACT_PAGES.items()),
     ],
     entries=[
-        Entry(Area.VOTERS, "menu.feedback", PATH, order=6, tab="screening.all"),
-        Entry(
-            Area.VOTERS,
-            "screening.screen",
-            action_views.PILE,
-            today.unscreened,
-            pages=[f"{ONE}/screen"],
-            parent="/office/feedback",
-        ),
-        Entry(
-            Area.VOTERS, "screening.looks", f"{PATH}/looks", last=True, parent="/office/feedback"
-        ),
-        Entry(
-            Area.VOTERS,
-            "screening.settings",
-            settings_views.SETTINGS,
-            last=True,
-            parent="/office/feedback",
-        ),
+        Entry(Area.VOTERS, "screening.title", PATH, today.unscreened, order=6),
+        Entry(Area.VOTERS, "screening.screen", action_views.PILE, action=True),
+        Entry(Area.VOTERS, "screening.looks", f"{PATH}/looks", action=True),
+        Entry(Area.VOTERS, "screening.settings", SETTINGS, action=True),
     ],
     jobs=[*list_views.JOBS, FINISH, END_WAITS],
     search=[TableSearch("screening.title", cases, _hit, list_views.visible)],

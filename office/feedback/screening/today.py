@@ -26,6 +26,8 @@ OURS = ("urgent", "screening", "extension", "person", "photos")  # answers have 
 
 
 def unscreened(request: PageRequest) -> int:
+    if not request.user.may(SCREEN.allowed):
+        return 0
     with request.site.office.connect() as connection:
         return queue_views.left(connection)
 

@@ -24,6 +24,7 @@ from office.letters.reception.today import today, waiting
 from office.members.views import DELEGATES
 
 READERS, KEEPERS, VISIT = READ.allowed, KEEP.allowed, f"{VISITS}/{{id}}"
+YEAR = f"{REGISTER}/year/{{year}}"
 
 
 def _hit(row: Any) -> Hit:
@@ -53,14 +54,23 @@ SLICE = Slice(
         Page(f"{SCHEDULE}/undo", KEEPERS, post=schedule_views.undo),
         Page(f"{SCHEDULE}/{{id}}", KEEPERS, schedule_views.edit, schedule_views.edit),
         Page(REGISTER, READERS, get=register_views.page),
-        Page(f"{REGISTER}/year/{{year}}", READERS, get=register_views.page),
-        Page(f"{REGISTER}/year/{{year}}/file", READERS, get=register_views.as_file),
+        Page(YEAR, READERS, get=register_views.page),
+        Page(f"{YEAR}/file", READERS, get=register_views.as_file),
         Page(OWN, DELEGATES, get=schedule_views.my_schedule, doors=SEAT_DOOR),
     ],
     entries=[
-        Entry(Area.VOTERS, "reception.title", PATH, count=waiting, order=5),
-        Entry(Area.VOTERS, "reception.register", REGISTER, parent="/office/reception"),
-        Entry(Area.VOTERS, "reception.schedule", SCHEDULE, parent="/office/reception"),
+        Entry(
+            Area.VOTERS,
+            "reception.title",
+            PATH,
+            waiting,
+            pages=[f"{DAYS}/{{id}}"],
+            order=5,
+            tab="reception.tab",
+        ),
+        Entry(Area.VOTERS, "reception.schedule", SCHEDULE, parent=PATH),
+        Entry(Area.VOTERS, "reception.register", REGISTER, pages=[YEAR], parent=PATH),
+        Entry(Area.VOTERS, "reception.add_day", f"{SCHEDULE}/new", action=True),
     ],
     jobs=[recording.RECEIVE],
     search=[TableSearch("reception.title", entries, _hit, _current_entries)],

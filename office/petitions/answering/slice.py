@@ -53,7 +53,7 @@ SLICE = Slice(
             "answering.title",
             PATH,
             partial(count_owed, lists.WORKLIST),
-            outside=2,
+            tab="answering.tab",
             parent="/office/assignments",
         )
     ],

@@ -18,6 +18,7 @@ SLICE = Slice(
             views.PILE,
             pages=[views.PAIR],
             parent="/office/petitions",
+            tab="likeness.tab",
         )
     ],
     jobs=[SWEEP],

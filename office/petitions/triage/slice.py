@@ -26,11 +26,12 @@ SLICE = Slice(
     entries=[
         Entry(
             Area.VOTERS,
-            "triage.entry",
+            "triage.title",
             queue.PILE,
             count=queue.waiting,
             pages=[f"{ONE}/triage"],
-            parent="/office/petitions",
+            parent=PATH,
+            tab="triage.entry",
         )
     ],
     today=queue.today,

@@ -51,7 +51,7 @@ SLICE = Slice(
             "doing.title",
             WORK,
             partial(count_owed, lists.WORKLIST),
-            outside=3,
+            tab="doing.tab",
             parent="/office/assignments",
         )
     ],

@@ -5,7 +5,7 @@ from functools import partial
 from sqlalchemy import select
 
 from office.kit.hooks import Section, Slot
-from office.kit.slice import Page, Slice
+from office.kit.slice import Area, Entry, Page, Slice
 from office.tasks.giving import queries, secrecy, views
 from office.tasks.permissions import GIVE
 from office.tasks.store import IS_OPEN
@@ -17,6 +17,9 @@ SLICE = Slice(
         Page(f"{queries.NEW}/undo", GIVE.allowed, post=views.undo),
     ],
     today=queries.today,
+    entries=[
+        Entry(Area.FOLLOW_UP, "giving.title", queries.NEW, action=True, keywords="giving.keywords")
+    ],
     manual="giving-tasks",
     erased=secrecy.forget_resolutions,
     made_secret=secrecy.on_made_secret,

@@ -15,7 +15,7 @@ SLICE = Slice(
         Page(f"{PATH}/{{measure}}/target", KEEP.allowed, views.set_target, views.set_target),
         Page(f"{PATH}/{{measure}}/entries", KEEP.allowed, views.enter, views.enter),
     ],
-    entries=[Entry(Area.REPORTS, "kpi.title", PATH, order=5)],
+    entries=[Entry(Area.REPORTS, "kpi.menu", PATH, order=5, keywords="kpi.title")],
     jobs=[COUNT, WATCH],
     manual="kpi",
 )

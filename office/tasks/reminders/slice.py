@@ -22,9 +22,10 @@ SLICE = Slice(
             Area.FOLLOW_UP,
             "reminders.title",
             absence_views.PATH,
-            pages=(days.PATH, feed.PATH),
-            parent="/office/tasks/board",
-        )
+            action=True,
+            keywords="reminders.keywords",
+        ),
+        Entry(Area.FOLLOW_UP, "reminders.days", days.PATH, action=True),
     ],
     jobs=[JobKind("reminders.reminding", REMIND.run)],  # queued by older versions
     today=absence_views.today,

@@ -6,7 +6,6 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select
 
-from office.kit.lists.listing import Selection
 from office.kit.paging import Paginator
 from office.kit.rendering import render
 from office.kit.tables.cells import tidy
@@ -68,5 +67,4 @@ def record(request: PageRequest) -> Response:
     names = _figures(request.today).selected_columns.keys()
     values |= {"sums": {name: sum(source[name] for source in sources) for name in names}}
     values |= {"body": body, "sources": sources, "today": request.today}
-    values["selection"] = Selection(filters={"body": (body,)})
     return render(request, "views/record.html", 200, **values, **_LINKS)

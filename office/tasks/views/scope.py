@@ -36,6 +36,8 @@ class Scope:
         if not query:
             own = (value for value in ("followed", "mine") if self.counts[value])
             self.selection = self.tabs[next(own, EVERYBODY)]
+        shown = (name for name, tab in self.tabs.items() if tab.filters == self.selection.filters)
+        self.whose = next(shown, EVERYBODY)
         self.where = all_of(visible(request), listing.where(self.selection))
         self.said = self._said(request.user.language)
 

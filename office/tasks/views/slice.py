@@ -14,6 +14,8 @@ from office.tasks.views import board, bodies, calendar, table, todos, unreported
 from office.tasks.views.conditions import visible
 from office.tasks.views.lists import EXPORTER
 
+BOARD = f"{PATH}/board"
+
 
 def _hit(row: Any) -> Hit:
     text = joined(row.body, row.source_title, row.product, row.quote)
@@ -24,7 +26,7 @@ SLICE = Slice(
     pages=[
         Page(PATH, READ.allowed, table.every, table.save_view),
         replace(EXPORTER.page, post=table.export),
-        Page(f"{PATH}/board", READ.allowed, board.board),
+        Page(BOARD, READ.allowed, board.board),
         Page(unreported.CALENDAR, READ.allowed, calendar.calendar),
         Page(f"{PATH}/bodies", READ.allowed, bodies.every),
         Page(f"{PATH}/bodies/record", READ.allowed, bodies.record),
@@ -33,14 +35,24 @@ SLICE = Slice(
     entries=[
         Entry(
             Area.FOLLOW_UP,
-            "menu.tasks",
-            f"{PATH}/board",
-            count=todos.count,
-            also=PATH,
+            "views.title",
+            BOARD,
+            todos.count,
             order=1,
-            tab="views.title",
+            tab="views.way_board",
+            keywords="views.keywords",
         ),
-        Entry(Area.FOLLOW_UP, "views.bodies", f"{PATH}/bodies", parent="/office/tasks/board"),
+        Entry(Area.FOLLOW_UP, "views.table", PATH, parent=BOARD, tab="views.way_table"),
+        Entry(
+            Area.FOLLOW_UP,
+            "views.calendar",
+            unreported.CALENDAR,
+            parent=BOARD,
+            tab="views.way_calendar",
+        ),
+        Entry(
+            Area.FOLLOW_UP, "views.bodies_title", f"{PATH}/bodies", parent=BOARD, tab="views.bodies"
+        ),
     ],
     jobs=[EXPORTER.job],
     search=[TableSearch("views.task", tasks, _hit, visible)],

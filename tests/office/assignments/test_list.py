@@ -34,10 +34,14 @@ def test_list_filters_counts_and_today_agree(council):
     assert listed(official, ALL) == owed
     assert "6 việc cần làm" in official.text()
     counts = official.open("/office/counts").json()
-    assert counts[ALL] == 6
+    counted = re.search(rf'href="{ALL}"[^>]*data-counted="(.*?)"', official.page)[1]
+    assert sum(counts[path] for path in counted.split()) == 6
     for kind in ("answers", "work", "cases"):
         assert listed(official, f"/office/{kind}") == [path for path in owed if kind in path]
-        assert "Tất cả <b>6</b>" in official.page
+        menu, _, page = official.page.partition("<main")
+        assert f'href="/office/{kind}"' not in menu
+        assert f'href="/office/{kind}" aria-current' in page
+        assert page.count('<nav class="views') == 1
         phone_tabs = official.page.partition('class="tabs-foot"')[2]
         assert re.search(rf'href="{ALL}"\s+aria-current', phone_tabs)
         assert counts[f"/office/{kind}"] == 2

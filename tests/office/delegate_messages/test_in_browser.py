@@ -47,7 +47,6 @@ async def test_the_other_pages_are_accessible_on_a_phone(council, user):
         ("question", five, "/my/messages/1/question"),
         ("list", clerk, PATH),
         ("message", clerk, f"{PATH}/1"),
-        ("settings", clerk, f"{PATH}/settings"),
     ):
         await user.open(visitor, path)
         await check(user, name)

@@ -178,13 +178,15 @@ def test_an_unanswered_message_is_overdue_and_its_delegate_reminded_once(council
 def test_the_switch_closes_the_form_and_keeps_what_was_typed(council):
     voter, settings = council.start().voter, f"{PATH}/settings"
     voter.open(FORM)
-    assert "chưa nhận thư" in submit(council.clerk, settings, takes="no")
+    council.clerk.follow(council.clerk.open(settings))
+    assert council.clerk.fill_in(settings, takes="no", days="4").status_code == 400
+    assert "chưa nhận thư" in submit(council.clerk, PATH, settings, takes="no")
     assert send_form(voter, FORM, text="Cầu hỏng.").status_code == 400
     assert "Cầu hỏng." in voter.page
     form = voter.page
     assert "chưa nhận thư" in page(voter, FORM)
     assert "/contact/delegate" not in voter.open(f"/delegates/{FIVE}").text
-    submit(council.clerk, settings, takes="yes")
+    submit(council.clerk, PATH, settings, takes="yes")
     voter.page = form
     send_form(voter, FORM, text="Cầu hỏng.")
     assert receipt_code(voter)

@@ -49,7 +49,7 @@ def test_a_report_stays_as_it_was_frozen(street):
     period = Period.around(street.case(owed)["first_due"])
     street.pass_days(70)
     clerk = street.house.clerk
-    clerk.open(PLAN)
+    clerk.follow(clerk.open(PLAN))
     sent = forms_of(clerk.page)[PLAN] | {"period": str(period), "comment": "Xin <b>giải trình\n=1"}
     for _ in range(2):
         answer = clerk.browser.post(f"{PATH}/new", data=sent, headers={"origin": clerk.origin})
@@ -86,7 +86,7 @@ def signed_once(street, code: str) -> None:
 @pytest.mark.both_databases
 def test_the_report_goes_once_on_its_day_also_if_the_mail_server_was_away(street):
     clerk, day = street.house.clerk, Period.around(street.today).days[1] + timedelta(days=5)
-    clerk.open(PLAN)
+    clerk.follow(clerk.open(PLAN))
     assert clerk.fill_in(PLAN, month="5").status_code == 400
     assert "không phải địa chỉ" in clerk.fill_in(PLAN, month="31", addresses="vp@").text
     clerk.fill_in(PLAN, month="5", addresses=f"<{ADDRESS.upper()}>; {ADDRESS}")

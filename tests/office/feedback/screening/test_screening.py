@@ -214,9 +214,13 @@ def test_settings_switch_reports_on_and_set_deadlines(street):
         assert switches.read(connection) == switches.Switches(
             takes_reports=True, hotline="19001022", screening_hours=8
         )
+    add = f"{PATH}/settings/limit"
+    clerk.follow(clerk.open(add))
+    assert clerk.fill_in(add, days="91").status_code == 400
+    assert forms_of(clerk.page)[add]["days"] == "91"
+    assert forms_of(clerk.page)[f"{PATH}/settings"]["screening_hours"] == "8"
     for days in ("3", "12"):
-        clerk.open(f"{PATH}/settings/limit")
-        press(clerk, "/limit", unit=str(street.health.unit), kind="road", days=days)
+        clerk.follow(clerk.fill_in(add, unit=str(street.health.unit), kind="road", days=days))
     assert house.rows(limits, "kind", "days") == [("road", 12)]
     press(clerk, "/limit")
     assert house.rows(limits, "id") == []
