@@ -16,6 +16,7 @@ from office.centre.filters import Choice
 from office.centre.periods import Period, parse_period
 from office.centre.rules import FEWEST, Count, Klass, Work
 from office.centre.steps import step_of
+from office.centre.work_kinds import shape_of
 from office.kit.council.workspace import (
     for_delegation,
 )
@@ -156,18 +157,17 @@ def today(request: PageRequest) -> Iterator[Todo]:
     if not request.user.may(LEADERS):
         return
     with request.site.office.connect() as connection:
+        earliest = func.min(shape_of(Work.FEEDBACK, request.today).due)
         counted = Figures(connection, request.today).cases(
-            Work.FEEDBACK, None, Klass.OPEN, func.count()
+            Work.FEEDBACK, None, Klass.OPEN, func.count(), earliest
         )
-        count = connection.scalar(
+        count, due = connection.execute(
             counted.where(step_of(Work.FEEDBACK, request.today) == "escalate")
-        )
+        ).one()
     if count:
         decision, language = (
             Decision(Work.FEEDBACK, "escalate", count, 0, []),
             request.user.language,
         )
         action = text(language, "centre.decide_now")
-        yield Todo(
-            title=decision.question(language), path=decision.path, act=action, due=request.today
-        )
+        yield Todo(title=decision.question(language), path=decision.path, act=action, due=due)

@@ -6,15 +6,19 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select
 
-from office.citizen_inbox.rules import State
+from hub.clock import localtime
+from office.citizen_inbox.rules import Kind, State
 from office.citizen_inbox.tables import items, switches
 from office.citizen_inbox.trail import follow
+from office.deadlines.calculator import Deadlines
 from office.delegate_messages import queries as messages
 from office.delegate_messages.rules import State as MessageState
 from office.letters.tables import writers
 from office.submissions.tables import submissions
 
 if TYPE_CHECKING:
+    from datetime import date
+
     from sqlalchemy import Connection, Row
 
 ITEMS = select(items, *submissions.c["content", "sender", "at", "language"]).join_from(
@@ -33,6 +37,18 @@ def find(connection: Connection, submission: int) -> Row[Any] | None:
 
 def count_waiting(connection: Connection) -> int:
     return connection.scalar(select(func.count()).where(WAITING)) or 0
+
+
+def earliest_deadline(connection: Connection) -> date | None:
+    """A complaint's or denunciation's time limit runs from the day on which it was sent."""
+    oldest = ITEMS.with_only_columns(items.c.kind, func.min(submissions.c.at)).where(WAITING)
+    deadlines = Deadlines(connection)
+    days = (
+        deadlines.due(f"{kind}_handling", localtime(at).date()).day
+        for kind, at in connection.execute(oldest.group_by(items.c.kind))
+        if kind in (Kind.COMPLAINT, Kind.DENUNCIATION)
+    )
+    return min(days, default=None)
 
 
 def oldest_waiting(connection: Connection) -> int | None:

@@ -116,7 +116,9 @@ def today(request: PageRequest) -> Iterator[Todo]:
     if may(actor_of(request), OFFICE_ONLY, None) and (count := count_waiting(request)):
         language = request.user.language
         title = text(language, "citizen_inbox.todo", count=count)
-        yield Todo(title=title, path=PATH, act=text(language, "citizen_inbox.open_list"))
+        with request.site.office.connect() as connection:
+            due = queries.earliest_deadline(connection)
+        yield Todo(title=title, path=PATH, act=text(language, "citizen_inbox.open_list"), due=due)
 
 
 def origin_of(request: PageRequest, subject: str) -> int | None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import defaultdict
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
@@ -21,7 +21,7 @@ from office.members.views import DELEGATES
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import Connection
+    from sqlalchemy import Connection, Row
 
     from hub.web.requests import PageRequest
 
@@ -75,12 +75,15 @@ def _for_clerk(connection: Connection, request: PageRequest) -> Iterator[Todo]:
         query.with_only_columns(*messages.c["state", "delegate", "due"])
     ).all()
     departed = queries.departed(connection, request.now, {row.delegate for row in rows})
-    counts: Counter[str] = Counter()
+    piles: dict[str, list[Row[Any]]] = defaultdict(list)
     for row in rows:
         if row.state == State.PROTECTED or row.delegate in departed:
-            counts["office"] += 1
+            piles["office"].append(row)
         elif row.state == State.WAITING and row.due < request.today:
-            counts["overdue"] += 1
-    for view, count in counts.items():
-        title = t(f"delegate_messages.todo_{view}", count=count)
-        yield Todo(title=title, path=f"{PATH}?view={view}", act=t("delegate_messages.read"))
+            piles["overdue"].append(row)
+    for view, pile in piles.items():
+        due = min((row.due for row in pile if row.state == State.WAITING), default=None)
+        title = t(f"delegate_messages.todo_{view}", count=len(pile))
+        yield Todo(
+            title=title, path=f"{PATH}?view={view}", act=t("delegate_messages.read"), due=due
+        )

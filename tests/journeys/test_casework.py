@@ -139,8 +139,8 @@ async def test_tasks_an_instruction_is_given_reported_and_accepted(backoffice, s
     await user.open(backoffice.clerk, "/office/tasks/new")
     await user.fill("Ai chỉ đạo", "Chủ tịch, họp giao ban")
     await user.fill("Lời chỉ đạo", f"Giao Sở Y tế bố trí bác sĩ, chậm nhất ngày {due:%d/%m/%Y}.")
-    await user.follow("Tách thành việc")
-    await user.follow("Giao 1 việc")
+    await user.follow("Tách thành nhiệm vụ")
+    await user.follow("Giao 1 nhiệm vụ")
     assert backoffice.rows(tasks, "body", "due") == [("Sở Y tế", due)]
 
     await user.open(street.official(), "/office/work/1")

@@ -81,12 +81,12 @@ def _at_centre(request: PageRequest) -> Iterator[Todo]:
     t = partial(text, request.user.language)
     for (name, page), which in AT_CENTRE.items():
         with request.site.office.connect() as connection:
-            total, first = connection.execute(
-                select(func.count(), func.min(C.id)).where(which)
+            total, first, due = connection.execute(
+                select(func.count(), func.min(C.id), func.min(C.due).filter(_OWED)).where(which)
             ).one()
         if total:
             title, action = t(f"cases.todo_{name}", count=total), t(f"cases.open_{page}")
-            yield Todo(title=title, path=f"{PATH}/{first}/{page}", act=action)
+            yield Todo(title=title, path=f"{PATH}/{first}/{page}", act=action, due=due)
 
 
 def find(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:

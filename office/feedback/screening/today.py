@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
 
 OURS = ("urgent", "screening", "extension", "person", "photos")  # answers have their own slice
+DATED = ("urgent", "extension", "person")  # the case's deadline runs meanwhile
 
 
 def unscreened(request: PageRequest) -> int:
@@ -34,21 +35,21 @@ def unscreened(request: PageRequest) -> int:
 
 def today(request: PageRequest) -> Iterator[Todo]:
     oldest = func.min(cases.c.received_at).filter(UNSCREENED)
-    waits = select(oldest, *(func.count().filter(NEEDS[value]) for value in OURS)).select_from(
-        cases
-    )
+    counted = (func.count().filter(NEEDS[need]).label(need) for need in OURS)
+    earliest = (func.min(cases.c.due).filter(NEEDS[need]).label(f"{need}_due") for need in DATED)
+    waits = select(oldest.label("since"), *counted, *earliest).select_from(cases)
     with request.site.office.connect() as connection:
         ours = waits.where(IS_OPEN, permitted(actor_of(request), SCREEN, cases))
-        since, *counts = connection.execute(ours).one()
-        by = due_by(connection, since) if since else None
-    for need, count in zip(OURS, counts, strict=True):
+        row = connection.execute(ours).mappings().one()
+        by = due_by(connection, row["since"]) if row["since"] else None
+    for need in OURS:
         timed = by if need == "screening" else None
-        if count:
+        if count := row[need]:
             yield Todo(
                 title=text(request.user.language, f"screening.todo_{need}", count=count),
                 path=PILE if need in OURS[:2] else f"{PATH}?needs={need}",
                 act=text(request.user.language, f"screening.do_{need}"),
-                due=timed and timed.date(),
+                due=timed.date() if timed else row.get(f"{need}_due"),
                 hour=timed.time().replace(second=0, microsecond=0) if timed else None,
                 urgent=need == "urgent",
             )

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select
 
+from office.deadlines.calculator import Deadlines
 from office.petitions.evaluation.permissions import judged_by
 from office.petitions.evaluation.rules import DATED
 from office.petitions.rules import HAS_ANSWER, Confirmation, Result, State
@@ -38,6 +39,17 @@ def waiting(actor: Actor, today: date) -> ColumnElement[bool]:
 def counts(connection: Connection, actor: Actor, today: date) -> dict[str, int]:
     each = (func.count().filter(which).label(name) for name, which in reasons(today).items())
     return connection.execute(select(*each).where(waiting(actor, today))).one()._asdict()
+
+
+def deadlines(connection: Connection, actor: Actor, today: date) -> dict[str, date | None]:
+    """Return the earliest deadline for each reason that has one."""
+    new, come, _ = reasons(today).values()
+    query = select(
+        func.min(petitions.c.answered_on).filter(new), func.min(petitions.c.result_due).filter(come)
+    )
+    answered, promised = connection.execute(query.where(waiting(actor, today))).one()
+    due = Deadlines(connection).due("petition_evaluation", answered).day if answered else None
+    return {"new": due, "come": promised}
 
 
 def following(connection: Connection, pile: ColumnElement[bool], after: int) -> int | None:

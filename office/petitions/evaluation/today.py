@@ -34,13 +34,16 @@ def to_confirm(request: PageRequest) -> int:
 
 def today(request: PageRequest) -> Iterator[Todo]:
     t = partial(text, request.user.language)
-    for reason, count in _piles(request).items():
-        if count:
-            title, path = (
-                t(f"evaluation.todo_{reason}", count=count),
-                f"{views.PATH}?only={reason}",
+    if piles := {reason: count for reason, count in _piles(request).items() if count}:
+        with request.site.office.connect() as connection:
+            deadlines = queue.deadlines(connection, actor_of(request), request.today)
+        for reason, count in piles.items():
+            yield Todo(
+                title=t(f"evaluation.todo_{reason}", count=count),
+                path=f"{views.PATH}?only={reason}",
+                act=t("evaluation.todo_act"),
+                due=deadlines.get(reason),
             )
-            yield Todo(title=title, path=path, act=t("evaluation.todo_act"))
     if count := to_confirm(request):
         title = t("evaluation.todo_asked", count=count)
         yield Todo(title=title, path=confirmation_views.PATH, act=t("evaluation.todo_say"))

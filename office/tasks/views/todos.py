@@ -75,5 +75,5 @@ def today(request: PageRequest) -> Iterator[Todo]:
             title=one if total == 1 else many,
             path=f"{PATH}/{task}" if total == 1 else lists[pile],
             act=text(language, f"views.act_{pile}"),
-            due=due if pile == "overdue" else None,
+            due=due if pile in ("overdue", "extension", "referred") else None,
         )

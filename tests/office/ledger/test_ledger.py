@@ -47,7 +47,7 @@ def test_nothing_closed_or_secret_is_copied_and_forms_stay_with_the_office(backo
     clerk, member = backoffice.clerk, backoffice.committee(SON)[0]
     for visitor, knows_forms in ((clerk, True), (member, False)):
         visitor.open(LEDGER)
-        assert "Chưa giao việc" in visitor.text()
+        assert "Chưa giao nhiệm vụ" in visitor.text()
         assert "Hoàn thành kè" in visitor.text()
         assert ("Thiếu bác sĩ" in visitor.text()) == knows_forms
     assert "09/12/2026" in member.text()

@@ -83,7 +83,7 @@ def test_a_petition_with_a_task_is_in_the_picture_and_first_when_denied(shop):
     clerk.open(LEDGER)
     assert clerk.text().index("Cầu treo") < clerk.text().index("Trạm bơm")
     assert "Chưa ai hỏi" not in clerk.text()
-    assert "Việc được giao: 1" in clerk.page
+    assert "Nhiệm vụ được giao: 1" in clerk.page
     clerk.open(f"{LEDGER}?having=task")
     assert ("Cầu treo" in clerk.text(), "Trạm bơm" in clerk.text()) == (True, False)
 

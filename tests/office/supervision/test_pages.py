@@ -136,18 +136,18 @@ def test_a_conclusion_becomes_tasks_and_is_followed_until_closed(shop):
 
 def follow_the_conclusion(shop: Workshop) -> None:
     clerk = shop.house.clerk
-    assert "Tách kết luận thành việc" in said(clerk, PATH)
-    assert "chưa việc nào được giao" in said(clerk, "/office")
+    assert "Tách kết luận thành nhiệm vụ" in said(clerk, PATH)
+    assert "chưa nhiệm vụ nào được giao" in said(clerk, "/office")
     with shop.house.office.connect() as connection:
         (passage,) = passages_of(connection, "conclusion:1", None)
     assert passage.text == "1. Sở Y tế mua đủ thuốc trong 30 ngày."
     first, second = (shop.give(days=-1, origin=passage.origin) for _ in range(2))
     shop.judge(shop.report(first))
-    assert "1 trong 2 việc hoàn thành, 1 việc quá hạn" in said(clerk, ONE)
+    assert "1 trong 2 nhiệm vụ hoàn thành, 1 nhiệm vụ quá hạn" in said(clerk, ONE)
     assert send(clerk, f"{ONE}/close").status_code == 400
     shop.judge(shop.report(second))
     send(clerk, f"{ONE}/close")
-    assert "Đã xong, 2 trong 2 việc hoàn thành" in said(clerk, f"{PATH}?view=list")
+    assert "Đã xong, 2 trong 2 nhiệm vụ hoàn thành" in said(clerk, f"{PATH}?view=list")
     assert clerk.open(f"{ONE}/edit").status_code == 400
     clerk.open(ONE)
     clerk.fill_in(f"{ONE}/reopen")
@@ -200,7 +200,9 @@ def test_a_wrong_entry_is_undone_and_each_year_has_its_own_programme(shop):
 def test_the_demonstration_has_a_supervision_at_each_stage(shop):
     add_demo_supervisions(shop.house.site)
     clerk = shop.house.clerk
-    assert "4 trong 5 việc hoàn thành" in said(clerk, f"{PATH}?year={(shop.today - 60 * DAY).year}")
+    assert "4 trong 5 nhiệm vụ hoàn thành" in said(
+        clerk, f"{PATH}?year={(shop.today - 60 * DAY).year}"
+    )
     assert "xin lùi đến" in said(clerk, f"{PATH}/2")
 
 
@@ -213,5 +215,5 @@ def test_a_recommendation_that_is_held_back_keeps_the_supervision_open(shop):
     record(shop, CONCLUSION)
     send(clerk, split, act="give")
     shop.judge(shop.report(1))
-    assert "1 trong 1 việc hoàn thành, còn 1 việc chưa giao" in said(clerk, PATH)
+    assert "1 trong 1 nhiệm vụ hoàn thành, còn 1 nhiệm vụ chưa giao" in said(clerk, PATH)
     assert send(clerk, f"{ONE}/close").status_code == 400

@@ -43,16 +43,16 @@ def standing(report_due=None, closed_on=None, **more) -> SupervisionStatus:
         ({"signing": {"plan", "conclusion"}}, "report", "Kết luận chờ ký, cấp số"),
         ({"report_due": date(2027, 7, 18)}, "report", "Báo cáo chậm 12 ngày"),
         ({"issued": {"report": TODAY}}, "conclusion", "Kết luận trước 30/11"),
-        ({"issued": CONCLUDED}, "tasks", "Kết luận đã ký, chưa việc nào được giao"),
+        ({"issued": CONCLUDED}, "tasks", "Kết luận đã ký, chưa nhiệm vụ nào được giao"),
         (
             {"issued": CONCLUDED, "tasks": Tally(9, 11, 2, 1)},
             "tasks",
-            "9 trong 11 việc hoàn thành, 1 việc quá hạn",
+            "9 trong 11 nhiệm vụ hoàn thành, 1 nhiệm vụ quá hạn",
         ),
         (
             {"closed_on": TODAY, "tasks": Tally(9, 11)},
             "closed",
-            "Đã xong, 9 trong 11 việc hoàn thành",
+            "Đã xong, 9 trong 11 nhiệm vụ hoàn thành",
         ),
     ],
 )

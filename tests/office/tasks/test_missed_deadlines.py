@@ -37,7 +37,7 @@ def test_only_a_stated_error_clears_the_record(shop, step):
     clerk = shop.house.clerk
     typed = {"remark": "Thôi"} if step == "withdraw" else {"lead": str(shop.roads.unit)}
     assert fill(clerk, step, **typed) == 303
-    assert "Đã thu hồi việc" not in clerk.text()
+    assert "Đã thu hồi nhiệm vụ" not in clerk.text()
     assert figures(shop, shop.health) == (0, 1)
     clerk.follow(clerk.send(f"{ONE}/undo"))
     assert figures(shop, shop.health) == (0, 1)

@@ -98,8 +98,8 @@ def gives(page: Page, title: str, lead: str, due: date) -> Task:
     """Fill in the line that is open, and give it."""
     for name, typed in {"title": title, "lead": lead, "due": format_value(due)}.items():
         page.fill(f"#form [name={name}]", typed)
-    press(key(page, "Lưu việc này"))
-    press(key(page, "Giao 1 việc cho 1 cơ quan"))
+    press(key(page, "Lưu nhiệm vụ này"))
+    press(key(page, "Giao 1 nhiệm vụ cho 1 cơ quan"))
     given = page.locator(".proposed a[href^='/office/tasks/']", has_text=title)
     path = given.get_attribute("href") or ""
     assert path.rpartition("/")[2].isdigit()
@@ -108,13 +108,13 @@ def gives(page: Page, title: str, lead: str, due: date) -> Task:
 
 def from_promise(clerk: Page, due: date) -> Task:
     press(key(promise_row(clerk), "Giao thêm"))
-    press(key(clerk, "Thêm việc"))
+    press(key(clerk, "Thêm nhiệm vụ"))
     return gives(clerk, LAND, COMMUNE, due)
 
 
 def from_resolution(clerk: Page, due: date) -> Task:
     clerk.goto("/office/sessions/1/resolutions/items/i35")
-    press(key(clerk, "Giao việc: Điều 3"))
+    press(key(clerk, "Giao nhiệm vụ: Điều 3"))
     press(clerk.locator(".giving a[href$='#editor']").first)
     return gives(clerk, WATCH, COMMITTEE, due)
 
@@ -122,7 +122,7 @@ def from_resolution(clerk: Page, due: date) -> Task:
 def from_petition(head: Page, due: date) -> Task:
     head.goto("/office/petitions?q=" + PETITIONED)
     press(head.locator("tbody tr", has_text=PETITIONED).get_by_role("link").first)
-    press(key(head.locator("#tasks"), "Giao việc"))
+    press(key(head.locator("#tasks"), "Giao nhiệm vụ"))
     shows(head.locator(".proposed"), HEALTH)
     press(head.locator(".proposed a[href$='#editor']").first)
     return gives(head, MEDICINE, HEALTH, due)
@@ -130,7 +130,8 @@ def from_petition(head: Page, due: date) -> Task:
 
 def opens_work(page: Page, task: Task, view: str = "Đang chờ") -> None:
     page.goto("/office/work")
-    press(page.locator("nav.views a", has_text=view))
+    page.locator(".view-menu summary").click()
+    press(page.locator(".view-menu a", has_text=view))
     press(page.get_by_role("link", name=task.title))
 
 
@@ -143,7 +144,7 @@ def reports(page: Page, words: str, proof: Path) -> None:
         asked.value.set_files(proof)
     shows(page.locator("#evidence"), proof.name)
     press(page.locator(GOLD))
-    shows(page.locator("main"), "Báo cáo đã được gửi đến người giao việc.")
+    shows(page.locator("main"), "Báo cáo đã được gửi đến người giao nhiệm vụ.")
 
 
 def accepts(page: Page, task: Task, proof: Path) -> None:

@@ -14,7 +14,7 @@ pytestmark = pytest.mark.slow
 
 def assert_marked_until_kept(public, path: str, mark: str) -> None:
     guest = public.guest()
-    assert f"{mark}. Việc này đang chờ quyết định" in read(guest, path)
+    assert f"{mark}. Nhiệm vụ này đang chờ quyết định" in read(guest, path)
     sources.decide(public.street, 1, "keep")
     assert mark not in read(guest, path)
 

@@ -244,9 +244,9 @@ class Council:
         assert counts == dict.fromkeys(counts, expected)
         assert pages.not_kept_today() == expected["not_kept"]
         today = pages.text("/office")
-        listed = sum(map(int, set(re.findall(r"(\d+) việc cần xem lại", today))))
+        listed = sum(map(int, set(re.findall(r"(\d+) nhiệm vụ cần xem lại", today))))
         marked = sum(map(bool, sources.marks(self.shop)))
-        assert (listed or int("cần xem lại việc của" in today)) == marked
+        assert (listed or int("cần xem lại nhiệm vụ của" in today)) == marked
         force_setattr(self.house.site, "sessions", sessions)
 
 

@@ -152,11 +152,11 @@ def then_tasks_are_given(shop, clerk, life):
     assert f"{life}/articles" in clerk.open("/office/resolutions/1").text
     assert "Thay thế 09/2021/NQ-HĐND" in clerk.text()
     clerk.open(f"{life}/articles")
-    assert "Điều 1 Chưa giao việc Điều 1. Hỗ trợ <b>sau bão." in clerk.text()
-    assert "Điều 2 Xong 1 trong 2 việc · 1 quá hạn" in clerk.text()
+    assert "Điều 1 Chưa giao nhiệm vụ Điều 1. Hỗ trợ <b>sau bão." in clerk.text()
+    assert "Điều 2 Xong 1 trong 2 nhiệm vụ · 1 quá hạn" in clerk.text()
     assert "Của văn bản khác" not in clerk.page
     clerk.open(LIFE)
-    assert "Xong 1 trong 2 việc" in clerk.text()
+    assert "Xong 1 trong 2 nhiệm vụ" in clerk.text()
     assert "31/2025" not in clerk.page
 
 

@@ -66,8 +66,8 @@ def test_a_report_is_returned_accepted_once_and_that_is_undone(shop):
     clerk.follow(clerk.send(f"{ONE}/undo"))
     assert shop.read(task, "status", "done_on") == ("unsatisfactory", None)
     assert shop.notices(SON) == ["given", "report_returned", "undone"]
-    deeds = re.findall(r"(hoàn tác|chấp nhận báo cáo|trả lại báo cáo|giao việc)", clerk.text())
-    assert deeds[-4:] == ["hoàn tác", "chấp nhận báo cáo", "trả lại báo cáo", "giao việc"]
+    deeds = re.findall(r"(hoàn tác|chấp nhận báo cáo|trả lại báo cáo|giao nhiệm vụ)", clerk.text())
+    assert deeds[-4:] == ["hoàn tác", "chấp nhận báo cáo", "trả lại báo cáo", "giao nhiệm vụ"]
     press(clerk, "accept?of=2")
     assert fill(clerk, "reopen", remark="Cử tri phản ánh.") == 303
     assert shop.read(task, "status", "done_on") == ("unsatisfactory", None)

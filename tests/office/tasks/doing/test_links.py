@@ -84,7 +84,7 @@ def test_a_link_ends_when_the_task_changes_hands_but_takes_what_was_typed(shop, 
     assert shop.house.clerk.open(f"/office/tasks/{task}/files/1").content == PDF
     for below in ("", "/files/1", "/extension"):
         assert stranger.open(link + below).status_code == 400
-    assert "Đường dẫn của việc này đã đóng" in deliver(shop, smtp)[1]
+    assert "Đường dẫn của nhiệm vụ này đã đóng" in deliver(shop, smtp)[1]
     with shop.change() as tx:
         operations.reassign(tx, task, POWER)
     new = link_in(deliver(shop, smtp)[2])

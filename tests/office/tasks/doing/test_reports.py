@@ -173,7 +173,7 @@ def test_an_outside_body_has_four_areas_and_finds_only_its_own(shop):
         f"/office/{name}" for name in ("assignments", "answers", "work", "cases")
     ]
     assert "hồ số 2" in official.text()
-    assert "2 việc được giao khác" in official.text()
+    assert "2 nhiệm vụ được giao khác" in official.text()
     assert official.open("/office/counts").json()["/office/work"] == 5
     for sought, count in (("nao+vet", 5), ("NV-0003", 1), ("kênh", 0)):
         official.open(f"/office/search?q={sought}")

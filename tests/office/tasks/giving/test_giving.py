@@ -63,8 +63,8 @@ def give(clerk, address):
 def test_an_instruction_is_split_given_once_and_the_rest_is_kept(shop):
     clerk = shop.house.clerk
     address = instruct(clerk)
-    assert "thành 4 việc, còn 1 việc chưa rõ ai làm" in clerk.text()
-    assert "Việc 3, 4 giữ lại" in clerk.text()
+    assert "thành 4 nhiệm vụ, còn 1 nhiệm vụ chưa rõ ai làm" in clerk.text()
+    assert "Nhiệm vụ 3, 4 giữ lại" in clerk.text()
     assert "Hạn 30/09/2020 đã qua" in clerk.text()
     assert "trạm <b>" not in clerk.page
     page = clerk.page
@@ -78,7 +78,7 @@ def test_an_instruction_is_split_given_once_and_the_rest_is_kept(shop):
 
 def test_a_deadline_that_is_not_understood_is_left_to_a_person(shop):
     instruct(shop.house.clerk, "Sở Y tế sửa trạm trước Tết.")
-    assert "còn 1 việc chưa có hạn" in shop.house.clerk.text()
+    assert "còn 1 nhiệm vụ chưa có hạn" in shop.house.clerk.text()
 
 
 def the_ready_ones_went(shop, address, done):
@@ -93,13 +93,13 @@ def the_ready_ones_went(shop, address, done):
     assert house.rows(helpers, "task", "unit") == [(1, shop.roads.unit)]
     assert shop.notices(SON) == ["given", "given"]
     clerk.open("/office")
-    assert "2 việc đang giữ" in clerk.text()
+    assert "2 nhiệm vụ đang giữ" in clerk.text()
     assert clerk.open(f"{NEW}?instruction=1").status_code == 400
 
     clerk.follow(done)
     clerk.follow(clerk.fill_in(UNDO))
     assert (house.rows(tasks, "id"), shop.notices(SON)) == ([], [])
-    assert "Giao 2 việc cho 1 cơ quan" in clerk.text()
+    assert "Giao 2 nhiệm vụ cho 1 cơ quan" in clerk.text()
     the_held_ones_follow(shop, address)
 
 
@@ -173,7 +173,7 @@ def test_articles_and_promises_reach_the_ledger_and_leave_with_a_secret(
     edit(clerk, whole, "Hoàn thành kè", lead="Sở Xây dựng", due="1/1/2099")
     give(clerk, whole)
     clerk.open(f"{whole}:2")
-    assert "Điều này đã giao thành 1 việc" in clerk.text()
+    assert "Điều này đã giao thành 1 nhiệm vụ" in clerk.text()
     ((promise,),) = house.rows(promises, "id")
     edit(clerk, f"{NEW}?subject=promise:{promise}", "Hoàn thành kè", due="1/1/2099")
     give(clerk, f"{NEW}?subject=promise:{promise}")
@@ -253,7 +253,7 @@ def test_a_petition_is_not_given_twice_and_what_is_held_can_be_dropped(shop):
     with shop.change() as tx:
         petitions.amend(tx, petition, text="Đề nghị sửa cầu treo.")
     clerk.open(address)
-    assert "đã giao thành 2 việc" in clerk.text()
+    assert "đã giao thành 2 nhiệm vụ" in clerk.text()
     assert shop.read(1, "title") == ("Sửa cầu; xây kè",)
     clerk.open(f"{address}&line=new")
     clerk.fill_in(f"{address}&line=new#editor", title="Cắm biển", lead="")

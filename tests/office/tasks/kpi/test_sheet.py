@@ -85,9 +85,11 @@ def test_the_files_hold_the_same_figures(clerk):
     book = load_workbook(io.BytesIO(clerk.open(f"{KPI}/file?kind=xlsx&period=2025-1").content))
     summary = [row[1:6] for row in book["Tổng hợp"].iter_rows(min_row=4, values_only=True)]
     assert summary[1] == (2, 3, "66,67\u00a0%", "≥ 85 %", "Chưa đạt")
-    missed = [it[3:] for it in book["Việc không đúng hạn"].iter_rows(min_row=4, values_only=True)]
+    missed = [
+        it[3:] for it in book["Nhiệm vụ không đúng hạn"].iter_rows(min_row=4, values_only=True)
+    ]
     assert [(due > first, bool(done)) for first, due, done in missed] == [(0, 1), (1, 0)]
-    stranger = book["Việc đúng hạn"]["A5"]
+    stranger = book["Nhiệm vụ đúng hạn"]["A5"]
     assert (stranger.value, stranger.data_type) == ("=Sở <b>Lạ", "s")
     paper = read_pdf(clerk.open(f"{KPI}/file?kind=pdf&period=2025-1").content)
     assert all(it in paper for it in ("66,67", "=Sở <b>Lạ", "≥ 85"))

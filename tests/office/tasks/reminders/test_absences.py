@@ -42,8 +42,8 @@ def test_the_deputy_is_told_and_the_giver_warned_until_it_is_removed(shop: Works
     assert shop.notices(HA).count("given") == 2
     assert "Nguyễn Minh Kim Hà làm thay" in warned(shop, SON, 5)
     assert warned(shop, SON, 6) == warned(shop, HA, 5) == warned(shop, "", 5) == ""
-    assert "1 việc đến hạn lúc tôi vắng" in son.open("/office").text
-    assert "1 việc tôi giao đến hạn" in clerk.open("/office").text
+    assert "1 nhiệm vụ đến hạn lúc tôi vắng" in son.open("/office").text
+    assert "1 nhiệm vụ tôi giao đến hạn" in clerk.open("/office").text
     assert "Bố trí &lt;b&gt;bác sĩ" in clerk.open(PATH).text
     assert "Không trùng" not in clerk.page
 
@@ -79,5 +79,5 @@ def test_a_body_is_missed_without_its_head_or_all_its_people(shop: Workshop) -> 
         tx.update(post, 1, rank="head")
     assert "Sơn vắng" in warned(shop, "", 4)
     shop.give(days=4)
-    assert "1 việc đến hạn lúc tôi vắng" in son.open("/office").text
+    assert "1 nhiệm vụ đến hạn lúc tôi vắng" in son.open("/office").text
     assert "lúc tôi vắng" not in ha.open("/office").text

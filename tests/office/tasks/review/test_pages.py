@@ -31,10 +31,10 @@ def test_a_link_shows_the_mark_until_the_clerk_decides(shop, smtp):
     link = link_in(deliver(shop, smtp)[0])
     guest = shop.house.guest()
     send(shop.house.clerk, "/office/incoming/1/return", reason="Nhầm")
-    assert "Căn cứ không còn" in said(guest, link)
+    assert "đã bị hủy hoặc rút lại" in said(guest, link)
     assert "đang chờ quyết định" in guest.text()
     decide(shop, 1, "keep")
-    assert "Căn cứ không còn" not in said(guest, link)
+    assert "đã bị hủy hoặc rút lại" not in said(guest, link)
     assert "đang chờ quyết định" not in guest.text()
 
 
@@ -46,11 +46,11 @@ def test_the_signer_of_a_repeal_is_told_of_the_open_tasks(shop):
         tx.update(outgoing, 2, state="signing")
     sources.relate(shop, "2")
     assert marks(shop) == [""]
-    assert "Nghị quyết 119/NQ-HĐND, còn 1 việc đang mở" in said(clerk, "/office/outgoing/2")
+    assert "Nghị quyết 119/NQ-HĐND, còn 1 nhiệm vụ đang mở" in said(clerk, "/office/outgoing/2")
     with shop.change() as tx:
         tx.update(outgoing, 2, state="issued")
     assert marks(shop) == ["repealed"]
-    assert "Khi ban hành, các việc" not in said(clerk, "/office/outgoing/2")
+    assert "Khi ban hành, các nhiệm vụ" not in said(clerk, "/office/outgoing/2")
 
 
 @CHOICES

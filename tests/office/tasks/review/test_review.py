@@ -94,7 +94,7 @@ def test_a_reissued_conclusion_proposes_its_new_figures(shop):
     sources.conclusion(shop, "02/KL-HĐND", houses.format(54, "III"))
     assert (marks(shop), chased(shop)) == (["words", "dropped"], [1])
     for path in ("/office", "/office/tasks/new?subject=conclusion:1"):
-        assert "2 việc cần xem lại" in said(clerk, path)
+        assert "2 nhiệm vụ cần xem lại" in said(clerk, path)
     assert decide(shop, 1, "update", source="outdated").status_code == 400
     clerk.follow(decide(shop, 1, "update"))
     assert shop.read(1, "amount", "first_due", "source_change") == (54, date(2098, 9, 30), "")
@@ -215,7 +215,7 @@ def test_annulling_a_notice_warns_of_the_reports_that_end(shop):
     sources.supervision(shop)
     record(shop, NOTICE)
     shop.report(1)
-    assert said(shop.house.clerk, f"{NOTICE}/unrecord").count("việc này bị thu hồi") == 1
+    assert said(shop.house.clerk, f"{NOTICE}/unrecord").count("nhiệm vụ này bị thu hồi") == 1
 
 
 @pytest.mark.slow

@@ -107,7 +107,7 @@ def test_a_view_is_saved_and_its_export_says_what_is_overdue(eight):
 def test_every_figure_of_the_board_and_of_a_body_opens_that_many_tasks(eight):
     clerk = eight.house.clerk
     assert listed(clerk, BOARD) == [1, 2, 3, 8]
-    assert "Việc của tôi 1 Tôi theo dõi 6 Cả văn phòng 7" in clerk.text()
+    assert "Nhiệm vụ của tôi 1 Tôi theo dõi 6 Cả văn phòng 7" in clerk.text()
     assert "120/340 hộ, còn 7 ngày, báo cáo chờ xem" in part(clerk.page, "not_done", "section")
     assert "còn 10 ngày, xin gia hạn" in part(clerk.page, "unsatisfactory", "section")
     assert "quá hạn 4 ngày" in part(clerk.page, "overdue", "section")
@@ -123,7 +123,7 @@ def test_every_figure_of_the_board_and_of_a_body_opens_that_many_tasks(eight):
     for link, count in set(figures):
         assert len(listed(clerk, link)) == int(count), link
     clerk.open(body_link("Sở khác"))
-    assert "chưa được giao việc nào" in clerk.text()
+    assert "chưa được giao nhiệm vụ nào" in clerk.text()
 
 
 @pytest.mark.slow
@@ -135,7 +135,7 @@ def test_the_calendar_shows_three_a_day_and_reminds_the_silent_once(shop):
     shop.report(reported, "partly_done")
     assert listed(clerk, CALENDAR) == [due, *late[:2], silent, reported]
     rest = re.search(r'href="([^"]+)">1 nữa', part(clerk.page, today, "li"))[1]
-    assert re.search("có 2 việc đến hạn Trong đó 1 việc.*Nhắc 1 cơ quan", clerk.text())
+    assert re.search("có 2 nhiệm vụ đến hạn Trong đó 1 nhiệm vụ.*Nhắc 1 cơ quan", clerk.text())
     page = clerk.page
     for more in ({}, {}, {"ask": "a colleague's"}):
         clerk.page = page
@@ -161,7 +161,11 @@ def test_today_and_search_lead_whoever_assigned_and_their_deputy(eight):
     house, clerk = eight.house, eight.house.clerk
     eight.give(days=-1)
     clerk.open("/office")
-    for said in ("Sở Y tế đã báo cáo: Lấy mẫu", "xin gia hạn: Cầu treo", "2 việc đã giao đang quá"):
+    for said in (
+        "Sở Y tế đã báo cáo: Lấy mẫu",
+        "xin gia hạn: Cầu treo",
+        "2 nhiệm vụ đã giao đang quá",
+    ):
         assert said in clerk.text()
     assert clerk.browser.get("/office/counts").json()[BOARD] == 4
     assert listed(clerk, "/office/search?q=ke+song") == [3]
@@ -183,11 +187,11 @@ def test_an_empty_office_says_how_to_begin_and_a_long_column_ends_after_twenty(s
     clerk = shop.house.clerk
     for path in (BOARD, "/office/tasks", "/office/tasks/bodies"):
         clerk.open(path)
-        assert "Chưa có việc nào được giao" in clerk.text()
+        assert "Chưa có nhiệm vụ nào được giao" in clerk.text()
     made = [shop.give(days=30 - at) for at in range(22)]
     for path in (BOARD, body_link("Sở Y tế")):
         assert listed(clerk, path) == made[:1:-1]
-        assert "Xem 2 việc nữa" in clerk.text()
+        assert "Xem 2 nhiệm vụ nữa" in clerk.text()
 
 
 def test_a_task_that_was_done_late_says_so(shop):
