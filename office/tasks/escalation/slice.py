@@ -45,7 +45,7 @@ SLICE = Slice(
         )
     ],
     today=lists.today,
-    manual="escalation",
+    manual="tasks",
     typed_numbers=select(steps.c.notation, steps.c.day).filter_by(paper=None),
     issued=operations.issued,
     annulled=operations.annulled,

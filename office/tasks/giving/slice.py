@@ -20,7 +20,7 @@ SLICE = Slice(
     entries=[
         Entry(Area.FOLLOW_UP, "giving.title", queries.NEW, action=True, keywords="giving.keywords")
     ],
-    manual="giving-tasks",
+    manual="tasks",
     erased=secrecy.forget_resolutions,
     made_secret=secrecy.on_made_secret,
     subjects_erased=secrecy.forget,
