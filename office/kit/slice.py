@@ -135,6 +135,8 @@ class Slice(Struct, frozen=True, kw_only=True):
     before_signing: Callable[[Engine, Settings, int], None] | None = None
     # Called with the same id by the pages on which it is signed.
     signing_notes: Callable[[PageRequest, int], Iterable[SigningNote]] | None = None
+    # Called with a paper on its way or issued. Returns the slice's page that shows it to this user.
+    paper_page: Callable[[PageRequest, Row[Any]], str | None] | None = None
     # Called with the row of an outgoing paper, inside the change that issues it.
     issued: Callable[[Change, Row[Any]], None] | None = None
     # The same, inside the change that annuls its number.
@@ -183,6 +185,7 @@ class Slice(Struct, frozen=True, kw_only=True):
     subjects_erased: Callable[[Change, Collection[str]], None] | None = None
     # Selects the ids of outgoing papers whose PDF nobody may see.
     withheld_papers: Select[Any] | None = None
+    appraised_items: Select[*tuple[Any, ...]] | None = None
 
     # The hooks below keep a citizen's matter together as it moves between registers.
     # Called with a petition that is about to become a letter. Returns the id of its sealed writer.
