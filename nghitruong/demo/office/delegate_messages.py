@@ -30,7 +30,7 @@ MESSAGES = (
 def add_demo_data(site: Site) -> None:
     with change(site.office, ActingUser("VP01", ""), site.now()) as tx:
         operations.save_switches(tx, queries.Switches(takes_messages=True))
-    for delegate in roster_of(site.at_hand())[:1]:
+    for delegate in roster_of(site.at_hand())[1:2]:  # the one whom visitors sign in as
         _write_to(site, delegate)
 
 

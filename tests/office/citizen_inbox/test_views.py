@@ -1,10 +1,13 @@
 """A clerk enters, moves, answers and declines submissions, and their codes follow."""
 
+from datetime import date
+
 import pytest
 from sqlalchemy import select
 
 from hub.auth.service import DAY
 from office.citizen_inbox.jobs import CLOSE_ENDED
+from office.citizen_inbox.queries import earliest_deadline
 from office.citizen_inbox.tables import items
 from office.feedback import answers, dispatch
 from office.feedback.identity import Contact
@@ -48,6 +51,17 @@ def close_ended(house) -> None:
 def denounce(citizen) -> str:
     text = "Tôi là y tá duy nhất của thôn. Trạm trưởng bán thuốc bảo hiểm."
     return citizen.send("complaint", [("a.pdf", PDF)], kind="denunciation", text=text, **WRITER)
+
+
+@pytest.mark.slow
+def test_a_waiting_denunciation_gives_the_inbox_its_deadline(citizen, house):
+    citizen.send("petition", text="Đề nghị sửa cầu.", **SENDER)
+    with house.office.connect() as connection:
+        assert earliest_deadline(connection) is None
+    denounce(citizen)
+    with house.office.connect() as connection:
+        # Five working days from Monday, 30 November.
+        assert earliest_deadline(connection) == date(2026, 12, 7)
 
 
 def test_a_petition_enters_its_register_without_its_sender(citizen, house):

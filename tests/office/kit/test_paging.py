@@ -3,8 +3,9 @@
 from types import SimpleNamespace
 
 import pytest
+from sqlalchemy import literal, select, union_all
 
-from office.kit.paging import Paginator
+from office.kit.paging import Paginator, paginate
 
 
 def paginator(total, first=1, **query):
@@ -31,3 +32,15 @@ def test_links_keep_the_filters_but_not_the_last_result():
 def test_addresses_that_count_from_zero_keep_their_meaning():
     second = paginator(5, first=0, page="1")
     assert (second.slice("abcde"), second.url(1), second.url(3)) == ("cd", "?page=0", "?page=2")
+
+
+@pytest.mark.parametrize(
+    ("total", "query", "shown"),
+    [(0, {}, []), (1, {}, [0]), (2, {}, [0, 1]), (5, {}, [0, 1]), (5, {"page": "9"}, [4])],
+)
+def test_a_query_has_its_total_whether_or_not_it_fills_a_page(office_db, total, query, shown):
+    number = union_all(*(select(literal(n).label("n")) for n in range(5))).subquery().c.n
+    numbers = select(number).where(number < total).order_by(number)
+    with office_db.connect() as connection:
+        rows, pages = paginate(connection, SimpleNamespace(query=query), numbers, 2)
+    assert ([row.n for row in rows], pages.total) == (shown, total)
