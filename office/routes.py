@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from starlette.exceptions import HTTPException
 from starlette.routing import Mount, Route, WebSocketRoute
 
+from hub.catalogue import meeting_wording
 from hub.web.access import ANYBODY, AccessTable, precedence
 from hub.web.requests import get_endpoint, post_endpoint
 from hub.web.static_files import CachedFiles
@@ -16,11 +17,13 @@ from office.kit.confirm import confirm_dependents
 from office.kit.council.modules import routes_off
 from office.kit.council.profile import call_with_profile
 from office.kit.council.store import last_profile, load_profile
+from office.kit.formats import parse_id
 from office.kit.forms.safety import handle_safely
 from office.kit.meeting_pages import for_meeting
 from office.kit.refusal_page import link_from_lost_preview
 from office.kit.registry import pages, slices
 from office.kit.rendering import STATIC
+from office.meetings.pin_pages import opens_by_pin
 from office.profile.views import module_off
 
 if TYPE_CHECKING:
@@ -40,7 +43,11 @@ def page_table(*public: str) -> AccessTable:
     rules = ((page.path, allowed_at(page), page.doors) for page in pages())
     own_pages = filter(None, (office_slice.own_page for office_slice in slices()))
     return AccessTable(
-        [*rules, *((path, ANYBODY, ()) for path in public)], own_pages, routes_off, for_meeting
+        [*rules, *((path, ANYBODY, ()) for path in public)],
+        own_pages,
+        routes_off,
+        for_meeting,
+        opens_by_pin,
     )
 
 
@@ -94,4 +101,9 @@ def _serve(page: Page, handler: Handler, request: PageRequest) -> Response:
 def _call_if_on(page: Page, handler: Handler, request: PageRequest) -> Response:
     if module := routes_off().get(page.path):
         return module_off(request, module)
-    return serve_in_workspace(page, handler, request)
+    number = parse_id(request.path.get("session", ""))
+    token = meeting_wording.set(number > 0 and number in request.site.sessions.schedule().private)
+    try:
+        return serve_in_workspace(page, handler, request)
+    finally:
+        meeting_wording.reset(token)

@@ -1,7 +1,8 @@
 """A session's roles: the person's current roles, limited by how they signed in.
 
 A PIN opens the delegate's own page. On a device registered as a desk it also opens the desk, but it
-never grants the roles of clerk, technician or administrator.
+never grants the roles of clerk, technician or administrator. On any device it opens the desk and
+the pages of a body's meeting that the person leads.
 """
 
 from collections.abc import Callable

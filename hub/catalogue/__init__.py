@@ -30,6 +30,20 @@ PLURAL_FORMS = re.compile(r"\{(?P<name>\w+):(?P<one>[^{}|]*)\|(?P<other>[^{}|]*)
 council_level = ContextVar("council_level", default="")
 # Set while the office works for the National Assembly delegation, which words some texts itself.
 delegation_wording = ContextVar("delegation_wording", default=False)
+# Set on the pages of a body's meeting. Those that it shares with the council's sessions, whose keys
+# start as below, then say "meeting".
+meeting_wording = ContextVar("meeting_wording", default=False)
+SHARED_WITH_MEETINGS = (
+    *("archive.", "compare.", "documents.", "dossiers.", "intake.", "office.", "publishing."),
+    *("redaction.", "refusals.", "replay.", "transcripts.", "words."),
+)
+MEETING_WORDS = {
+    "kỳ họp": "cuộc họp",
+    "Kỳ họp": "Cuộc họp",
+    "session": "meeting",
+    "Session": "Meeting",
+}
+SESSION_WORD = re.compile(rf"(?<![{{\w])({'|'.join(MEETING_WORDS)})(?! HĐND)")
 
 
 def catalogue(language: str) -> Mapping[str, str]:
@@ -96,6 +110,8 @@ def _catalogue(language: str, level: str) -> Mapping[str, str]:
 def text(language: str, key: str, **values: object) -> str:
     """Return a filled text. An unknown key or a missing value raises `KeyError`."""
     pattern = catalogue(language)[key]
+    if meeting_wording.get() and key.startswith(SHARED_WITH_MEETINGS):
+        pattern = SESSION_WORD.sub(lambda match: MEETING_WORDS[match[0]], pattern)
     return fill(pattern, values) if "{" in pattern else pattern
 
 

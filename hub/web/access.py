@@ -163,7 +163,9 @@ class AccessTable:
         own_pages: Iterable[OwnPage] = (),
         routes_off: Callable[[], Container[str]] = tuple,
         for_meeting: Callable[[str, Host], bool] = lambda _route, _host: True,
+        opens_by_pin: Callable[[str], bool] = lambda _route: False,
     ) -> None:
+        self.opens_by_pin = opens_by_pin  # whether a staff route opens to a meeting's leader
         self.for_meeting = for_meeting  # whether a body's meeting has a route with `{session}`
         self.routes_off = routes_off  # of modules that are switched off; no page links to them
         self.own_pages = tuple(own_pages)

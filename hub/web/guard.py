@@ -22,11 +22,27 @@ from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.limits import address_key
 from hub.auth.service import Door
 from hub.meeting.base import UserError
-from hub.web.access import ACCOUNT_HOLDERS, ANYBODY, BEARER_PATHS, FILES, AccessRule, session_number
+from hub.web.access import (
+    ACCOUNT_HOLDERS,
+    ANYBODY,
+    BEARER_PATHS,
+    FILES,
+    STAFF_DOOR,
+    AccessRule,
+    session_number,
+)
 from hub.web.rendering import render_page, with_cookies
 from hub.web.security import BodyLimitMiddleware, SecurityHeadersMiddleware, TrustedOriginMiddleware
 from hub.web.unavailable import StorageErrorMiddleware
-from hub.web.users import Site, User, authenticate, csrf_token, page_exists, remember_next_path
+from hub.web.users import (
+    Site,
+    User,
+    authenticate,
+    csrf_token,
+    opens_for_leader,
+    page_exists,
+    remember_next_path,
+)
 
 # A desk never switches to another session by itself.
 DELETED_SESSION_REDIRECTS = {
@@ -151,8 +167,8 @@ class GuardMiddleware:
         candidate_doors = dict.fromkeys((*preferred, *rule.doors))
         session = rule.session_in(connection.scope["path"])
         user = authenticate(self._site, connection, candidate_doors, rule.allowed, session)
-        if user.session is None and rule.path == "/desk":
-            user = self._leader_with_pin(connection) or user
+        if user.session is None and rule.doors == STAFF_DOOR:
+            user = self._leader_with_pin(rule, connection, session) or user
         # Before the roles are checked: they may have gone with the session.
         if user.session and (
             target := redirect_from_deleted(self._site, rule.path, connection.query_params)
@@ -183,11 +199,14 @@ class GuardMiddleware:
         }
         return with_cookies(self._site, user, Response(status_code=204, headers=headers))
 
-    def _leader_with_pin(self, connection: HTTPConnection) -> User | None:
+    def _leader_with_pin(
+        self, rule: AccessRule, connection: HTTPConnection, session: int
+    ) -> User | None:
         """Return who leads the requested body's meeting, though signed in only as a delegate."""
-        number = session_number(connection.query_params.get("session", ""))
+        if rule.path == "/desk":
+            session = session_number(connection.query_params.get("session", ""))
         user = authenticate(self._site, connection, (Door.DESK, Door.SEAT), ANYBODY)
-        return user if user.roles_in(number) & rights.LEADING else None
+        return user if opens_for_leader(self._site, user, rule, session) else None
 
     def _own_page(self, user: User) -> str | None:
         """Return a post holder's own page for a refused address, as when it was forwarded."""

@@ -9,14 +9,16 @@ from urllib.parse import urlsplit
 from jinja2 import BaseLoader, Environment, PackageLoader, StrictUndefined
 from starlette.responses import HTMLResponse, Response
 
+from hub.auth.service import Door
 from hub.catalogue import LANGUAGES, catalogue, text
 from hub.clock import localtime
 from hub.meeting.base import UserError
 from hub.meeting.rules.grounds import BEHIND
 from hub.meeting.rules.rule_table import cited
 from hub.meeting.state.meeting import Meeting
+from hub.web.access import STAFF_DOOR
 from hub.web.static_files import content_hash
-from hub.web.users import Site, User, csrf_token, page_exists
+from hub.web.users import Site, User, csrf_token, opens_for_leader, page_exists
 from hub.web.whitespace import ExplicitWhitespace
 
 
@@ -90,12 +92,13 @@ def may_see(site: Site, user: User, path: str) -> bool:
     rule = site.pages.rules.get(path) or site.pages.rule_for(urlsplit(path).path)
     if rule is None or rule.path in site.pages.routes_off():
         return False
-    if "{session" not in rule.path:
-        return user.may(rule.allowed)
-    session = rule.session_in(urlsplit(path).path)
+    session = rule.session_in(urlsplit(path).path) if "{session" in rule.path else 0
     if "{session}" in path and (current_rule := site.pages.rule_for(user.path)):
         # Fill the pattern with the current page's session.
         session = current_rule.session_in(user.path)
+    at_seat = user.session is not None and user.session.door is Door.SEAT
+    if at_seat and rule.doors == STAFF_DOOR and not opens_for_leader(site, user, rule, session):
+        return False
     return user.may(rule.allowed, session) and page_exists(site, user, rule, session)
 
 

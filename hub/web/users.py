@@ -188,6 +188,15 @@ def page_exists(site: Site, user: User, rule: AccessRule, session: int) -> bool:
     return host is not None and site.pages.for_meeting(rule.path, host)
 
 
+def opens_for_leader(site: Site, user: User, rule: AccessRule, session: int) -> bool:
+    """Say whether a seat's sign-in opens a staff page. It leads only in a body's meeting."""
+    if rule.path != "/desk" and not site.pages.opens_by_pin(rule.path):
+        return False
+    if rule.path == "/desk" or "{session}" in rule.path:
+        return bool(user.roles_in(session) & rights.LEADING)
+    return user.first_session(rights.LEADING) is not None
+
+
 def cookie_name(site: Site, name: str) -> str:
     """Return a cookie's full name on this site."""
     return prefixed_cookie_name(name, secure=site.auth.settings.secure)

@@ -14,7 +14,16 @@ SLICE = Slice(
             post=views.start,
         )
     ],
-    entries=[Entry(Area.MEETINGS, "calls.title", views.PATH, parent=MEETINGS, action=True)],
+    entries=[
+        Entry(
+            Area.MEETINGS,
+            "calls.title",
+            views.PATH,
+            parent=MEETINGS,
+            action=True,
+            keywords="calls.keywords",
+        )
+    ],
     today=views.today,
     manual="online",
 )

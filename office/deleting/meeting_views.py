@@ -4,6 +4,7 @@ from starlette.responses import Response
 
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
+from hub.auth.service import Door
 from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.sitting.session_changes import DeleteSession
 from hub.web.requests import PageRequest
@@ -44,4 +45,5 @@ def cancel(request: PageRequest) -> Response:
         with write(request.site.auth.engine) as connection:
             action = AuditAction.SESSION_DELETED
             record_audit(connection, action, request.acting_user, f"session-{number}", request.now)
-    return request.redirect(f"{MEETINGS}?cancelled")
+    at_seat = request.session.door is Door.SEAT
+    return request.redirect("/my" if at_seat else f"{MEETINGS}?cancelled")

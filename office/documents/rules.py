@@ -1,10 +1,11 @@
 """The kinds of document, the life of a version, and what a closed sitting holds back."""
 
+from datetime import date
 from enum import StrEnum, auto
 
 from hub.meeting.base import HALL, UserError
 from hub.meeting.sitting.closed import UNDER_WAY
-from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting, Session
 
 
 class Kind(StrEnum):
@@ -57,6 +58,11 @@ def check_step(old: State, new: State, reason: str = "") -> None:
         raise UserError("documents.wrong_step")
     if new is State.WITHDRAWN and not reason.strip():
         raise UserError("documents.reason_needed")
+
+
+def opening_day(session: Session) -> date | None:
+    """Return the day by which delegates need a session's documents at the latest."""
+    return date.fromisoformat(session.starts[:10]) if session.starts else None
 
 
 def item_behind_closed_doors(meeting: Meeting) -> str | None:

@@ -17,7 +17,7 @@ from office.invitations.clashes import find_clashes
 from office.invitations.forms import MeetingForm
 from office.invitations.operations import Occurrence
 from office.invitations.paths import MEETINGS
-from office.invitations.rules import Repeat, occurrence
+from office.invitations.rules import MONTH, Repeat, occurrence
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
 from office.kit.rendering import render
@@ -58,6 +58,7 @@ def _proposal(
         only = next(iter(form.body.choices)) if len(form.body.choices) == 1 else ""
         return {"body": request.query.get("body", only)}
     values = operations.form_values(model.meeting) | {"day": None, "agenda": (), "chair": ""}
+    values["name"] = MONTH.sub("", values["name"])
     guests = draft_of(model.meeting).guests
     values["guests"] = tuple(guest.person for guest in guests if not guest.represents)
     with request.site.office.connect() as connection:

@@ -118,7 +118,9 @@ class GuestsField(LongTextField):
     def _parse_line(self, line: str) -> OutsideGuest:
         typed = next((word for word in re.split(r"[\s,;<>()]", line) if "@" in word), "")
         rest = re.sub(r"<>|\(\)", "", line.replace(typed, "")).strip(" ,;-–")
-        name, *titles = (part.strip() for part in re.split(r"[,;]| [-–] ", rest))
+        # Only the dash after the name separates: "Văn hóa - Xã hội" is one department.
+        rest = re.sub(r"[,;]| [-–] ", ",", rest, count=1)
+        name, *titles = (part.strip(" -–") for part in re.split(r"[,;]", rest))
         title = ", ".join(filter(None, titles))
         address = normalize_email(typed)
         wrong_address = "@" in rest or (typed and not address)
@@ -193,4 +195,4 @@ class ReplyForm(Form):
     colleague = OptionField("invitations.colleague", width=6)
     name = TextField("invitations.substitute_name", width=6, longest=MAX_NAME)
     title = TextField("invitations.substitute_title", longest=MAX_NAME)
-    address = EmailField("notices.address")
+    address = EmailField("invitations.substitute_address")

@@ -62,7 +62,7 @@ def form_values(meeting: Meeting) -> dict[str, Any]:
 def new_occurrences(
     request: PageRequest, form: MeetingForm, carried: Sequence[str]
 ) -> list[Occurrence]:
-    """Return the meetings that a new form asks for. Only the first starts with `carried`."""
+    """Return the meetings that a new form asks for. Only the first has an agenda."""
     first = form.day.data
     draft = MeetingDraft(
         bodies=form.bodies,
@@ -72,7 +72,6 @@ def new_occurrences(
         venue=form.venue.data,
         online=bool(form.online.data),
         purpose=MeetingPurpose(form.purpose.data),
-        agenda=form.agenda.data,
         guests=_added_guests(request, form),
         chair=form.chair.data,
         secretary=form.secretary.data,
@@ -86,10 +85,18 @@ def new_occurrences(
     days = rules.series_days(
         first, Repeat(form.repeat.data), form.count.data, Holidays(form.holidays.data), works
     )
-    return [
-        Occurrence(opening if day == first else _moved(draft, _at(day, form.hour.data)), usual)
-        for day, usual in days.items()
-    ]
+    drafts = {day: _moved(draft, _at(day, form.hour.data)) for day in days} | {first: opening}
+    return [Occurrence(_named(drafts[day], form, usual), usual) for day, usual in days.items()]
+
+
+def _named(draft: MeetingDraft, form: MeetingForm, usual_day: date) -> MeetingDraft:
+    """Name a meeting of a series. The form's own meeting keeps a month that was just typed."""
+    typed = form.has_changed(form.name) and rules.MONTH.search(draft.name)
+    if typed and draft.starts.date() == form.day.data:
+        return draft
+    body = ", ".join(form.joint.choices[key] for key in form.bodies)
+    name = draft.name or text("vi", f"bodies.name_{draft.purpose}", body=body)
+    return replace(draft, name=rules.name_in_series(name, Repeat(form.repeat.data), usual_day))
 
 
 def edited_occurrences(
@@ -105,6 +112,9 @@ def edited_occurrences(
     if not form.repeat.data:
         raise UserError("invitations.cancel_instead")
     first = form.day.data if form.has_changed(form.day, form.repeat) else None
+    renamed = first or form.has_changed(form.name)
+    if renamed:
+        draft = _named(draft, form, first or own.usual_day)
     occurrences = [Occurrence(draft, first, context)]
     step = 0
     for row in queries.following(request, context.number):
@@ -116,7 +126,10 @@ def edited_occurrences(
             usual = rules.occurrence(first, Repeat(form.repeat.data), step)
             day = rules.actual_day(usual, Holidays(own.holidays), works)
         later = get_unopened(request, row.session)
-        occurrences.append(Occurrence(_edited(request, form, later, day), usual, later))
+        draft = _edited(request, form, later, day)
+        if renamed:
+            draft = _named(draft, form, usual or row.usual_day)
+        occurrences.append(Occurrence(draft, usual, later))
     return occurrences
 
 

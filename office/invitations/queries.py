@@ -17,6 +17,7 @@ from office.kit.rights.actors import post_in_force
 from office.kit.rights.tables import post, unit
 from office.meetings.operations import host_of
 from office.meetings.permissions import may_manage
+from office.roster.queries import delegates_on
 
 # An announcement with one person's invitation, whose id is `invitation`.
 INVITED = (
@@ -81,12 +82,17 @@ def following(request: PageRequest, number: int) -> list[Row[Any]]:
 
 def directory(request: PageRequest) -> dict[str, str]:
     """Return the labels of the council's people and post holders, but no other body's guests."""
-    query = select(post.c.person, post.c.title, unit.c.name).join_from(post, unit)
+    query = select(post.c.person, post.c.title, unit.c.name, unit.c.kind).join_from(post, unit)
+    # The highest post comes last. Every delegate is in a group, which says least about them.
+    order = (unit.c.kind != "group", post.c.rank == "head", unit.c.kind == "standing")
+    query = query.where(post_in_force(request.today)).order_by(*order, post.c.id.desc())
     with request.site.office.connect() as connection:
-        rows = connection.execute(
-            query.where(post_in_force(request.today)).order_by(post.c.id.desc())
-        )
-        posts = {row.person: f" · {row.title}, {row.name}" for row in rows}
+        highest = {row.person: row for row in connection.execute(query)}
+        delegates = delegates_on(connection, request.today)
+    posts = {person: f" · {row.title}, {row.name}" for person, row in highest.items()}
+    for person, delegate in delegates.items():
+        if delegate.title and (person not in highest or highest[person].kind == "group"):
+            posts[person] = f" · {delegate.title}"
     schedule = request.site.sessions.schedule()
     everybody = accounts.list_accounts(request.site.auth)
     return {

@@ -15,8 +15,9 @@ from hub.web.guest_links import link_token
 from hub.web.requests import PageRequest
 from office.convening.queries import on_paper
 from office.documents.access import Reader, readable, reader_of, select_versions
+from office.documents.appraised import appraised_items, listed_in
 from office.documents.rules import item_behind_closed_doors
-from office.documents.tables import documents, versions
+from office.documents.tables import versions
 from office.invitations import mail, queries
 from office.invitations.access import get_managed, get_meeting
 from office.invitations.calendar_file import calendar_file
@@ -38,6 +39,7 @@ from office.kit.rights.closed_accounts import account_is_open
 from office.kit.shortcuts import or_404
 from office.kit.zalo.views import link_consent
 from office.meetings.operations import SITTING, host_of
+from office.meetings.permissions import may_manage
 from office.meetings.rules import GUEST_ROLES
 from office.members.addresses import AddressForm
 from office.session.access import FORM_TIMEOUT, SessionContext
@@ -54,6 +56,7 @@ def own(request: PageRequest) -> Response:
         request, host_of(meeting), sitting, "", [meeting.people[person]], [context.number]
     )
     values = describe(request, context, readable(reader_of(request)))
+    values["manages"] = may_manage(request, context.number)
     values["warnings"] = [] if has_begun(meeting) else list(clashes)
     values["sections"] = load_sections(request, Slot.INVITATION, f"session:{context.number}")
     return _reply_page(request, context, person, "invitations/own.html", values)
@@ -143,8 +146,9 @@ def describe(
 ) -> dict[str, Any]:
     """Return what every page shows of a meeting, with the newest visible version of each file."""
     meeting = context.meeting
-    query = select_versions(visible & (documents.c.session == context.number))
     with request.site.office.connect() as connection:
+        appraised = appraised_items(connection, context.number)
+        query = select_versions(visible & listed_in(context.number, appraised))
         papers = {row.document: row for row in connection.execute(query.order_by(versions.c.id))}
         marked = on_paper(connection, context.number)
     # An item may have been added while the guests were sent out.
@@ -157,6 +161,7 @@ def describe(
         "agenda": [] if withheld else queries.agenda_of(meeting),
         "secret": {part for item in marked for part in (item, *with_parts(meeting, item))},
         "papers": list(papers.values()),
+        "appraised": appraised,
         "saved": "saved" in request.query,
     }
 

@@ -1,5 +1,6 @@
 """The days of a series, an edited agenda, and who or what is booked twice."""
 
+import re
 from calendar import monthrange
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date, datetime, timedelta
@@ -42,6 +43,15 @@ class Reply(StrEnum):
 
 
 PERIODS = {Repeat.WEEKLY: WEEK, Repeat.FORTNIGHTLY: 2 * WEEK}
+MONTH = re.compile(r" tháng \d{1,2}\b(?:(?:/|-| năm )\d{4})?", re.IGNORECASE)
+
+
+def name_in_series(name: str, repeat: Repeat, day: date) -> str:
+    """Name a monthly meeting after its month, in place of any month that the name has."""
+    if repeat in PERIODS:
+        return name
+    month = f" tháng {day.month}/{day.year}"
+    return MONTH.sub(month, name, count=1) if MONTH.search(name) else name + month
 
 
 def occurrence(first: date, repeat: Repeat, steps: int) -> date:

@@ -12,7 +12,7 @@ from hub.web.requests import PageRequest
 from office.invitations.calendar_file import format_place
 from office.invitations.paths import MEETINGS, OWN
 from office.invitations.queries import INVITED
-from office.invitations.rules import Reply
+from office.invitations.rules import MONTH, Reply
 from office.invitations.tables import announcements, invitations
 from office.invitations.views import members_changed
 from office.kit.today import Todo
@@ -68,8 +68,9 @@ def _for_organizer(request: PageRequest, number: int, outline: Outline) -> Itera
 
 
 def _meets_later(request: PageRequest, outline: Outline) -> bool:
+    name = MONTH.sub("", outline.session.name)
     return any(
-        other.session.name == outline.session.name and first_day(other) > first_day(outline)
+        MONTH.sub("", other.session.name) == name and first_day(other) > first_day(outline)
         for other in known_meetings(request).values()
     )
 

@@ -3,6 +3,7 @@
 from datetime import datetime
 from typing import Any
 
+from msgspec.structs import replace
 from sqlalchemy import Connection, select
 from starlette.responses import Response
 
@@ -14,7 +15,7 @@ from hub.meeting.state.meeting import Meeting
 from hub.web.access import DESK, TABLET
 from hub.web.requests import PageRequest
 from office.documents.access import findable, reader_of
-from office.documents.dossiers.paths import issue_path
+from office.documents.dossiers.paths import issue_path, item_path
 from office.documents.intake.queue import TROUBLE, count_by_stage
 from office.documents.intake.tables import Stage
 from office.documents.intake.upload_views import arriving
@@ -23,23 +24,24 @@ from office.invitations.access import get_meeting, get_unopened
 from office.invitations.clashes import find_clashes
 from office.invitations.notifications import announce, differs
 from office.invitations.operations import load_meetings
-from office.invitations.paths import MEETINGS, OWN
+from office.invitations.paths import MEETINGS
 from office.invitations.reply_views import describe
 from office.invitations.rules import Reply
 from office.invitations.tables import announcements, invitations, mails
 from office.kit.changes import change
 from office.kit.formats import parse_id
 from office.kit.hooks import Slot
+from office.kit.paging import PAGE_SIZE, Paginator
 from office.kit.registry import load_sections
 from office.kit.rendering import render
+from office.kit.roles import ORGANIZERS
+from office.kit.session_menu import session_entries
 from office.meetings.operations import SITTING, draft_of, host_of, update_meeting
 from office.meetings.permissions import known_meetings, may_manage, organized_bodies
 from office.meetings.queries import list_bodies, representatives
 from office.meetings.rules import GUEST_ROLES, names_body
-from office.members.mail import addresses
+from office.roster.contacts import load_contacts
 from office.session.access import SessionContext
-
-PAGE_SIZE = 50
 
 
 def index(request: PageRequest) -> Response:
@@ -47,14 +49,9 @@ def index(request: PageRequest) -> Response:
         request,
         "invitations/list.html",
         **_listing(request),
-        base=MEETINGS,
         organizes=bool(organized_bodies(request)),
         sections=load_sections(request, Slot.MEETINGS, ""),
     )
-
-
-def own_index(request: PageRequest) -> Response:
-    return render(request, "invitations/own_list.html", **_listing(request), base=OWN)
 
 
 def _listing(request: PageRequest) -> dict[str, Any]:
@@ -68,7 +65,9 @@ def _listing(request: PageRequest) -> dict[str, Any]:
         bodies |= own
         if (timing[number] > Timing.UPCOMING) == past and (not chosen or chosen in own):
             rows.append((number, outline, timing[number].name.lower()))
-    start = parse_id(request.query.get("start", ""))
+    # Earlier versions linked to the number of a row.
+    page = str(parse_id(request.query.get("start", "")) // PAGE_SIZE + 1)
+    paginator = Paginator(replace(request, query={"page": page, **request.query}), len(rows))
     query = queries.INVITED.where(
         invitations.c.person == request.session.person,
         ~invitations.c.withdrawn,
@@ -77,8 +76,8 @@ def _listing(request: PageRequest) -> dict[str, Any]:
     with request.site.office.connect() as connection:
         invited = {row.session: row for row in connection.execute(query)}
     return {
-        "rows": rows[start : start + PAGE_SIZE],
-        "more": start + PAGE_SIZE if len(rows) > start + PAGE_SIZE else 0,
+        "rows": paginator.slice(rows),
+        "paginator": paginator,
         "view": "past" if past else "ahead",
         "body": chosen,
         "bodies": bodies,
@@ -108,6 +107,9 @@ def detail(request: PageRequest) -> Response:
         has_tablet=bool(context.roles & TABLET),
         invitees=queries.invitees(context.meeting),
         issue_path=issue_path,
+        item_path=item_path,
+        sees_phones=bool(request.user.roles & ORGANIZERS),
+        pages=session_entries(request, context.number),
         sections=load_sections(request, Slot.MEETING, f"session:{context.number}"),
     )
 
@@ -115,12 +117,12 @@ def detail(request: PageRequest) -> Response:
 def _progress(connection: Connection, number: int) -> dict[str, Any]:
     """Return how far the files and the mails are."""
     stages = count_by_stage(connection, number)
-    waiting = sum(stages[stage] for stage in (Stage.READING, Stage.REVIEW, *TROUBLE))
     query = select(mails).join(invitations).filter_by(session=number).order_by(mails.c.id)
     return {
-        "in_intake": waiting + len(arriving(connection, number)),
+        "reading": stages[Stage.READING] + len(arriving(connection, number)),
+        "in_intake": sum(stages[stage] for stage in (Stage.REVIEW, *TROUBLE)),
         "failures": {row.link: row.failure for row in connection.execute(query)},
-        "reachable": addresses(connection).keys(),
+        "contacts": load_contacts(connection),
     }
 
 

@@ -16,6 +16,8 @@ MANAGERS = frozenset({Role.PRESIDING, Role.PRESIDIUM, Role.SECRETARY, Role.CLERK
 
 def may_organize(request: PageRequest, body: Body) -> bool:
     """Say whether the user is the body's head or secretary, a head's deputy, or its clerk."""
+    if request.session.room_only:
+        return False
     actor = actor_of(request)
     if body.rules.office_serves and Role.CLERK in actor.roles:
         return True

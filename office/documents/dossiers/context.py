@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 def render_page(
     request: PageRequest, name: str, roles: frozenset[Role], /, **values: Any
 ) -> Response:
-    """Answer with a template of this slice; with 400 if it tells of a `refusal`."""
+    """Answer with a template of this slice."""
     language = request.user.language
     at_hand = {
         "paths": paths,
@@ -39,9 +39,7 @@ def render_page(
         "when": format_timestamp,
         "told": _result_message(request),
     }
-    return render(
-        request, f"dossiers/{name}.html", 400 if values.get("refusal") else 200, **at_hand | values
-    )
+    return render(request, f"dossiers/{name}.html", **at_hand | values)
 
 
 def name_of(language: str, folder: Folder) -> str:

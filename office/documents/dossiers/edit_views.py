@@ -59,9 +59,7 @@ def index(request: PageRequest) -> Response:
         row, form = _form(connection, request, context)
     if request.form:
         form.accepted()
-    answer = render_page(request, "edit", context.roles, held=context, version=row, form=form)
-    answer.status_code = 400 if form.errors and "check" not in request.form else 200
-    return answer
+    return render_page(request, "edit", context.roles, held=context, version=row, form=form)
 
 
 def save(request: PageRequest) -> Response:

@@ -52,6 +52,7 @@ SLICE = Slice(
             also="/office/documents",
             period=Period.BEFORE,
             order=2,
+            keywords="dossiers.keywords",
         )
     ],
     jobs=[PACK, DROP_OLD],

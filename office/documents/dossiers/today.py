@@ -20,6 +20,7 @@ from office.documents.dossiers.folders import (
     voting_item,
 )
 from office.documents.dossiers.lists import BY_STANDING
+from office.documents.rules import opening_day
 from office.kit.today import Todo
 from office.session.access import get_next_session, upcoming_sessions
 
@@ -48,6 +49,7 @@ def _todos(request: PageRequest, context: SessionContext) -> Iterator[Todo]:
             title=text(request.user.language, f"dossiers.todo_{view}", count=count),
             path=f"{paths.list_path(context.number)}?view={view}",
             act=text(request.user.language, "dossiers.see_documents"),
+            due=opening_day(context.meeting.session),
             waiting=not _is_theirs(context, view),
         )
     yield from unopened
@@ -102,6 +104,6 @@ def _unopened(
         detail=first.title + more,
         path=f"{paths.version_path(context.number, first.id)}/unopened",
         act=text(language, "dossiers.see_unopened"),
-        due=day and max(day, now),
+        due=day,
         waiting=bool(day and (day - now).days > 1) or not context.roles & KEEPERS,
     )

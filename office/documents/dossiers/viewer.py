@@ -8,6 +8,8 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.auth import accounts
+from hub.auth.rights import LEADING
+from hub.auth.service import Door
 from hub.meeting.base import UserError
 from office.documents.access import findable, reader_of, version_in_office
 from office.documents.compare.summary import changes_of
@@ -66,7 +68,10 @@ def original(request: PageRequest) -> Response:
 
 
 def _get_version(connection: Connection, request: PageRequest) -> Row[Any]:
-    return version_in_office(connection, request.path["version"], reader_of(request))
+    row = version_in_office(connection, request.path["version"], reader_of(request))
+    if request.session.door is Door.SEAT and not request.user.roles_in(row.session) & LEADING:
+        raise UserError("doors.no_page")
+    return row
 
 
 def _pages_with(connection: Connection, rendition: int, query: Query) -> list[int]:

@@ -17,6 +17,7 @@ from office.documents.intake.duplicates import find_twin
 from office.documents.intake.proposals import doubt_of, file_as_document, move_on, propose
 from office.documents.intake.queue import PILE, STAGE, of, select_arrivals
 from office.documents.intake.tables import Stage, arrivals
+from office.documents.operations import issue
 from office.documents.pipeline.queue import AFTER_OTHERS
 from office.documents.tables import renditions
 from office.kit.changes import change
@@ -75,7 +76,9 @@ def _sort(office: Engine, file: Arrival) -> None:
             result = {"why": to_builtins(Remark(doubt)), "twin": to_builtins(twin)}
             move_on(tx.connection, file, Stage.REVIEW, **result)
         else:
-            file_as_document(tx, file, proposal.facts(file.session, proposal.item or ""))
+            version = file_as_document(tx, file, proposal.facts(file.session, proposal.item or ""))
+            if version and file.send:
+                issue(tx, version)
 
 
 def _sorted(connection: Connection, session: int) -> int:

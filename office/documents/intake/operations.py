@@ -40,6 +40,7 @@ class Delivery(Struct, frozen=True, kw_only=True):
     item: str = ""
     document: int | None = None
     placed: str = ""
+    send: bool = False
 
 
 def take(

@@ -9,6 +9,7 @@ from msgspec import Struct
 from sqlalchemy import select
 
 from hub.meeting.base import UserError
+from office.documents.access import secrets_of
 from office.documents.intake.duplicates import Twin, document_of, heading_of, twin_now
 from office.documents.intake.guessing.heading import Heading
 from office.documents.intake.guessing.items import Offer, offers
@@ -100,12 +101,17 @@ def doubt_of(connection: Connection, file: Arrival, proposal: Proposal, twin: Tw
         "intake.doubt_same": twin and twin.likeness is Likeness.SAME,
         "intake.doubt_revised": twin,
         "intake.doubt_remark": remarks.difference(HARMLESS),
+    }
+    unsure = {
         "intake.doubt_kind": not heading.kind.sure,
         "intake.doubt_item": proposal.item is None,
         "intake.doubt_title": not heading.title.sure,
         "intake.doubt_number": not heading.number.sure,
         "intake.doubt_day": not heading.day.sure,
     }
+    # A wrong guess does not hold back an invitation's file, unless it may belong to a secret item.
+    if not file.send or secrets_of(connection, file.session):
+        doubts |= unsure
     return next((key for key, result in doubts.items() if result), "")
 
 
@@ -120,10 +126,11 @@ def move_on(connection: Connection, file: Arrival, stage: Stage, **values: objec
     return bool(connection.execute(moved.values(stage=stage, **values)).rowcount)
 
 
-def file_as_document(tx: Change, file: Arrival, facts: Facts) -> None:
-    """File it as a draft. Only now does anything that it says enter the log."""
+def file_as_document(tx: Change, file: Arrival, facts: Facts) -> int | None:
+    """File it as a draft and return the version. Only now does its content enter the log."""
     if move_on(tx.connection, file, Stage.FILED):
-        add_document(tx, facts, file.rendition)
+        return add_document(tx, facts, file.rendition)[1]
+    return None
 
 
 def file_as_version(tx: Change, file: Arrival, proposal: Proposal, reason: str) -> None:

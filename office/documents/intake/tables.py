@@ -5,7 +5,7 @@ Its name is the rendition's, which an erasure empties; what it says is guessed a
 
 from enum import StrEnum, auto
 
-from sqlalchemy import JSON, BigInteger, Column, ForeignKey, Integer, Table, Text
+from sqlalchemy import JSON, BigInteger, Boolean, Column, ForeignKey, Integer, Table, Text
 
 from db.tables import office
 from office.documents.tables import renditions
@@ -42,6 +42,7 @@ arrivals = Table(
     Column("document", Integer),  # likewise, for a new version
     Column("placed", Text, nullable=False),  # the item that its path names
     Column("twin", JSON(none_as_null=True)),  # a `Twin`
+    Column("send", Boolean),  # it came with an invitation, and needs no further approval
     sqlite_autoincrement=True,
 )
 

@@ -86,7 +86,10 @@ def _delivery(request: PageRequest, context: SessionContext) -> Delivery:
     leave_agenda(request.site.office, context.number, points)
     placed = item_in_path(request.form.get("path", "")[-1000:], points)
     session, owner = context.number, request.session.person
-    return Delivery(session=session, owner=owner, item=item, document=document, placed=placed)
+    send = context.meeting.host is not None and request.form.get("send") == "yes"
+    return Delivery(
+        session=session, owner=owner, item=item, document=document, placed=placed, send=send
+    )
 
 
 def _refuse_by_size(request: PageRequest, delivery: Delivery) -> None:

@@ -30,6 +30,7 @@ from office.documents.intake.tables import Stage, arrivals
 from office.documents.intake.upload_views import intake_path
 from office.documents.pipeline import FINAL_KEYS, PASSWORD_KEYS, missing_parts, unread_scans
 from office.documents.pipeline.queue import pages_read
+from office.documents.rules import opening_day
 from office.documents.tables import documents, pages, versions
 from office.kit.download import download
 from office.kit.files.content import read_stored_file, send_file
@@ -219,6 +220,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
             detail=failures if review else "",
             path=intake_path(session),
             act=text(language, "intake.today_act"),
+            due=opening_day(request.site.sessions.schedule().outlines[session].session),
         )
 
 

@@ -8,14 +8,15 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from office.documents.access import SHELF, readable, select_versions, withdrawn_from
+from office.documents.appraised import AppraisedItems, appraised_items, listed_in
 from office.documents.compare.summary import changes_of
 from office.documents.rules import Kind
-from office.documents.tables import documents, openings, paper_items, versions
+from office.documents.tables import openings, paper_items, versions
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import ColumnElement, Connection, Row
 
     from office.documents.access import Reader
 
@@ -24,18 +25,19 @@ FACTS = ("item", "kind", "day", "title", "body", "offline")
 
 def shelf_of(connection: Connection, reader: Reader, session: int) -> dict[str, object]:
     """Return what is issued to a reader in a session, each dossier in its order."""
-    issued = select_versions(readable(reader) & (documents.c.session == session))
+    appraised = appraised_items(connection, session) if session in reader.private else {}
+    issued = select_versions(readable(reader) & listed_in(session, appraised))
     rows = connection.execute(issued.order_by(versions.c.document, versions.c.number)).all()
     changes = changes_of(connection, [row.id for row in rows if row.number > 1])
     opened = set(connection.scalars(select(openings.c.version).filter_by(person=reader.person)))
     grouped = groupby(rows, lambda row: row.document)
-    listed = [_document([*own], opened, changes) for _, own in grouped]
+    listed = [_document([*own], opened, changes, appraised) for _, own in grouped]
     listed.sort(key=lambda document: list(Kind).index(document["kind"]))
     on_paper = set(connection.scalars(select(paper_items.c.item).filter_by(session=session)))
     if reader.closed_item and session == reader.session:
         on_paper.add(reader.closed_item)
     mine = {"session": session, "person": reader.person}
-    gone = _withdrawn(connection, reader, session)
+    gone = _withdrawn(connection, reader, listed_in(session, appraised))
     return {**mine, "onPaper": sorted(on_paper), "documents": listed, "withdrawn": gone}
 
 
@@ -59,18 +61,21 @@ def describe_document(version: Row[Any]) -> dict[str, Any]:
     return {"id": version.document, **named, **facts}
 
 
-def _withdrawn(connection: Connection, reader: Reader, session: int) -> dict[int, str]:
+def _withdrawn(
+    connection: Connection, reader: Reader, listed: ColumnElement[bool]
+) -> dict[int, str]:
     reasons = select(versions.c.id, versions.c.withdrawn_because).select_from(SHELF)
-    query = reasons.where(withdrawn_from(reader), documents.c.session == session)
+    query = reasons.where(withdrawn_from(reader), listed)
     return {row.id: row.withdrawn_because for row in connection.execute(query)}
 
 
 def _document(
-    rows: list[Row[Any]], opened: set[int], changes: Mapping[int, object]
+    rows: list[Row[Any]], opened: set[int], changes: Mapping[int, object], appraised: AppraisedItems
 ) -> dict[str, Any]:
     own = [
         {name: getattr(row, name) for name in ("id", "number", "pages", "reason")}
         | {"opened": row.id in opened, "changes": changes.get(row.id)}
         for row in rows
     ]
-    return {**describe_document(rows[0]), "versions": own}
+    item = appraised.get((rows[0].session, rows[0].item), rows[0].item)
+    return {**describe_document(rows[0]), "item": item, "versions": own}

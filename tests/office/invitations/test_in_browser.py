@@ -4,14 +4,15 @@ import pytest
 
 from hub.auth.service import Door
 from tests.browsing import faults
+from tests.office.documents.intake.files import VAGUE, pdf, until
 from tests.office.invitations.test_pages import GUEST, NEW, OWN, USUAL, send, start
 from tests.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]
 
-DROP = """() => {
+DROP = """bytes => {
   const dataTransfer = new DataTransfer();
-  dataTransfer.items.add(new File(["Báo cáo"], "bao-cao.txt"));
+  dataTransfer.items.add(new File([new Uint8Array(bytes)], "bao-cao.pdf"));
   document.dispatchEvent(new DragEvent("drop", { dataTransfer }));
 }"""
 
@@ -32,8 +33,10 @@ def test_one_form_with_a_file(office, chromium):
         page.goto("/office/meetings")
         assert not faults(page)
         page.get_by_role("link", name="Tạo cuộc họp").click()
-        page.wait_for_load_state()
-        page.evaluate(DROP)
+        page.wait_for_url(NEW)
+        sign_in("A10", Door.SEAT)
+        page.goto("/my/invitations/new")
+        page.evaluate(DROP, list(pdf(VAGUE)))
         page.get_by_label("Không chứa bí mật").check()
         create = page.get_by_role("button", name="Tạo và gửi giấy mời")
         create.click()
@@ -49,10 +52,11 @@ def test_one_form_with_a_file(office, chromium):
         context.clear_cookies()
         create.click()
         page.get_by_text("Nội dung đã nhập vẫn còn").wait_for()
-        sign_in("A10", Door.DESK)
+        sign_in("A10", Door.SEAT)
         create.click()
-        page.get_by_role("link", name="Kiểm tra 1 tệp vừa tải lên").wait_for()
-        page.get_by_text("chưa đọc được 1 tệp").wait_for()
+        page.get_by_role("link", name="In giấy mời").wait_for()
+        member = office.visitor("A12", Door.SEAT)
+        until(lambda: member.open("/shelf?session=3").json()["documents"])
         assert not faults(page)
 
         sign_in("A12", Door.SEAT)

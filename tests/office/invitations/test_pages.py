@@ -165,6 +165,7 @@ def test_series(office: Secretariat) -> None:
         head.page = page
         assert head.fill_in(NEW, **USUAL, repeat="last", count="4").status_code == 303
     assert times() == ["03-26T08:00", "05-02T08:00", "05-28T08:00", "06-25T08:00"]
+    assert [len(office.meeting(number).items) for number in (2, 3)] == [2, 0]
     send(head, "/office/meetings/5/edit", venue="Phòng 9", hour="09:00")
     send(head, "/office/meetings/4/cancel")
     send(head, "/office/meetings/3/edit", scope="following", day="25/04/2041", agenda="Phí\nRừng")
@@ -172,6 +173,8 @@ def test_series(office: Secretariat) -> None:
     last = office.meeting(5)
     assert last.session.venue == "Phòng 9"
     assert [item.title for item in last.items.values()] == ["Phí", "Rừng"]
+    names = [office.meeting(number).session.name for number in (2, 3, 5)]
+    assert names == [f"Cuộc họp Ban Pháp chế tháng {month}/2041" for month in (3, 4, 6)]
     head.open(f"{NEW}?like=5")
     assert "25/07/2041" in head.page
     send(head, "/office/meetings/3/cancel", scope="following")
@@ -182,9 +185,8 @@ def test_replies_with_card_and_pin(office: Secretariat) -> None:
     head = start(office)
     send(head, NEW, **USUAL)
     member = office.visitor("A12", Door.SEAT)
-    for path in ("/my", "/my/invitations"):
-        member.open(path)
-        assert OWN in member.page
+    assert OWN in member.open("/my").text
+    assert "Địa chỉ thư của người dự thay" in member.open(OWN).text
     send(member, OWN, 400, reply="substitute")
     send(member, OWN, 400, reply="substitute", colleague="A13")
     send(member, OWN, reply="substitute", colleague="A21")

@@ -178,3 +178,16 @@ def test_the_address_names_an_item_or_a_document_and_a_lost_worker_doubles_nothi
     intake.clerk.fill_in(intake.form())
     assert intake.rows(documents, "title", "number") == [(ROAD, "5/TTr-UBND")]
     assert intake.rows(versions, "number", "reason") == [(1, ""), (2, "Bản đã chỉnh sửa")]
+
+
+@pytest.mark.slow
+def test_only_an_invitations_file_without_a_risk_is_sent_unseen(intake: Intake) -> None:
+    intake.upload("NQ.pdf", draft("50.000"), send="yes")  # which a council's session ignores
+    intake.work()
+    intake.upload("gửi.zip", zipped({"sửa.pdf": draft("60.000"), "mơ hồ.pdf": pdf(VAGUE)}))
+    with write(intake.office) as connection:
+        args = connection.scalars(select(uploads.c.args)).first()
+        connection.execute(uploads.update().values(args=args | {"send": True}))
+    intake.work()
+    assert intake.rows(versions, "document", "state") == [(1, "draft"), (2, "issued")]
+    assert "Là bản sửa?" in intake.view()

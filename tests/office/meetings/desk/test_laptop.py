@@ -114,8 +114,8 @@ async def test_a_head_holds_a_committee_meeting_alone(office: Secretariat, room:
         ("1", "note", "X6", "Mức thu giữ nguyên", "", ""),
         ("1", "conclusion", "", "Báo cáo số thu", "Sở Tài chính", "2099-03-05"),
     ]
-    async with page.expect_request(f"**/office/meetings/{number}"):
-        await laptop.to_papers(page)
+    await laptop.to_papers(page)
+    await page.locator("#papers").get_by_role("link", name="Biên bản").wait_for()
 
 
 async def test_a_hearing_records_a_promise(room: Room) -> None:
@@ -185,5 +185,5 @@ async def test_the_clerk_holds_a_meeting_for_its_chair(office: Secretariat, room
     await check(page, "secretary")
     await laptop.hold_meeting(page, [laptop.Topic("Thống nhất", vote=True)])
     await laptop.to_papers(page)
-    await page.get_by_role("link", name="Biên bản").first.click()
+    await page.locator("#papers").get_by_role("link", name="Biên bản").click()
     await page.get_by_text(re.compile(f"^Chủ trì:.*{people['A10'].name}")).wait_for()

@@ -1,0 +1,86 @@
+"""The invitation on paper (giấy mời), which is numbered and signed by hand."""
+
+from collections.abc import Iterator
+from datetime import datetime
+
+from starlette.responses import Response
+
+from hub.catalogue import text
+from hub.meeting.agenda.agenda_tree import with_parts
+from hub.meeting.state.meeting import Meeting
+from hub.web.requests import PageRequest
+from office.convening.queries import on_paper
+from office.invitations.access import get_unopened
+from office.invitations.calendar_file import format_place
+from office.invitations.queries import agenda_of
+from office.kit.download import download, make_file
+from office.kit.rendering import paper_mark
+from office.kit.shortcuts import or_404
+from office.meetings.operations import draft_of, host_of
+from office.official.document import Official, Paragraph, Style
+from office.official.files import MAKERS
+from office.official.texts import dated
+from office.outgoing.issuers import issuer_of
+from office.outgoing.series import symbol_of
+
+
+def print_invitation(request: PageRequest) -> Response:
+    context = get_unopened(request)
+    meeting = context.meeting
+    body = or_404(next(iter(host_of(meeting).bodies), None))
+    issuer = issuer_of(body, meeting.session.council)
+    with request.site.office.connect() as connection:
+        marked = on_paper(connection, context.number)
+        symbol = symbol_of(connection, issuer.series("invitation"), request.today)
+    secret = {part for item in marked for part in (item, *with_parts(meeting, item))}
+    official = Official(
+        kind=text("vi", "invitations.paper_kind"),
+        title=meeting.session.name,
+        council=issuer.letterhead,
+        place=issuer.place,
+        symbol=symbol,
+        blocks=tuple(_paragraphs(meeting, secret)),
+        signers=(issuer.signer(meeting.people[body.heads[0]].name if body.heads else ""),),
+        recipients=tuple(text("vi", "convening.paper_recipients").splitlines()),
+        mark=paper_mark(meeting, "vi"),
+        made_at=request.now,
+    )
+    kind = "docx" if "docx" in request.query else "pdf"
+    content = make_file(MAKERS[kind], official)
+    return download(request, content, f"giay-moi-{context.number}.{kind}", inline=kind == "pdf")
+
+
+def _paragraphs(meeting: Meeting, secret: set[str]) -> Iterator[Paragraph]:
+    host = host_of(meeting)
+    draft = draft_of(meeting)
+    yield _line("invites", body=host.bodies[0].name)
+    for body in host.bodies:
+        yield _line("members", body=body.name)
+    for guest in draft.guests:
+        if not guest.represents:
+            yield _line("guest", name=", ".join(filter(None, (guest.name, guest.title))))
+    yield _line("attend", name=draft.name)
+    yield _line("chair", name=meeting.people[draft.chair].name)
+    yield _time(draft.starts)
+    yield _line("place", place=format_place("vi", draft.venue, draft.online))
+    if agenda := agenda_of(meeting):
+        yield Paragraph(text("vi", "invitations.paper_agenda"), Style.HEADING)
+    for number, item in enumerate(agenda, 1):
+        title = text("vi", "invitations.secret_item") if item.id in secret else item.title
+        yield Paragraph(f"{number}. {title}")
+    yield _line("closing")
+
+
+def _time(starts: datetime) -> Paragraph:
+    weekday = text("vi", f"dates.weekday_{starts.isoweekday()}")
+    return _line(
+        "time",
+        hour=f"{starts:%H}",
+        minute=f"{starts:%M}",
+        weekday=weekday,
+        day=dated(starts.date()),
+    )
+
+
+def _line(key: str, **values: str) -> Paragraph:
+    return Paragraph(text("vi", f"invitations.paper_{key}", **values))
