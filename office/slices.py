@@ -118,6 +118,8 @@ SLICES = (
     "office.publishing.look",
     "office.publishing.meetings",
     "office.calendars",
+    "office.home",
+    "office.home.briefing",
     "office.publishing.weeks",
     "office.news",
     "office.consultations",
@@ -162,6 +164,7 @@ SECRECY_SLICES = (
 MODULES = {
     "office.petitions": ("petitions",),
     "office.petitions.fields": ("petitions", "letters", "tasks"),
+    "office.home.briefing": ("petitions",),
     "office.publishing.meetings": ("petitions",),
     "office.assignments": ("petitions", "feedback", "tasks"),
     "office.letters": ("letters",),

@@ -10,7 +10,7 @@ from hub.catalogue import text
 from hub.meeting.kinds import Mark
 from hub.meeting.people import Role
 from hub.meeting.sitting.outline import Outline
-from hub.meeting.sitting.schedule import NO_ROLES
+from hub.meeting.sitting.schedule import NO_ROLES, Timing
 from hub.meeting.state.meeting import Sitting
 from office.calendars.paths import LINES
 from office.calendars.permissions import KEEP
@@ -28,6 +28,15 @@ from office.kit.search.sources import joined
 from office.meetings.permissions import MANAGERS
 
 ABSENT = (Reply.DECLINED, Reply.SUBSTITUTE)
+REPLY_SHAPES = {"none": "wait", "accepted": "done", "declined": "back", "substitute": "again"}
+TIMING_SHAPES = {Timing.RUNNING: "doing", Timing.OVERDUE: "wait", Timing.CLOSED: "done"}
+
+
+class MeetingEntry(CalendarEntry, frozen=True, kw_only=True):
+    """A body's meeting, with what only its participants know."""
+
+    invited: bool  # even if the actor has declined
+    status: tuple[str, str] | None  # a kind of the macro `state`, and a catalogue key
 
 
 def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
@@ -36,6 +45,11 @@ def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[C
     yield from _meetings(connection, query, names)
     yield from _cancelled_meetings(connection, query)
     yield from _lines(connection, query)
+
+
+def is_invited(entry: CalendarEntry) -> bool:
+    """A declined meeting stays on the page, so that the reply can be changed."""
+    return entry.mine or (isinstance(entry, MeetingEntry) and entry.invited)
 
 
 def line_key(line: int) -> str:
@@ -97,6 +111,7 @@ def _meetings(
     sequences = {row.session: row.sequence for row in announced}
     invited = select(invitations).filter_by(person=query.actor.person, withdrawn=False)
     replies = {row.session: row.reply for row in connection.execute(invited)}
+    timing = query.site.sessions.schedule().timing
     for number, outline, sitting in _sittings(query):
         host = outline.host
         if host is None:
@@ -104,7 +119,7 @@ def _meetings(
         roles = query.roles.get(number, NO_ROLES)
         online = text(query.language, "calendars.online") if host.online else ""
         bodies = tuple(body.name for body in host.bodies)
-        yield CalendarEntry(
+        yield MeetingEntry(
             key=f"meeting-{number}",
             title=outline.session.name,
             starts=sitting.starts,
@@ -120,7 +135,18 @@ def _meetings(
             mine=bool(roles - {Role.CLERK}) and replies.get(number) not in ABSENT,
             readable=bool(roles),
             shareable=bool(roles & MANAGERS) and not host.instant,
+            invited=bool(roles) and number in replies,
+            status=_status(timing.get(number), replies.get(number)) if roles else None,
         )
+
+
+def _status(timing: Timing | None, reply: str | None) -> tuple[str, str] | None:
+    if timing in TIMING_SHAPES:
+        return TIMING_SHAPES[timing], f"invitations.timing_{timing.name.lower()}"
+    if reply is None:
+        return None
+    reply = reply or "none"
+    return REPLY_SHAPES[reply], f"invitations.reply_{reply}"
 
 
 def _cancelled_meetings(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
@@ -139,6 +165,7 @@ def _cancelled_meetings(connection: Connection, query: CalendarQuery) -> Iterato
             starts=row.starts,
             ends=row.ends,
             place=row.venue,
+            note=row.reason,
             cancelled=True,
             uid=meeting_uid(query.site.auth.settings, row.session),
             sequence=row.sequence,

@@ -9,6 +9,7 @@ from office.kit.calendar_entries import CalendarEntry
 from office.kit.fingerprints import fingerprint_of
 
 DAY = timedelta(days=1)
+YEAR = timedelta(days=366)
 
 
 def week_of(day: date) -> tuple[date, date]:

@@ -1,7 +1,7 @@
 """Registers the calendars, their subscription and the weekly work schedule."""
 
 from hub.auth.service import Door
-from hub.web.access import ANYBODY, SEAT_DOOR, STAFF_DOOR, Allowed
+from hub.web.access import ACCOUNT_HOLDERS, ANYBODY, SEAT_DOOR, STAFF_DOOR, Allowed
 from office.calendars import feed_views, views, week_views
 from office.calendars.calendar_entries import calendar_entries
 from office.calendars.paths import LINES, OWN, PATH, SECRET_PATH, WEEK
@@ -14,10 +14,10 @@ FIELDS = 2000  # two for each line of a week, or one for each person
 
 def _pages(home: str, anyone: Allowed, inside: Allowed, doors: tuple[Door, ...]) -> list[Page]:
     return [
-        Page(home, anyone, views.own, doors=doors),
+        Page(home, anyone, views.calendar, doors=doors),
         Page(f"{home}/feed", anyone, feed_views.page, feed_views.save, doors=doors),
         Page(f"{home}/feed/ics", anyone, feed_views.as_file, doors=doors),
-        Page(f"{home}/council", inside, views.council, doors=doors),
+        Page(f"{home}/council", inside, views.redirect_to_all, doors=doors),
         Page(f"{home}/week/file", inside, week_views.as_file, doors=doors),
     ]
 
@@ -26,16 +26,17 @@ SLICE = Slice(
     pages=[
         *_pages(PATH, STAFF, COUNCIL_STAFF, STAFF_DOOR),
         *_pages(OWN, PARTICIPANTS, DELEGATES, SEAT_DOOR),
-        Page(WEEK, WEEK_READERS, week_views.week, week_views.share, FIELDS),
+        Page(WEEK, WEEK_READERS, views.redirect_to_all, week_views.share, FIELDS),
         Page(f"{LINES}/new", KEEP.allowed, week_views.line, week_views.line, FIELDS),
         Page(f"{LINES}/{{id}}", KEEP.allowed, week_views.line, week_views.line, FIELDS),
         Page(f"{LINES}/{{id}}/remove", KEEP.allowed, post=week_views.remove_line),
+        Page("/my/invitations", ACCOUNT_HOLDERS, views.redirect_invitations, doors=SEAT_DOOR),
         Page(SECRET_PATH, ANYBODY, feed_views.subscribed, doors=()),  # the handler checks the key
     ],
     entries=[
-        Entry(Area.MEETINGS, "menu.calendar", PATH, order=3, tab="calendars.own"),
-        Entry(Area.MEETINGS, "calendars.council", f"{PATH}/council", parent="/office/calendar"),
-        Entry(Area.MEETINGS, "calendars.weekly", WEEK, parent="/office/calendar"),
+        Entry(Area.MEETINGS, "calendars.title", PATH, order=3, keywords="calendars.keywords"),
+        Entry(Area.MEETINGS, "calendars.add_line", f"{LINES}/new", parent=PATH, action=True),
+        Entry(Area.MEETINGS, "calendars.feed", f"{PATH}/feed", parent=PATH, action=True),
     ],
     calendar=calendar_entries,
     manual="calendar",

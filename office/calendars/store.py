@@ -9,6 +9,7 @@ from db.engine import chunked
 from hub.catalogue import LANGUAGES
 from hub.web.requests import PageRequest
 from hub.web.users import Site
+from office.calendars.calendar_entries import is_invited
 from office.calendars.rules import wording_of
 from office.calendars.tables import choices
 from office.kit.calendar_entries import Audience, CalendarEntry, CalendarQuery
@@ -30,6 +31,10 @@ def query_for(request: PageRequest, first: date, last: date) -> CalendarQuery:
 
 def own_entries(query: CalendarQuery) -> list[CalendarEntry]:
     return [entry for entry in _collect(query) if entry.mine]
+
+
+def invited_entries(query: CalendarQuery) -> list[CalendarEntry]:
+    return [entry for entry in _collect(query) if is_invited(entry)]
 
 
 def council_entries(query: CalendarQuery) -> list[CalendarEntry]:

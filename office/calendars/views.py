@@ -1,33 +1,96 @@
-"""A person's calendar and the council's, by week or by month."""
+"""The calendar: the user's events or the council's, by week, by month or as a list."""
 
 from contextlib import suppress
 from datetime import date
 from functools import partial
+from urllib.parse import urlencode
 
 from starlette.responses import Response
 
+from hub.meeting.base import UserError
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from office.calendars import rules, store
+from office.calendars.calendar_entries import is_invited
 from office.calendars.paths import OWN, PATH
-from office.kit.calendar_entries import CalendarEntry
+from office.calendars.permissions import COUNCIL_STAFF, PARTICIPANTS, WEEK_READERS
+from office.kit.calendar_entries import Audience, CalendarEntry
 from office.kit.formats import format_weekday
 from office.kit.forms.fields import YEARS
 from office.kit.rendering import render
+from office.meetings.permissions import known_meetings
+from office.members.views import DELEGATES, MY
+
+AUDIENCES = {audience.name.lower(): audience for audience in Audience}
 
 
-def own(request: PageRequest) -> Response:
-    first, last = _period(request)
-    entries = store.own_entries(store.query_for(request, first, last))
-    context = period_context(request, entries, first, last)
-    return render(request, "calendars/calendar.html", 200, whole=False, **context)
+def calendar(request: PageRequest, error: UserError | None = None) -> Response:
+    home = home_of(request)
+    in_office = home == PATH
+    may_see_all = request.user.may(WEEK_READERS if in_office else DELEGATES)
+    whole = may_see_all and request.query.get("show", "all" if in_office else "mine") == "all"
+    span, first, last = _period(request)
+    if whole:
+        entries = all_entries(request, first, last)
+    else:
+        entries = store.invited_entries(store.query_for(request, first, last))
+    body = request.query.get("body", "")
+    shown = [entry for entry in entries if not body or body in entry.bodies]
+    edits = in_office and whole and span == "week"
+    return render(
+        request,
+        "calendars/calendar.html",
+        refusal=error,
+        home=home,
+        may_see_all=may_see_all,
+        filters={
+            "day": requested_day(request),
+            "span": span,
+            "show": "all" if whole else "mine",
+            "body": body,
+        },
+        bodies=sorted({body, *(name for entry in entries for name in entry.bodies)} - {""}),
+        days=rules.by_day(shown, first, last),
+        first=first,
+        last=last,
+        before=first - rules.DAY,
+        after=last + rules.DAY,
+        today=request.today,
+        edits=edits,
+        shares=edits and any(entry.shareable and not entry.cancelled for entry in shown),
+        public=sum(entry.audience is Audience.PORTAL and not entry.cancelled for entry in entries),
+        saved="saved" in request.query,
+        audiences=AUDIENCES,
+        wording_of=rules.wording_of,
+        hours_on=rules.hours_on,
+        link_to=partial(link_to, request),
+        weekday=partial(format_weekday, request.user.language, this_year=first.year),
+    )
 
 
-def council(request: PageRequest) -> Response:
-    first, last = _period(request)
+def redirect_to_all(request: PageRequest) -> Response:
+    query = urlencode({**request.query, "show": "all"})
+    return request.redirect(f"{home_of(request)}?{query}")
+
+
+def redirect_invitations(request: PageRequest) -> Response:
+    """The list of invitations named a body by its key, and the calendar does by its name."""
+    hosts = (outline.host for outline in known_meetings(request).values() if outline.host)
+    names = {body.key: body.name for host in hosts for body in host.bodies}
+    query = {
+        "show": "mine",
+        "span": "month" if request.query.get("view") == "past" else "ahead",
+        "body": names.get(request.query.get("body", ""), ""),
+    }
+    home = OWN if request.user.may(PARTICIPANTS) else PATH
+    return request.redirect(f"{home}?{urlencode(query)}")
+
+
+def all_entries(request: PageRequest, first: date, last: date) -> list[CalendarEntry]:
+    """The National Assembly delegation gets only what it attends or may open."""
+    inside = request.user.may(COUNCIL_STAFF if home_of(request) == PATH else DELEGATES)
     entries = store.council_entries(store.query_for(request, first, last))
-    context = period_context(request, entries, first, last)
-    return render(request, "calendars/calendar.html", 200, whole=True, **context)
+    return [entry for entry in entries if inside or entry.mine or entry.readable]
 
 
 def requested_day(request: PageRequest) -> date:
@@ -39,43 +102,24 @@ def requested_day(request: PageRequest) -> date:
 
 
 def home_of(request: PageRequest) -> str:
-    return OWN if request.user.path.startswith(OWN) else PATH
+    return OWN if request.user.path.startswith(MY) else PATH
 
 
-def period_context(
-    request: PageRequest, entries: list[CalendarEntry], first: date, last: date
-) -> dict[str, object]:
-    body = request.query.get("body", "")
-    shown = [entry for entry in entries if not body or body in entry.bodies]
-    return {
-        "home": home_of(request),
-        "days": rules.by_day(shown, first, last),
-        "asked": requested_day(request),
-        "first": first,
-        "last": last,
-        "before": first - rules.DAY,
-        "after": last + rules.DAY,
-        "today": request.today,
-        "span": "week" if (first, last) == rules.week_of(first) else "month",
-        "body": body,
-        "bodies": sorted({body, *(name for entry in entries for name in entry.bodies)} - {""}),
-        "hours_on": rules.hours_on,
-        "link_to": partial(_link_to, request),
-        "weekday": partial(format_weekday, request.user.language, this_year=first.year),
-    }
-
-
-def _period(request: PageRequest) -> tuple[date, date]:
-    day = requested_day(request)
-    return rules.month_of(day) if request.query.get("span") == "month" else rules.week_of(day)
-
-
-def _link_to(request: PageRequest, entry: CalendarEntry) -> str:
+def link_to(request: PageRequest, entry: CalendarEntry) -> str:
     """Sharing an entry opens none of its pages."""
     paths = [entry.path] if entry.readable and home_of(request) == PATH else []
-    if entry.mine:
+    if is_invited(entry):
         paths.append(entry.own_path)
     for path in filter(None, paths):
         if may_see(request.site, request.user, path):
             return path
     return ""
+
+
+def _period(request: PageRequest) -> tuple[str, date, date]:
+    span = request.query.get("span")
+    if span == "ahead":
+        return span, request.today, request.today + rules.YEAR
+    if span == "month":
+        return span, *rules.month_of(requested_day(request))
+    return "week", *rules.week_of(requested_day(request))

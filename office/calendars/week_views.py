@@ -10,13 +10,11 @@ from office.calendars import store
 from office.calendars.calendar_entries import line_key
 from office.calendars.forms import LineForm
 from office.calendars.papers import weekly_schedule
-from office.calendars.paths import WEEK
-from office.calendars.permissions import COUNCIL_STAFF
+from office.calendars.paths import PATH
 from office.calendars.rules import week_of, wording_of
 from office.calendars.tables import lines
-from office.calendars.views import period_context, requested_day
+from office.calendars.views import AUDIENCES, all_entries, calendar, requested_day
 from office.kit.acts import run_idempotent
-from office.kit.calendar_entries import Audience, CalendarEntry
 from office.kit.changes import Change
 from office.kit.download import download, make_file
 from office.kit.formats import parse_id
@@ -26,34 +24,17 @@ from office.meetings.queries import list_bodies
 from office.members.rules import roster_of
 from office.official.files import MAKERS
 
-AUDIENCES = {audience.name.lower(): audience for audience in Audience}
-
-
-def week(request: PageRequest, error: UserError | None = None) -> Response:
-    entries = _entries(request)
-    return render(
-        request,
-        "calendars/week.html",
-        refusal=error,
-        audiences=AUDIENCES,
-        wording_of=wording_of,
-        shares=any(entry.shareable for entry in entries),
-        public=sum(entry.audience is Audience.PORTAL for entry in entries),
-        saved="saved" in request.query,
-        **period_context(request, entries, *week_of(requested_day(request))),
-    )
-
 
 def share(request: PageRequest) -> Response:
     """Save only what the user changed, so that an old page undoes nobody's choice."""
     chosen = []
-    for entry in _entries(request):
+    for entry in all_entries(request, *week_of(requested_day(request))):
         name = request.form.get(entry.key, "")
         shown, _, wording = request.form.get(f"was:{entry.key}", "").partition(":")
-        if not entry.shareable or name not in AUDIENCES or name == shown:
+        if entry.cancelled or not entry.shareable or name not in AUDIENCES or name == shown:
             continue
         if wording != wording_of(entry):
-            return week(request, UserError("calendars.changed_meanwhile"))
+            return calendar(request, UserError("calendars.changed_meanwhile"))
         if AUDIENCES[name] is not entry.audience:
             chosen.append((entry, AUDIENCES[name]))
 
@@ -63,7 +44,7 @@ def share(request: PageRequest) -> Response:
         return True
 
     run_idempotent(request, work)
-    return request.redirect(f"{WEEK}?day={requested_day(request)}&saved")
+    return request.redirect(f"{PATH}?day={requested_day(request)}&saved")
 
 
 def as_file(request: PageRequest) -> Response:
@@ -97,7 +78,7 @@ def line(request: PageRequest) -> Response:
         return True
 
     run_idempotent(request, work)
-    return request.redirect(f"{WEEK}?day={form.day.data}&saved")
+    return request.redirect(f"{PATH}?day={form.day.data}&saved")
 
 
 def remove_line(request: PageRequest) -> Response:
@@ -107,17 +88,7 @@ def remove_line(request: PageRequest) -> Response:
         tx.delete(lines, row["id"])
         return str(row["day"])
 
-    return request.redirect(f"{WEEK}?day={run_idempotent(request, work)}&saved")
-
-
-def _entries(request: PageRequest) -> list[CalendarEntry]:
-    query = store.query_for(request, *week_of(requested_day(request)))
-    inside = request.user.may(COUNCIL_STAFF)
-    return [
-        entry
-        for entry in store.council_entries(query)
-        if not entry.cancelled and (inside or entry.mine or entry.readable)
-    ]
+    return request.redirect(f"{PATH}?day={run_idempotent(request, work)}&saved")
 
 
 def _get_line(request: PageRequest) -> RowMapping:

@@ -17,6 +17,7 @@ from office.kit.shortcuts import or_404
 from office.meetings.excuses import record_excuses
 from office.members.mail import reminder_of
 from office.members.rules import roster_of
+from office.roster.contacts import load_contacts
 from office.session.access import SessionContext, get_session
 
 if TYPE_CHECKING:
@@ -69,7 +70,13 @@ def one(request: PageRequest, error: UserError | None = None) -> Response:
     person = _get_delegate(request, context)
     with request.site.office.connect() as connection:
         reply = queries.replies_of(connection, context.number).get(person.id)
-    values = {"person": person, "reply": reply, "typed": request.form.get("reason")}
+        contact = load_contacts(connection).get(person.id)
+    values = {
+        "person": person,
+        "phone": contact and contact.phone,
+        "reply": reply,
+        "typed": request.form.get("reason"),
+    }
     return render(request, "convening/answer.html", held=context, refusal=error, **values)
 
 

@@ -27,12 +27,10 @@ if TYPE_CHECKING:
 
 
 def every(request: PageRequest) -> Response:
-    """List the notices of sessions that are not over; a single one is shown at once."""
+    """Lead to the only current notice, or else to the home page, which lists the sessions."""
     with request.site.office.connect() as connection:
         results = current_for(connection, request)
-    if len(results) == 1:
-        return request.redirect(results[0].path)
-    return render(request, "convening/own_list.html", issues=results)
+    return request.redirect(results[0].path if len(results) == 1 else "/my#meetings")
 
 
 def notice(request: PageRequest, error: UserError | None = None) -> Response:

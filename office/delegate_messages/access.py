@@ -26,7 +26,6 @@ if TYPE_CHECKING:
 
     from hub.auth.keys import Key
     from hub.web.requests import PageRequest
-    from office.kit.forms import Form
 
 # A session's secretaries are left out: they are often delegates themselves.
 CLERKS = frozenset({Role.ADMINISTRATOR, Role.CLERK})
@@ -83,8 +82,3 @@ def send_file(request: PageRequest, row: Row[Any]) -> Response:
     if row.state == State.PROTECTED:
         raise UserError("doors.no_page")
     return send_sealed(request, row.id, parse_id(request.path["file"]))
-
-
-def status_of(request: PageRequest, form: Form) -> int:
-    """A request that only checks a field is not refused."""
-    return 400 if form.errors and "check" not in request.form else 200

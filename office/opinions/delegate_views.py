@@ -14,15 +14,7 @@ from office.opinions.views import page
 
 
 def every(request: PageRequest) -> Response:
-    person = request.session.person
-    with request.site.office.connect() as connection:
-        inquiries = [
-            inquiry
-            for inquiry in queries.inquiries(connection, queries.SENT)
-            if inquiry.delegate(person)
-        ]
-        answered = queries.answered_by(connection, person)
-    return page(request, "own_list", inquiries=inquiries, answered=answered)
+    return request.redirect("/my#opinions")
 
 
 def one(request: PageRequest, error: UserError | None = None) -> Response:
@@ -37,8 +29,7 @@ def one(request: PageRequest, error: UserError | None = None) -> Response:
     if error:
         chosen, remark = request.form_lists.get("chosen", []), request.form.get("remark", "")
     values = {"inquiry": inquiry, "mine": mine, "result": result, "with_names": named}
-    status = 400 if error else 200
-    return page(request, "own", status, refusal=error, chosen=chosen, remark=remark, **values)
+    return page(request, "own", refusal=error, chosen=chosen, remark=remark, **values)
 
 
 def answer(request: PageRequest) -> Response:

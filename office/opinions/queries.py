@@ -35,6 +35,13 @@ def answered_by(connection: Connection, person: str) -> set[int]:
     return set(connection.scalars(select(answers.c.form).filter_by(person=person)))
 
 
+def sent_to(connection: Connection, person: str) -> list[tuple[Inquiry, bool]]:
+    """Return a delegate's latest forms, each with whether they have answered it."""
+    answered = answered_by(connection, person)
+    own = (inquiry for inquiry in inquiries(connection, SENT) if inquiry.delegate(person))
+    return [(inquiry, inquiry.id in answered) for inquiry in own]
+
+
 def deadline_told(language: str, at: int) -> str:
     then = localtime(at)
     day = format_weekday(language, then.date(), 0)

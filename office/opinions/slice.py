@@ -22,7 +22,17 @@ SLICE = Slice(
             f"{OWN}/{{form}}", DELEGATES, delegate_views.one, delegate_views.answer, doors=SEAT_DOOR
         ),
     ],
-    entries=[Entry(Area.MEETINGS, "opinions.title", PATH, order=4)],
+    entries=[
+        Entry(Area.MEETINGS, "opinions.title", PATH, order=4),
+        Entry(
+            Area.MEETINGS,
+            "opinions.new",
+            f"{PATH}/new",
+            parent=PATH,
+            action=True,
+            keywords="opinions.keywords",
+        ),
+    ],
     jobs=[mail.LETTERS, mail.REMIND],
     today=today,
     manual="convening",

@@ -14,6 +14,7 @@ from office.kit.acts import run_idempotent
 from office.kit.changes import change
 from office.kit.download import download, make_file
 from office.kit.formats import parse_id
+from office.kit.paging import paginate
 from office.kit.rendering import render
 from office.members.mail import reminder_of
 from office.members.rules import roster_of
@@ -40,13 +41,15 @@ PATH = "/office/opinions"
 
 
 def every(request: PageRequest) -> Response:
-    before = parse_id(request.query.get("before", ""))
+    query = select(forms.c.id).order_by(forms.c.id.desc())
+    if before := parse_id(request.query.get("before", "")):  # in released addresses
+        query = query.where(forms.c.id < before)
     with request.site.office.connect() as connection:
-        inquiries = queries.inquiries(connection, *([forms.c.id < before] if before else []))
+        rows, paginator = paginate(connection, request, query, queries.PAGE)
+        inquiries = queries.inquiries(connection, forms.c.id.in_([row.id for row in rows]))
         counted = select(answers.c.form, func.count()).group_by(answers.c.form)
         counts = {form: count for form, count in connection.execute(counted)}  # noqa: C416
-    more = len(inquiries) == queries.PAGE
-    return page(request, "list", inquiries=inquiries, counts=counts, more=more)
+    return page(request, "list", inquiries=inquiries, counts=counts, paginator=paginator)
 
 
 def new(request: PageRequest) -> Response:
@@ -55,7 +58,7 @@ def new(request: PageRequest) -> Response:
         return request.redirect(
             f"{PATH}/{run_idempotent(request, lambda tx: tx.insert(forms, **form.row()))}"
         )
-    return page(request, "form", 400 if form.errors else 200, form=form)
+    return page(request, "form", form=form)
 
 
 def edit(request: PageRequest) -> Response:
@@ -73,12 +76,12 @@ def save(request: PageRequest) -> Response:
         if form.accepted():
             tx.update(forms, inquiry.id, **form.row())
             return request.redirect(f"{PATH}/{inquiry.id}")
-    return page(request, "form", 400 if form.errors else 200, form=form)
+    return page(request, "form", form=form)
 
 
 def one(request: PageRequest, error: UserError | None = None) -> Response:
     """Show a draft as delegates will see it, and a form that went out with its answers."""
-    status, settings = 400 if error else 200, request.site.auth.settings
+    settings = request.site.auth.settings
     with request.site.office.connect() as connection:
         inquiry = _get_inquiry(connection, request)
         result = result_of(inquiry, queries.answers_to(connection, inquiry))
@@ -91,7 +94,7 @@ def one(request: PageRequest, error: UserError | None = None) -> Response:
         }
     template = "preview" if inquiry.sent_at is None or "form" in request.query else "result"
     values |= {"inquiry": inquiry, "result": result, "roster": roster, "refusal": error}
-    return page(request, template, status, passed=inquiry.deadline <= request.now, **values)
+    return page(request, template, passed=inquiry.deadline <= request.now, **values)
 
 
 def act(request: PageRequest) -> Response:
@@ -123,9 +126,9 @@ def as_file(request: PageRequest) -> Response:
     )
 
 
-def page(request: PageRequest, template: str, status: int = 200, **values: object) -> Response:
+def page(request: PageRequest, template: str, **values: object) -> Response:
     told = partial(queries.deadline_told, request.user.language)
-    return render(request, f"opinions/{template}.html", status, told=told, **values)
+    return render(request, f"opinions/{template}.html", told=told, **values)
 
 
 def _get_inquiry(connection: Connection, request: PageRequest) -> Inquiry:

@@ -8,9 +8,10 @@ from typing import TYPE_CHECKING
 from hub.meeting.base import UserError
 from hub.meeting.kinds import Stage
 from hub.meeting.state.question_state import GroupStage
-from office.delegate_messages.access import seal_of, status_of
+from office.delegate_messages.access import seal_of
 from office.kit.acts import run_idempotent, submission_key
 from office.kit.formats import parse_id
+from office.kit.paging import Paginator
 from office.kit.rendering import render
 from office.publishing.sessions import public
 from office.session.access import get_session
@@ -34,17 +35,19 @@ PAGE_SIZE = 50
 def queue(request: PageRequest, refusal: UserError | None = None) -> Response:
     context = get_session(request)
     view = request.query["view"] if request.query.get("view") in VIEWS else "new"
-    page, number = parse_id(request.query.get("page", "")) or 1, context.number
+    number = context.number
     with request.site.office.connect() as connection:
         by_state = queries.count_groups(connection, number)
         listed = questions.c.state.in_(VIEWS[view])
-        offset = (page - 1) * PAGE_SIZE
+        counts = {
+            name: sum(by_state.get(key, 0) for key in states) for name, states in VIEWS.items()
+        }
+        paginator = Paginator(request, counts[view], PAGE_SIZE)
         groups = queries.groups(
-            connection, seal_of(request), number, listed, offset=offset, limit=PAGE_SIZE
+            connection, seal_of(request), number, listed, offset=paginator.offset, limit=PAGE_SIZE
         )
         until = queries.open_until(connection, number, request.today)
         announced = queries.has_questioning(public.session(connection, number, request.now))
-    counts = {name: sum(by_state.get(key, 0) for key in states) for name, states in VIEWS.items()}
     return render(
         request,
         "voter_questions/queue.html",
@@ -53,8 +56,7 @@ def queue(request: PageRequest, refusal: UserError | None = None) -> Response:
         view=view,
         counts=counts,
         groups=groups,
-        page_number=page,
-        has_more=counts[view] > page * PAGE_SIZE,
+        paginator=paginator,
         until=until,
         announced=announced,
         ended=context.meeting.session.stage is Stage.CLOSED,
@@ -138,8 +140,7 @@ def hotline(request: PageRequest) -> Response:
 
     if request.form and form.accepted():
         return request.redirect(f"{queue_path(context.number)}/{run_idempotent(request, enter)}")
-    status = status_of(request, form)
-    return render(request, "voter_questions/hotline.html", status, held=context, form=form)
+    return render(request, "voter_questions/hotline.html", held=context, form=form)
 
 
 def topics_of(meeting: Meeting) -> dict[str, str]:

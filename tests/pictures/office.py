@@ -28,7 +28,7 @@ class Picture(NamedTuple):
 
 PICTURES = {
     "archive": Picture("{session}/archive"),
-    "calendar": Picture("/office/calendar/week"),
+    "calendar": Picture("/office/calendar"),
     "centre": Picture("/office/centre"),
     "centre-wall": Picture("/office/centre/wall"),
     "council": Picture("/office/council"),

@@ -17,5 +17,6 @@ async def play(studio):
     await delegates.click(".rows a")
     await delegates.show("#form")
     await studio.take("voter-messages", delegates)
+    await studio.take("my-work", await studio.screens("HG002", Door.SEAT, "/my"))
     clerks = await studio.screens(CLERK, Door.DESK, f"{studio.council.path}/voter-questions")
     await studio.take("voter-questions", clerks)

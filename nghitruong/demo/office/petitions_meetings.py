@@ -6,6 +6,7 @@ from datetime import timedelta
 from itertools import groupby
 from typing import TYPE_CHECKING, Any
 
+from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.clock import localtime
@@ -58,6 +59,11 @@ def add_demo_meetings(site: Site) -> None:
             result = _add(tx, site, known.candidates(name, today)[0], **own, **round)
             if away >= 0 and stage is SURE:
                 invitation_views.publish(tx, site, store.read(tx.connection, result))
+        # The first delegate's group also visits a commune that has answers and a promise.
+        [home], [host] = (known.candidates(name, today) for name in ("Phú Trầm", "Ưu Lộc"))
+        own = {"day": today + timedelta(days=6), "hour": "08:00", "ends": "10:30", "state": SURE}
+        result = _add(tx, site, replace(host, group_name=home.group_name), **own, **round)
+        invitation_views.publish(tx, site, store.read(tx.connection, result))
 
 
 def _add(tx: Change, site: Site, commune: Commune, **values: Any) -> int:

@@ -41,7 +41,7 @@ def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[C
             tentative=bool(row.commune) and row.state in (Stage.PLANNED, Stage.DECLINED),
             sequence=version(connection, meetings, row.id) if mine else 0,
             path=f"{store.PATH}/{row.id}",
-            own_path=store.OWN,
+            own_path=f"{store.OWN}/{row.id}",
             audience=Audience.COUNCIL if row.workspace == COUNCIL_WORK else Audience.PRIVATE,
             mine=mine,
             readable=call_in_workspace(row.workspace, may, query.actor, READ, row),

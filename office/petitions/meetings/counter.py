@@ -35,14 +35,15 @@ def index(request: PageRequest) -> Response:
         round = row.round if row else store.usual_round(connection, request)
         begun = None if request.form else {"day": request.today, "round": round}
         form = CounterForm(connection, request, begun)
-    wrong = bool(request.form) and not form.accepted() and bool(form.errors)
+    if request.form:
+        form.accepted()  # collects the errors
     values = {
         "form": form,
         "done": done,
         "made": row,
         "similar": [it for it in similar if not it.is_vague],
     }
-    return render(request, "meetings/counter.html", 400 if wrong else 200, **values)
+    return render(request, "meetings/counter.html", **values)
 
 
 def take(request: PageRequest) -> Response:

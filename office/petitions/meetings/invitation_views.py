@@ -20,7 +20,6 @@ from office.kit.council.workspace import (
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
 from office.kit.notices.sender import Enclosure
-from office.kit.rendering import render
 from office.kit.rights.actors import covers
 from office.kit.rights.tables import post
 from office.kit.search.sources import joined
@@ -30,7 +29,6 @@ from office.official.files import official_pdf
 from office.petitions.meetings import papers, store
 from office.petitions.meetings.rules import Stage
 from office.petitions.meetings.tables import invitations
-from office.petitions.meetings.week import helpers
 from office.petitions.tables import meetings
 from office.roster.queries import members_on
 from office.session.membership.queries import council_on
@@ -143,20 +141,18 @@ def invited_to(connection: Connection, request: PageRequest) -> list[Row[Any]]:
     return store.of_both_bodies(connection, meetings.c.id.in_(own)) if own else []
 
 
-def my_meetings(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        rows = invited_to(connection, request)
-    return render(request, "meetings/own.html", found=rows, **helpers(request))
+def get_own_meeting(connection: Connection, request: PageRequest) -> Row[Any]:
+    meeting = parse_id(request.path["id"])
+    sent = _last(connection, meeting)
+    if sent is None or all(delegate.id != request.session.person for delegate in sent.roster):
+        raise UserError("doors.no_page")
+    return store.read(connection, meeting)
 
 
 def my_invitation(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
-        rows = [
-            row for row in invited_to(connection, request) if row.id == parse_id(request.path["id"])
-        ]
-    if not rows:
-        raise UserError("doors.no_page")
-    return papers.as_download(request, rows[0], (papers.INVITATION,))
+        row = get_own_meeting(connection, request)
+    return papers.as_download(request, row, (papers.INVITATION,))
 
 
 def _compose(job: Job, letter: Row[Any], language: str) -> Letter | None:

@@ -49,12 +49,14 @@ SLICE = Slice(
         Page(f"{TYPING}/worker.js", KEEPERS, entry_views.worker),
         Page(HOSTING, host_views.HOSTS, host_views.index, host_views.confirm),
         Page(counter.PATH, KEEPERS, counter.index, counter.take),
-        Page(OWN, DELEGATES, invitation_views.my_meetings, doors=SEAT_DOOR),
         Page(f"{OWN}/{{id}}/{{file}}", DELEGATES, invitation_views.my_invitation, doors=SEAT_DOOR),
     ],
     entries=[
         Entry(Area.VOTERS, "meetings.title", PATH, order=2),
-        Entry(Area.VOTERS, "meetings.counter", counter.PATH, parent="/office/petitions"),
+        Entry(Area.VOTERS, "meetings.adding", f"{PATH}/new", parent=PATH, action=True),
+        Entry(
+            Area.VOTERS, "meetings.counter", counter.PATH, parent="/office/petitions", action=True
+        ),
     ],
     jobs=[invitation_views.LETTERS],
     search=[

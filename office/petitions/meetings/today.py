@@ -38,7 +38,9 @@ def today(request: PageRequest) -> list[Todo]:
                 row for row in invitation_views.invited_to(connection, request) if row.state in OPEN
             )
             todos += (
-                _at(request, row, OWN, "meetings.see_invitation") for row in own if row.day <= soon
+                _at(request, row, f"{OWN}/{row.id}", "meetings.prepare")
+                for row in own
+                if row.day <= soon
             )
         rows = (row for row in host_views.hosted(connection, request) if row.state == Stage.PLANNED)
         todos += (_at(request, row, HOSTING, "meetings.confirm") for row in rows)
@@ -56,12 +58,14 @@ def _for_office(connection: Connection, request: PageRequest) -> Iterator[Todo]:
     if untyped := [entry.day for entry in rows if entry.day < day]:
         title = t("meetings.todo_untyped", count=len(untyped))
         summary = Deadlines(connection).due("petition_summary", min(untyped))
-        due = day + AHEAD if for_delegation() else summary.day
+        due = None if for_delegation() else summary.day
         yield Todo(title=title, path=f"{PATH}?view=untyped", act=action, due=due)
     for row in rows:
         if row.day > day and row.state == Stage.DECLINED:
             title = f"{t('meetings.look_declined')}: {row.place}"
-            yield Todo(title=title, path=f"{PATH}/{row.id}/edit", act=t("meetings.edit"))
+            yield Todo(
+                title=title, path=f"{PATH}/{row.id}/edit", act=t("meetings.edit"), due=row.day
+            )
     if unsure := [entry for entry in rows if entry.day > day and entry.state == Stage.PLANNED]:
         title, first = t("meetings.todo_unsure", count=len(unsure)), unsure[0].day
         yield Todo(title=title, path=f"{PATH}?week={first}", act=action, due=first, waiting=True)

@@ -32,8 +32,9 @@ def form(request: PageRequest) -> Response:
         return request.redirect(f"{PATH}/{saved}?done={submission_key(request)}")
     with request.site.office.connect() as connection:
         row, filling = _filling(connection, request)
-        wrong = bool(request.form) and not filling.accepted() and bool(filling.errors)
-    return render(request, "meetings/form.html", 400 if wrong else 200, form=filling, row=row)
+        if request.form:
+            filling.accepted()  # collects the errors
+    return render(request, "meetings/form.html", form=filling, row=row)
 
 
 def _filling(connection: Connection, request: PageRequest) -> tuple[Row[Any] | None, MeetingForm]:

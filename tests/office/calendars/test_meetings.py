@@ -17,8 +17,10 @@ from office.kit.derived_columns import empty_text_values
 from office.petitions.meetings import store as voters
 from office.supervision.tables import supervisions
 from office.supervision.visits.tables import visits
+from tests.days import day_ahead
 from tests.hub.meeting.sentences import ADMIN, CHAIR, CLERK
 from tests.office.forms import filled
+from tests.office.invitations.test_pages import NEW, USUAL, send, start
 from tests.office.meetings.council import BUDGET, LEGAL, Council
 from tests.office.secretariat import Secretariat, Visitor, read_pdf
 
@@ -45,26 +47,32 @@ def test_a_meeting_is_private_until_its_chair_shares_it(council: Council) -> Non
     clerk = visitor(CLERK)
     other = visitor("A21", Door.SEAT)
     assert sees(visitor("A12", Door.SEAT), OWN)
-    assert sees(clerk, week)
+    assert sees(clerk, PATH)
     assert NAME not in read_pdf(clerk.browser.get(f"{WEEK}/file").content)
     for outsider in map(visitor, ("A20", CHAIR, ADMIN)):
-        for path in (PATH, f"{PATH}/council?span=month", f"{PATH}/feed/ics", week):
+        for path in (
+            PATH,
+            f"{PATH}?span=month",
+            f"{PATH}?span=ahead&show=mine",
+            f"{PATH}/feed/ics",
+        ):
             assert not sees(outsider, path)
 
     choice = {"meeting-2": "council", "was:meeting-2": filled(clerk.page, week)["was:meeting-2"]}
     for person, entitled in {"A20": False, "A12": False, "A10": True}.items():
         user = visitor(person)
-        user.open(week)
+        user.open(PATH)
         assert user.fill_in(week, **choice).status_code == 303
-        assert sees(other, f"{OWN}/council") is entitled
+        assert sees(other, f"{OWN}?show=all") is entitled
     assert not sees(other, OWN)
-    assert not sees(visitor("X6"), PATH)
+    assert not sees(visitor("X6"), f"{PATH}?show=all")
+    assert not sees(visitor("I1", Door.SEAT), f"{OWN}?show=all")
     paper = read_pdf(other.browser.get(f"{OWN}/week/file").content)
     assert NAME in paper
     assert "Zzngansach" not in paper
 
     clerk.fill_in(week)  # her page still says "private"
-    assert sees(other, f"{OWN}/council")
+    assert sees(other, f"{OWN}?show=all")
 
 
 def test_a_subscription_lasts_until_it_is_revoked_or_the_account_closed(council: Council) -> None:
@@ -123,11 +131,24 @@ def test_the_delegations_work_is_kept_apart_from_the_councils(council: Council) 
             }
             tx.insert(visits, **empty_text_values(visits) | visit, supervision=supervision)
 
-    def found(person: str, path: str = WEEK) -> set[str]:
+    def found(person: str, path: str = PATH) -> set[str]:
         page = office.visitor(person).open(path).raise_for_status().text
         return set(re.findall(r"zz-(\w+-\w+)", page))
 
     assert found("A21") == {"voters-council", "visit-council"}
     assert found("X4") == {"voters-delegation", "visit-delegation"}
-    assert found("A5", f"{OWN}/council") == {"voters-council"}
+    assert found("A5", f"{OWN}?show=all") == {"voters-council"}
     assert len(found(CLERK)) == 4
+
+
+def test_an_invitation_shows_its_reply_and_its_cancellation(office: Secretariat) -> None:
+    head = start(office)
+    send(head, NEW, **USUAL | {"day": day_ahead(40)})
+    member = office.visitor("A12", Door.SEAT)
+    upcoming = member.open("/my/invitations").headers["location"]
+    assert "Chưa trả lời" in member.open(upcoming).text
+    send(member, "/my/invitations/2", reply="declined", note="Đi công tác")
+    assert re.search(r'href="/my/invitations/2".*Vắng', member.open(upcoming).text)
+    assert "meeting-2" not in member.open(f"{OWN}/feed/ics").text
+    send(head, "/office/meetings/2/cancel", reason="Bão số 5")
+    assert "Bão số 5" in member.open(upcoming).text

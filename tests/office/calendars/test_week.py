@@ -14,7 +14,7 @@ NEW = f"{LINES}/new"
 
 
 def submit(backoffice, path: str, **fields: str) -> int:
-    backoffice.clerk.open(path)
+    backoffice.clerk.open(path.replace("/week?", "?"))
     fields |= dict(re.findall(r'form="publish" name="(seen)" value="(\w+)"', backoffice.clerk.page))
     return backoffice.clerk.fill_in(path, **fields).status_code
 
@@ -70,4 +70,10 @@ def test_impossible_times_are_refused(backoffice) -> None:
     ):
         assert submit(backoffice, NEW, title="Họp", day="3/1/2090", **wrong) == 400
     for day in ("9999-12-31", "0001-01-01", "x"):
-        assert backoffice.clerk.open(f"{PATH}/council?day={day}").status_code == 200
+        assert backoffice.clerk.open(f"{PATH}?day={day}").status_code == 200
+
+
+def test_the_old_pages_lead_to_the_same_days(backoffice) -> None:
+    for old in ("council", "week"):
+        response = backoffice.clerk.open(f"{PATH}/{old}?day=2090-01-02&body=Ban")
+        assert response.headers["location"] == f"{PATH}?day=2090-01-02&body=Ban&show=all"

@@ -68,7 +68,7 @@ def test_a_form_is_answered_locked_and_passed_on_outside_the_journal(office):
     for words in ("1 trong 6 đại biểu", "Thuốc 1 Dự kiến chọn 1", "Nguyễn Văn A6, Tổ 6", "cả xã"):
         assert words in page(clerk, FORM)
     pass_on(clerk, chair, four)
-    assert "Đã khóa" in page(four, "/my/opinions")
+    assert "Đã khóa" in page(four, "/my")
     assert "Đã khóa" in page(clerk, "/office/opinions")
     assert office.meeting().number == journal
 

@@ -1,0 +1,1 @@
+"""A delegate's home page, which a card and PIN open."""

@@ -1,0 +1,1 @@
+"""The sheet with which a delegate prepares to meet voters."""

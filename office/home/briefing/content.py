@@ -1,0 +1,161 @@
+"""What a briefing says. It is printed and passed around, so it holds nothing confidential."""
+
+from collections.abc import Collection, Iterator
+from datetime import timedelta
+from functools import partial
+from typing import Any, NamedTuple
+
+from sqlalchemy import Connection, Row, select
+
+from db.engine import chunked
+from hub.catalogue import text
+from hub.web.requests import PageRequest
+from office.home.briefing.places import Places, constituency
+from office.kit.council.profile import module_on
+from office.kit.search.sources import joined
+from office.kit.tables.cells import format_value
+from office.ledger import verdicts
+from office.ledger.thread import spoken_threads
+from office.petitions.columns import SHAPES
+from office.petitions.rules import HAS_ANSWER, WITH_BODY, Confirmation, Result, State
+from office.petitions.store import COUNTED, OWED_BY, overdue
+from office.petitions.tables import answers, petitions
+from office.privacy.reporters import mask_personal_data
+from office.publishing.petitions.drafts import GIVEN
+from office.record.resolutions.articles import OPEN
+from office.record.resolutions.tables import resolutions
+
+RECENT = timedelta(days=365)  # for how long settled petitions and kept promises are listed
+
+
+class Item(NamedTuple):
+    label: str
+    text: str
+    shape: str = ""  # a kind of the macro `state`
+    status: str = ""
+    answer: str = ""
+
+
+class Counts(NamedTuple):
+    places: str
+    petitions: int
+    promises: int
+
+
+def constituency_counts(connection: Connection, request: PageRequest) -> Counts:
+    places = constituency(connection, request)
+    rows = _petitions(connection, request, places)
+    promises = list(_promises(connection, request, places, {row.id for row in rows}))
+    return Counts(places.title, sum(not _is_settled(row) for row in rows), len(promises))
+
+
+def sections(connection: Connection, request: PageRequest, places: Places) -> dict[str, list[Item]]:
+    """Return the items under each heading."""
+    language = request.user.language
+    t = partial(text, language)
+    rows = _petitions(connection, request, places)
+    ids = [row.id for row in rows]
+    last_answers = {
+        answer.petition: answer
+        for chunk in chunked(ids)
+        for answer in connection.execute(GIVEN.where(answers.c.petition.in_(chunk)))
+    }
+    unsettled, settled = [], []
+    for row in rows:
+        if not _is_settled(row):
+            unsettled.append(_describe(language, row, last_answers.get(row.id)))
+        elif (row.answered_on or row.received) >= request.today - RECENT:
+            settled.append(_describe(language, row, last_answers.get(row.id)))
+    result = {t("briefing.open"): unsettled}
+    if settled:
+        result[t("briefing.settled")] = settled
+    if promises := list(_promises(connection, request, places, set(ids))):
+        result[t("briefing.promises")] = promises
+    return result | _resolutions(connection, request)
+
+
+def _petitions(connection: Connection, request: PageRequest, places: Places) -> list[Row[Any]]:
+    query = select(petitions, OWED_BY.label("owed_by"), overdue(request.today).label("late"))
+    query = query.where(COUNTED).order_by(petitions.c.id)
+    return [
+        row
+        for chunk in chunked(sorted(places.petition_ids(connection)))
+        for row in connection.execute(query.where(petitions.c.id.in_(chunk)))
+    ]
+
+
+def _is_settled(row: Row[Any]) -> bool:
+    if row.state != State.EVALUATED or row.confirmation == Confirmation.NOT_DONE:
+        return False
+    return row.result in (Result.RESOLVED, Result.EXPLAINED)
+
+
+def _describe(language: str, row: Row[Any], answer: Row[Any] | None) -> Item:
+    t = partial(text, language)
+    shape = SHAPES[row.state]
+    status = t(f"petitions.state_{row.state}")
+    if row.state not in (*WITH_BODY, *HAS_ANSWER):
+        # Until it is sent, a petition may still turn out to be a denunciation.
+        label = joined(row.code, format_value(row.received), row.field)
+        return Item(label, t("briefing.unsent"), shape, status)
+    if row.state in WITH_BODY:
+        key = "home.overdue" if row.late else "home.due"
+        status = joined(status, row.owed_by and t(key, day=format_value(row.owed_by)))
+    elif row.state == State.EVALUATED and row.result:
+        shape = SHAPES[row.result]
+        status = joined(
+            t(f"petitions.result_{row.result}"),
+            row.result_due and t("briefing.promised", day=format_value(row.result_due)),
+            row.confirmation and t(f"petitions.confirmation_{row.confirmation}"),
+        )
+    return Item(
+        label=joined(row.code, format_value(row.received), row.place, row.body),
+        text=mask_personal_data(row.text),
+        shape="late" if row.late or row.confirmation == Confirmation.NOT_DONE else shape,
+        status=status,
+        answer=_quote(language, answer) if answer and row.state in HAS_ANSWER else "",
+    )
+
+
+def _quote(language: str, answer: Row[Any]) -> str:
+    source = ", ".join(filter(None, (answer.body, answer.notation, format_value(answer.day))))
+    return text(language, "briefing.answer", source=source, answer=mask_personal_data(answer.text))
+
+
+def _promises(
+    connection: Connection, request: PageRequest, places: Places, petition_ids: Collection[int]
+) -> Iterator[Item]:
+    """Yield the promises that are linked to one of the petitions, or that name a place."""
+    if not module_on("supervision"):
+        return
+    language = request.user.language
+    linked = {
+        promise.id
+        for thread in spoken_threads(connection, unheard=False)
+        if any(row.id in petition_ids for row in thread.petitions)
+        for promise in thread.promises
+    }
+    for promise, _, judgement in verdicts.judged_promises(connection, request.today):
+        is_local = promise.id in linked or places.are_named_in(promise.text)
+        is_recent = (judgement.kept_on or request.today) >= request.today - RECENT
+        if is_local and is_recent and request.user.knows_of(promise.session):
+            due = promise.due and text(language, "briefing.promised", day=format_value(promise.due))
+            yield Item(
+                label=joined(promise.body, format_value(promise.day), due),
+                text=promise.text,
+                shape=verdicts.SHAPES[judgement.verdict],
+                status=verdicts.describe(judgement, language),
+            )
+
+
+def _resolutions(connection: Connection, request: PageRequest) -> dict[str, list[Item]]:
+    """Return what the council adopted in public, at the last session that has such resolutions."""
+    schedule = request.site.sessions.schedule()
+    for number in schedule.latest_first:
+        if number not in schedule.plenary:
+            continue
+        if rows := connection.execute(OPEN.where(resolutions.c.session == number)).all():
+            name = schedule.outlines[number].session.name
+            heading = text(request.user.language, "briefing.resolutions", session=name)
+            return {heading: [Item(row.notation, row.title) for row in rows]}
+    return {}

@@ -1,0 +1,40 @@
+"""A briefing on paper."""
+
+from collections.abc import Iterator
+from functools import partial
+
+from hub.catalogue import text
+from hub.web.requests import PageRequest
+from office.home.briefing.content import Item
+from office.kit.tables.cells import format_value
+from office.official.document import Paragraph, Printout, Style
+from office.registers.books import paper_mark
+
+
+def printout(
+    request: PageRequest, title: str, facts: list[str], sections: dict[str, list[Item]]
+) -> Printout:
+    t = partial(text, request.user.language)
+    blocks = [Paragraph(fact) for fact in facts]
+    for heading, items in sections.items():
+        blocks.append(Paragraph(f"{heading} ({len(items)})", Style.HEADING))
+        for number, item in enumerate(items, 1):
+            blocks += _paragraphs(number, item)
+    return Printout(
+        kind=t("briefing.paper_kind"),
+        title=title,
+        council=request.site.council(),
+        dateline=t("briefing.as_of", day=format_value(request.today)),
+        blocks=tuple(blocks),
+        mark=paper_mark(request),
+        made_at=request.now,
+        language=request.user.language,
+    )
+
+
+def _paragraphs(number: int, item: Item) -> Iterator[Paragraph]:
+    label = f" ({item.label})" if item.label else ""
+    yield from map(Paragraph, f"{number}. {item.text}{label}".splitlines())
+    if item.status:
+        yield Paragraph(item.status, Style.BASIS)
+    yield from map(Paragraph, item.answer.splitlines())

@@ -1,0 +1,15 @@
+"""Registers the briefing on a delegate's constituency, and that for one meeting with voters."""
+
+from hub.web.access import SEAT_DOOR
+from office.home.briefing import views
+from office.kit.slice import Page, Slice
+from office.members.views import DELEGATES
+from office.petitions.meetings.store import OWN
+
+SLICE = Slice(
+    pages=[
+        Page(OWN, DELEGATES, views.briefing, doors=SEAT_DOOR),
+        Page(f"{OWN}/{{id}}", DELEGATES, views.briefing, doors=SEAT_DOOR),
+    ],
+    manual="my-work",
+)

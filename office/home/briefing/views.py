@@ -1,0 +1,42 @@
+"""A briefing as a page, or as a PDF to print and to read offline."""
+
+from starlette.responses import Response
+
+from hub.web.requests import PageRequest
+from office.home.briefing import content
+from office.home.briefing.paper import printout
+from office.home.briefing.places import Places, constituency
+from office.kit.download import download, make_file
+from office.kit.rendering import render
+from office.kit.text import capfirst
+from office.official.files import MAKERS
+from office.petitions.meetings import papers
+from office.petitions.meetings.invitation_views import get_own_meeting, invited_to
+from office.petitions.meetings.week import helpers
+
+
+def briefing(request: PageRequest) -> Response:
+    with request.site.office.connect() as connection:
+        meeting = get_own_meeting(connection, request) if "id" in request.path else None
+        if meeting and meeting.place:
+            places = Places(connection, request.today)
+            places.add(meeting.commune, meeting.place)
+        else:
+            places = constituency(connection, request)
+        sections = content.sections(connection, request, places)
+        coming = [] if meeting else invited_to(connection, request)
+    title = capfirst(places.title)
+    if request.query.get("format") == "pdf":
+        facts = papers.facts(request.user.language, meeting, link=False) if meeting else []
+        file = make_file(MAKERS["pdf"], printout(request, title, facts, sections))
+        day = meeting.day if meeting else request.today
+        return download(request, file, f"tiep-xuc-cu-tri-{day:%d-%m-%Y}.pdf")
+    return render(
+        request,
+        "briefing/briefing.html",
+        meeting=meeting,
+        coming=coming,
+        place_names=title,
+        sections=sections,
+        **helpers(request),
+    )

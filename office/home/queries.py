@@ -1,0 +1,84 @@
+"""A delegate's to-dos, next events and unread documents."""
+
+from datetime import date, time
+from typing import Any, NamedTuple
+
+from sqlalchemy import Connection, Row, select
+
+from hub.clock import localtime
+from hub.meeting.sitting.schedule import Timing
+from hub.web.access import TABLET
+from hub.web.requests import PageRequest
+from office.calendars import store
+from office.calendars.rules import YEAR
+from office.documents.access import readable, reader_of, select_versions
+from office.documents.compare.summary import changes_of
+from office.documents.tables import documents, openings, versions
+from office.kit.calendar_entries import CalendarEntry
+from office.kit.registry import active_slices
+from office.kit.today import Todo
+from office.members.views import MY
+
+EVENTS_SHOWN = 4
+
+
+class UnreadDocument(NamedTuple):
+    version: Row[Any]
+    meeting: str
+    revised: bool
+    changes: dict[str, int] | None  # see `changes_of`
+
+
+def todos(request: PageRequest) -> list[Todo]:
+    """Return the to-dos that lead to a delegate's own pages, the earliest deadline first."""
+    own = (
+        item
+        for slice_ in active_slices()
+        if slice_.today and any(page.path.startswith(MY) for page in slice_.pages)
+        for item in slice_.today(request)
+        if isinstance(item, Todo) and item.path.startswith(MY)
+    )
+    return sorted(
+        own, key=lambda todo: (not todo.urgent, todo.due or date.max, todo.hour or time.max)
+    )
+
+
+def next_events(request: PageRequest) -> list[CalendarEntry]:
+    """A session appears once, with its next sitting, however many events come before it."""
+    now = f"{localtime(request.now):%Y-%m-%dT%H:%M}"
+    sessions: dict[str, CalendarEntry] = {}
+    others = []
+    for entry in store.own_entries(store.query_for(request, request.today, request.today + YEAR)):
+        if entry.ends < now[: len(entry.ends)]:
+            continue
+        if entry.key.startswith("session-"):
+            sessions.setdefault(entry.path, entry)
+        else:
+            others.append(entry)
+    return sorted([*sessions.values(), *others[:EVENTS_SHOWN]], key=lambda entry: entry.starts)
+
+
+def unread_documents(connection: Connection, request: PageRequest) -> list[UnreadDocument]:
+    """Return the coming meetings' documents whose newest version is unread, revised ones first."""
+    schedule = request.site.sessions.schedule()
+    ahead = [
+        number
+        for number in schedule.order
+        if schedule.timing[number] <= Timing.UPCOMING and request.user.roles_in(number) & TABLET
+    ]
+    issued = select_versions(readable(reader_of(request)) & documents.c.session.in_(ahead))
+    newest = {row.document: row for row in connection.execute(issued.order_by(versions.c.id))}
+    own = select(openings.c.version).filter_by(person=request.session.person)
+    opened = set(connection.scalars(own))
+    rows = [row for row in newest.values() if row.id not in opened]
+    changes = changes_of(connection, [row.id for row in rows])
+    unread = (
+        UnreadDocument(
+            version=row,
+            meeting=schedule.outlines[row.session].session.name,
+            revised=row.number > row.first_issued,
+            changes=changes.get(row.id),
+        )
+        for row in rows
+    )
+    return sorted(unread, key=lambda item: (not item.revised, ahead.index(item.version.session)))

@@ -1,0 +1,66 @@
+"""A delegate's own questions (chất vấn) in the last session and the coming ones."""
+
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from sqlalchemy import Connection, Row, select
+
+from hub.meeting.base import UserError
+from hub.meeting.outside import without_any_closed_period
+from hub.meeting.questioning.question_stages import stage_of
+from hub.meeting.sitting.schedule import Timing
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.question_state import Question, QuestionStage
+from hub.web.requests import PageRequest
+from office.documents.tables import paper_items
+from office.ledger.tables import promises
+
+
+class OwnQuestion(NamedTuple):
+    question: Question
+    session: str
+    respondent: str
+    stage: QuestionStage
+    promises: list[Row[Any]]
+
+
+def own_questions(request: PageRequest) -> tuple[list[OwnQuestion], list[str]]:
+    """Return the questions, and the names of sessions that could not be loaded in time."""
+    schedule = request.site.sessions.schedule()
+    last = schedule.last_held()
+    questions: list[OwnQuestion] = []
+    unavailable = []
+    for number in schedule.order:
+        recent = number == last or schedule.timing[number] <= Timing.UPCOMING
+        if not (recent and number in schedule.plenary and request.user.roles_in(number)):
+            continue
+        try:
+            meeting = without_any_closed_period(request.site.sessions.meeting(number))
+        except UserError:
+            unavailable.append(schedule.outlines[number].session.name)
+            continue
+        with request.site.office.connect() as connection:
+            questions += _asked_by(connection, number, meeting, request.session.person)
+    return questions, unavailable
+
+
+def _asked_by(
+    connection: Connection, number: int, meeting: Meeting, person: str
+) -> Iterator[OwnQuestion]:
+    secret = set(connection.scalars(select(paper_items.c.item).filter_by(session=number)))
+    # The ledger holds only the promises that were made in public.
+    promised = connection.execute(select(promises).filter_by(session=number)).all()
+    questioning = meeting.questioning
+    for question in reversed(questioning.questions.values()):
+        group = questioning.groups.get(question.group or "")
+        is_secret = question.item in secret or (group is not None and group.item in secret)
+        if question.person != person or is_secret:
+            continue
+        holder = questioning.office_holders.get(question.to)
+        yield OwnQuestion(
+            question=question,
+            session=meeting.session.name,
+            respondent=holder.body if holder else "",
+            stage=stage_of(meeting, question),
+            promises=[row for row in promised if row.question == f"{number}:{question.id}"],
+        )

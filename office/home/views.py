@@ -1,0 +1,48 @@
+"""The home page, and its to-dos for the tablet."""
+
+from functools import partial
+
+from starlette.responses import Response
+
+from hub.web.rendering import may_see
+from hub.web.requests import PageRequest
+from office.calendars.views import link_to
+from office.home import queries
+from office.home.briefing.content import constituency_counts
+from office.home.questions import own_questions
+from office.kit.rendering import render
+from office.kit.responses import json_response
+from office.meetings.permissions import organized_bodies
+from office.opinions.queries import sent_to
+from office.petitions.meetings.store import OWN as VOTERS
+
+
+def index(request: PageRequest) -> Response:
+    # A module may be off, and somebody may be a delegate in one session only.
+    may_open = partial(may_see, request.site, request.user)
+    questions, unavailable = own_questions(request)
+    with request.site.office.connect() as connection:
+        documents = queries.unread_documents(connection, request)
+        counts = constituency_counts(connection, request) if may_open(VOTERS) else None
+        opinions = sent_to(connection, request.session.person) if may_open("/my/opinions") else []
+    return render(
+        request,
+        "home/home.html",
+        todos=queries.todos(request),
+        events=queries.next_events(request),
+        link_to=partial(link_to, request),
+        documents=documents,
+        questions=questions,
+        unavailable=unavailable,
+        constituency=counts,
+        opinions=opinions,
+        organizes=bool(organized_bodies(request)),
+        today=request.today,
+    )
+
+
+def waiting(request: PageRequest) -> Response:
+    todos = queries.todos(request)
+    return json_response(
+        [{"title": todo.title, "path": todo.path, "act": todo.act} for todo in todos]
+    )

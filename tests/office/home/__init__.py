@@ -1,0 +1,1 @@
+"""Tests of a delegate's home page."""
