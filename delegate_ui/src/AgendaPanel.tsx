@@ -6,6 +6,7 @@ import { AgendaRow } from "../../hub/client/parts/Rows.tsx";
 import { entries, firstInView } from "./agenda.ts";
 import { sittingAtHand } from "./page.ts";
 import type { Tablet } from "./tablet.ts";
+import { HomeLink } from "./Waiting.tsx";
 import { say } from "./words.ts";
 
 export function AgendaPanel({ tablet }: { tablet: Tablet }): JSX.Element {
@@ -28,6 +29,7 @@ export function AgendaPanel({ tablet }: { tablet: Tablet }): JSX.Element {
           <AgendaRow key={id} number={number} title={title} state={state} onPress={() => look(tablet, id, underWay)} />
         ))}
       </ol>
+      <HomeLink tablet={tablet} />
     </section>
   );
 }

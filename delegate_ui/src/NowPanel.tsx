@@ -18,6 +18,7 @@ import { nameOf } from "./people.ts";
 import { TopicLine } from "./Questions.tsx";
 import { meetsNow } from "./rooming.ts";
 import { OpenLists, Proceedings, Summaries } from "./Series.tsx";
+import { sittingHours } from "./sitting-hours.ts";
 import type { Tablet } from "./tablet.ts";
 import { VotePanel } from "./VotePanel.tsx";
 import { formOf, showsResult } from "./voting-face.ts";
@@ -133,15 +134,12 @@ interface ApartProps { tablet: Tablet; session: SessionPart; sitting: SittingSha
 
 /** Before the first and after the last word: which session this is, and when it goes on. */
 function Apart({ tablet, session, sitting, now }: ApartProps): JSX.Element {
-  const day = sitting?.starts.slice(0, 10).split("-").reverse().join("/") ?? "";
   return (
     <section class="pn now apart" aria-labelledby="title">
       <div class="k">{[session.council, session.venue].filter(Boolean).join(" · ")}</div>
       <h1 class="serif" id="title">{session.name}</h1>
       {sitting && !session.host && <p class="l"><b>{sitting.title}</b></p>}
-      {now === "planned" && sitting && (
-        <p class="l">{say("tablet.sitting_hours", { day, from: sitting.starts.slice(11, 16), to: sitting.ends.slice(11, 16) })}</p>
-      )}
+      {now === "planned" && sitting?.starts && <p class="l">{say(...sittingHours(sitting.starts, sitting.ends))}</p>}
       <p class="st">{say(TOLD[now])}</p>
       {sitting?.closed_at !== undefined && now === "closed" && (
         <p class="k">{say("tablet.closed_at", { time: moment(sitting.closed_at / 1000) })}</p>

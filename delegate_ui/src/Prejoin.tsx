@@ -78,6 +78,7 @@ function verdictOn({ microphone, camera, meter }: Devices): string {
 function sittingLine(session: SessionPart | undefined): string | undefined {
   const sitting = session && sittingAtHand(session, undefined);
   if (sitting === undefined) return undefined;
+  if (sitting.stage === "planned" && !sitting.starts.includes("T")) return sitting.title;
   const day = `${Number(sitting.starts.slice(8, 10))}/${Number(sitting.starts.slice(5, 7))}`;
   return say(`devices.sitting_${sitting.stage}`, { title: sitting.title, day, time: sitting.starts.slice(11, 16) });
 }

@@ -45,6 +45,7 @@ import { TakingBack, TakingBackEdge } from "./TakingBack.tsx";
 import { ItemView, NoticesView, SeatsView, SettingsView, WhyView } from "./Views.tsx";
 import { VersionsView } from "./Versions.tsx";
 import { VoteCover } from "./VoteCover.tsx";
+import { HomeLink } from "./Waiting.tsx";
 import { Writing, WritingEdge } from "./Writing.tsx";
 import { type TabletKey, reasonText, say } from "./words.ts";
 
@@ -198,6 +199,7 @@ function Tabs({ tablet }: { tablet: Tablet }): JSX.Element {
       {(["now", "agenda"] as const).map((name) => (
         <Key key={name} pressed={tab.value === name} onPress={() => { tab.value = name; }}>{say(`tablet.tab_${name}`)}</Key>
       ))}
+      <HomeLink tablet={tablet} />
     </div>
   );
 }

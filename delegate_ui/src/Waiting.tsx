@@ -1,33 +1,21 @@
-/** The way to a delegate's own pages: convening notices, comments and opinion forms. */
+/** The links from the tablet to a delegate's home page. */
 
 import type { JSX } from "preact";
-import { useEffect, useState } from "preact/hooks";
-import { fetched } from "../../hub/client/documents/shelf.ts";
-import { MEETINGS, OWN_PAGES, isDelegate } from "./own-pages.ts";
+import { MEETINGS, OWN_PAGES, homeLabel } from "./own-pages.ts";
 import type { Tablet } from "./tablet.ts";
+import { isDelegate, todos } from "./todos.ts";
 import { say } from "./words.ts";
 
-interface Todo { readonly title: string; readonly path: string }
+export function HomeLink({ tablet }: { tablet: Tablet }): JSX.Element | null {
+  return isDelegate(tablet) ? <a class="key to-home" href={OWN_PAGES}>{homeLabel()}</a> : null;
+}
 
-const REFRESH_MS = 60_000;
-
-/** Only between sittings: those pages show no vote. */
+/** Between sittings there is room for the first to-dos themselves. */
 export function Waiting({ tablet }: { tablet: Tablet }): JSX.Element | null {
-  const delegate = isDelegate(tablet);
-  const [todos, setTodos] = useState<readonly Todo[]>([]);
-  useEffect(() => {
-    if (!delegate) return undefined;
-    // Without the hub the list stays as it is.
-    const load = (): void => void fetched("/shelf/waiting").then((answer) => answer.json()).then(setTodos, () => {});
-    load();
-    const timer = setInterval(load, REFRESH_MS);
-    return () => clearInterval(timer);
-  }, [delegate]);
-  if (!delegate) return null;
+  if (!isDelegate(tablet)) return null;
   return (
     <p class="own-pages">
-      {todos.slice(0, 3).map((todo) => <a key={todo.path} class="key" href={todo.path}>{todo.title}</a>)}
-      <a class="key plain" href={OWN_PAGES}>{say("tablet.own_pages")}</a>
+      {todos.value.slice(0, 3).map((todo) => <a key={todo.title} class="key" href={todo.path}>{todo.title}</a>)}
       <a class="key plain" href={MEETINGS}>{say("tablet.choose_meeting")}</a>
     </p>
   );

@@ -36,6 +36,7 @@ import "./documents/notes/notes.css";
 import "../../hub/client/presenting/presenter.css";
 import "./documents/offline/offline.css";
 import { createTablet, ownerOf } from "./tablet.ts";
+import { watchTodos } from "./todos.ts";
 import { guest } from "./words.ts";
 
 const council = document.documentElement.lang === "en" ? "en" : "vi";
@@ -86,6 +87,7 @@ if (past === undefined) {
   unlockSound();
   keepAwake();
   rehearse(tablet);
+  watchTodos(tablet);
 }
 
 render(<Screen afar={createAfar(tablet)} />, document.getElementById("screen") ?? document.body);

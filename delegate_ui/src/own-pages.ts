@@ -2,15 +2,19 @@
 
 import type { MenuAct } from "../../hub/client/parts/Menu.tsx";
 import type { Tablet } from "./tablet.ts";
+import { isDelegate, todos } from "./todos.ts";
 import { say } from "./words.ts";
 
 export const OWN_PAGES = "/my";
 export const MEETINGS = "/meetings?door=seat";
 
-export const isDelegate = ({ live }: Tablet): boolean => live.parts.own.value?.roles.includes("delegate") ?? false;
+export function homeLabel(): string {
+  const count = todos.value.length;
+  return count === 0 ? say("tablet.own_pages") : `${say("tablet.own_pages")} (${count})`;
+}
 
 export function ownPageActs(tablet: Tablet): readonly MenuAct[] {
-  const own: MenuAct = { id: "own-pages", label: say("tablet.own_pages"), icon: "page", onAct: () => location.assign(OWN_PAGES) };
+  const own: MenuAct = { id: "own-pages", label: homeLabel(), icon: "page", onAct: () => location.assign(OWN_PAGES) };
   const choose: MenuAct = { id: "meetings", label: say("tablet.choose_meeting"), icon: "page", onAct: () => location.assign(MEETINGS) };
   const { parts, welcome, allowed } = tablet.live;
   const desk: MenuAct = { id: "desk", label: say("tablet.to_desk"), icon: "screen", onAct: () => location.assign(`/desk?session=${welcome.value?.session}`) };
