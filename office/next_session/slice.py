@@ -7,6 +7,15 @@ from office.next_session import views
 SLICE = Slice(
     # A long programme is more than a plain form may hold.
     pages=[Page(views.PATH, ORGANIZERS, views.index, views.create, file=True)],
-    entries=[Entry(Area.MEETINGS, "start.next_session", views.PATH, parent=SESSIONS, action=True)],
+    entries=[
+        Entry(
+            Area.MEETINGS,
+            "start.next_session",
+            views.PATH,
+            parent=SESSIONS,
+            action=True,
+            keywords="next_session.keywords",
+        )
+    ],
     manual="preparing",
 )

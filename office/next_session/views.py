@@ -5,8 +5,6 @@ from datetime import date, timedelta
 from msgspec.structs import replace
 from starlette.responses import Response
 
-from db.engine import write
-from hub.auth.audit import AuditAction, has_entry, record_audit
 from hub.auth.first_run import guide_or
 from hub.catalogue import text
 from hub.meeting.base import UserError
@@ -24,8 +22,8 @@ from office.kit.tables.messages import format_problem
 from office.kit.tables.problems import Unreadable
 from office.next_session.forms import DayForm, NextSessionForm
 from office.next_session.programme import read_programme
-from office.next_session.proposal import Proposal, propose
-from office.next_session.rules import is_of_term, with_signers
+from office.next_session.proposal import propose
+from office.next_session.rules import with_signers
 from office.session.convener import set_convener
 from office.session.importing.by_hand import MOST_DAYS
 from office.session.importing.operations import mark_plan, store
@@ -56,7 +54,6 @@ def create(request: PageRequest) -> Response:
     except UserError as error:
         return _page(request, form, error)
     set_convener(request, number, Convener.COUNCIL)
-    _carry_review(request, proposal, number, plan.session.term)
     meeting = request.site.sessions.meeting(number)
     with change(request.site.office, request.acting_user, request.now) as tx:
         signer = signer_fields(meeting.people[form.signer.data])
@@ -132,21 +129,3 @@ def _with_all_days(sittings: tuple[Sitting, ...], starts: date, ends: date) -> t
         if day > covered
     )
     return (*sittings, *added)
-
-
-def _carry_review(request: PageRequest, proposal: Proposal, number: int, term: str) -> None:
-    """Settings that were reviewed in this term need no second review."""
-    previous = proposal.previous
-    if previous is None or not is_of_term(previous.meeting.session, term, proposal.term_began):
-        return
-    action = AuditAction.SETTINGS_REVIEWED
-    if has_entry(request.site.auth, action, f"session-{previous.number}"):
-        with write(request.site.auth.engine) as connection:
-            record_audit(
-                connection,
-                action,
-                request.acting_user,
-                f"session-{number}",
-                request.now,
-                carried_from=previous.number,
-            )
