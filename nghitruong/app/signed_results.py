@@ -64,4 +64,5 @@ def _signatures(office: Engine, session: int, items: set[str]) -> tuple[list[boo
     ]
     names = ("minutes", "conclusions", "hearing", *(f"appraisal-{item}" for item in items))
     others = {f"minutes:{session}", *(f"proceedings:{session}:{name}" for name in names)}
-    return existing, bool(signed & others)
+    corrected = {subject.rpartition(":replaces-")[0] for subject in signed}
+    return existing, bool((signed | corrected) & others)

@@ -15,9 +15,18 @@ from office.documents.tables import documents
 from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.queue import queue_time
-from office.outgoing.operations import State, active_edition
+from office.official.texts import dated
+from office.outgoing.operations import State
 from office.outgoing.tables import outgoing
-from office.proceedings.papers import EDITIONS, Paper, open_items, targets_of
+from office.proceedings.papers import (
+    EDITIONS,
+    IS_IN_FORCE,
+    Paper,
+    editions_of,
+    latest,
+    open_items,
+    targets_of,
+)
 from office.proceedings.tables import editions, targets
 from office.proceedings.wording import say
 
@@ -79,6 +88,24 @@ def target_of(site: Site, connection: Connection, paper: Paper) -> Target | None
     return list_targets(site, connection, paper.session).get(f"{row.plenary}:{row.draft}")
 
 
+def cite_submissions(connection: Connection, paper: Paper) -> str:
+    """Name the numbered submissions in the dossier of what a report appraises."""
+    own = (documents.c.session == paper.session) & (documents.c.item == paper.item)
+    if target := targets_of(connection, paper.session).get(paper.item):
+        own |= (documents.c.session == target.plenary) & (documents.c.item == target.draft)
+    query = select_versions(own & documents.c.to_all & (documents.c.kind == rules.Kind.SUBMISSION))
+    citations = {}
+    for row in connection.execute(query.order_by(documents.c.id)):
+        if row.document_number and row.state != rules.State.WITHDRAWN:
+            parts = (
+                say("submission", number=row.document_number),
+                row.day and dated(row.day),
+                row.body and say("of_body", body=row.body),
+            )
+            citations[row.document_number] = " ".join(filter(None, parts))
+    return "; ".join(citations.values())
+
+
 def set_target(tx: Change, paper: Paper, target: Target | None) -> None:
     """Say what an item appraises. A report that is already issued follows."""
     old = targets_of(tx.connection, paper.session).get(paper.item)
@@ -90,23 +117,23 @@ def set_target(tx: Change, paper: Paper, target: Target | None) -> None:
         operations.refuse_paper_item(tx, target.plenary, target.draft)
         own = {"session": paper.session, "item": paper.item}
         tx.insert(targets, **own, plenary=target.plenary, draft=target.draft)
-    if edition := active_edition(tx.connection, paper.subject):
+    if edition := latest(editions_of(tx.connection, paper), State.ISSUED):
         withdraw_copy(tx, edition.id)
         enqueue(tx.connection, FILE_APPRAISAL, {"paper": edition.id})
 
 
-def withdraw_copy(tx: Change, paper: int) -> None:
+def withdraw_copy(tx: Change, paper: int, reason: str = "withdrawn") -> None:
     """Take a report off the council's tablets."""
     document = tx.connection.scalar(select(editions.c.document).filter_by(paper=paper))
     for version in tx.connection.execute(select_versions(documents.c.id == document)).all():
         if version.state == rules.State.ISSUED:
-            operations.move(tx, version.id, rules.State.WITHDRAWN, say("withdrawn"))
+            operations.move(tx, version.id, rules.State.WITHDRAWN, say(reason))
     tx.connection.execute(editions.update().filter_by(paper=paper).values(document=None))
 
 
 def _file(job: Job) -> None:
     """File the signed PDF. Once it has its pages, issue it to the dossier's readers."""
-    query = EDITIONS.where(outgoing.c.id == job.args["paper"], outgoing.c.state == State.ISSUED)
+    query = EDITIONS.where(outgoing.c.id == job.args["paper"], IS_IN_FORCE)
     with change(job.office, HUB, job.now) as tx:
         connection = tx.connection
         job.require_lease(connection)

@@ -20,12 +20,15 @@ from office.kit.shortcuts import or_404
 from office.ledger.tables import FROM_HEARING
 from office.official.document import Official, Paragraph, Signer
 from office.outgoing.issuers import Issuer, get_issuer, issuer_of
-from office.outgoing.operations import Submission, active_edition, submit
-from office.outgoing.series import DELEGATION
+from office.outgoing.operations import STANDING, State, Submission, submit
+from office.outgoing.recipients import addressees
+from office.outgoing.series import DELEGATION, symbol_of
 from office.petitions.directory import Directory, body_key
-from office.proceedings.papers import TYPES, Kind, Paper
+from office.proceedings import corrections
+from office.proceedings.appraisals import cite_submissions
+from office.proceedings.papers import TYPES, Kind, Paper, editions_of, latest
 from office.proceedings.tables import duties, editions, edits
-from office.proceedings.wording import Line, Writer, lower_first, promiser, say
+from office.proceedings.wording import TOPICS, Line, Writer, lower_first, promiser, say
 from office.record.account import Account, to_local_time
 from office.record.transcripts.queries import speech_texts
 from office.supervision.teams import is_assembly_team
@@ -45,6 +48,32 @@ class Draft:
     originals: dict[str, Line]
     edits: dict[str, Row[Any]]
     directory: Directory
+    symbol: str
+    standing: Row[Any] | None  # the last edition that is issued or on its way
+    correcting: bool  # that edition is issued, and this draft is to replace it
+
+    @property
+    def locked(self) -> bool:
+        return self.standing is not None and not self.correcting
+
+    @property
+    def path(self) -> str:
+        return self.paper.correction_path if self.correcting else self.paper.path
+
+    @property
+    def differs(self) -> bool:
+        """Whether it says something else than the standing edition."""
+        return self.standing is not None and _own(self.lines) != _own(
+            corrections.lines_of(self.standing)
+        )
+
+    @property
+    def record_changed(self) -> bool:
+        """Whether the journal has overtaken the standing edition. A release may only reword it."""
+        edition = self.standing
+        if edition is None or edition.withheld or edition.head == self.account.export.head.digest:
+            return False
+        return self.differs
 
     @cached_property
     def lines(self) -> list[Line]:
@@ -57,7 +86,11 @@ class Draft:
     @property
     def outdated(self) -> list[str]:
         """The keys of changed lines whose source in the record has changed since."""
-        return [key for key, row in self.edits.items() if row.original != self.originals[key].text]
+        return [
+            key
+            for key, row in self.edits.items()
+            if key not in TOPICS and row.original != self.originals[key].text
+        ]
 
     @property
     def warnings(self) -> list[Line]:
@@ -71,16 +104,7 @@ class Draft:
     @property
     def duties(self) -> list[Note]:
         """The conclusions and promises that this paper puts into force."""
-        if self.paper.kind not in BINDING:
-            return []
-        kinds = (NoteKind.CONCLUSION, BINDING[self.paper.kind])
-        return [
-            replace(note, assignee=promiser(self.account, note))
-            if note.kind is NoteKind.PROMISE
-            else note
-            for note in self.account.notes
-            if note.kind in kinds
-        ]
+        return _duties(self.paper, self.account)
 
     @property
     def obstacle(self) -> str:
@@ -89,10 +113,16 @@ class Draft:
             return "proceedings.not_over"
         if any(note.kind is NoteKind.PROMISE and not note.assignee for note in self.duties):
             return "proceedings.promiser_needed"
+        if self.correcting and not self.differs:
+            return "proceedings.nothing_corrected"
         concludes = self.paper.kind in (Kind.CONCLUSIONS, Kind.APPRAISAL)
         # A notice may have nothing to tell but the result of a vote.
         voted = not self.paper.item and any(key.startswith("decision:") for key in self.originals)
-        if concludes and not voted and not any(line.note for line in self.lines):
+        if (
+            concludes
+            and not (voted or self.correcting)
+            and not any(line.note for line in self.lines)
+        ):
             return "proceedings.conclusion_needed"
         return ""
 
@@ -116,6 +146,8 @@ class Draft:
         elif self.paper.kind is Kind.MINUTES:
             names = []
         names += [say("to_members", body=body.name) for body in self.host.bodies]
+        if self.standing:  # whoever got the replaced edition must get its correction
+            names += addressees(self.standing.recipients)[0]
         distinct = {body_key(name): name for name in names}
         return [*distinct.values(), say("to_files")]
 
@@ -144,6 +176,7 @@ class Draft:
             kind=say(f"kind_{self.paper.kind}"),
             title=" ".join(title.text.split()),
             council=self.issuer.letterhead,
+            symbol=self.symbol,
             place=self.issuer.place,
             blocks=tuple(
                 Paragraph(words, line.style)
@@ -158,7 +191,20 @@ class Draft:
         )
 
 
-def load_draft(connection: Connection, paper: Paper, account: Account, about: str = "") -> Draft:
+def _own(lines: Sequence[Line]) -> list[str]:
+    return [
+        line.text for line in lines if line.text and not line.key.startswith(corrections.PREFIX)
+    ]
+
+
+def load_draft(
+    connection: Connection,
+    paper: Paper,
+    account: Account,
+    about: str = "",
+    *,
+    correct: bool = False,
+) -> Draft:
     """Draft a paper. `about` is the title of the council's item that it appraises."""
     marked = connection.scalars(select(paper_items.c.item).filter_by(session=paper.session))
     if not account.secret.issuperset(marked):
@@ -167,21 +213,53 @@ def load_draft(connection: Connection, paper: Paper, account: Account, about: st
         raise UserError("proceedings.withheld")
     host = or_404(account.host)
     writer = Writer(account, host, speech_texts(connection, paper.session))
-    originals = {line.key: line for line in writer.lines(paper, about)}
-    rows = connection.execute(select(edits).filter_by(session=paper.session, name=paper.name))
-    changed = {row.key: row for row in rows if row.key in originals}
     held_on = to_local_time(writer.sitting.opened_at or "").date()
     issuer = issuer_of(host.bodies[0], account.export.session.council)
     if is_assembly_team(connection, host.bodies[0]):
         issuer = get_issuer(connection, DELEGATION, issuer.council)
-    return Draft(paper, account, host, issuer, held_on, originals, changed, Directory(connection))
+    history = editions_of(connection, paper)
+    standing = latest(history, *STANDING)
+    correcting = bool(correct and standing and standing.state == State.ISSUED)
+    submissions = cite_submissions(connection, paper) if paper.item else ""
+    lines = writer.lines(paper, about, submissions)
+    if replaced := standing if correcting else latest(history, State.ANNULLED):
+        added = [corrections.replacement_line(replaced)]
+        if correcting and paper.kind in BINDING and not replaced.withheld:
+            notes = {subject_of(paper.session, note): note for note in _duties(paper, account)}
+            added += corrections.changed_duties(connection, replaced, notes, lines)
+        lines[-1:-1] = added  # before the closing sentence
+    rows = connection.execute(select(edits).filter_by(session=paper.session, name=paper.name))
+    changed = {row.key: row for row in rows}
+    originals = {line.key: line for line in lines if line.text or line.hint or line.key in changed}
+    return Draft(
+        paper=paper,
+        account=account,
+        host=host,
+        issuer=issuer,
+        held_on=held_on,
+        originals=originals,
+        edits={key: row for key, row in changed.items() if key in originals},
+        directory=Directory(connection),
+        symbol=symbol_of(connection, issuer.series(TYPES[paper.kind]), held_on),
+        standing=standing,
+        correcting=correcting,
+    )
+
+
+def _duties(paper: Paper, account: Account) -> list[Note]:
+    kinds = (NoteKind.CONCLUSION, BINDING[paper.kind]) if paper.kind in BINDING else ()
+    return [
+        replace(note, assignee=promiser(account, note)) if note.kind is NoteKind.PROMISE else note
+        for note in account.notes
+        if note.kind in kinds
+    ]
 
 
 def save_line(tx: Change, draft: Draft, key: str, words: str | None) -> None:
     """Change a line, or with None restore it from the record."""
     paper = draft.paper
     line = or_404(draft.originals.get(key))
-    if active_edition(tx.connection, paper.subject):
+    if draft.locked:
         raise UserError("proceedings.locked")
     if line.figures or line.note:
         raise UserError("proceedings.from_record")
@@ -201,8 +279,12 @@ def save_line(tx: Change, draft: Draft, key: str, words: str | None) -> None:
 def submit_draft(tx: Change, draft: Draft, official: Official, files: Mapping[str, str]) -> int:
     """Lock a draft and send it to its signers. `files` are the digests of its PDF and DOCX."""
     paper = draft.paper
+    if draft.locked:
+        raise UserError("outgoing.already_submitted")
+    # The replaced edition keeps its number, and so its subject.
+    suffix = f":replaces-{draft.standing.id}" if draft.standing else ""
     submission = Submission(
-        subject=paper.subject,
+        subject=paper.subject + suffix,
         series=draft.issuer.series(TYPES[paper.kind]),
         title=f"{official.kind.capitalize()} {lower_first(official.title)}",
         place=official.place,

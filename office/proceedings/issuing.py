@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator
 from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, Row, RowMapping, select
 
 from hub.catalogue import text
 from hub.web.requests import PageRequest
@@ -17,15 +17,18 @@ from office.ledger.tables import promises
 from office.outgoing.operations import State
 from office.outgoing.tables import outgoing
 from office.petitions.directory import Directory
-from office.proceedings.appraisals import FILE_APPRAISAL
-from office.proceedings.papers import Kind
+from office.proceedings.appraisals import FILE_APPRAISAL, withdraw_copy
+from office.proceedings.corrections import remark_replacements
+from office.proceedings.papers import IS_IN_FORCE, Kind, Paper, editions_of, latest
 from office.proceedings.tables import duties, editions
 from office.proceedings.wording import say
 from office.tasks import store
 from office.tasks.giving.sources import passages_of
 from office.tasks.operations import NewTask, give
+from office.tasks.review.marks import changes_of, citation_of
 from office.tasks.review.queries import open_tasks
-from office.tasks.rules import Source
+from office.tasks.review.sources import SourceState
+from office.tasks.rules import Source, SourceChange
 from office.tasks.tables import tasks
 
 IN_FORCE = (
@@ -35,7 +38,7 @@ IN_FORCE = (
         *editions.c["kind", "body", "held_on"],
     )
     .select_from(duties.join(outgoing).join(editions))
-    .where(outgoing.c.state == State.ISSUED)
+    .where(IS_IN_FORCE)
     .order_by(duties.c.id)
 )
 
@@ -65,19 +68,38 @@ def conclusion_passages(connection: Connection, key: str, actor: Actor | None) -
     return [passage]
 
 
-def on_issue(tx: Change, paper: Row[Any]) -> None:
-    kind = tx.connection.scalar(select(editions.c.kind).filter_by(paper=paper.id))
-    if kind == Kind.APPRAISAL:
-        enqueue(tx.connection, FILE_APPRAISAL, {"paper": paper.id})
-    if kind not in (Kind.CONCLUSIONS, Kind.HEARING):
+def follow_edition(tx: Change, paper: Row[Any]) -> None:
+    """After an issue or an annulment, let all that rests on a paper follow the edition in force."""
+    own = tx.connection.execute(select(editions).filter_by(paper=paper.id)).first()
+    if own is None:
         return
-    tx.touch(duties)
+    history = editions_of(tx.connection, Paper(paper.session, Kind(own.kind), own.item))
+    current = latest(history, State.ISSUED)
+    remark_replacements(tx, history)
+    query = select(duties.c.subject).where(duties.c.paper.in_([row.id for row in history]))
+    if subjects := tx.connection.scalars(query).all():
+        withdraw(tx, subjects)
+    if current is None:
+        return
+    if own.kind == Kind.APPRAISAL:
+        for edition in history:
+            if edition.state == State.ISSUED and edition is not current:
+                withdraw_copy(tx, edition.id, "corrected")
+        enqueue(tx.connection, FILE_APPRAISAL, {"paper": current.id})
+    _enforce(tx, current)
+
+
+def _enforce(tx: Change, paper: Row[Any]) -> None:
     directory = Directory(tx.connection)
     for duty in tx.connection.execute(IN_FORCE.where(duties.c.paper == paper.id)).all():
         lead = Body(**directory.body(duty.assignee))
         if duty.subject.startswith("promise:"):
             _enter_promise(tx, duty, lead)
-        if duty.assignee and duty.due:
+        given = select(tasks).filter_by(subject=duty.subject).where(store.COUNTED)
+        earlier = tx.connection.execute(given).mappings().all()
+        for task in earlier:
+            _cite_new_number(tx, task)
+        if duty.assignee and duty.due and not earlier:
             _give(tx, duty, lead)
 
 
@@ -95,10 +117,6 @@ def _enter_promise(tx: Change, duty: Row[Any], lead: Body) -> None:
 
 
 def _give(tx: Change, duty: Row[Any], lead: Body) -> None:
-    """The task of an earlier edition stays, and is marked for review."""
-    earlier = select(tasks.c.id).filter_by(subject=duty.subject).where(store.COUNTED)
-    if tx.connection.scalar(earlier.limit(1)):
-        return
     for passage in passages_of(tx.connection, duty.subject, None):
         new = NewTask(
             title=" ".join(duty.text.split()),
@@ -112,10 +130,19 @@ def _give(tx: Change, duty: Row[Any], lead: Body) -> None:
             store.amend(tx, task, owner=duty.owner, owner_unit=None)
 
 
-def on_annul(tx: Change, paper: Row[Any]) -> None:
-    subjects = tx.connection.scalars(select(duties.c.subject).filter_by(paper=paper.id)).all()
-    if subjects:
-        withdraw(tx, subjects)
+def _cite_new_number(tx: Change, task: RowMapping) -> None:
+    """A task needs no review if nothing but the number of its paper has changed."""
+    for passage in passages_of(tx.connection, task["subject"], None):
+        state = SourceState(passage)
+        if changes_of(task, state, task["source_seen"]) != [SourceChange.NAME]:
+            continue
+        store.amend(
+            tx,
+            task["id"],
+            **citation_of(passage),
+            due_basis=task["due_basis"].replace(task["source_title"], passage.origin.source_title),
+            source_seen=state.snapshot.encode(),
+        )
 
 
 def withdraw(tx: Change, subjects: Collection[str]) -> None:

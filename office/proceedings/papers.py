@@ -1,9 +1,10 @@
 """Which papers a meeting has, and how far each is."""
 
+from collections.abc import Sequence
 from enum import StrEnum, auto
 from typing import Any, NamedTuple
 
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, Row, exists, select
 
 from hub.meeting.kinds import ItemStage, Stage
 from hub.meeting.outside import without_any_closed_period
@@ -11,6 +12,7 @@ from hub.meeting.state.host_state import BodyKind, MeetingPurpose, NoteKind
 from hub.meeting.state.meeting import Item, Meeting
 from office.documents.tables import paper_items
 from office.meetings.operations import host_of
+from office.outgoing.operations import STANDING, State
 from office.outgoing.series import MINUTES, NOTICE
 from office.outgoing.tables import outgoing
 from office.proceedings.agenda import task_code
@@ -24,6 +26,14 @@ EDITIONS = select(
     editions.c.kind.label("paper_kind"),
     *editions.c["item", "body", "held_on", "lines", "withheld", "document"],
 ).join_from(outgoing, editions)
+_later = EDITIONS.where(outgoing.c.state == State.ISSUED).subquery()
+IS_IN_FORCE = (outgoing.c.state == State.ISSUED) & ~exists().where(
+    _later.c.session == outgoing.c.session,
+    _later.c.paper_kind == editions.c.kind,
+    _later.c.item == editions.c.item,
+    _later.c.id > outgoing.c.id,
+)
+CORRECT = "correct-"  # before a paper's name in the address of its correction
 
 
 class Kind(StrEnum):
@@ -61,6 +71,10 @@ class Paper(NamedTuple):
         return f"{PATH.format(session=self.session)}/{self.name}"
 
     @property
+    def correction_path(self) -> str:
+        return f"{PATH.format(session=self.session)}/{CORRECT}{self.name}"
+
+    @property
     def own_file(self) -> str:
         return OWN_FILE.format(session=self.session, name=self.name)
 
@@ -94,16 +108,35 @@ def targets_of(connection: Connection, session: int) -> dict[str, Row[Any]]:
     return {row.item: row for row in connection.execute(select(targets).filter_by(session=session))}
 
 
-def last_editions(connection: Connection, session: int) -> dict[Paper, Row[Any]]:
-    query = EDITIONS.where(outgoing.c.session == session).order_by(outgoing.c.id)
-    rows = connection.execute(query)
+def editions_of(connection: Connection, paper: Paper) -> Sequence[Row[Any]]:
+    """Return all that was ever submitted of a paper, the oldest first."""
+    query = EDITIONS.where(
+        outgoing.c.session == paper.session,
+        editions.c.kind == paper.kind,
+        editions.c.item == paper.item,
+    )
+    return connection.execute(query.order_by(outgoing.c.id)).all()
+
+
+def latest(history: Sequence[Row[Any]], *states: State) -> Row[Any] | None:
+    return next((edition for edition in reversed(history) if edition.state in states), None)
+
+
+def last_editions(
+    connection: Connection, session: int, preferred: Sequence[State]
+) -> dict[Paper, Row[Any]]:
+    query = EDITIONS.where(outgoing.c.session == session)
+    rows = sorted(connection.execute(query), key=lambda row: (row.state in preferred, row.id))
     return {Paper(session, Kind(row.paper_kind), row.item): row for row in rows}
 
 
 def list_papers(
-    connection: Connection, session: int, meeting: Meeting
+    connection: Connection, session: int, meeting: Meeting, *, manages: bool = True
 ) -> dict[Paper, Row[Any] | None]:
-    """Return a meeting's papers, each with its last edition. Without a body it issues none."""
+    """Return a meeting's papers, each with its last edition. Without a body it issues none.
+
+    Readers keep the issued edition while its correction is being signed.
+    """
     host = host_of(meeting)
     if not host.bodies:
         return {}
@@ -117,4 +150,5 @@ def list_papers(
     if host.purpose is MeetingPurpose.HEARING or NoteKind.PROMISE in kinds:
         papers.append(Paper(session, Kind.HEARING))
     papers += [Paper(session, Kind.CONCLUSIONS), Paper(session, Kind.MINUTES)]
-    return {**dict.fromkeys(papers), **last_editions(connection, session)}
+    preferred = STANDING if manages else (State.ISSUED,)
+    return {**dict.fromkeys(papers), **last_editions(connection, session, preferred)}

@@ -3,7 +3,6 @@
 from collections.abc import Iterator
 from typing import Any
 
-import msgspec
 from sqlalchemy import Engine, Row, select
 
 from db import journal
@@ -15,9 +14,9 @@ from hub.web.requests import PageRequest
 from office.kit.slice import SigningNote
 from office.outgoing.operations import State
 from office.outgoing.tables import outgoing
+from office.proceedings.corrections import lines_of
 from office.proceedings.papers import EDITIONS
 from office.proceedings.results import are_related
-from office.proceedings.wording import Line
 from office.record.loader import whole_account_since
 
 DECIDING = ("ResultDeclared", "SheetDeclared", "VoteAnnulled", "ItemDropped")
@@ -45,7 +44,7 @@ def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
         return
     language = request.user.language
     label = text(language, f"proceedings.kind_{edition.paper_kind}")
-    for line in msgspec.convert(edition.lines, list[Line]):
+    for line in lines_of(edition):
         if line.warning and line.text:
             words = f"{text(language, line.warning)} “{line.text.removeprefix('- ')}”"
             yield SigningNote(words, edition.link, label)

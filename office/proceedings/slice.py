@@ -8,7 +8,7 @@ from office.kit.slice import Page, Slice
 from office.meetings.permissions import MANAGERS
 from office.proceedings import agenda, appraisals, issuing, secrecy, signature_checks, views
 from office.proceedings.papers import OWN_FILE, PATH
-from office.proceedings.tables import duties, editions
+from office.proceedings.tables import duties, editions, targets
 from office.proceedings.today import today
 
 ONE = f"{PATH}/{{name}}"
@@ -30,10 +30,12 @@ SLICE = Slice(
     today=today,
     manual="meeting-papers",
     agenda_start=agenda.agenda_start,
+    appraised_items=select(*targets.c["session", "item", "plenary", "draft"]),
+    paper_page=views.paper_page,
     before_signing=signature_checks.check_signing,
     signing_notes=signature_checks.signing_notes,
-    issued=issuing.on_issue,
-    annulled=issuing.on_annul,
+    issued=issuing.follow_edition,
+    annulled=issuing.follow_edition,
     task_sources={"meeting": issuing.conclusion_passages},
     source_tables={"meeting": [duties.name]},
     dependents=issuing.dependents,

@@ -1,9 +1,9 @@
 """The pages on which a meeting's papers are read, changed and submitted."""
 
+from collections.abc import Iterator
 from io import BytesIO
 from typing import Any, NamedTuple
 
-import msgspec
 from msgspec.structs import replace
 from sqlalchemy import Connection, Row, select
 from starlette.responses import Response
@@ -14,6 +14,7 @@ from hub.meeting.conditions import has_begun
 from hub.meeting.people import Role
 from hub.meeting.sitting.notes import RemoveNote, WriteNote
 from hub.meeting.state.host_state import Note, NoteKind
+from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from hub.web.users import OPEN_SECONDS
 from office.documents.pipeline.erasure import discard
@@ -31,6 +32,7 @@ from office.official import texts
 from office.official.files import MAKERS
 from office.outgoing.operations import STANDING, State
 from office.proceedings import agenda, appraisals, papers
+from office.proceedings.corrections import lines_of
 from office.proceedings.drafts import (
     BINDING,
     Draft,
@@ -40,12 +42,12 @@ from office.proceedings.drafts import (
     submit_draft,
 )
 from office.proceedings.papers import Kind, Paper
-from office.proceedings.wording import Line
 from office.record.account import Account
 from office.record.loader import account_for
 from office.record.minutes.paper import recipients_in
 from office.record.minutes.submission import RECIPIENTS_LETTERS
 from office.session.access import SessionContext, get_session, require_unchanged, run_commands
+from office.signing.issuing import load_issuing
 from office.tasks.store import COUNTED
 from office.tasks.tables import tasks
 
@@ -59,10 +61,11 @@ class Source(NamedTuple):
     paper: Paper
     account: Account
     target: appraisals.Target | None
+    correct: bool
 
     def draft(self, connection: Connection) -> Draft:
         about = self.target.title if self.target else ""
-        return load_draft(connection, self.paper, self.account, about)
+        return load_draft(connection, self.paper, self.account, about, correct=self.correct)
 
 
 def _may_read(roles: frozenset[Role], paper: Paper) -> bool:
@@ -73,8 +76,11 @@ def _may_read(roles: frozenset[Role], paper: Paper) -> bool:
 def _get_paper(request: PageRequest) -> tuple[SessionContext, Paper, Row[Any] | None]:
     context = get_session(request)
     with request.site.office.connect() as connection:
-        listed = papers.list_papers(connection, context.number, context.meeting)
-    paper = or_404(next((paper for paper in listed if paper.name == request.path["name"]), None))
+        listed = papers.list_papers(
+            connection, context.number, context.meeting, manages=bool(context.roles & MANAGERS)
+        )
+    name = request.path["name"].removeprefix(papers.CORRECT)
+    paper = or_404(next((paper for paper in listed if paper.name == name), None))
     if not _may_read(context.roles, paper):
         raise UserError("doors.no_page")
     return context, paper, listed[paper]
@@ -87,7 +93,18 @@ def _get_source(request: PageRequest, context: SessionContext, paper: Paper) -> 
         raise UserError("proceedings.not_begun")
     with request.site.office.connect() as connection:
         target = appraisals.target_of(request.site, connection, paper)
-    return Source(paper, account_for(request, paper.session, strict=True), target)
+    account = account_for(request, paper.session, strict=True)
+    return Source(paper, account, target, request.path["name"].startswith(papers.CORRECT))
+
+
+def _submitted_drafts(
+    request: PageRequest, connection: Connection, source: Source
+) -> Iterator[Draft]:
+    """Yield the meeting's other papers that an edit of a note can no longer reach."""
+    for paper, edition in papers.last_editions(connection, source.paper.session, STANDING).items():
+        if paper != source.paper and edition.state in STANDING and not edition.withheld:
+            target = appraisals.target_of(request.site, connection, paper)
+            yield Source(paper, source.account, target, correct=False).draft(connection)
 
 
 def _read_draft(request: PageRequest, source: Source) -> Draft:
@@ -105,7 +122,7 @@ def overview(request: PageRequest, subject: str) -> dict[str, object] | None:
     meeting = site.sessions.meeting(number, OPEN_SECONDS)
     manages = may_manage(request, number)
     with site.office.connect() as connection:
-        listed = papers.list_papers(connection, number, meeting)
+        listed = papers.list_papers(connection, number, meeting, manages=manages)
         items = papers.appraisable_items(connection, number, meeting) if manages else []
         linked = papers.targets_of(connection, number)
         offered = appraisals.list_targets(site, connection, number) if items else {}
@@ -160,8 +177,10 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
     with request.site.office.connect() as connection:
         draft = source.draft(connection)
         by_subject = {row["subject"]: row for row in connection.execute(given).mappings()}
-    locked = edition is not None and edition.state in STANDING
-    lines = msgspec.convert(edition.lines, list[Line]) if edition and locked else draft.lines
+        submitted = list(_submitted_drafts(request, connection, source))
+        history = papers.editions_of(connection, paper)
+    locked = draft.locked
+    lines = lines_of(edition) if edition and locked else draft.lines
     letterhead = draft.issuer.letterhead
     return render(
         request,
@@ -170,6 +189,9 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
         draft=draft,
         edition=edition,
         locked=locked,
+        issuing=load_issuing(request, edition.id) if edition and locked else None,
+        submitted=submitted,
+        returned=history[-1].reason if history else "",
         lines=lines,
         target=source.target,
         superior=texts.superior(letterhead),
@@ -197,6 +219,16 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
     )
 
 
+def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
+    """A paper's page shows its last edition, to those who manage the meeting."""
+    if not paper.subject.startswith("proceedings:") or not may_manage(request, paper.session):
+        return None
+    with request.site.office.connect() as connection:
+        shown = papers.last_editions(connection, paper.session, STANDING).values()
+    is_shown = any(edition.id == paper.id and not edition.withheld for edition in shown)
+    return str(paper.link) if is_shown and may_see(request.site, request.user, paper.link) else None
+
+
 def _choices(draft: Draft, language: str) -> dict[str, dict[str, str]]:
     """Return the options of the page's lists, by field."""
     account = draft.account
@@ -216,7 +248,8 @@ def act(request: PageRequest) -> Response:
         step(request, context, source)
     except UserError as error:
         return show(request, error)
-    return request.redirect(paper.path)
+    still_correcting = source.correct and step is not _submit
+    return request.redirect(paper.correction_path if still_correcting else paper.path)
 
 
 def _save_line(request: PageRequest, context: SessionContext, source: Source) -> None:
@@ -275,8 +308,9 @@ def _submit(request: PageRequest, context: SessionContext, source: Source) -> No
     }
 
     def work(tx: Change) -> int:
-        require_unchanged(request, source.draft(tx.connection).lines)
-        return submit_draft(tx, draft, official, files)
+        current = source.draft(tx.connection)
+        require_unchanged(request, current.lines)
+        return submit_draft(tx, current, official, files)
 
     try:
         run_idempotent(request, work)
@@ -291,7 +325,8 @@ def as_file(request: PageRequest) -> Response:
     context, paper, edition = _get_paper(request)
     kind = "docx" if "docx" in request.query else "pdf"
     name = f"{paper.name}-{paper.session}.{kind}"
-    if edition and edition.state in (STANDING if context.roles & MANAGERS else (State.ISSUED,)):
+    states = STANDING if context.roles & MANAGERS else (State.ISSUED,)
+    if edition and edition.state in states and request.path["name"] == paper.name:
         if edition.withheld:
             raise UserError("proceedings.withheld")
         return send_file(request, or_404(getattr(edition, kind)), name)

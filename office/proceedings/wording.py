@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from hub.catalogue import text
 from hub.meeting.kinds import ItemStage
 from hub.meeting.sitting.attendance import ABSENT
+from hub.meeting.sitting.names import fold
 from hub.meeting.state.host_state import Body, Host, Note, NoteKind, Threshold
 from hub.record.shapes import ItemRecord
 from office.kit.formats import format_days_off
@@ -28,6 +29,7 @@ TERMS = {
     "Đại biểu {name}": "{name}",
     "đại biểu": "thành viên",
 }
+TOPICS = ("authority", "lawfulness", "feasibility")  # what the appraisal of a draft must address
 
 
 class Line(Struct, frozen=True, omit_defaults=True):
@@ -81,6 +83,21 @@ def promiser(account: Account, note: Note) -> str:
     return note.assignee or (speaker.title or speaker.name if speaker else "")
 
 
+def with_terms(note: Note) -> str:
+    """Add who must act and by when, unless the note says so. Its own words are never reordered."""
+    *earlier, last = note.text.splitlines()
+    is_own = note.kind is NoteKind.PROMISE or (note.kind is NoteKind.NOTE and note.speaker)
+    body = "" if is_own else as_clause(note.assignee)
+    day = format_days_off(note.due)
+    due = "" if day in note.text else say("due", day=day)
+    # A body that is named later in the text may only be asked to help.
+    if body and not fold(note.text).startswith(fold(say("assigns", body=body)) + " "):
+        last = f"{sentence(last)} {say('assignee', body=body)}"
+    if due:
+        last = f"{as_clause(last)}, {due}" if body else f"{sentence(last)} {upper_first(due)}"
+    return "\n".join((*earlier, sentence(last)))
+
+
 class Writer:
     """Drafts the papers of one meeting that has opened."""
 
@@ -98,10 +115,10 @@ class Writer:
             "council": account.export.session.council,
         }
 
-    def lines(self, paper: Paper, draft: str = "") -> list[Line]:
+    def lines(self, paper: Paper, draft: str = "", submissions: str = "") -> list[Line]:
         """Return a paper's title, then its body. `draft` is the title of what is appraised."""
         if paper.kind is Kind.APPRAISAL:
-            return list(self._appraisal(self.account.items[paper.item], draft))
+            return list(self._appraisal(self.account.items[paper.item], draft, submissions))
         writers = {
             Kind.MINUTES: self._minutes,
             Kind.CONCLUSIONS: self._conclusions,
@@ -138,7 +155,7 @@ class Writer:
         yield from self._by_item(NoteKind.CONCLUSION)
         yield self._line("conclusions_end")
 
-    def _appraisal(self, item: ItemRecord, draft: str) -> Iterator[Line]:
+    def _appraisal(self, item: ItemRecord, draft: str, submissions: str) -> Iterator[Line]:
         about = lower_first(as_clause(draft or item.title))
         for verb in ("thẩm tra ", "biểu quyết ", "thông qua "):
             about = about.removeprefix(verb)
@@ -147,16 +164,27 @@ class Writer:
         values = {**self.facts, "draft": about}
         yield Line("title", say("appraisal_title", **values), item=item.id)
         yield self._line("addressee", Style.CENTRED)
+        if submissions:
+            values["draft"] = say("draft_submitted", draft=about, submissions=submissions)
         yield Line("opening", say("appraisal_opening", **values), item=item.id)
         yield from self._guests()
         remarks = list(self._of_kind(NoteKind.NOTE, item.id))
         for note in filter(self._is_by_outsider, remarks):
-            words = say("outside_opinion", name=self._speaker(note), words=sentence(note.text))
-            yield Line(f"outside:{note.id}", words, item=item.id)
+            words = say(
+                "outside_opinion", name=self._speaker(note.speaker), words=sentence(note.text)
+            )
+            yield Line(f"outside:{note.id}", upper_first(words), item=item.id)
         yield self._line("part_opinions", Style.PART)
-        for topic in ("authority", "lawfulness", "feasibility"):
-            yield Line(topic, "", item=item.id, hint=f"proceedings.hint_{topic}")
-        yield from (self._opinion(note) for note in remarks if not self._is_by_outsider(note))
+        is_draft = not about.lower().startswith("báo cáo")
+        for topic in TOPICS:
+            if is_draft:
+                yield self._line(f"topic_{topic}", Style.HEADING)
+            words = say("no_opinion") if is_draft else ""
+            yield Line(topic, words, item=item.id, hint=f"proceedings.hint_{topic}")
+        opinions = [self._opinion(note) for note in remarks if not self._is_by_outsider(note)]
+        if opinions and is_draft:
+            yield self._line("topic_details", Style.HEADING)
+        yield from opinions
         yield self._line("part_proposals", Style.PART)
         yield from (line for line in self._events() if line.figures and line.item == item.id)
         for result in self._results_on(item.id):
@@ -206,11 +234,10 @@ class Writer:
 
     def _members(self, body: Body) -> Line:
         """Name all who came. Each vote states how many were present for it."""
-        people = self.account.people
         is_joint = len(self.host.bodies) > 1
         serving = self.account.rolls[self.sitting.id].delegates
         members = serving.intersection(body.members) if is_joint else serving
-        names = [people[key].name for key in self._present() if key in members]
+        names = [self.account.polite_name(key) for key in self._present() if key in members]
         counts = {"present": len(names), "total": len(members)}
         words = say("members", body=body.name, names=join_clauses(names) or "…", **counts)
         if body.rules.quorum is not Threshold.NONE:
@@ -249,13 +276,36 @@ class Writer:
             *votes.lines(self.account, WORDING),
             *sittings.interruptions(self.account, WORDING),
         )
+        speeches = dict(self._speeches())
         numbered = [
-            (line.events[0], Line(line.key, line.text, item=line.item, figures=line.figures))
+            (
+                line.events[0],
+                Line(
+                    line.key,
+                    speeches.get(line.key, line.text),
+                    item=line.item,
+                    figures=line.figures,
+                ),
+            )
             for line in drafted
         ]
         notes = (note for note in self.account.notes if note.kind is NoteKind.NOTE)
         numbered += [(int(note.id), self._note(note)) for note in notes]
         return [line for _, line in sorted(numbered, key=lambda pair: pair[0])]
+
+    def _speeches(self) -> Iterator[tuple[str, str]]:
+        """Name a speaker once for an item, and not at all if a note names them with their words."""
+        notes = (note for note in self.account.notes if note.kind is NoteKind.NOTE)
+        named = {(note.speaker, note.item) for note in notes}
+        for speech in self.account.export.speeches:
+            turn = (speech.person, speech.item or "")
+            is_quoted = speech.id in self.said and self.said[speech.id].text.strip()
+            words = f"{self._speaker(speech.person)} {WORDING.word(f'record.speaks_{speech.kind}')}"
+            yield (
+                f"speech:{speech.id}",
+                f"- {upper_first(words)}." if is_quoted or turn not in named else "",
+            )
+            named.add(turn)
 
     def _by_item(self, kind: NoteKind) -> Iterator[Line]:
         items = [item for item in self.account.export.agenda if self._section(kind, item.id)]
@@ -305,14 +355,16 @@ class Writer:
     def _is_by_outsider(self, note: Note) -> bool:
         return bool(note.speaker) and note.speaker not in self.host.members
 
-    def _speaker(self, note: Note) -> str:
+    def _speaker(self, key: str) -> str:
         """Name a speaker so that no reader takes a guest or substitute for a member."""
-        name = self._person(note.speaker)
-        if not self._is_by_outsider(note):
+        name = self._person(key)
+        if key in self.host.members:
             return name
-        person = self.account.people.get(note.speaker)
+        person = self.account.people.get(key)
         if person and person.represents:
-            return say("by_substitute", name=name, absent=self.account.name_of(person.represents))
+            return say(
+                "by_substitute", name=name, absent=self.account.polite_name(person.represents)
+            )
         is_guest = person and GUEST_ROLES & set(person.roles)
         return say("by_guest" if is_guest else "by_non_member", name=name)
 
@@ -330,24 +382,22 @@ class Writer:
         return [self._note(note, label) for note in self._of_kind(kind, item)]
 
     def _note(self, note: Note, label: str = "") -> Line:
-        *earlier, last = note.text.splitlines()
-        parts = ["\n".join((*earlier, sentence(last)))]
         if note.kind is NoteKind.PROMISE:
             label = say("promises", body=promiser(self.account, note) or "…")
         elif note.kind is NoteKind.NOTE and note.speaker:
-            label = f"{self._speaker(note)}:"
-        elif note.assignee:
-            parts.append(say("assignee", body=as_clause(note.assignee)))
+            label = f"{self._speaker(note.speaker)}:"
         if note.kind is NoteKind.CONCLUSION and self._is_by_outsider(note):
-            label = say("outside_proposal", name=self._speaker(note))
-        if note.due:
-            parts.append(say("due", day=format_days_off(note.due)))
-        words = "- " + upper_first(" ".join(filter(None, (label, *parts))))
+            label = say("outside_proposal", name=self._speaker(note.speaker))
+        words = "- " + upper_first(" ".join(filter(None, (label, with_terms(note)))))
         return Line(f"note:{note.id}", words, item=note.item, note=note.id)
 
     def _person(self, key: str) -> str:
         person = self.account.people.get(key)
-        return ", ".join(filter(None, (person.name, person.title))) if person else "…"
+        return (
+            ", ".join(filter(None, (self.account.polite_name(key), person.title)))
+            if person
+            else "…"
+        )
 
     def _line(self, key: str, style: Style = Style.BODY) -> Line:
         return Line(key, say(key, **self.facts), style)

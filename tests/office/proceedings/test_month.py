@@ -73,7 +73,6 @@ class Month:
     async def issue(self, certificate):
         """Submit and sign the paper that the chair has open. The clerk then seals it."""
         await self.chair.follow("Trình ký")
-        await self.chair.follow("Mở trang ký")
         await self._sign(self.chair, "Ký văn bản", certificate)
         await self.clerk.page.goto(self.chair.page.url)
         await self._sign(self.clerk, "Cấp số và ban hành", "seal")
@@ -99,7 +98,7 @@ async def appraise(month):
     chair = month.chair
     await pictured(chair.page, ARTEFACTS / "meeting.png")
     await chair.follow("Báo cáo thẩm tra")
-    await chair.page.get_by_role("link", name="Tính khả thi").click()
+    await chair.page.get_by_role("link", name=": Tính khả thi").click()
     await chair.fill("Tính khả thi", "Mức thu phù hợp với thu nhập của tiểu thương.")
     await pictured(chair.page, ARTEFACTS / "editing.png")
     await chair.follow("Lưu")

@@ -255,6 +255,10 @@ def test_an_issued_appraisal_follows_its_link_on_the_tablets(clerk, office):
     assert wait_for(shelf) == [("7", "verification", paper.notation)]
     link("1:8")
     assert wait_for(shelf) == [("8", "verification", paper.notation)]
+    correction = path_of(number, "correct-appraisal-1")
+    assert clerk.post(correction, "line", "authority", text="Đúng thẩm quyền.") == ""
+    corrected = clerk.issue(correction)
+    assert wait_for(shelf) == [("8", "verification", corrected.notation)]
     with clerk.change() as tx:
         mark_paper_item(tx, 1, office.meeting(), "8")
     assert shelf() == []

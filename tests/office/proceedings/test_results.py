@@ -106,7 +106,7 @@ def test_only_members_remarks_are_the_bodys_opinion(clerk):
     unnamed = CHAIR, WriteNote(item=FIRST, text="Chưa rõ nguồn")
     lines = papers(clerk, hold(clerk, *REMARKS, unnamed, duty(speaker="X6")))
     texts = {kind: "\n".join(line.text for line in own if line.text) for kind, own in lines.items()}
-    assert "THẨM TRA\n- Cần rà soát.\n- Chưa rõ nguồn.\nII." in texts[Kind.APPRAISAL]
+    assert "ý kiến cụ thể\n- Cần rà soát.\n- Chưa rõ nguồn.\nII." in texts[Kind.APPRAISAL]
     assert [line.warning for line in lines[Kind.APPRAISAL] if line.warning] == [
         "proceedings.warning_no_speaker",
         "proceedings.warning_outsider",

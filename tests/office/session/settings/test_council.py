@@ -56,7 +56,7 @@ def test_every_planned_session_follows_and_an_opened_one_does_not(office):
     wait_until(lambda: all(office.meeting(one).rules for one in planned), 60)
     clerk.open(PAGE)
     assert "2 differences" in clerk.text()
-    assert clerk.send(f"{PAGE}/reset").status_code == 400
+    assert f"{PAGE}/reset" not in clerk.page
     assert office.meeting(opened).number == before
 
 
@@ -77,7 +77,10 @@ def test_a_new_session_has_the_councils_rules_without_the_last_exception(office,
         office.hub.stop()
         file = tmp_path / "session.json"
         file.write_bytes(session_file())
-        assert main(["import", str(file), "--data", str(office.hub.data), "--new", "--accept"]) == 0
+        assert (
+            main(["import", str(file), "--data", str(office.hub.data), "--separate", "--accept"])
+            == 0
+        )
     assert RuleSet.of(office.meeting(2)) == usual
 
 

@@ -1,0 +1,91 @@
+"""A body's papers are worded as offices word them."""
+
+from datetime import date
+
+import pytest
+from msgspec.structs import replace
+
+from hub.meeting.kinds import RequestKind
+from hub.meeting.people import Sex
+from hub.meeting.sitting.notes import WriteNote
+from hub.meeting.speaking.floor import GiveFloorTo
+from hub.meeting.state.host_state import MeetingPurpose, Note, NoteKind
+from office.documents.rules import Kind as DocumentKind
+from office.proceedings.appraisals import Target, set_target
+from office.proceedings.papers import Kind, Paper
+from office.proceedings.wording import Writer, with_terms
+from office.record.loader import strictly_open_account
+from tests.office.documents.papers import papers_in
+from tests.office.meetings.council import LEGAL, opening
+from tests.office.proceedings.test_papers import clerk as clerk
+from tests.office.proceedings.test_papers import path_of
+
+
+@pytest.mark.parametrize(
+    ("words", "body", "due", "expected"),
+    [
+        (
+            "Sửa chợ",
+            "UBND xã",
+            "2027-03-05",
+            "Sửa chợ. Giao UBND xã thực hiện, hoàn thành trước ngày 05/03/2027.",
+        ),
+        (
+            "Giao UBND xã sửa chợ.",
+            "UBND xã",
+            "2027-03-05",
+            "Giao UBND xã sửa chợ, hoàn thành trước ngày 05/03/2027.",
+        ),
+        (
+            "Sửa trước 05/03/2027",
+            "UBND",
+            "2027-03-05",
+            "Sửa trước 05/03/2027. Giao UBND thực hiện.",
+        ),
+        ("Sửa chợ", "", "2027-03-05", "Sửa chợ. Hoàn thành trước ngày 05/03/2027."),
+        ("Thống nhất", "", "", "Thống nhất."),
+    ],
+)
+def test_a_conclusion_says_once_who_acts_and_by_when(words, body, due, expected):
+    note = Note(id="1", kind=NoteKind.CONCLUSION, text=words, assignee=body, due=due)
+    assert with_terms(note) == expected
+
+
+def test_minutes_name_each_speaker_once_and_guess_nobodys_sex(clerk):
+    plan = clerk.council.plan(LEGAL)
+    known = {"A12": ("Lê An", Sex.FEMALE), "A13": ("Vũ Hà", Sex.MALE), "A14": ("Hồ Thị Mai", None)}
+    people = [
+        replace(one, name=known[one.id][0], sex=known[one.id][1]) if one.id in known else one
+        for one in plan.people
+    ]
+    plan = replace(plan, people=tuple(people))
+    script = [GiveFloorTo(person=key, kind=RequestKind.DISCUSSION) for key in (*known, "A13")]
+    script.append(WriteNote(item="1", speaker="A12", text="Cần rà soát"))
+    number = clerk.office.hub.prepare(plan, *opening(plan), *(("A10", one) for one in script))
+    account = strictly_open_account(clerk.office.hub.doors.settings, clerk.engine, number)
+    lines = Writer(account, account.host, {}).lines(Paper(number, Kind.MINUTES))
+    assert [line.text for line in lines if line.text.startswith("- ")] == [
+        "- Ông Vũ Hà, Ủy viên phát biểu.",
+        "- Hồ Thị Mai, Ủy viên phát biểu.",
+        "- Bà Lê An, Ủy viên: Cần rà soát.",
+    ]
+
+
+@pytest.mark.slow
+def test_an_appraisal_cites_its_submission_and_keeps_its_headings(clerk, office):
+    number = clerk.council.held(LEGAL, purpose=MeetingPurpose.APPRAISAL)
+    with papers_in(office.hub.data) as dossier:
+        for item in ("7", "8"):
+            facts = {"number": f"4{item}/TTr-UBND", "day": date(2026, 11, 5), "body": "UBND xã"}
+            dossier.add(item=item, kind=DocumentKind.SUBMISSION, **facts)
+    with clerk.change() as tx:
+        set_target(tx, Paper(number, Kind.APPRAISAL, "1"), Target(1, "7", "", ""))
+    clerk.start()
+    words = clerk.read(path_of(number, "appraisal-1"))
+    for phrase in (
+        "kèm theo Tờ trình số 47/TTr-UBND ngày 05 tháng 11 năm 2026 của UBND xã. Chủ trì",
+        "3. Về tính khả thi và nguồn lực thực hiện Không có ý kiến riêng",
+        "……/BC-BPC",
+        "ngày … tháng … năm ……",
+    ):
+        assert phrase in words
