@@ -11,15 +11,12 @@ from hub.auth import accounts, audit, identities, links, rights, sessions
 from hub.auth.links import Purpose
 from hub.meeting.base import UserError
 from hub.meeting.people import Role
-from hub.meeting.sitting import names
 from hub.web.links import qr_data_uri
 from hub.web.requests import PageRequest
 from hub.web.typed_text import within
 from hub.web.users import roles_expected
-from office.accounts.lookup import accounts_apart, find_by_seat
 from office.accounts.reauthentication import reauthenticated
 from office.kit.rendering import render
-from office.kit.rights.actors import titles_of
 from office.kit.rights.closed_accounts import copy_closed_accounts
 from office.kit.shortcuts import or_404
 
@@ -29,9 +26,15 @@ LOGIN = re.compile(r"[a-z0-9][a-z0-9._-]{1,39}")
 STANDING = (Role.ADMINISTRATOR, Role.SECRETARY, Role.CLERK, Role.TECHNICIAN)
 
 
-def people(request: PageRequest) -> Response:
-    """Show all accounts by given name, or those whose name or number was asked for."""
-    return _people(request)
+def new(request: PageRequest, error: UserError | None = None) -> Response:
+    return render(
+        request,
+        "accounts/new.html",
+        refusal=error,
+        standing=STANDING,
+        ticked=_selected_account_roles(request),
+        form=request.form,
+    )
 
 
 def add(request: PageRequest) -> Response:
@@ -46,22 +49,17 @@ def add(request: PageRequest) -> Response:
         )
         accounts.add(request.site.auth, new_account, request.acting_user, request.now)
     except UserError as error:
-        return _people(request, error)
+        return new(request, error)
     return request.redirect(f"/office/people/{login}")
 
 
-def person(request: PageRequest) -> Response:
-    """Show one account with its sessions."""
-    auth, who = request.site.auth, request.path["person"]
-    return render(
-        request,
-        "accounts/person.html",
-        account=accounts_apart(request.site.council_session(), [accounts.find(auth, who)])[0],
-        sessions=sessions.of_person(auth, who, request.now),
-        standing=STANDING,
-        identity=identities.find(auth, who),
-        posts=titles_of(request.site.office, who, request.now),
-    )
+def account_context(request: PageRequest, person: str) -> dict[str, object]:
+    """Return what the macro `account_panel` shows. The caller checks the user's rights."""
+    return {
+        "sessions": sessions.of_person(request.site.auth, person, request.now),
+        "standing": STANDING,
+        "identity": identities.find(request.site.auth, person),
+    }
 
 
 def act(request: PageRequest) -> Response:
@@ -83,28 +81,6 @@ def trail(request: PageRequest) -> Response:
     }
     entries = audit.entries(request.site.auth, older, ROWS)
     return render(request, "accounts/audit.html", entries=entries, rows=ROWS, called=called)
-
-
-def _people(request: PageRequest, error: UserError | None = None) -> Response:
-    asked = request.query.get("q", "").strip()
-    everybody = accounts_apart(
-        request.site.council_session(), accounts.list_accounts(request.site.auth)
-    )
-    seated = find_by_seat(request.site.council_session(), asked)
-    results = [
-        each
-        for each in everybody
-        if each.person in seated or names.found(asked, f"{each.name} {each.login}")
-    ]
-    return render(
-        request,
-        "accounts/people.html",
-        refusal=error,
-        accounts=sorted(results, key=lambda each: names.sort_key(each.name)),
-        asked=asked,
-        standing=STANDING,
-        form=request.form,
-    )
 
 
 def _selected_account_roles(request: PageRequest) -> frozenset[Role]:

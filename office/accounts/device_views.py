@@ -1,30 +1,95 @@
-"""The clerk's page of devices: which are locked, whose seat a tablet stands on."""
+"""The page of devices: desk machines, hall displays and the delegates' tablets."""
 
 from contextlib import suppress
 
+from sqlalchemy.exc import DBAPIError
 from starlette.responses import Response
 
-from hub.auth import accounts, devices
-from hub.meeting.base import UserError
+from hub.auth import accounts, desks, devices, pairing, sessions
+from hub.meeting.base import HALL, UserError
 from hub.web.requests import PageRequest
+from hub.web.typed_text import within
 from office.accounts import lookup
+from office.kit.hooks import Slot
+from office.kit.registry import load_sections
 from office.kit.rendering import render
+from office.kit.roles import OPERATORS
+
+PATH = "/office/devices"
+NAME_LENGTH = 60
 
 
-def every(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show the devices, locked ones first."""
+def index(request: PageRequest, error: UserError | None = None) -> Response:
     auth = request.site.auth
-    known = lookup.accounts_apart(request.site.council_session(), accounts.list_accounts(auth))
-    names = {account.person: account for account in known}
+    with suppress(DBAPIError):  # the mark shown must be known, but a full disk must not hide it
+        devices.record_seen(auth, request.user.visit, request.now)
+    operates = request.user.may(OPERATORS)  # a secretary sees only the desk machines
+    meeting = request.site.council_session()
+    known = lookup.accounts_apart(meeting, accounts.list_accounts(auth))
+    displays = pairing.displays(auth) if operates else []
     return render(
         request,
         "accounts/devices.html",
         refusal=error,
         form=request.form,
-        people=request.site.council_session().people,
-        devices=devices.list_devices(auth),
-        names=names,
+        operates=operates,
+        desks={id: devices.short_id(id) for id in desks.list_desks(auth)},
+        mark=devices.short_id(request.user.visit.device),
+        displays=[(one, sessions.of_person(auth, one.id, request.now)) for one in displays],
+        sections=load_sections(request, Slot.DISPLAYS, ""),
+        rooms=_rooms(request),
+        devices=devices.list_devices(auth) if operates else [],
+        people=meeting.people,
+        names={account.person: account for account in known},
     )
+
+
+def make_desk(request: PageRequest) -> Response:
+    """Make the machine with a mark a desk, or this one, which then waits for the chair."""
+    auth = request.site.auth
+    own = request.user.visit.device
+    devices.record_seen(auth, request.user.visit, request.now)
+    try:
+        id = desks.find_by_short_id(auth, request.form["mark"]) if "mark" in request.form else own
+    except UserError as error:
+        return index(request, error)
+    desks.set_desk(auth, id, request.acting_user, request.now, desk=True)
+    return request.redirect("/sign-in" if id == own else PATH)
+
+
+def end_desk(request: PageRequest) -> Response:
+    device = request.form.get("device", "")
+    desks.set_desk(request.site.auth, device, request.acting_user, request.now, desk=False)
+    return request.redirect(PATH)
+
+
+def pair_display(request: PageRequest) -> Response:
+    name = within(" ".join(request.form.get("name", "").split()), NAME_LENGTH)
+    digits = request.form.get("digits", "")
+    room = request.form.get("room") or HALL
+    try:
+        if not name:
+            raise UserError("doors.name_needed")
+        if room != HALL and room not in _rooms(request):
+            raise UserError("unknown_room")
+        pairing.pair_display(
+            request.site.auth, digits, name, room, request.acting_user, request.now
+        )
+    except UserError as error:
+        return index(request, error)
+    return request.redirect(PATH)
+
+
+def sign_out_display(request: PageRequest) -> Response:
+    display = request.form.get("display", "")
+    sessions.revoke_person(request.site.auth, display, request.acting_user, request.now)
+    return request.redirect(PATH)
+
+
+def _rooms(request: PageRequest) -> dict[str, str]:
+    """Return the names of the current session's rooms by id, the hall first."""
+    rooms = request.site.council_session().rooms | request.site.at_hand().rooms
+    return {room.id: room.name for room in rooms.values() if not room.aside}
 
 
 def unlock(request: PageRequest) -> Response:
@@ -32,7 +97,7 @@ def unlock(request: PageRequest) -> Response:
     devices.unlock(
         request.site.auth, request.form.get("device", ""), request.acting_user, request.now
     )
-    return request.redirect("/office/devices")
+    return request.redirect(PATH)
 
 
 def bind(request: PageRequest) -> Response:
@@ -41,11 +106,11 @@ def bind(request: PageRequest) -> Response:
     try:
         person = _whose(request, raw_value) if raw_value else None
     except UserError as error:
-        return every(request, error)
+        return index(request, error)
     devices.bind(
         request.site.auth, request.form.get("device", ""), person, request.acting_user, request.now
     )
-    return request.redirect("/office/devices")
+    return request.redirect(PATH)
 
 
 def _whose(request: PageRequest, raw_value: str) -> str:

@@ -1,6 +1,7 @@
-"""The page of the bodies' own e-mail addresses, and all links that an address holds."""
+"""The bodies' own e-mail addresses, and all links that an address holds."""
 
 from typing import Any
+from urllib.parse import urlencode
 
 from sqlalchemy import Connection, Row, select
 from starlette.responses import Response
@@ -15,8 +16,11 @@ from office.kit.changes import Change, change
 from office.kit.forms import EmailField, Form
 from office.kit.rendering import render
 from office.kit.rights.actors import post_is_staffed
+from office.kit.rights.groups import OFFICE
 from office.kit.rights.tables import post, unit
 from office.kit.tables.words import normalize_text
+from office.units.queries import row_of
+from office.units.views import UNITS
 
 PATH = "/office/addresses"
 MAX_NAME = 500
@@ -43,16 +47,36 @@ def revoke_address(tx: Change, body: str, address: str) -> None:
         links.revoke(tx, link.id)
 
 
-def index(request: PageRequest) -> Response:
-    current = select(unit.c.name).where(
-        unit.c.last_day.is_(None) | (unit.c.last_day >= request.today)
-    )
-    staffed = select(unit.c.name).join_from(unit, post).where(post_is_staffed(request.today))
+def address_book(request: PageRequest, subject: str = "") -> dict[str, Any] | None:
+    """Return how each body is reached, for the list of bodies."""
+    if not request.user.may(OFFICE):
+        return None
+    names = select(unit.c.name)
+    current = names.where(unit.c.last_day.is_(None) | (unit.c.last_day >= request.today))
+    staffed = names.join_from(unit, post).where(post_is_staffed(request.today))
     with request.site.office.connect() as connection:
-        known = {row.name: row.address for row in connection.execute(select(contacts))}
-        names = sorted({*known, *connection.scalars(current)}, key=normalize_text)
-        context = {"names": names, "known": known, "staffed": set(connection.scalars(staffed))}
-    return render(request, "assignments/addresses.html", 200, **context)
+        return {
+            "known": {row.name: row.address for row in connection.execute(select(contacts))},
+            "current": set(connection.scalars(current)),
+            "staffed": set(connection.scalars(staffed)),
+            "listed": set(connection.scalars(names.where(UNITS.visible(request)))),
+        }
+
+
+def other_bodies(request: PageRequest, subject: str) -> dict[str, Any] | None:
+    """Add the bodies that the list lacks: ministries, and units whose page the user cannot open."""
+    book = address_book(request)
+    if book and (others := {*book["known"], *book["current"]} - book["listed"]):
+        return book | {"others": sorted(others, key=normalize_text)}
+    return None
+
+
+def unit_section(request: PageRequest, subject: str) -> dict[str, Any] | None:
+    if not request.user.may(OFFICE):
+        return None
+    with request.site.office.connect() as connection:
+        name = row_of(connection, unit, subject.removeprefix("unit:"))["name"]
+    return _form_context(request, name)
 
 
 def edit(request: PageRequest) -> Response:
@@ -60,15 +84,21 @@ def edit(request: PageRequest) -> Response:
     body = request.query.get("body", "")
     if not 0 < len(body) <= MAX_NAME or not body.isprintable():
         raise UserError("doors.no_page")
+    edited = _form_context(request, body)
+    form = edited["form"]
+    if request.form and form.accepted():
+        with change(request.site.office, request.acting_user, request.now) as tx:
+            if request.form.get("revoke") == edited["address"]:
+                revoke_address(tx, body, edited["address"])
+            remember_address(tx, body, form.data["address"])
+        return request.redirect(UNITS.path)
+    return render(request, "assignments/address.html", body=body, form=form, edited=edited)
+
+
+def _form_context(request: PageRequest, body: str) -> dict[str, Any]:
     with request.site.office.connect() as connection:
         address = address_of(connection, body)
         count = len(links_at(connection, body, address))
     form = BodyAddressForm(request.user.language, request.form or None, {"address": address})
-    if request.form and form.accepted():
-        with change(request.site.office, request.acting_user, request.now) as tx:
-            if request.form.get("revoke") == address:
-                revoke_address(tx, body, address)
-            remember_address(tx, body, form.data["address"])
-        return request.redirect(PATH)
-    context = {"body": body, "address": address, "count": count, "form": form}
-    return render(request, "assignments/address.html", **context)
+    action = f"{PATH}/edit?{urlencode({'body': body})}"
+    return {"action": action, "address": address, "count": count, "form": form}

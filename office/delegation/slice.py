@@ -18,7 +18,7 @@ SLICE = Slice(
     entries=[
         Entry(
             Area.SETTINGS,
-            "delegation.members",
+            "delegation.of_delegation",
             PATH,
             shown=serves_delegation,
             parent="/office/roster",

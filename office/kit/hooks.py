@@ -25,6 +25,10 @@ class Slot(Enum):
     PREPARATION = auto()  # session:3; on the session's own page and its questioning page
     PEOPLE = auto()  # session:3; above the session's list of people
     ROSTER = auto()  # no subject; above the roster and the import of a session
+    UNITS = auto()  # no subject; below the list of bodies
+    UNIT_ROWS = auto()  # no subject; the macro is called for each body of that list, and gets it
+    UNIT = auto()  # unit:12
+    DISPLAYS = auto()  # no subject; the macro is called for each paired display, and gets it
     MEETING = auto()  # session:3; on the page of a body's meeting, for all who know of it
     INVITATION = auto()  # session:3; on a member's or guest's own page of such a meeting
     MEETINGS = auto()  # no subject; above the list of the bodies' meetings
@@ -32,6 +36,7 @@ class Slot(Enum):
     LETTER = auto()  # letter:12
     CASE = auto()  # case:12, a report of the on-site feedback
     RESOLUTION = auto()  # resolution:SESSION:ITEM
+    PAPER = auto()  # the subject of an issued outgoing paper, such as minutes:3
     PROMISES = auto()  # promise:SESSION; the macro is called for each promise, and also gets it
     TASK_ORIGIN = auto()  # the task's subject; the macro also gets a macro that draws one row
 

@@ -15,6 +15,7 @@ from office.kit.rights.tables import post, unit
 from office.kit.tables.words import normalize_text
 from office.meetings.rules import DEFAULT_RULES, Guest, standing_invitees
 from office.meetings.tables import SWITCHES, body_rules
+from office.roster.bodies import proposed_heads
 from office.roster.queries import bodies_on, members_on, seniority
 
 UNIT_KINDS = [kind.value for kind in BodyKind if kind is not BodyKind.TEAM]
@@ -65,13 +66,16 @@ def _rules(connection: Connection, body: Body, row: Row[Any] | None, day: date) 
 
 
 def representatives(connection: Connection, names: Sequence[str], day: date) -> dict[str, Guest]:
-    """Return the most senior post holder of each named unit that has one, by that name."""
+    """Return the most senior post holder or the proposed head of each named unit, by its name."""
     wanted = {normalize_text(name): name for name in names}
     query = select(post, unit.c.name).join_from(post, unit).where(post_is_staffed(day))
     guests: dict[str, Guest] = {}
     for row in sorted(connection.execute(query) if names else (), key=seniority):
         if name := wanted.get(normalize_text(row.name)):
             guests.setdefault(name, Guest(person=row.person, title=f"{row.title}, {row.name}"))
+    for head in proposed_heads(connection, day) if names else ():
+        if name := wanted.get(normalize_text(head.body)):
+            guests[name] = Guest(person=head.person, title=f"{head.title}, {head.body}")
     return guests
 
 

@@ -1,19 +1,26 @@
 """The clerk keeps the delegates' e-mail addresses: typed one by one, or pasted from a sheet."""
 
 from collections.abc import Mapping, Sequence
+from urllib.parse import urlencode
 
 from starlette.responses import Response
 
+from hub.catalogue import text
+from hub.meeting.base import UserError
 from hub.web.requests import PageRequest
-from office.kit.changes import Change, change
+from office.kit.changes import change
 from office.kit.fingerprints import fingerprint_of
+from office.kit.formats import parse_id
 from office.kit.forms import EmailField, Form
-from office.kit.notices.mail import get_mailbox
-from office.kit.notices.tables import mailbox
 from office.kit.rendering import render
+from office.kit.roles import ORGANIZERS
 from office.members.mail import addresses
 from office.members.rules import ADDRESS, Delegate, is_heading, owner_of, roster_of
-from office.session.access import SessionContext, get_session
+from office.roster.contacts import keep_address, protected_people
+from office.session.access import get_session, get_session_by_number
+from office.session.membership.queries import council_on
+
+PATH = "/office/roster/contacts"
 
 
 class AddressForm(Form):
@@ -21,34 +28,46 @@ class AddressForm(Form):
 
 
 def index(request: PageRequest) -> Response:
-    return _page(request, get_session(request), {}, [])
+    return _page(request, _delegates(request), {}, [])
+
+
+def from_session(request: PageRequest) -> Response:
+    """Redirect a session's former page. The secretary of only that session stays within it."""
+    if not request.user.may(ORGANIZERS):
+        return index(request)
+    return request.redirect(f"{PATH}?session={get_session(request).number}")
 
 
 def save(request: PageRequest) -> Response:
     """Keep every address that can be read, and show the rest again."""
-    context = get_session(request)
-    roster = roster_of(context.meeting)
+    roster = _delegates(request)
+    language = request.user.language
     pasted, strays = _pasted(request.form.get("pasted", ""), roster)
+    typed = _changed(request.form, roster) | pasted
+    protected = protected_people(request, typed)
     wrong = {}
     with change(request.site.office, request.acting_user, request.now) as tx:
-        for person, raw_value in (_changed(request.form, roster) | pasted).items():
-            form = AddressForm(request.user.language, {"address": raw_value})
-            if form.accepted():
+        for person, raw_value in typed.items():
+            form = AddressForm(language, {"address": raw_value})
+            if person in protected:
+                wrong[person] = raw_value, text(language, "roster.contact_protected")
+            elif form.accepted():
                 keep_address(tx, person, form.address.data, request.site.auth.settings.language)
             else:
                 wrong[person] = raw_value, form.address.errors[0]
-    return (
-        _page(request, context, wrong, strays)
-        if wrong or strays
-        else request.redirect(f"{request.user.path}?saved")
-    )
+    if wrong or strays:
+        return _page(request, roster, wrong, strays)
+    return request.redirect(f"{request.user.path}?{urlencode({**request.query, 'saved': 1})}")
 
 
-def keep_address(tx: Change, person: str, address: str, language: str) -> None:
-    if box := get_mailbox(tx.connection, person):
-        tx.update(mailbox, box.id, address=address)
-    else:
-        tx.insert(mailbox, person=person, address=address, language=language, muted="")
+def _delegates(request: PageRequest) -> list[Delegate]:
+    """Return today's delegates, or those of the session that the address names."""
+    if "session" in request.path:
+        return roster_of(get_session(request).meeting)
+    if number := parse_id(request.query.get("session", "")):
+        return roster_of(get_session_by_number(request, number).meeting)
+    with request.site.office.connect() as connection:
+        return roster_of(council_on(connection, request.site, request.today))
 
 
 def _changed(form: Mapping[str, str], roster: Sequence[Delegate]) -> dict[str, str]:
@@ -76,14 +95,21 @@ def _pasted(lines: str, roster: Sequence[Delegate]) -> tuple[dict[str, str], lis
 
 def _page(
     request: PageRequest,
-    context: SessionContext,
+    roster: list[Delegate],
     wrong: dict[str, tuple[str, str]],
     strays: list[str],
 ) -> Response:
     with request.site.office.connect() as connection:
         known = addresses(connection)
-    roster = sorted(roster_of(context.meeting), key=lambda delegate: delegate.id in known)
-    values = {"roster": roster, "known": known, "wrong": wrong, "strays": strays}
-    status = 400 if wrong or strays else 200
-    saved = "saved" in request.query
-    return render(request, "members/addresses.html", status, held=context, saved=saved, **values)
+    count = len(wrong) + len(strays)
+    return render(
+        request,
+        "members/addresses.html",
+        refusal=UserError("members.partly_saved", count=count) if count else None,
+        roster=sorted(roster, key=lambda delegate: delegate.id in known),
+        known=known,
+        wrong=wrong,
+        strays=strays,
+        number=parse_id(request.path.get("session") or request.query.get("session", "")),
+        saved="saved" in request.query,
+    )

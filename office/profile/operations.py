@@ -12,6 +12,7 @@ from office.kit.derived_columns import derived_values
 from office.places.tables import communes
 from office.profile import rules
 from office.profile.queries import modules_with_data
+from office.roster.bodies import add_default_bodies
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -33,6 +34,7 @@ def save_profile(tx: Change, form: ProfileForm) -> int:
         values["modules_off"] = " ".join(sorted(rules.NEEDS.keys() - on))
     if new.is_commune and new.name != old.name:
         _list_as_place(tx, old, new)
+    add_default_bodies(tx, old, new)
     return store.save(tx, **values)
 
 

@@ -1,21 +1,47 @@
-"""The bodies that a council of each level usually has."""
+"""The bodies that a council of each level usually has, and who probably heads them."""
 
+import re
 from datetime import date
 from typing import NamedTuple
 
-from sqlalchemy import Connection
+from sqlalchemy import Connection, select
 
-from office.kit.council.profile import CouncilLevel, Profile
-from office.roster.queries import bodies_on
+from hub.clock import localtime
+from office.kit.changes import Change
+from office.kit.council.profile import CouncilLevel, Profile, current_profile
+from office.kit.rights.tables import post, unit
+from office.kit.tables.words import normalize_text
+from office.roster.operations import get_or_create_unit
+from office.roster.queries import bodies_on, delegates_on
 from office.roster.rules import STANDING_COMMITTEE, committee_key
+from office.roster.titles import clauses_of
+from office.units.views import UNITS
 
 OWN_KINDS = ("standing", "committee", "office", "peoples_committee", "delegation", "group")
+DEFAULT_KINDS = ("peoples_committee", "office")  # no list of delegates creates these
+# By the kind of body: its head's title, and how lists write it before the council's territory.
+_HEADS = {
+    "peoples_committee": ("Chủ tịch", r"(?:chu tich|ct) (?:ubnd|uy ban nhan dan)"),
+    "office": (
+        "Chánh Văn phòng",
+        r"chanh (?:van phong|vp)(?: doan (?:dbqh|dai bieu quoc hoi)(?: va)?)?"
+        r"(?: hdnd(?:(?: va)? (?:ubnd|uy ban nhan dan))?|$)",
+    ),
+}
 
 
 class Body(NamedTuple):
     kind: str
     name: str
     ticked: bool = True
+
+
+class ProposedHead(NamedTuple):
+    unit: int
+    body: str
+    person: str
+    name: str
+    title: str
 
 
 def usual_bodies(profile: Profile) -> list[Body]:
@@ -43,3 +69,42 @@ def missing_bodies(connection: Connection, profile: Profile, day: date) -> list[
 
     existing = {key(row.kind, row.name) for row in bodies_on(connection, day, *OWN_KINDS)}
     return [body for body in usual_bodies(profile) if key(body.kind, body.name) not in existing]
+
+
+def add_default_bodies(tx: Change, old: Profile, new: Profile) -> None:
+    """Add the People's Committee and the Office. Their usual names follow a corrected profile."""
+    today = localtime(tx.now).date()
+    names = {body.kind: body.name for body in usual_bodies(new)}
+    for body in (body for body in usual_bodies(old) if body.kind in DEFAULT_KINDS):
+        rows = bodies_on(tx.connection, today, body.kind)
+        if not rows:
+            get_or_create_unit(tx, body.kind, names[body.kind], today)
+        elif rows[0].name == body.name != names[body.kind]:
+            UNITS.update(tx, rows[0]._mapping, {"name": names[body.kind]})
+
+
+def proposed_heads(connection: Connection, day: date) -> list[ProposedHead]:
+    """Return the delegates whose title says that they head one of these bodies, if none does."""
+    # A head whose post has ended may still have the title.
+    posts = connection.execute(select(post).join(unit).where(unit.c.kind.in_(DEFAULT_KINDS))).all()
+    former = {(row.unit, row.person) for row in posts}
+    led = {row.unit for row in posts if row.rank == "head" and day <= (row.last_day or day)}
+    bodies = sorted(bodies_on(connection, day, *DEFAULT_KINDS), key=lambda row: -row.id)
+    oldest = {row.kind: row for row in bodies}  # later ones of the kind "office" are its divisions
+    return [
+        ProposedHead(row.id, row.name, delegate.person, delegate.name, _HEADS[row.kind][0])
+        for row in oldest.values()
+        if row.id not in led
+        for delegate in delegates_on(connection, day).values()
+        if (row.id, delegate.person) not in former
+        and names_head(delegate.title, row.kind, current_profile())
+    ]
+
+
+def names_head(title: str, kind: str, profile: Profile) -> bool:
+    """Say whether a title names the head of this council's body, and not a commune's below it."""
+    territory = f" {normalize_text(profile.territory or profile.level_word)} "
+    clauses = clauses_of(re.sub(r"(?i) [-–] (?=ch|quyền|ct)", ", ", title))
+    matches = (re.match(rf"(?:quyen )?{_HEADS[kind][1]}(.*)", clause) for clause in clauses)
+    places = (f"{match[1]} ".replace(" tp ", " thanh pho ") for match in matches if match)
+    return any(territory.startswith(place) for place in places)

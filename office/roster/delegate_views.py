@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from typing import Any
+from urllib.parse import urlencode
 
 from msgspec.structs import asdict, replace
 from sqlalchemy import Connection, Row, select
@@ -16,32 +17,27 @@ from office.kit.acts import submission_key
 from office.kit.changes import Change
 from office.kit.derived_columns import text_key
 from office.kit.formats import parse_id
-from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.roster import operations, queries, rules
 from office.roster.accounts import change_roster, close_leavers, known_names
-from office.roster.forms import DatedForm, DelegateForm, EndForm, LeaveForm, PostForm
-from office.roster.permissions import KEEPERS
+from office.roster.forms import DatedForm, DelegateForm, EndForm, LeaveForm, MoveForm, PostForm
+from office.roster.person_views import person_path
 from office.roster.rules import Delegate, Position
-from office.roster.tables import details, mandates
-from office.roster.views import PATH, render_form, requested_day, to_roster, undoable
+from office.roster.tables import mandates
+from office.roster.titles import COMMITTEE_TITLES, move_committee
+from office.roster.views import PATH, render_form, requested_day, to_roster
 
 NEW_PERSON = "+"
 
 
-def detail(request: PageRequest) -> Response:
+def to_person(request: PageRequest) -> Response:
+    return _to_person(request, parse_id(request.path["id"]), request.query.get("done", ""))
+
+
+def _to_person(request: PageRequest, id: int | None, done: str) -> Response:
     with request.site.office.connect() as connection:
-        mandate = _get_mandate(connection, request)
-        dated = select(details).filter_by(mandate=mandate.id)
-        values = {
-            "delegate": _as_shown(connection, request, mandate),
-            "term": queries.term_on(connection, mandate.first_day),
-            "posts": queries.posts_during(connection, mandate),
-            "details": connection.execute(dated.order_by(*details.c["field", "first_day"])).all(),
-            "done": undoable(connection, request),
-        }
-    keeps = request.user.may(KEEPERS)
-    return render(request, "roster/delegate.html", 200, mandate=mandate, keeps=keeps, **values)
+        person = or_404(connection.scalar(select(mandates.c.person).filter_by(id=id)))
+    return request.redirect(f"{person_path(person)}?{urlencode({'mandate': id, 'done': done})}")
 
 
 def join(request: PageRequest) -> Response:
@@ -143,6 +139,33 @@ def add_post(request: PageRequest) -> Response:
     return _submit(request, form, "post", work, mandate=mandate, to_bodies=True)
 
 
+def move(request: PageRequest) -> Response:
+    """End a post in one committee and give one in another, from the same day."""
+    form = MoveForm(request.user.language, request.form or None)
+    with request.site.office.connect() as connection:
+        mandate = _get_mandate(connection, request)
+        day = rules.clamp(form.day.data or request.today, mandate.first_day, mandate.last_day)
+        held = queries.delegates_on(connection, day)[mandate.person].committees
+        bodies = queries.body_kinds(connection, day)
+    committees = sorted((name for name in bodies if bodies[name] == "committee"), key=text_key)
+    form.source.choices = {name: name for name in held}
+    form.body.choices = {name: name for name in committees if [name] != held}
+    _limit_days(form, request, mandate)
+    for field in (form.source, form.body):
+        if not request.form and len(field.choices) == 1:
+            (field.data,) = field.choices
+
+    def work(tx: Change) -> int:
+        before = or_404(queries.delegates_on(tx.connection, day).get(mandate.person))
+        title = COMMITTEE_TITLES[form.post.data]
+        after = move_committee(before, form.source.data, form.body.data, title, bodies)
+        operations.update_delegate(tx, day, before, after)
+        operations.retitle(tx, day, before)
+        return int(mandate.id)
+
+    return _submit(request, form, "move", work, mandate=mandate, to_bodies=True)
+
+
 def end_post(request: PageRequest) -> Response:
     form = EndForm(request.user.language, request.form or None)
     with request.site.office.connect() as connection:
@@ -186,7 +209,7 @@ def resume(request: PageRequest) -> Response:
         operations.resume_mandate(tx, mandate, term)
         return int(mandate.id)
 
-    return request.redirect(f"{PATH}/{change_roster(request, work)}?done={submission_key(request)}")
+    return _to_person(request, change_roster(request, work), submission_key(request))
 
 
 def _submit(
@@ -198,8 +221,7 @@ def _submit(
 ) -> Response:
     try:
         if request.form and form.accepted():
-            id = change_roster(request, work)
-            return request.redirect(f"{PATH}/{id}?done={submission_key(request)}")
+            return _to_person(request, change_roster(request, work), submission_key(request))
     except UserError as error:
         return render_form(request, form, name, error, **values)
     return render_form(request, form, name, None, **values)

@@ -3,9 +3,19 @@
 import re
 from datetime import date
 
-from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, TextField
+from office.kit.forms import (
+    ChoiceField,
+    DateField,
+    EmailField,
+    Field,
+    Form,
+    Invalid,
+    PhoneField,
+    TextField,
+)
 from office.kit.rights.tables import RANKS
 from office.roster.rules import ROLES
+from office.roster.titles import COMMITTEE_TITLES
 from office.units.forms import OfferedField
 
 
@@ -73,6 +83,28 @@ class PostForm(DatedForm):
     def validate_body(self, field: OfferedField) -> None:
         if field.data not in field.choices:
             raise Invalid(field, "units.heir_not_offered")
+
+
+class MoveForm(DatedForm):
+    source = OfferedField("roster.move_from")
+    body = OfferedField("roster.move_to")
+    post = ChoiceField(
+        "units.post", {key: f"roster.committee_{key}" for key in COMMITTEE_TITLES}, default="member"
+    )
+    day = DateField("roster.from_day", required=True)
+
+    def validate_source(self, field: OfferedField) -> None:
+        if field.data not in field.choices:
+            raise Invalid(field, "roster.not_in_committee")
+
+    def validate_body(self, field: OfferedField) -> None:
+        if field.data not in field.choices:
+            raise Invalid(field, "units.heir_not_offered")
+
+
+class ContactForm(Form):
+    email = EmailField("roster.field_email", width=3)
+    phone = PhoneField("roster.field_phone", width=3)
 
 
 class EndForm(DatedForm):

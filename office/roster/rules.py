@@ -66,6 +66,10 @@ class Delegate(Struct, frozen=True, kw_only=True):
         return next((held.body for held in self.positions if held.kind == "group"), "")
 
     @property
+    def committees(self) -> list[str]:
+        return [held.body for held in self.positions if held.kind == "committee"]
+
+    @property
     def role(self) -> str:
         """One of `ROLES`. The heads of the Standing Committee are the chair and vice-chairs."""
         titles = [normalize_text(held.title) for held in self.positions if _presides(held)]

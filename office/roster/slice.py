@@ -1,15 +1,23 @@
-"""Registers the roster's pages. Importing a list is in `office.session.membership`."""
+"""Registers the pages of people and bodies. Importing a list is in `office.session.membership`."""
 
+from functools import partial
+
+from office.kit.lists import update_saved_views
+from office.kit.search.sources import ListSearch
+from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
-from office.roster import delegate_views, views
+from office.roster import body_views, delegate_views, person_views, search, views
 from office.roster.permissions import KEEPERS, READERS
 from office.roster.views import PATH
+from office.units.permissions import KEEP
+from office.units.views import UNITS
 
 _FORMS = {
     "/terms/new": views.edit_term,
     "/terms/{term}": views.edit_term,
     "/new": delegate_views.join,
     "/{id}/edit": delegate_views.edit,
+    "/{id}/move": delegate_views.move,
     "/{id}/leave": delegate_views.leave,
     "/{id}/posts/new": delegate_views.add_post,
     "/{id}/posts/{post}": delegate_views.end_post,
@@ -19,13 +27,42 @@ SLICE = Slice(
     manual="roster",
     pages=[
         Page(PATH, READERS, get=views.index),
-        Page(f"{PATH}/bodies", READERS, get=views.bodies),
-        Page(f"{PATH}/bodies/add", KEEPERS, post=views.add_bodies),
+        Page(f"{PATH}/bodies", READERS, get=redirect_to(UNITS.path)),
+        Page(
+            UNITS.path,
+            UNITS.read.allowed,
+            body_views.index,
+            partial(update_saved_views, listing=UNITS.listing),
+        ),
+        Page("/office/people/{person}", READERS, person_views.detail, person_views.detail),
+        Page(f"{PATH}/bodies/heads", KEEP.allowed, post=body_views.appoint_heads),
+        Page(f"{PATH}/bodies/add", KEEPERS, post=body_views.add_bodies),
         Page(f"{PATH}/close", KEEPERS, post=views.close, fields=2000),
         Page(f"{PATH}/undo", KEEPERS, post=views.undo),
-        Page(f"{PATH}/{{id}}", READERS, get=delegate_views.detail),
+        Page(f"{PATH}/{{id}}", READERS, get=delegate_views.to_person),
         Page(f"{PATH}/{{id}}/resume", KEEPERS, post=delegate_views.resume),
         *(Page(PATH + path, KEEPERS, get=view, post=view) for path, view in _FORMS.items()),
     ],
-    entries=[Entry(Area.SETTINGS, "menu.people", PATH, order=1, tab="roster.title")],
+    entries=[
+        Entry(
+            Area.SETTINGS,
+            "roster.title",
+            PATH,
+            also="/office/people",
+            order=1,
+            tab="roster.people",
+            keywords="roster.keywords",
+        ),
+        Entry(
+            Area.SETTINGS,
+            "units.title",
+            UNITS.path,
+            also="/office/addresses",
+            parent=PATH,
+            keywords="units.keywords",
+        ),
+        Entry(Area.SETTINGS, "roster.form_join", f"{PATH}/new", action=True),
+        Entry(Area.SETTINGS, "roster.form_new_term", f"{PATH}/terms/new", action=True),
+    ],
+    search=[ListSearch("accounts.account", search.people)],
 )

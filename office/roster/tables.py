@@ -41,3 +41,13 @@ details = Table(
     UniqueConstraint("mandate", "field", "first_day"),
     sqlite_autoincrement=True,
 )
+
+# A person's e-mail address is in the kit's `mailbox`.
+phones = Table(
+    "person_phone",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("person", Text, nullable=False, unique=True),
+    Column("phone", Text, nullable=False),
+    sqlite_autoincrement=True,
+)

@@ -17,6 +17,7 @@ COMMITTEES = {
     "Ban Dân tộc": "dt",
     "Ban Đô thị": "do thi",
 }
+COMMITTEE_TITLES = {"member": "Ủy viên", "deputy": "Phó Trưởng ban", "head": "Trưởng ban"}
 _LEVEL = "tinh|thanh pho|huyen|quan|thi xa|thi tran|dac khu|phuong|xa"
 _POST = re.compile(
     r"(?:^| )(?P<post>pho truong|truong|pho|uy vien|uv|thanh vien)"
@@ -90,6 +91,24 @@ def committee_positions(name: str, title: str, bodies: Mapping[str, str]) -> Ite
     yield Position("committee", name, title, "head" if title in _HEADS.values() else "member")
     if title == "Trưởng ban":
         yield Position("standing", rules.standing_name(bodies), "Ủy viên")
+
+
+def move_committee(
+    delegate: Delegate, source: str, target: str, title: str, bodies: Mapping[str, str]
+) -> Delegate:
+    """Move a delegate. A head's seat on the Standing Committee comes and goes with that post."""
+    committee, *standing = committee_positions(target, title, bodies)
+    kept = [held for held in delegate.positions if held.body not in (source, target)]
+    if _heads_committee(delegate.positions) and not (standing or _heads_committee(kept)):
+        kept = [held for held in kept if held.kind != "standing" or held.rank == "head"]
+    if any(held.kind == "standing" for held in kept):
+        standing = []
+    return rules.with_positions(delegate, (*kept, committee, *standing))
+
+
+def _heads_committee(positions: Collection[Position]) -> bool:
+    titles = (normalize_text(held.title) for held in positions if held.kind == "committee")
+    return any(title.startswith("truong ban") for title in titles)
 
 
 def clauses_of(title: str) -> list[str]:

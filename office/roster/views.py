@@ -1,33 +1,37 @@
-"""The roster of a day, its terms, the usual bodies, and leavers' accounts."""
+"""The list of people on a day, the terms, and leavers' accounts."""
 
+import logging
 from datetime import date
+from typing import Any
 
 from sqlalchemy import Connection, select
+from sqlalchemy.exc import SQLAlchemyError
 from starlette.responses import Response
 
-from hub.auth import accounts
 from hub.catalogue import text
 from hub.meeting.base import UserError
 from hub.meeting.sitting import names
 from hub.web.requests import PageRequest
+from office.accounts.lookup import find_by_seat
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
 from office.kit.changes import Change
-from office.kit.council.profile import current_profile
 from office.kit.formats import to_iso_date
 from office.kit.forms import Form
 from office.kit.hooks import Slot
+from office.kit.notices.tables import mailbox
 from office.kit.registry import load_sections
 from office.kit.rendering import render
-from office.kit.rights.actors import covers
 from office.kit.rights.tables import deputy, post, unit
 from office.roster import operations, queries
 from office.roster.accounts import change_roster, close_leavers, leavers
-from office.roster.bodies import OWN_KINDS, missing_bodies
+from office.roster.directory import load_directory
 from office.roster.forms import TermForm
 from office.roster.permissions import KEEPERS
 from office.roster.rules import BODY_KINDS, Term
-from office.roster.tables import details, mandates, terms
+from office.roster.tables import details, mandates, phones, terms
 from office.units.queries import row_of
+
+log = logging.getLogger(__name__)
 
 PATH = "/office/roster"
 
@@ -73,46 +77,49 @@ def render_form(
 
 
 def index(request: PageRequest) -> Response:
-    day = requested_day(request)
+    """List the delegates of a day, and then everybody else."""
     asked = request.query.get("q", "").strip()[:60]
+    try:
+        context = _term_context(request)
+    except SQLAlchemyError:  # accounts must be manageable even then
+        log.warning("the roster could not be read")
+        context = {"shown": request.today, "term": None, "done": "", "leavers": {}, "moves": []}
+    everybody = load_directory(request, context["shown"]).values()
+    roles = [entry.delegate.role for entry in everybody if entry.delegate]
+    seated = find_by_seat(request.site.council_session(), asked)
+    found = [
+        entry
+        for entry in everybody
+        if entry.person in seated or names.found(asked, entry.search_text)
+    ]
+    return render(
+        request,
+        "roster/list.html",
+        today=request.today,
+        asked=asked,
+        total=len(roles),
+        chairs=roles.count("chair"),
+        delegates=[entry for entry in found if entry.is_delegate],
+        others=[entry for entry in found if not entry.is_delegate],
+        left_open="left_open" in request.query,
+        keeps=request.user.may(KEEPERS),
+        sections=load_sections(request, Slot.ROSTER, ""),
+        **context,
+    )
+
+
+def _term_context(request: PageRequest) -> dict[str, Any]:
+    day = requested_day(request)
     with request.site.office.connect() as connection:
         term = queries.nearest_term(connection, day)
-        day = term.nearest(day) if term else day
-        delegates = queries.delegates_on(connection, day)
-        serving = connection.execute(select(mandates).where(covers(mandates, day)))
-        values = {
-            "mandate_of": {row.person: row.id for row in serving},
+        return {
+            "term": term,
+            "shown": term.nearest(day) if term else day,
             "terms": queries.list_terms(connection),
             "moves": _moves(connection, term) if term else [],
             "leavers": leavers(connection, request),
             "done": undoable(connection, request),
         }
-    found = (
-        delegate
-        for delegate in delegates.values()
-        if names.found(
-            asked,
-            " ".join((delegate.name, delegate.person, *(held.body for held in delegate.positions))),
-        )
-    )
-    everybody = accounts.list_accounts(request.site.auth)
-    return render(
-        request,
-        "roster/list.html",
-        200,
-        term=term,
-        shown=day,
-        today=request.today,
-        asked=asked,
-        total=len(delegates),
-        chairs=sum(delegate.role == "chair" for delegate in delegates.values()),
-        delegates=sorted(found, key=lambda delegate: names.sort_key(delegate.name)),
-        closed={account.person for account in everybody if account.closed},
-        left_open="left_open" in request.query,
-        keeps=request.user.may(KEEPERS),
-        sections=load_sections(request, Slot.ROSTER, ""),
-        **values,
-    )
 
 
 def _moves(connection: Connection, term: Term) -> list[tuple[date, str, int, str]]:
@@ -150,35 +157,6 @@ def edit_term(request: PageRequest) -> Response:
     return render_form(request, form, name)
 
 
-def bodies(request: PageRequest) -> Response:
-    """Show the council's bodies with their members, and offer the usual ones that it lacks."""
-    with request.site.office.connect() as connection:
-        existing = [
-            (row, queries.members_on(connection, row.id, request.today))
-            for kind in OWN_KINDS
-            for row in queries.bodies_on(connection, request.today, kind)
-        ]
-        missing = missing_bodies(connection, current_profile(), request.today)
-    return render(
-        request,
-        "roster/bodies.html",
-        existing=existing,
-        missing=missing if request.user.may(KEEPERS) else [],
-        names=accounts.names(request.site.auth),
-    )
-
-
-def add_bodies(request: PageRequest) -> Response:
-    def work(tx: Change) -> bool:
-        for body in missing_bodies(tx.connection, current_profile(), request.today):
-            if body.name in request.form_lists.get("body", []):
-                operations.get_or_create_unit(tx, body.kind, body.name, request.today)
-        return True
-
-    run_idempotent(request, work)
-    return request.redirect(f"{PATH}/bodies")
-
-
 def close(request: PageRequest) -> Response:
     left_open = close_leavers(request, request.form_lists.get("close", []))
     return to_roster(request, request.today, left_open=left_open)
@@ -186,7 +164,7 @@ def close(request: PageRequest) -> Response:
 
 def undo(request: PageRequest) -> Response:
     """Undo the roster's latest change. An earlier one may have others that build on it."""
-    own = {table.name for table in (terms, mandates, details, unit, post, deputy)}
+    own = {table.name for table in (terms, mandates, details, unit, post, deputy, mailbox, phones)}
 
     def work(tx: Change) -> bool:
         outside = select(post).join(unit).where(unit.c.kind.not_in(BODY_KINDS))

@@ -1,6 +1,6 @@
 """Registers the first-run guide."""
 
-from hub.auth.first_run import GUIDE
+from hub.auth.first_run import GUIDE, is_guided
 from office.kit.roles import ADMINISTRATOR
 from office.kit.slice import Area, Entry, Page, Slice
 from office.setup import views
@@ -12,6 +12,7 @@ SLICE = Slice(
         Page(f"{GUIDE}/end", ADMINISTRATOR, post=views.end),
     ],
     entries=[Entry(Area.SETTINGS, "setup.title", GUIDE, parent="/office/council", action=True)],
+    for_macros={"is_guided": is_guided},
     today=views.today,
     manual="first-run",
 )

@@ -9,6 +9,7 @@ from hub.web.requests import PageRequest
 from office.admin.backups.status import BACKUPS_PATH, RECOVERY_PATH
 from office.kit.council.profile import PROFILE_PAGE, current_profile
 from office.roster import queries as roster
+from office.roster.bodies import DEFAULT_KINDS, proposed_heads
 from office.session.start.rules import has_both
 
 
@@ -47,10 +48,14 @@ def _council_steps(request: PageRequest) -> list[Step]:
     with request.site.office.connect() as connection:
         has_delegates = roster.has_delegates(connection)
         term = roster.nearest_term(connection, request.today)
-        kinds = roster.body_kinds(connection, request.today)
-    committees = sorted(name for name, kind in kinds.items() if kind == "committee")
+        kinds = {"committee", *DEFAULT_KINDS}
+        bodies = roster.bodies_on(connection, request.today, *kinds)
+        unconfirmed = proposed_heads(connection, request.today)
+    has_bodies = {row.kind for row in bodies} == kinds and not unconfirmed
     return [
-        Step("account", True, "/office/people", f"{account.name} ({account.login})"),
+        Step(
+            "account", True, f"/office/people/{account.person}", f"{account.name} ({account.login})"
+        ),
         Step("council", profile.level is not None, PROFILE_PAGE, profile.name),
         Step(
             "members",
@@ -58,14 +63,14 @@ def _council_steps(request: PageRequest) -> list[Step]:
             "/office/roster" if has_delegates else "/office/roster/import",
             term.label if term else "",
         ),
-        Step("bodies", bool(committees), "/office/roster/bodies", ", ".join(committees)),
+        Step("bodies", has_bodies, "/office/units", ", ".join(row.name for row in bodies)),
     ]
 
 
 def _session_steps(request: PageRequest) -> list[Step]:
     auth = request.site.auth
     schedule = request.site.sessions.schedule()
-    desk = Step("desk", bool(desks.list_desks(auth)), "/office/desks")
+    desk = Step("desk", bool(desks.list_desks(auth)), "/office/devices")
     if schedule.council is None:
         session = Step("session", False, "/office/next-session")
         return [session, Step("cards", False, ""), desk, Step("sitting", False, "")]
@@ -80,7 +85,7 @@ def _session_steps(request: PageRequest) -> list[Step]:
         chair = Step("sitting", held, path)
     return [
         Step("session", True, path, meeting.session.name),
-        Step("cards", held or (bool(cards) and all(cards)), f"{path}/cards"),
+        Step("cards", held or (bool(cards) and all(cards)), f"{path}/people"),
         desk,
         chair,
     ]

@@ -37,7 +37,7 @@ def skip(request: PageRequest) -> Response:
 
 
 def end(request: PageRequest) -> Response:
-    """Take the guide off Today and the other pages. It stays in the menu."""
+    """Take the guide off Today. The search box still finds it."""
     first_run.end(request.site.auth, request.acting_user, request.now)
     return request.redirect("/office")
 

@@ -43,9 +43,8 @@ def edit(kind: Kind, request: PageRequest) -> Response:
         story = format_history(connection, request, kind.table, row["id"], columns) if row else []
     if request.form:
         form.accepted()
-    status = 400 if form.errors and "check" not in request.form else 200
     values = {"what": kind.table.name, "story": story, "names": accounts.names(request.site.auth)}
-    return render(request, "units/appointment.html", status, **opened._asdict(), **values)
+    return render(request, "units/appointment.html", None, **opened._asdict(), **values)
 
 
 def save(kind: Kind, request: PageRequest) -> Response:

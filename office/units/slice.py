@@ -19,7 +19,8 @@ def _form_page(path: str, kind: Kind) -> Page:
 
 _REGISTER = register_slice(UNITS, Area.SETTINGS)
 _DETAIL = Page("/office/units/{id}", UNITS.read.allowed, get=detail)
-_LEFT_OUT = {page.path for page in (_DETAIL, *UNITS.attachments.pages())}
+# The list is in `office.roster`, which knows the usual bodies and their heads.
+_LEFT_OUT = {UNITS.path, _DETAIL.path, *(page.path for page in UNITS.attachments.pages())}
 
 SLICE = replace(
     _REGISTER,
@@ -33,6 +34,6 @@ SLICE = replace(
         Page("/office/units/undo", DEPUTY.policy.allowed, post=undo),
         Page("/office/units/{id}/merge", KEEP.allowed, merger_views.page, merger_views.save),
     ],
-    entries=[Entry(Area.SETTINGS, "units.title", UNITS.path, parent="/office/roster")],
+    entries=[Entry(Area.SETTINGS, "units.add", f"{UNITS.path}/new", action=True)],
     manual="staff-accounts",
 )

@@ -8,8 +8,10 @@ from starlette.responses import Response
 from hub.clock import localtime
 from hub.web.requests import PageRequest
 from office.kit.acts import get_action_summary
+from office.kit.hooks import Slot
 from office.kit.register import Register
 from office.kit.register.history import format_history
+from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may, require
 from office.kit.rights.actors import deputy_in_force, post_in_force
@@ -36,7 +38,7 @@ UNITS = Register(
         "units.inside": _of_kinds(INSIDE_KINDS),
         "units.outside": _of_kinds(OUTSIDE_KINDS),
     },
-    headings={"name": ["Đơn vị", "Cơ quan", "Tên"], "kind": ["Loại"]},
+    headings={"name": ["Tên đơn vị", "Đơn vị", "Cơ quan", "Tên"], "kind": ["Loại đơn vị", "Loại"]},
 )
 
 
@@ -60,6 +62,7 @@ def detail(request: PageRequest) -> Response:
             "keeps": may(actor_of(request), KEEP, row),
             "names_deputy": partial(may, in_own_right(request), NAME_DEPUTY),
             "mergers": mergers_of(connection, row["id"]),
+            "sections": load_sections(request, Slot.UNIT, f"unit:{row['id']}"),
             "people": accounts_by_name(request),
         }
     return render(request, "units/unit.html", 200, unit=row, today=today, **values)

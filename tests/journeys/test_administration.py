@@ -19,6 +19,7 @@ from tests.office.maps.province import add_communes, collection, square
 @pytest.mark.slow
 async def test_accounts_a_clerk_is_added(backoffice, user):
     await user.open(backoffice.signed_in(ADMIN, Door.DESK), "/office/people")
+    await user.follow("Thêm tài khoản cán bộ")
     await user.fill("Họ và tên", "Hồ Thị Mai")
     await user.fill("Tên đăng nhập", "mai")
     await user.tick("Cán bộ văn phòng")
@@ -29,13 +30,13 @@ async def test_accounts_a_clerk_is_added(backoffice, user):
 
 async def test_units_a_new_department_gets_its_head(backoffice, user):
     await user.open(backoffice.signed_in(ADMIN, Door.DESK), "/office/units/new")
-    await user.fill("Tên đơn vị", "Sở Y tế")
-    await user.select("Loại đơn vị", "Sở, ngành")
+    await user.fill("Tên cơ quan", "Sở Y tế")
+    await user.select("Loại cơ quan", "Sở, ngành")
     await user.follow("Lưu")
     await user.follow("Giao chức vụ")
     await user.select("Người được giao", "Cao Đình Quốc Sơn (na002)")
     await user.fill("Chức vụ", "Giám đốc")
-    await user.select("Vai trò trong đơn vị", "Lãnh đạo")
+    await user.select("Vai trò trong cơ quan", "Lãnh đạo")
     await user.follow("Giao chức vụ")
     assert backoffice.rows(unit, "name", "kind") == [("Sở Y tế", "department")]
     assert backoffice.rows(post, "unit", "person", "title", "rank", "first_day") == [

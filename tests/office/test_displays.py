@@ -17,7 +17,7 @@ DISPLAYS = "/office/displays"
 def about_to_pair(office: Secretariat) -> tuple[Visitor, Visitor]:
     wall, technician = office.stranger(), office.visitor("T1")
     wall.open("/pair")
-    technician.open(DISPLAYS)
+    technician.open("/office/devices")
     return wall, technician
 
 

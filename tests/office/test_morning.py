@@ -26,7 +26,7 @@ def signs_in(machine: Visitor, person: str, pin: str) -> str:
 def a_desk(office: Secretariat) -> Visitor:
     """Return the technician's own machine, made a desk."""
     machine = office.visitor("T1")
-    machine.open(DESKS)
+    machine.open("/office/devices")
     assert where(machine.send(f"{DESKS}/make")) == "/sign-in"
     machine.browser.cookies.delete("nt-desk")
     return machine
@@ -41,17 +41,17 @@ def test_the_chair_is_told_the_way_and_the_last_line_follows(office: Secretariat
     [mark] = re.findall(r"enter (\w{6}) under", machine.text())
     assert where(machine.open("/desk")) == "/sign-in/staff"
     assert "no machine has been made a desk" in technician.open(ONE).text
-    technician.open(DESKS)
+    technician.open("/office/devices")
     technician.send(f"{DESKS}/make", mark=mark.lower())
     assert where(machine.open("/tablet")) == where(machine.open("/desk")) == "/sign-in"
     assert signs_in(machine, "S1", office.pin_of("S1")) == "/desk"
     assert "to sign in at the desk" in technician.open(ONE).text
     assert signs_in(machine, CHAIR, pin) == "/desk"
-    technician.open(DESKS)
+    technician.open("/office/devices")
     technician.send(f"{DESKS}/make", mark=mark)  # pressed again
     assert f"Done · Nguyễn Văn A1, on machine {mark}" in technician.open(ONE).text
     assert signs_in(office.stranger(), CHAIR, pin) == "/tablet"
-    technician.open(DESKS)
+    technician.open("/office/devices")
     technician.send(f"{DESKS}/end")
     assert where(machine.open("/desk")) == "/sign-in/staff"
     assert "on machine" not in technician.open(ONE).text
@@ -86,7 +86,7 @@ def test_a_mark_that_no_machine_or_two_show_makes_no_desk(office: Secretariat) -
         devices.record_seen(
             office.hub.doors, ClientInfo(device=id, address=""), office.hub.clock.now()
         )
-    technician.open(DESKS)
+    technician.open("/office/devices")
     for mark, said in (("", "No machine"), ("ZZZZZZ", "Two machines")):
         assert technician.send(f"{DESKS}/make", mark=mark).status_code == 400
         assert said in technician.refusal()
@@ -103,7 +103,7 @@ def test_a_seat_is_found_however_it_is_written(office: Secretariat) -> None:
         assert "Nguyễn Văn A7 · A02" in admin.text()
     assert admin.send("/office/devices/bind", person="Z99").status_code == 400
     assert "Z99" in admin.refusal()
-    for path in ("/office/people", f"{ONE}/people"):
+    for path in ("/office/roster", f"{ONE}/people"):
         assert '/people/A7"' in admin.open(f"{path}?q=a-02").text
     admin.open(f"{ONE}/seats/print")
     assert "Nguyễn Văn A7 A02 Tổ 7" in admin.text()
@@ -121,7 +121,7 @@ def test_namesakes_are_told_apart_at_the_door_and_on_its_lists(office: Secretari
     tablet.open("/sign-in")
     assert "Lê Hùng (A03)" in tablet.send("/sign-in/number", number="A8").text
     tablet.send("/sign-in/pin", pin=pin)
-    for path in ("/office/devices", "/office/people", "/office/people/A8"):
+    for path in ("/office/devices", "/office/roster", "/office/people/A8"):
         assert "Lê Hùng (A03)" in admin.open(path).text
 
 

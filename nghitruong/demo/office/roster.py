@@ -4,10 +4,11 @@ from datetime import date, timedelta
 
 from hub.meeting.state.meeting import Meeting
 from office.kit.changes import Change
+from office.kit.notices.tables import mailbox
 from office.kit.rights.tables import post
 from office.roster.operations import ONE_DAY, begin_term, get_or_create_unit
 from office.roster.rules import DETAILS, parse_term
-from office.roster.tables import details, mandates
+from office.roster.tables import details, mandates, phones
 from office.session.membership.plans import plan_of_meeting
 from office.session.membership.rules import merge_list
 
@@ -40,6 +41,7 @@ def add_demo_roster(tx: Change, meeting: Meeting, first_day: date) -> None:
         if (value := getattr(one, field))
     ]
     tx.insert_all(details, values)
+    _add_contacts(tx, [one.person for one in delegates[:-3]])
     in_standing = {
         "unit": get_or_create_unit(tx, "standing", STANDING, first_day),
         "first_day": first_day,
@@ -51,3 +53,14 @@ def add_demo_roster(tx: Change, meeting: Meeting, first_day: date) -> None:
         if held.kind == "standing"
     ]
     tx.insert_all(post, posts)
+
+
+def _add_contacts(tx: Change, people: list[str]) -> None:
+    box = {"language": "vi", "muted": ""}
+    tx.insert_all(
+        mailbox,
+        [{"person": key, "address": f"{key.lower()}@hdnd.example", **box} for key in people],
+    )
+    tx.insert_all(
+        phones, [{"person": key, "phone": f"0950000{index:03}"} for index, key in enumerate(people)]
+    )

@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select
+from sqlalchemy.exc import SQLAlchemyError
 
 from hub.auth import pairing
 from hub.meeting.base import UserError
+from office.accounts import device_views
 from office.centre.wall.tables import allowed
 from office.kit.changes import change
-from office.kit.rendering import render
+from office.kit.roles import TECHNICAL
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
@@ -32,12 +35,12 @@ def may_show(site: Site, session: Session) -> bool:
         return session.person in _allowed(connection)
 
 
-def every(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        values = {"allowed": _allowed(connection), "address": request.origin + ON_DISPLAY}
-    return render(
-        request, "wall/displays.html", 200, displays=pairing.displays(request.site.auth), **values
-    )
+def section(request: PageRequest, subject: str) -> dict[str, object] | None:
+    """Devices must be manageable in a sitting, even while the office's database fails."""
+    if request.user.may(TECHNICAL):
+        with suppress(SQLAlchemyError), request.site.office.connect() as connection:
+            return {"allowed": _allowed(connection), "address": request.origin + ON_DISPLAY}
+    return None
 
 
 def choose(request: PageRequest) -> Response:
@@ -50,7 +53,7 @@ def choose(request: PageRequest) -> Response:
             tx.insert(allowed, display=given)
         if taken in before:
             tx.delete(allowed, taken)
-    return request.redirect(PATH)
+    return request.redirect(device_views.PATH)
 
 
 def _allowed(connection: Connection) -> set[str]:

@@ -9,8 +9,10 @@ from hub.meeting.people import Role
 from hub.web.access import STAFF_DOOR, Allowed
 from office.centre.permissions import READ
 from office.centre.wall import displays, views
+from office.kit.hooks import Section, Slot
 from office.kit.live.sockets import changes_page
 from office.kit.roles import TECHNICAL
+from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 
 
@@ -28,11 +30,16 @@ SLICE = Slice(
     pages=[
         *_wall(views.FOR_PEOPLE, READ.allowed, STAFF_DOOR),
         *_wall(displays.ON_DISPLAY, frozenset({Role.DISPLAY}), (Door.WALL, Door.DESK)),
-        Page(displays.PATH, TECHNICAL, get=displays.every, post=displays.choose),
+        Page(
+            displays.PATH,
+            TECHNICAL,
+            get=redirect_to("/office/devices#displays"),
+            post=displays.choose,
+        ),
     ],
     entries=[
-        Entry(Area.REPORTS, "wall.title", views.FOR_PEOPLE, parent="/office/centre"),
-        Entry(Area.SETTINGS, "wall.displays", displays.PATH, parent="/office/devices"),
+        Entry(Area.REPORTS, "wall.title", views.FOR_PEOPLE, parent="/office/centre", action=True),
     ],
+    sections=[Section(Slot.DISPLAYS, "wall/displays.html", "permission", displays.section)],
     manual="centre",
 )

@@ -91,18 +91,6 @@ def posts_of(office: Engine, person: str, now: int) -> tuple[Post, ...]:
         return ()
 
 
-def titles_of(office: Engine, person: str, now: int) -> list[tuple[str, int, str]]:
-    """Return (title, unit id, unit name) for a person's own posts, or none on a database error."""
-    titles = select(post.c.title, unit.c.id, unit.c.name).join_from(post, unit).order_by(post.c.id)
-    query = titles.where(post.c.person == person, post_in_force(localtime(now).date()))
-    try:
-        with office.connect() as connection:
-            return [(title, id, name) for title, id, name in connection.execute(query)]
-    except SQLAlchemyError:
-        log.warning("posts could not be read")
-        return []
-
-
 @cached_sql
 def post_in_force(day: date) -> ColumnElement[bool]:
     """Return the condition, on `post` joined with `unit`, that both are in force on a day."""

@@ -11,6 +11,7 @@ from office.kit.rendering import render
 from office.roster.queries import roster_on
 from office.session.convener import convener_of, guess_convener
 from office.session.importing.changes import changes, sitting_said
+from office.session.importing.contacts import contact_changes
 from office.session.importing.differences import differences, resolved_differences
 from office.session.importing.labels import labels_in
 from office.session.importing.operations import open_to
@@ -42,6 +43,7 @@ def preview_page(
         400 if error else 200,
         **prepared._replace(refusal=error or prepared.refusal)._asdict(),
         **_changes(prepared, language),
+        contacts=contact_changes(request, work, prepared.match),
         marks={"seen": prepared.seen, "over": prepared.over},
         upload=request.path["upload"],
         again="again" in request.query,

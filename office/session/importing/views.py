@@ -10,6 +10,7 @@ from hub.auth.service import DAY
 from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import UserError
 from hub.meeting.kinds import Mark
+from office.kit.changes import change
 from office.kit.demo_hooks import demo_hooks
 from office.kit.download import download, make_file
 from office.kit.hooks import Slot
@@ -28,6 +29,7 @@ from office.roster.queries import roster_on
 from office.session.access import get_session_by_number
 from office.session.convener import parse_convener, set_convener
 from office.session.importing import by_hand, sample
+from office.session.importing.contacts import contact_changes, save_contact_changes
 from office.session.importing.labels import KIND, labels_in
 from office.session.importing.operations import (
     council_session,
@@ -113,6 +115,7 @@ class ImportPages:
             return preview_page(request, prepared, error)
         if prepared.target and work.details == "stored":
             plan = as_convened(plan, prepared.target.meeting)
+        contacts = contact_changes(request, work, prepared.match)
         try:
             number = store(
                 request, plan, prepared.target, ", ".join(file.name for file in work.files)
@@ -121,6 +124,9 @@ class ImportPages:
                 set_convener(request, number, prepared.convener)
         except UserError as refused:
             return preview_page(request, prepared, refused)
+        if contacts:
+            with change(request.site.office, request.acting_user, request.now) as tx:
+                save_contact_changes(tx, request, contacts)
         memory(request).keep(
             layouts_to_save(work.placed.reading.review, work.decisions), request.now
         )
@@ -180,7 +186,7 @@ def _front(
     return render(
         request,
         "importing/front.html",
-        400 if refusal or written else 200,
+        400 if written else None,
         refusal=refusal,
         written=written,
         target=target if target and not target.begun else None,

@@ -26,6 +26,7 @@ from office.roster import operations, queries
 from office.roster.accounts import change_roster, closable, close_leavers
 from office.roster.rules import Delegate, Differences, Term, compare, first_term, is_same_term
 from office.roster.views import parse_day, requested_day, to_roster
+from office.session.importing.contacts import contact_changes, save_contact_changes
 from office.session.importing.labels import labels_in
 from office.session.importing.placement import Placement
 from office.session.importing.plan import find_doubts, memory, reading_files
@@ -205,6 +206,7 @@ def _compare(
 
 def _save(request: PageRequest, prepared: Preview) -> Response:
     work = prepared.work
+    contacts = contact_changes(request, work, prepared.match)
 
     def save(tx: Change) -> bool:
         if _compare(tx.connection, work, prepared.match).seen != prepared.seen:
@@ -213,6 +215,7 @@ def _save(request: PageRequest, prepared: Preview) -> Response:
         if not term.id:
             term = operations.begin_term(tx, term.name, term.years, term.first_day)
         operations.save_list(tx, term, work.day, prepared.delegates)
+        save_contact_changes(tx, request, contacts)
         return True
 
     change_roster(request, save)
@@ -238,6 +241,7 @@ def _page(request: PageRequest, prepared: Preview, error: UserError | None = Non
             refusal=error or prepared.refusal, differences=_against_last_term(request, prepared)
         )._asdict(),
         seen=prepared.seen,
+        contacts=contact_changes(request, work, prepared.match),
         upload=request.path["upload"],
         again="again" in request.query,
         view=View(reading.review, reading.problems, work.decisions, labels, request.query),

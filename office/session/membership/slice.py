@@ -1,7 +1,7 @@
 """Registers the import of a list, the proposed roster, and warnings about differing lists."""
 
 from office.kit.hooks import Section, Slot
-from office.kit.slice import SESSION, Page, Slice
+from office.kit.slice import SESSION, Area, Entry, Page, Slice
 from office.roster.permissions import KEEPERS, READERS
 from office.session.importing.views import FIELDS
 from office.session.membership import import_views, proposal, views
@@ -15,6 +15,7 @@ SLICE = Slice(
         Page("/office/roster/proposal", KEEPERS, proposal.show, proposal.confirm),
         Page(f"{SESSION}/roster", READERS, views.to_people, views.to_people),
     ],
+    entries=[Entry(Area.SETTINGS, "roster.import", PATH, action=True, keywords="membership.files")],
     sections=[
         Section(Slot.ROSTER, "membership/parts.html", "offers", views.offers),
         Section(Slot.PREPARATION, "membership/parts.html", "offers", views.session_offers),

@@ -79,7 +79,7 @@ def _leavers(request: PageRequest) -> Iterator[Todo]:
             detail=meeting.session.name,
             path=f"/office/roster/{row.id}/leave",
             act=text(request.user.language, "roster.form_leave"),
-            due=request.today,
+            due=day_of(opened[last]),
         )
 
 

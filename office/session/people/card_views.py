@@ -1,4 +1,4 @@
-"""The page that prints cards: whom they are for, what ends with them, and the sheets themselves."""
+"""Prints cards: whom they are for, what ends with them, and the sheets themselves."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from office.kit.rendering import paper_mark, render
 from office.session.access import SessionContext, get_session
 from office.session.people.card_data import PrintedCard, Printing, print_cards
 from office.session.people.rules import gets_card
-from office.session.start.rules import has_both
+from office.session.people.views import render_people
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -29,11 +29,6 @@ FIELDS = 1100  # one box for each person
 WHAT = {"both": (True, True), "card": (True, False), "pin": (False, True)}
 
 
-def index(request: PageRequest) -> Response:
-    """Show everybody who needs a card; those without one are ticked."""
-    return _front(request, get_session(request))
-
-
 def issue(request: PageRequest) -> Response:
     """Print new cards and put them in force; the sheets are kept nowhere."""
     context = get_session(request)
@@ -42,7 +37,7 @@ def issue(request: PageRequest) -> Response:
     ticked = known.keys() & request.form_lists.get("person", [])
     chosen = [person for person in _people(context) if person.id in ticked]
     if not chosen or not (card or pin):
-        return _front(request, context, UserError("office.nobody_chosen"))
+        return render_people(request, context, UserError("office.nobody_chosen"))
     new_cards = cards.generate(
         request.site.auth, [person.id for person in chosen], card=card, pin=pin
     )
@@ -114,30 +109,6 @@ def _printed(
         title=title or (group.name if group else ""),
         card=new.card,
         pin=new.pin,
-    )
-
-
-def _front(
-    request: PageRequest, context: SessionContext, refusal: UserError | None = None
-) -> Response:
-    known = _accounts(request)
-    people = [person for person in _people(context) if person.id in known]
-    ready = {person.id for person in people if has_both(known, person.id)}
-    given = request.form_lists.get("person", []) if request.form else []
-    only = request.query.get("person", "")
-    ticked = set(given) or ({only} if only else {person.id for person in people} - ready)
-    return render(
-        request,
-        "people/cards.html",
-        held=context,
-        page="cards",
-        refusal=refusal,
-        people=people,
-        accounts=known,
-        ready=ready,
-        ticked=ticked,
-        what=request.form.get("what", "both"),
-        kinds=tuple(WHAT),
     )
 
 

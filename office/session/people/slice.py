@@ -2,6 +2,7 @@
 
 from office.kit.roles import CARD_ISSUERS, ORGANIZERS
 from office.kit.search.sources import ListSearch
+from office.kit.shortcuts import redirect_to
 from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.session.people import card_views, search, views
 
@@ -12,7 +13,7 @@ SLICE = Slice(
         Page(f"{SESSION}/people/{{person}}", ORGANIZERS, get=views.one, post=views.change),
         Page(f"{SESSION}/people/{{person}}/mandate", ORGANIZERS, post=views.end_mandate),
         Page(f"{SESSION}/clerks", CARD_ISSUERS, post=views.add_clerk),
-        Page(f"{SESSION}/cards", CARD_ISSUERS, get=card_views.index),
+        Page(f"{SESSION}/cards", CARD_ISSUERS, get=redirect_to(f"{SESSION}/people")),
         Page(
             f"{SESSION}/cards/issue", CARD_ISSUERS, post=card_views.issue, fields=card_views.FIELDS
         ),
@@ -21,7 +22,13 @@ SLICE = Slice(
         Entry(
             Area.MEETINGS, "office.way_people", f"{SESSION}/people", period=Period.BEFORE, order=4
         ),
-        Entry(Area.MEETINGS, "office.way_cards", f"{SESSION}/cards", period=Period.BEFORE, order=5),
+        Entry(
+            Area.MEETINGS,
+            "office.way_cards",
+            f"{SESSION}/cards",
+            action=True,
+            keywords="office.print_cards",
+        ),
     ],
     search=[ListSearch("search.person", search.people)],
 )

@@ -15,7 +15,7 @@ from office.kit.fingerprints import fingerprint_of
 from office.kit.hooks import Slot
 from office.kit.registry import load_sections
 from office.kit.rendering import render
-from office.kit.roles import ADMINISTRATOR
+from office.kit.roles import ADMINISTRATOR, CARD_ISSUERS
 from office.session.access import (
     SessionContext,
     command_id,
@@ -26,6 +26,7 @@ from office.session.access import (
 from office.session.clerks import office_clerks, with_role
 from office.session.matching.rules import spelt
 from office.session.people import rules
+from office.session.start.rules import has_both
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -36,7 +37,7 @@ if TYPE_CHECKING:
 
 def people(request: PageRequest) -> Response:
     """Show everybody by given name, or those who were asked for."""
-    return _people(request, get_session(request))
+    return render_people(request, get_session(request))
 
 
 def add(request: PageRequest) -> Response:
@@ -50,7 +51,7 @@ def add(request: PageRequest) -> Response:
             request, context, AddPerson(person=person, reason=request.form.get("reason", ""))
         )
     except UserError as error:
-        return _people(request, context, error)
+        return render_people(request, context, error)
     return request.redirect(f"{context.path}/people/{person.id}")
 
 
@@ -150,24 +151,39 @@ def _get_person(request: PageRequest, context: SessionContext) -> Person:
     return person
 
 
-def _people(
+def render_people(
     request: PageRequest, context: SessionContext, error: UserError | None = None
 ) -> Response:
     asked, kind = request.query.get("q", "").strip()[:60], request.query.get("kind", "")
     kind = kind if kind in rules.KINDS else "everybody"
+    known = {account.person: account for account in accounts.list_accounts(request.site.auth)}
+    only = request.query.get("person", "")
+    listed = [one for one in rules.listed(context.meeting, asked, kind) if only in ("", one.id)]
+    issuable = {
+        person.id
+        for person in listed
+        if context.roles & CARD_ISSUERS
+        and person.id in known
+        and not known[person.id].closed
+        and rules.gets_card(context.meeting, person)
+    }
     return render(
         request,
         "people/list.html",
         held=context,
         page="people",
         refusal=error,
-        people=rules.listed(context.meeting, asked, kind),
+        people=listed,
+        issuable=issuable,
+        ticked={person for person in issuable if only or not has_both(known, person)},
+        what=request.form.get("what", "both"),
+        adding=request.user.path.endswith("/people"),
         unlisted=_unlisted_clerks(request, context).values(),
         asked=asked,
         sections=load_sections(request, Slot.PEOPLE, f"session:{context.number}"),
         kind=kind,
         kinds=rules.KINDS,
-        accounts={account.person: account for account in accounts.list_accounts(request.site.auth)},
+        accounts=known,
         person=None,
         **_choices(request, context, None),
     )

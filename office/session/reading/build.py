@@ -15,6 +15,7 @@ from office.kit.tables.rows import Row
 from office.kit.tables.words import normalize_text
 from office.session.reading.build_agenda import agenda_of, resolutions_of, sittings_of
 from office.session.reading.build_questioning import issue_groups_of, office_holders_of
+from office.session.reading.contact_cells import read_contact
 from office.session.reading.draft import Draft
 from office.session.reading.headings import choose
 from office.session.reading.plan import (
@@ -150,6 +151,7 @@ def _delegate(row: Row, key: str, role: DelegateRole, rooms: dict[str, str]) -> 
         is_place = district and not re.fullmatch(r"(?i)(số\s*)?\d+", district)
         named = "office.import.group_named" if is_place else "office.import.group_numbered"
         delegation = text("vi", named, no=number, district=district)
+    email, phone = read_contact(row)
     return PlannedDelegate(
         id=key,
         name=_name(row),
@@ -162,6 +164,8 @@ def _delegate(row: Row, key: str, role: DelegateRole, rooms: dict[str, str]) -> 
         role=role,
         role_vi=row.text("role_vi"),
         committee="\n".join(row.lines("committee")),
+        email=email,
+        phone=phone,
         seat=row.text("seat"),
         room=_room(row, rooms),
     )

@@ -108,6 +108,8 @@ class PlannedDelegate(Struct, frozen=True, kw_only=True):
     role: DelegateRole = DelegateRole.DELEGATE
     role_vi: str = ""
     committee: str = ""  # only the roster uses it
+    email: str = ""  # kept with the person, like the phone, and never in a journal
+    phone: str = ""
     seat: str = ""
     room: str = ""
 

@@ -40,7 +40,7 @@ _LEFT_OUT = {"heading", "family", "middle", "given", "delegation", "male", "fema
 _LEFT_OUT |= {"delegates:body", "standing", "votes", "invited", "time", "chairing", "agenda:end"}
 _WIDTHS = {"title": 70, "name": 32, "presenter": 34, "appraiser": 30, "district": 34, "note": 28}
 _WIDTHS |= {"role_vi": 34, "submitter": 28, "venue": 60, "represents": 22, "number": 18}
-_WIDTHS |= {"person": 32, "office": 28, "body": 40, "respondents": 44, "item": 18}
+_WIDTHS |= {"person": 32, "office": 28, "body": 40, "respondents": 44, "item": 18, "email": 30}
 _LISTS = {
     ("agenda", "kind"): WORDINGS.kinds,
     ("delegates", "sex"): WORDINGS.sexes,

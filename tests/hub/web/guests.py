@@ -26,6 +26,7 @@ from hub.web.routes import base_routes
 from hub.web.users import Site, User
 from office.accounts.slice import SLICE
 from office.kit.rendering import STATIC
+from office.roster.slice import SLICE as ROSTER
 from office.routes import build_routes, page_table
 from tests.dead_links import dead_links
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON, Hall
@@ -45,7 +46,10 @@ if TYPE_CHECKING:
 SECONDS = PATIENCE
 TABLE = page_table()
 PAGES = TABLE.rules
-ACCOUNTS = build_routes(SLICE.pages)
+PEOPLE = [
+    page for page in ROSTER.pages if page.path in ("/office/roster", "/office/people/{person}")
+]
+ACCOUNTS = build_routes([*SLICE.pages, *PEOPLE])
 STYLES = Mount("/static/office", StaticFiles(directory=STATIC))
 ROUTES = [*routes.PAGES, *ACCOUNTS]
 OWN_PAGES = {route.path for route in ROUTES}
@@ -99,7 +103,7 @@ class House(Hall):
             council=lambda: "Hội đồng nhân dân tỉnh Nghệ An",
         )
         self.app = Starlette(
-            routes=[*_rooms(), *base_routes(), *ACCOUNTS, STYLES],
+            routes=[*ACCOUNTS, *_rooms(), *base_routes(), STYLES],
             middleware=build_middleware(site),
             exception_handlers={500: log_server_error},
         )

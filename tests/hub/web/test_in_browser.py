@@ -100,10 +100,9 @@ def furnish(app: House) -> dict[str, str]:
 
 INSIDE = {
     "account": "/account",
-    "people": "/office/people",
+    "people": "/office/roster",
     "person": "/office/people/NA001",
     "devices": "/office/devices",
-    "displays": "/office/displays",
     "audit": "/office/audit",
 }
 

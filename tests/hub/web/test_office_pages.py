@@ -95,23 +95,23 @@ def test_administrator_does_not_close_the_own_account(house: House) -> None:
 
 def test_people_are_listed_by_given_name_and_found_without_marks(house: House) -> None:
     guest = house.signed_in(ADMIN, Door.DESK)
-    guest.open("/office/people")
+    guest.open("/office/roster")
     order = re.findall(r'href="/office/people/([\w-]+)"', guest.page)
     assert order == [HA, SON, CLERK, ADMIN]
-    guest.open("/office/people?q=quoc son")
+    guest.open("/office/roster?q=quoc son")
     assert re.findall(r'href="/office/people/([\w-]+)"', guest.page) == [SON]
 
 
 def test_staff_account_is_made_and_set_up(house: House) -> None:
     guest = house.signed_in(ADMIN, Door.DESK)
-    guest.open("/office/people")
+    guest.open("/office/roster/staff")
     fields = {"name": "Phạm Kỹ Thuật", "login": "KyThuat", "role-technician": "on"}
     assert where(guest.send("/office/people", **fields)) == "/office/people/kythuat"
     guest.open("/office/people/kythuat")
     guest.send("/office/people/kythuat/set-up")
     assert "/set-up/" in guest.page
     assert accounts.standing_roles(house.doors, "kythuat") == {Role.TECHNICIAN}
-    guest.open("/office/people")
+    guest.open("/office/roster/staff")
     assert guest.send("/office/people", **fields).status_code == 400
     assert text("vi", "doors.login_taken", login="kythuat") in guest.text()
     assert guest.send("/office/people", name="X", login="có dấu").status_code == 400

@@ -50,7 +50,7 @@ def test_form_of_another_browser_is_refused(house: House) -> None:
 
 def test_form_of_an_ended_session_is_refused(house: House) -> None:
     guest = house.signed_in(CLERK, Door.DESK)
-    guest.open("/office/displays")
+    guest.open("/office/devices")
     house.later(13 * 3600)
     assert where(guest.send("/office/displays", digits="1", name="x")) == "/sign-in/staff"
 
@@ -74,8 +74,8 @@ def test_every_page_says_what_browsers_must_not_do(house: House) -> None:
 def test_pages_hold_no_inline_script_or_style(house: House) -> None:
     house.pin_of(HA)
     guest = house.signed_in(ADMIN, Door.DESK)
-    paths = ("/sign-in", "/sign-in/staff", "/pair", "/account", "/office/people", "/certificate")
-    for path in (*paths, "/office/people/NA001", "/office/devices", "/office/displays"):
+    paths = ("/sign-in", "/sign-in/staff", "/pair", "/account", "/office/roster", "/certificate")
+    for path in (*paths, "/office/people/NA001", "/office/devices"):
         guest.open(path)
         assert re.findall(r"\sstyle=|\son\w+=|<style|<script(?! src=)", guest.page) == [], path
 

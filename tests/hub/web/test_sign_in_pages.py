@@ -153,7 +153,7 @@ def test_first_administrator_sets_everything_up(house: House) -> None:
     assert text("vi", "parts.too_long", count=201, limit=200) in guest.text()
     fields = {"password": PASSWORD, "again": PASSWORD, "code": code}
     assert where(guest.send("/set-up", **fields)) == "/office"
-    assert guest.open("/office/people").status_code == 200
+    assert guest.open("/office/roster/staff").status_code == 200
     assert house.guest().open(f"/set-up/{token}").status_code == 400
 
 
@@ -173,13 +173,13 @@ def test_display_waits_for_its_code_and_comes_in(house: House) -> None:
     digits = digits_on(wall)
     wall.open("/pair")
     assert digits_on(wall) == digits
-    clerk.open("/office/displays")
+    clerk.open("/office/devices")
     assert clerk.send("/office/displays", digits="000", name="Màn 1").status_code == 400
-    assert where(clerk.send("/office/displays", digits=digits, name="Màn 1")) == "/office/displays"
+    assert where(clerk.send("/office/displays", digits=digits, name="Màn 1")) == "/office/devices"
     assert where(wall.open("/pair")) == "/display"
     assert wall.open("/display").text == "/display"
     assert wall.open("/desk").status_code == 303
-    clerk.open("/office/displays")
+    clerk.open("/office/devices")
     clerk.send("/office/displays/sign-out", display=pairing.displays(house.doors)[0].id)
     assert where(wall.open("/display")) == "/pair"
 

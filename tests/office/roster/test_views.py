@@ -74,7 +74,7 @@ def test_a_mistaken_departure_is_taken_back_with_its_posts(backoffice, clerk):
     clerk.open(f"{path}/leave")
     clerk.follow(clerk.fill_in(f"{path}/leave", day="01/06/2024", reason="Chuyển công tác"))
     assert "DB002" not in serving(backoffice.office, "2024-06-01")
-    clerk.open(path)
+    clerk.follow(clerk.open(path))
     clerk.follow(clerk.fill_in(f"{path}/resume"))
     assert "DB002" in serving(backoffice.office, "2024-06-01")
     assert members(backoffice, "committee", "2024-06-01") == [("DB002", "Trưởng ban")]
@@ -161,7 +161,7 @@ def test_a_new_term_ends_the_old_one_and_the_re_elected_keep_their_ids(backoffic
 
 @pytest.mark.slow
 def test_the_usual_bodies_are_added_once_and_known_by_short_names(backoffice, clerk):
-    clerk.open(f"{ROSTER}/bodies")
+    clerk.follow(clerk.open(f"{ROSTER}/bodies"))
     clerk.follow(clerk.fill_in(f"{ROSTER}/bodies/add"))
     kinds = [kind for (kind,) in backoffice.rows(unit, "kind")]
     assert [kinds.count(kind) for kind in ("standing", "peoples_committee", "committee")] == [

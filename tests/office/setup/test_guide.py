@@ -40,11 +40,11 @@ def test_a_skipped_step_stays_on_today_until_the_guide_ends(office, set_up_path)
     assert next_path(elsewhere).startswith("/office/roster")
     assert elsewhere.send(f"{GUIDE}/skip", step="unknown").status_code == 400
     assert "còn 9 bước" in mai.open("/office").text
-    assert "to-guide" in mai.page
+    assert f'href="{GUIDE}"' in mai.open("/office/devices").text
     mai.open(GUIDE)
     assert mai.follow(mai.send(f"{GUIDE}/end")) == "/office"
     assert "còn 9 bước" not in mai.page
-    assert "to-guide" not in mai.page
+    assert f'href="{GUIDE}"' not in mai.open("/office/devices").text
 
 
 @pytest.mark.slow
@@ -68,7 +68,6 @@ def test_a_refused_form_and_a_later_link_grant_nothing(office, set_up_path):
 def test_an_existing_installation_is_not_guided(office):
     admin = office.opens().visitor("admin")
     assert admin.follow(admin.open("/")) == "/office"
-    assert "to-guide" not in admin.page
     assert "First-run guide:" not in admin.page
     assert "Done · Kỳ họp thứ 31" in admin.open(GUIDE).text
 
@@ -79,14 +78,14 @@ def test_every_mark_that_a_page_shows_can_become_a_desk(office):
     technician = office.opens().visitor("T1")
     devices.record_seen(auth, ClientInfo(device="0ac91c00", address=""), office.hub.clock.now())
     marks = {"0ac91c00": "OAC 9lC"}
-    for path in ("/sign-in/staff", "/sign-in", "/sign-in/desk", "/office/desks"):
+    for path in ("/sign-in/staff", "/sign-in", "/sign-in/desk", "/office/devices"):
         machine = office.visitor("admin") if "office" in path else office.stranger()
         machine.open(path)
         device = device_id(machine.browser.cookies["nt-device"])
         marks[device] = devices.short_id(device)
         assert marks[device] in machine.text()
     for mark in marks.values():
-        technician.open("/office/desks")
+        technician.open("/office/devices")
         technician.send("/office/desks/make", mark=mark)
     assert desks.list_desks(auth) == sorted(marks)
 

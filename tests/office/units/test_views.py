@@ -39,7 +39,7 @@ def send(visitor: Visitor, path: str, **fields: str) -> int:
 def set_up_department(admin: Visitor, **ranks: str) -> None:
     assert send(admin, "/new", name="Sở Y tế", kind="department") == 303
     for login, rank in ranks.items():
-        admin.open("/office/people")
+        admin.open("/office/roster/staff")
         admin.send("/office/people", name=f"Cán bộ {login}", login=login)
         assert send(admin, "/1/posts/new", person=login, title=f"<i>{rank}", rank=rank) == 303
 
@@ -197,7 +197,7 @@ async def test_a_post_shows_nothing_of_the_live_room(office: Secretariat) -> Non
 @on_sqlite
 def test_an_account_names_its_posts_and_leads_to_the_first_password(admin) -> None:
     admin.open("/office/people/lam")
-    assert "head, Sở Y tế" in admin.text()
+    assert "Sở Y tế · head" in admin.text()
     assert "Chưa có mật khẩu" in admin.text()
     assert 'form="set-up"' in admin.page
     admin.send("/office/people/lam/set-up")

@@ -70,7 +70,7 @@ def listen(house, display):
 
 def choose(house, **choice: str) -> int:
     admin = house.signed_in(ADMIN, Door.DESK)
-    admin.open(CHOICE)
+    admin.open("/office/devices")
     return admin.fill_in(CHOICE, **choice).status_code
 
 

@@ -35,7 +35,7 @@ if TYPE_CHECKING:
     from tests.office.secretariat import Secretariat, Visitor
 
 pytestmark = pytest.mark.timeout(60)
-PAGE, ISSUE = f"{ONE}/cards", f"{ONE}/cards/issue"
+PAGE, ISSUE = f"{ONE}/people", f"{ONE}/cards/issue"
 DOTS = 300  # to an inch
 LONGEST = "Lò Thị Nguyễn Hoàng Phương Thảo Ngân Quỳnh"
 PRINTING = Printing(

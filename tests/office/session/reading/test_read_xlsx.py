@@ -67,7 +67,7 @@ def test_family_and_given_names_may_stand_in_two_columns() -> None:
 
 
 def test_unknown_similar_and_doubled_columns_are_told() -> None:
-    headings = (*DELEGATES, "Điện thoại", "Số gế", "Ghế")
+    headings = (*DELEGATES, "Biển số xe", "Số gế", "Ghế")
     rows = [(*CHAIR, "0900", "Z1", "Z2")]
     reading = read_session(workbook(delegates=rows, delegate_headings=headings))
     assert said(reading)[:1] == ["column_twice@5"]

@@ -1,0 +1,93 @@
+"""Everybody whom a user may look up: delegates, post holders, staff and other accounts."""
+
+import logging
+from collections import defaultdict
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Any
+
+from sqlalchemy import Connection, Row, select
+from sqlalchemy.exc import SQLAlchemyError
+
+from hub.auth import accounts
+from hub.meeting.sitting.names import sort_key
+from hub.web.requests import PageRequest
+from office.accounts.lookup import accounts_apart
+from office.kit.rights.actors import post_in_force
+from office.kit.rights.tables import post, unit
+from office.kit.roles import ADMINISTRATOR
+from office.roster.contacts import Contact, load_contacts
+from office.roster.queries import delegates_on, has_delegates
+from office.roster.rules import Delegate
+
+log = logging.getLogger(__name__)
+
+
+@dataclass
+class DirectoryEntry:
+    person: str = ""
+    name: str = ""
+    title: str = ""
+    is_delegate: bool = False
+    delegate: Delegate | None = None  # a council without a roster has delegates all the same
+    posts: list[Row[Any]] = field(default_factory=list)  # with the unit's `kind` and `name`
+    contact: Contact = field(default_factory=Contact)
+    account: accounts.Account | None = None
+
+    @property
+    def search_text(self) -> str:
+        login = self.account.login if self.account else ""
+        bodies = (row.name for row in self.posts)
+        return " ".join((self.name, self.person, login, *self.contact, *bodies))
+
+
+def load_directory(request: PageRequest, day: date, *also: str) -> dict[str, DirectoryEntry]:
+    """Return the people of a day by given name, and `also` some whom the user may see.
+
+    Only administrators see the contact details of others than delegates, and all accounts, among
+    which are the guests of private meetings.
+    """
+    meeting = request.site.council_session()
+    known = accounts_apart(meeting, accounts.list_accounts(request.site.auth))
+    shown = {request.session.person, *also}
+    if request.user.may(ADMINISTRATOR):
+        shown.update(account.person for account in known)
+    entries = defaultdict(DirectoryEntry, {key: DirectoryEntry() for key in sorted(shown)})
+    for person in meeting.people.values():
+        entries[person.id] = DirectoryEntry(
+            name=person.name, title=person.title, is_delegate=person.mandate
+        )
+    try:
+        with request.site.office.connect() as connection:
+            _add_office_data(connection, entries, day)
+    except SQLAlchemyError:  # accounts must be manageable even then
+        log.warning("the roster could not be read")
+    for account in known:
+        if entry := entries.get(account.person):
+            entry.account = account
+            entry.name = account.name
+    for key, entry in entries.items():
+        entry.person = key
+        entry.name = entry.name or key
+        if not (entry.is_delegate or key in shown):
+            entry.contact = Contact()
+    return dict(sorted(entries.items(), key=lambda pair: sort_key(pair[1].name)))
+
+
+def _add_office_data(
+    connection: Connection, entries: defaultdict[str, DirectoryEntry], day: date
+) -> None:
+    if has_delegates(connection):
+        for entry in entries.values():
+            entry.title = "" if entry.is_delegate else entry.title
+            entry.is_delegate = False
+    for person, delegate in delegates_on(connection, day).items():
+        entries[person] = DirectoryEntry(
+            name=delegate.name, title=delegate.title, is_delegate=True, delegate=delegate
+        )
+    posts = select(post, unit.c.kind, unit.c.name).join(unit).where(post_in_force(day))
+    for row in connection.execute(posts.order_by(unit.c.kind == "group", post.c.id)):
+        entries[row.person].posts.append(row)
+    for person, contact in load_contacts(connection).items():
+        if person in entries:
+            entries[person].contact = contact

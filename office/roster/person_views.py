@@ -1,0 +1,99 @@
+"""One person's page: mandate, posts, contact details, card and account."""
+
+import logging
+from typing import Any
+from urllib.parse import quote
+
+from sqlalchemy import Connection, select
+from sqlalchemy.exc import SQLAlchemyError
+from starlette.responses import Response
+
+from hub.meeting.base import UserError
+from hub.web.requests import PageRequest
+from office.accounts.account_views import account_context
+from office.kit.changes import Change
+from office.kit.formats import parse_id
+from office.kit.forms.views import render_form, save_form
+from office.kit.roles import ADMINISTRATOR
+from office.kit.shortcuts import or_404
+from office.roster import queries, rules
+from office.roster.contacts import Contact, protected_people, save_contacts
+from office.roster.directory import DirectoryEntry, load_directory
+from office.roster.forms import ContactForm
+from office.roster.permissions import KEEPERS
+from office.roster.tables import details, mandates
+from office.roster.views import undoable
+
+log = logging.getLogger(__name__)
+
+
+def person_path(person: str) -> str:
+    return f"/office/people/{quote(person)}"
+
+
+def detail(request: PageRequest) -> Response:
+    """Show a person, and save their contact details."""
+    person = request.path["person"]
+    try:
+        with request.site.office.connect() as connection:
+            context = _mandate_context(connection, request, person)
+    except SQLAlchemyError:  # accounts must be manageable even then
+        log.warning("the roster could not be read")
+        context = {}
+    on_roster = [person] if context else []
+    entry = or_404(load_directory(request, request.today, *on_roster).get(person))
+    editable = _may_edit_contact(request, entry, context.get("mandate"))
+    if request.form and not editable:
+        raise UserError("roster.contact_protected")
+    form = ContactForm(request.user.language, request.form or None, entry.contact._asdict())
+
+    def save(tx: Change, form: ContactForm) -> int:
+        save_contacts(tx, {person: Contact(**form.data)}, request.site.auth.settings.language)
+        return True
+
+    if save_form(request, lambda _: form, save):
+        return request.redirect(f"{person_path(person)}?saved")
+    manages = entry.account and request.user.may(ADMINISTRATOR)
+    listed = person in request.site.council_session().people
+    return render_form(
+        request,
+        form,
+        "roster/person.html",
+        entry=entry,
+        editable=editable,
+        keeps=request.user.may(KEEPERS),
+        managed=account_context(request, person) if manages else None,
+        card_session=request.site.sessions.schedule().council if listed else None,
+        contact_saved="saved" in request.query,
+        today=request.today,
+        **context,
+    )
+
+
+def _may_edit_contact(request: PageRequest, entry: DirectoryEntry, mandate: Any) -> bool:
+    if request.user.may(ADMINISTRATOR) or entry.person == request.session.person:
+        return True
+    is_delegate = entry.is_delegate or bool(mandate and mandate.first_day > request.today)
+    return is_delegate and not protected_people(request, [entry.person])
+
+
+def _mandate_context(connection: Connection, request: PageRequest, person: str) -> dict[str, Any]:
+    """Describe the mandate that was asked for, or else the last one that has begun."""
+    query = select(mandates).filter_by(person=person).order_by(mandates.c.first_day.desc())
+    rows = connection.execute(query).all()
+    if not rows:
+        return {}
+    wanted = parse_id(request.query.get("mandate", ""))
+    latest = next((row for row in rows if row.first_day <= request.today), rows[-1])
+    mandate = next((row for row in rows if row.id == wanted), latest)
+    day = rules.clamp(request.today, mandate.first_day, mandate.last_day)
+    dated = select(details).filter_by(mandate=mandate.id).order_by(*details.c["field", "first_day"])
+    return {
+        "mandate": mandate,
+        "other_mandates": [row for row in rows if row != mandate],
+        "delegate": queries.delegates_on(connection, day)[person],
+        "term": queries.term_on(connection, mandate.first_day),
+        "posts": queries.posts_during(connection, mandate),
+        "details": connection.execute(dated).all(),
+        "done": undoable(connection, request),
+    }
