@@ -79,17 +79,18 @@ class Devices:
         """Let the office type the digits that a display shows."""
         page = await self.opened("/pair")
         await office.goto("/office/displays")
-        await sent(office, digits=await page.inner_text(".six"), name="Màn hình chính")
+        digits = await page.inner_text(".six")
+        await sent(office, "#pair button", digits=digits, name="Màn hình chính")
         await page.wait_for_url("**/display*")
         return page
 
 
-async def sent(page: Page, **fields: str) -> None:
+async def sent(page: Page, button: str = "button.gold", /, **fields: str) -> None:
     """Fill in a form and see it taken."""
     for name, value in fields.items():
         await page.fill(f"#{name}", value)
     async with page.expect_navigation() as going:
-        await page.locator("button.gold").click()
+        await page.locator(button).click()
     assert (await going.value).ok, await page.inner_text("main")
 
 

@@ -68,7 +68,7 @@ PICTURES = {
     "health": Picture("/office/admin/health", ADMINISTRATOR),
     "merging-bodies": Picture("/office/units?q=Sở", ADMINISTRATOR, "/office/units", "/merge"),
     "signatures": Picture("/office/admin/authorities", ADMINISTRATOR),
-    "staff-accounts": Picture("/office/people", ADMINISTRATOR),
+    "staff-accounts": Picture("/office/people/VP01", ADMINISTRATOR),
 }
 
 

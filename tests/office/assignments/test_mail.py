@@ -105,7 +105,7 @@ def test_a_bodys_address_is_changed_on_its_page(council, send):
     (link,) = links_in(send()[REGISTRY])
     page = f"/office/addresses/edit?{urlencode({'body': council.health.body})}"
     press(council, page, "", address=PRIVATE, revoke=REGISTRY)
-    assert PRIVATE in council.house.clerk.open("/office/addresses").text
+    assert PRIVATE in council.house.clerk.open("/office/units").text
     assert council.house.guest().open(link).status_code == 400
 
 

@@ -113,9 +113,9 @@ def test_the_clerk_prepares_the_notice_with_the_councils_template(office):
 @pytest.mark.timeout(60)
 def test_a_delegate_comes_from_the_mail_and_answers(office, postbox):
     clerk = opened(office, **postbox.settings)
-    page(clerk, ADDRESSES)
+    form = clerk.follow(clerk.open(ADDRESSES))
     typed = {"to:A1": "A1@example.test", "to:A2": "a2 example", "pasted": PASTED}
-    assert clerk.fill_in(ADDRESSES, **typed).status_code == 400
+    assert clerk.fill_in(form, **typed).status_code == 400
     assert "Còn 3 chỗ cần sửa" in clerk.text()
     delegate, pin = office.stranger(), office.pin_of("A5")
     assert "4 đại biểu chưa có địa chỉ thư" in page(clerk, NOTICE)

@@ -81,8 +81,8 @@ def test_each_body_reads_only_its_own(house) -> None:
         assert words not in house.clerk.open(f"{path}?workspace=council").text
         assert member.open(f"{path}?workspace=council").status_code == 404
     assert "/office/petitions/3" not in member.open("/office/search?q=cống").text
-    assert "Ưu Lộc" in house.clerk.open("/office/calendar/council").text
-    assert "Ưu Lộc" not in councillor.open("/office/calendar/council").text
+    assert "Ưu Lộc" in house.clerk.open("/office/calendar").text
+    assert "Ưu Lộc" not in councillor.open("/office/calendar").text
     assert member.open("/office/petitions/3").status_code == 404
     assert member.open("/office/tasks/new?subject=petition:3").status_code == 404
     assert house.clerk.open("/office/petitions/3/compare/1").status_code == 404

@@ -40,6 +40,8 @@ def test_a_clerk_confirms_imports_edits_and_updates(chromium, office, look):
         press(page, ".key.gold")
         check("list")
         check("bodies", f"{ROSTER}/bodies")
+        check("body", "/office/units/1")
+        check("devices", "/office/devices")
         check("leave", f"{ROSTER}/2/leave")
         check("edit", f"{ROSTER}/2/edit")
         page.fill("[name=group]", "2")

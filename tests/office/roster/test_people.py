@@ -90,7 +90,7 @@ def test_a_clerk_imports_and_edits_the_addresses_to_which_mail_goes(backoffice):
 def test_a_sessions_file_brings_contact_details_too(office):
     admin = office.opens().visitor("admin")
     admin.open("/office/import")
-    content = f"{PROGRAMME}\n\nDANH SÁCH ĐẠI BIỂU;;;;\n{LIST}".encode()
+    content = f"{PROGRAMME}\n\n{LIST}".encode()
     path = admin.follow(admin.hand_in("/office/import", "ky-hop.csv", content))
     assert admin.follow(admin.fill_in(f"{path}/store")) == "/office/sessions/2"
     admin.open(f"{ROSTER}?q=0912345678")
