@@ -32,7 +32,7 @@ def read_contact(row: Row) -> tuple[str, str]:
         address, number = find_contact(cell)
         understood = address if "@" in cell else number or _BLANK.fullmatch(normalize_text(cell))
         if not understood:
-            row.report("roster.contact_unread", field, value=cell)
+            row.report("office.import.contact_unread", field, value=cell)
         email = email or address
         phone = number or phone
     return email, phone

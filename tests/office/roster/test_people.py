@@ -91,7 +91,7 @@ def test_a_sessions_file_brings_contact_details_too(office):
     admin = office.opens().visitor("admin")
     admin.open("/office/import")
     content = f"{PROGRAMME}\n\n{LIST}".encode()
-    path = admin.follow(admin.hand_in("/office/import", "ky-hop.csv", content))
+    path = admin.follow(admin.hand_in("/office/import", "tep.csv", content))
     assert admin.follow(admin.fill_in(f"{path}/store")) == "/office/sessions/2"
     admin.open(f"{ROSTER}?q=0912345678")
     assert "Lê Văn An" in admin.page
