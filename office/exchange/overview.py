@@ -18,6 +18,7 @@ from office.exchange.outbox import DELAYED, QUEUED, UNCONFIRMED, wake
 from office.exchange.tables import PATH, State, copies, inbox, link, outbox
 from office.kit.acts import run_idempotent
 from office.kit.formats import parse_id
+from office.kit.paging import paginate
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.kit.text import format_timestamp
@@ -67,11 +68,9 @@ def page(request: PageRequest) -> Response:
     counted = {value: select(func.count()).select_from(VIEWS[value].subquery()) for value in VIEWS}
     with request.site.office.connect() as connection:
         counts = {value: connection.execute(counted[value]).scalar_one() for value in VIEWS}
-        pages = max(-(-counts[view] // SHOWN), 1)
-        number = min(max(parse_id(request.query.get("page", "1")), 1), pages)
-        rows = connection.execute(VIEWS[view].limit(SHOWN).offset((number - 1) * SHOWN)).all()
+        rows, paginator = paginate(connection, request, VIEWS[view], SHOWN)
         values = {"link": link_of(connection), "first": connection.scalar(WAITING.limit(1))}
-    values |= {"view": view, "counts": counts, "rows": rows, "sheet": number, "sheets": pages}
+    values |= {"view": view, "counts": counts, "rows": rows, "paginator": paginator}
     values |= {"set_up": request.site.auth.settings.exchanges, "urgencies": URGENCY}
     return render(request, "exchange/list.html", 200, **values)
 

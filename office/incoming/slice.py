@@ -26,7 +26,10 @@ SLICE = Slice(
         Page(f"{ONE}/secret", KEEPERS, paper.erase, paper.erase),
         *paper.FILES.pages(),
     ],
-    entries=[Entry(Area.DOCUMENTS, "incoming.title", IN, order=1)],
+    entries=[
+        Entry(Area.DOCUMENTS, "incoming.title", IN, order=1, keywords="incoming.keywords"),
+        Entry(Area.DOCUMENTS, "incoming.enter", f"{IN}/new", parent=IN, action=True),
+    ],
     jobs=[*lists.JOBS, signatures.RECEIVE, signatures.CHECK],
     search=[TableSearch("incoming.title", incoming, lists.hit_of, lists.readable)],
     today=assignment_views.today,

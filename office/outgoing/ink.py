@@ -7,7 +7,7 @@ from sqlalchemy import Row
 from hub.meeting.kinds import Mark
 from hub.web.requests import PageRequest
 from hub.web.users import known_outlines
-from office.outgoing.operations import State
+from office.outgoing.operations import State, next_signer
 
 
 def is_trial(request: PageRequest, paper: Row[Any]) -> bool:
@@ -20,7 +20,12 @@ def is_trial(request: PageRequest, paper: Row[Any]) -> bool:
 
 
 def needs_ink(request: PageRequest, paper: Row[Any]) -> bool:
-    """Tell whether the paper awaits signatures while no certificate would be accepted."""
-    if paper.state != State.SIGNING or is_trial(request, paper):
+    """Tell whether the paper awaits signatures that cannot be digital."""
+    if paper.state != State.SIGNING:
         return False
-    return not any(request.site.auth.settings.signing_roots_dir.glob("*"))
+    with request.site.office.connect() as connection:
+        signer = next_signer(connection, paper.id)
+    if signer and not signer.person:
+        return True
+    trusted = any(request.site.auth.settings.signing_roots_dir.glob("*"))
+    return not (trusted or is_trial(request, paper))

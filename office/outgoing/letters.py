@@ -7,7 +7,9 @@ import operator
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
+from msgspec.structs import replace
 
+from hub.clock import localtime
 from hub.meeting.base import HALL
 from hub.meeting.people import Role
 from office.kit.council.workspace import (
@@ -17,6 +19,7 @@ from office.kit.files.content import save_file
 from office.kit.tables.words import normalize_text
 from office.official.files import official_docx, official_pdf
 from office.outgoing.issuers import delegation_signers
+from office.outgoing.series import symbol_of
 from office.registers.books import paper_mark
 
 if TYPE_CHECKING:
@@ -67,6 +70,13 @@ def _delegation_sender(request: PageRequest, named: str) -> Sender:
         if not named or normalize_text(signer.name) == normalize_text(named):
             return Sender(request.site.council(), paper_mark(request), signer.name, signer.person)
     return Sender(request.site.council(), paper_mark(request), named, "")
+
+
+def with_symbol(office: Engine, official: Official, series: str) -> Official:
+    """Print the series' symbol after the blank for the number, for a copy signed by hand."""
+    with office.connect() as connection:
+        symbol = symbol_of(connection, series, localtime(official.made_at).date())
+    return replace(official, symbol=symbol)
 
 
 def typeset(

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import func, select
 
 from hub.clock import localtime
+from hub.web.rendering import may_see
 from office.kit.hooks import Tab
 from office.kit.lists import ListColumn
 from office.kit.lists.listing import TitledColumn
@@ -33,7 +34,7 @@ from office.registers.exports import Printer
 from office.registers.permissions import OVERSEE
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Collection, Iterator
 
     from sqlalchemy import ColumnElement, Connection
     from starlette.responses import Response
@@ -105,8 +106,13 @@ def book(request: PageRequest) -> Response:
     return _render_page(request, BOOK, numbered_in(year_of(request)), "book")
 
 
-def waiting(request: PageRequest) -> Response:
-    return _render_page(request, QUEUE, outgoing.c.state.in_(UNISSUED) & known(request), "waiting")
+def waiting_context(request: PageRequest, signable: Collection[int]) -> dict[str, Any]:
+    """List the unissued papers that the user sees in the register or, by these ids, as a signer."""
+    own = outgoing.c.id.in_(signable)
+    if may_see(request.site, request.user, OUT):
+        which = (outgoing.c.state.in_(UNISSUED) & known(request)) | own
+        return _context(request, QUEUE, which, hidden(request) & ~own)
+    return _context(request, QUEUE, own, ~own) | {"tabs": [], "years": {}, "keeps": False}
 
 
 def refused(request: PageRequest) -> Response:
@@ -116,7 +122,13 @@ def refused(request: PageRequest) -> Response:
 def _render_page(
     request: PageRequest, listed: Book, which: ColumnElement[bool], tab: str
 ) -> Response:
-    unseen = hidden(request)
+    context = _context(request, listed, which, hidden(request))
+    return render(request, "outgoing/book.html", tab=tab, signable={}, **context)
+
+
+def _context(
+    request: PageRequest, listed: Book, which: ColumnElement[bool], unseen: ColumnElement[bool]
+) -> dict[str, Any]:
     visible = which & ~unseen if listed.selection(request.query).words else which
     with request.site.office.connect() as connection:
         values = page_of(
@@ -127,7 +139,7 @@ def _render_page(
         withheld = set(connection.scalars(select(outgoing.c.id).where(among, unseen)))
         values["lines"] = lines_of(connection, rows, withheld, request.user.language)
         values |= _strip(connection, request, ~unseen)
-    return render(request, "outgoing/book.html", tab=tab, **values)
+    return values
 
 
 def _with_issuers(connection: Connection, request: PageRequest, listed: Book) -> Book:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -9,8 +10,9 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.meeting.base import UserError
 from office.kit.forms.views import render_form, save_form
-from office.outgoing.forms import CodesForm, StartForm, codes_form
+from office.outgoing.forms import HIGHEST, CodesForm, StartForm, codes_form
 from office.outgoing.issuers import issuer_name, issuer_names
 from office.outgoing.operations import State
 from office.outgoing.series import (
@@ -18,12 +20,15 @@ from office.outgoing.series import (
     codes_of,
     next_number,
     series_of,
+    symbol_of,
     type_of,
 )
 from office.outgoing.tables import codes, outgoing, starts
 from office.registers.books import OUT, count_of
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from sqlalchemy import Connection
     from starlette.responses import Response
 
@@ -31,6 +36,7 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 NUMBERS = f"{OUT}/numbers"
+IN_USE = (outgoing.c.number > 0) & (outgoing.c.state != State.ANNULLED)
 
 
 def go_on_from(tx: Change, series: str, year: int, last: int) -> None:
@@ -40,6 +46,35 @@ def go_on_from(tx: Change, series: str, year: int, last: int) -> None:
         tx.insert(starts, series=series, year=year, last=last)
 
 
+def unused_series(
+    connection: Connection, request: PageRequest, among: Iterable[str]
+) -> dict[str, str]:
+    """Name the series that were never used here, and so may have begun in a register on paper."""
+    return {
+        series: text(request.user.language, f"outgoing.type_{type_of(series)}")
+        + f" (…/{symbol_of(connection, series, request.today)})"
+        for series in dict.fromkeys(among)
+        if not count_of(connection, outgoing, outgoing.c.series == series, IN_USE)
+        and not count_of(connection, starts, starts.c.series == series)
+    }
+
+
+def save_starts(tx: Change, request: PageRequest, among: Iterable[str]) -> None:
+    """Store the answers to the macro `starting_numbers`. A repeated answer changes nothing."""
+    for series in among:
+        if not (typed := request.form.get(f"last-{series}", "").strip()):
+            continue
+        # Clerks copy the whole notation, such as 14/NQ-HĐND.
+        if not (match := re.fullmatch(r"(\d{1,5})(?:\s*/(?:\d{4}/)?\s*[^\W\d].*)?", typed)):
+            raise UserError("outgoing.too_high", limit=HIGHEST)
+        last, own = int(match[1]), {"series": series, "year": request.today.year}
+        if last == tx.connection.scalar(select(starts.c.last).filter_by(**own)):
+            continue
+        if tx.connection.scalar(select(outgoing.c.id).filter_by(**own).where(IN_USE).limit(1)):
+            raise UserError("outgoing.series_in_use")
+        go_on_from(tx, series, request.today.year, last)
+
+
 def numbers(request: PageRequest) -> Response:
     today = localtime(request.now).date()
     numbered = select(outgoing.c.series).filter_by(year=today.year).where(outgoing.c.number > 0)
@@ -47,7 +82,7 @@ def numbers(request: PageRequest) -> Response:
     def read(connection: Connection) -> StartForm:
         issuers = issuer_names(connection, request.user.language, today)
         form = StartForm(request.user.language, request.form or None, issuers=issuers)
-        query = numbered.where(outgoing.c.state != State.ANNULLED).distinct()
+        query = numbered.where(IN_USE).distinct()
         form.in_use = frozenset(connection.scalars(query))
         return form
 

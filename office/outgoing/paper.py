@@ -1,4 +1,4 @@
-"""A paper's own page in the register, and the clerk's acts on it."""
+"""What the clerk does to a paper in the register."""
 
 from __future__ import annotations
 
@@ -16,18 +16,22 @@ from office.kit.files.attachments import Attachments, attach_upload
 from office.kit.files.tables import attachments, files
 from office.kit.files.upload_jobs import upload_job
 from office.kit.formats import parse_id, to_iso_date
-from office.kit.lists import ListColumn
 from office.kit.lists.page import parse_ids
 from office.kit.redaction import redact_rows
-from office.kit.register.history import format_history
-from office.kit.registry import delivery_channel, erase_subjects
-from office.kit.rendering import render
+from office.kit.registry import erase_subjects
 from office.kit.shortcuts import or_404
 from office.kit.tables.cells import format_value
 from office.outgoing import operations
-from office.outgoing.ink import needs_ink
+from office.outgoing.numbers import save_starts
 from office.outgoing.operations import State
-from office.outgoing.queries import IN_THE_OPEN, get_paper, heading_of, hidden, is_entered, lines_of
+from office.outgoing.queries import (
+    IN_THE_OPEN,
+    at_same_step,
+    get_paper,
+    heading_of,
+    hidden,
+    is_entered,
+)
 from office.outgoing.recall import recall
 from office.outgoing.recipients import (
     Delivery,
@@ -36,7 +40,7 @@ from office.outgoing.recipients import (
     deliveries_of,
     note_delivery,
 )
-from office.outgoing.series import clock_doubt, next_number
+from office.outgoing.series import next_number
 from office.outgoing.tables import deliveries, outgoing
 from office.registers.books import OUT
 from office.registers.permissions import KEEP, OVERSEE
@@ -49,74 +53,36 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
-    from office.kit.changes import Change, Revision
+    from office.kit.changes import Change
 
 RECEIVE = upload_job("outgoing.attach", attach_upload, refuse_unfit)
 FILES = Attachments(
     outgoing, OUT, OVERSEE, KEEP, RECEIVE, lambda request: ~hidden(request), IN_THE_OPEN
 )
-DEEDS = (State.SIGNED, State.NUMBERED, State.ISSUED, State.RETURNED, State.ANNULLED)
-TOLD = (
-    ListColumn("state", "registers.state", {state: f"outgoing.state_{state}" for state in State}),
-    ListColumn("reason", "registers.reason"),
-    ListColumn("title", "outgoing.abstract"),
-    ListColumn("note", "outgoing.printed_remarks"),
-    *(
-        ListColumn(value, f"outgoing.printed_{value}")
-        for value in ("notation", "signer", "kept_by", "copies")
-    ),
-)
 
 
-def page(request: PageRequest, refusal: UserError | None = None) -> Response:
-    today = localtime(request.now).date()
+def run_step(request: PageRequest) -> None:
+    """Take the step that the path names, for this paper and the form's `others`, or for none."""
+    step = or_404(STEPS.get(request.path["step"]))
     with request.site.office.connect() as connection:
-        row = get_paper(connection, request)
-        channel = delivery_channel()
-        sendings = channel.history(connection, row) if channel else []
-        unnumbered = row.state in (State.SIGNING, State.SIGNED, State.ENTERED)
-        values: dict[str, object] = {
-            "paper": lines_of(connection, [row._mapping], set(), request.user.language)[0],
-            "channel": channel,
-            "axis": channel.load(connection, request, row) if channel else None,
-            "entered": is_entered(row),
-            "story": format_history(
-                connection, request, outgoing, row.id, TOLD, _history_verb, sendings
-            ),
-            "free": unnumbered and next_number(connection, row.series, today, row.drafter),
-            "doubt": unnumbered and clock_doubt(connection, row.series, today),
-        }
-    values |= {"files": FILES.panel(request, row), "today": today, "refusal": refusal}
-    values["in_ink"] = needs_ink(request, row)
-    values["notes"] = operations.signing_notes(request, row.id)
-    return render(request, "outgoing/paper.html", **values)
+        paper = get_paper(connection, request)
+        waiting = {row.id for row in at_same_step(connection, request, paper)}
+    others = set(map(parse_id, request.form.get("others", "").split(","))) - {0}
+    if step is _number:
+        for paper_id in (paper.id, *others & waiting):
+            operations.check_signing(request.site.office, request.site.auth.settings, paper_id)
 
-
-def _history_verb(step: Revision) -> str:
-    """Name a step of the paper's course; a signature but the last changes only its file."""
-    was, now = step.before or {}, step.after or {}
-    if not was:
-        return "submitted" if now.get("state") in (State.SIGNING, State.SIGNED) else ""
-    if was["state"] == now.get("state"):
-        return "signed" if was["state"] == State.SIGNING and was["pdf"] != now["pdf"] else ""
-    return str(now["state"]) if now.get("state") in DEEDS else ""
-
-
-def act(request: PageRequest) -> Response:
     def work(tx: Change) -> bool:
-        step = or_404(STEPS.get(request.path["step"]))
-        step(tx, request, get_paper(tx.connection, request))
+        if not others <= waiting:
+            raise UserError("outgoing.moved_on")
+        chosen = select(outgoing).where(outgoing.c.id.in_([paper.id, *others]), ~hidden(request))
+        rows = tx.connection.execute(chosen.order_by(outgoing.c.id)).all()
+        save_starts(tx, request, {row.series for row in rows})
+        for row in rows:
+            step(tx, request, row)
         return True
 
-    try:
-        if STEPS.get(request.path["step"]) is _number:
-            operations.check_signing(
-                request.site.office, request.site.auth.settings, parse_id(request.path["id"])
-            )
-        run_idempotent(request, work)
-    except UserError as error:
-        return page(request, error)
-    return request.redirect(f"{OUT}/{parse_id(request.path['id'])}")
+    run_idempotent(request, work)
 
 
 def _number(tx: Change, request: PageRequest, row: Row[Any]) -> None:
@@ -132,7 +98,7 @@ def _scan(tx: Change, request: PageRequest, row: Row[Any]) -> None:
     own = {"table_name": outgoing.name, "row_id": str(row.id), "removed_at": None}
     pdfs = select(attachments.c.file).filter_by(**own).join(files).where(files.c.type == "pdf")
     if not (scan := tx.connection.scalar(pdfs.order_by(attachments.c.id.desc()).limit(1))):
-        raise UserError("outgoing.scan_needed")
+        raise UserError("outgoing.scan_needed", number=row.notation)
     operations.issue_scan(tx, row.id, scan)
 
 

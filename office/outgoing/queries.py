@@ -73,6 +73,15 @@ def get_paper(connection: Connection, request: PageRequest) -> Row[Any]:
     raise UserError("doors.no_page")
 
 
+def at_same_step(connection: Connection, request: PageRequest, paper: Row[Any]) -> list[Row[Any]]:
+    """Return the meeting's other papers that, like this one, wait for signatures or for a scan."""
+    if paper.session is None or paper.state not in (State.SIGNING, State.NUMBERED):
+        return []
+    query = select(outgoing).filter_by(session=paper.session, state=paper.state)
+    query = query.where(outgoing.c.id != paper.id, ~hidden(request))
+    return list(connection.execute(query.order_by(outgoing.c.id)))
+
+
 def is_entered(row: Row[Any]) -> bool:
     """Say that a paper was typed into the register, and not submitted for signing."""
     return row.by_hand and row.pdf is None and row.session is None

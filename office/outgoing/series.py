@@ -216,6 +216,11 @@ def next_number(
     return next(allotment for allotment in following if used.is_free(allotment.notation, series))
 
 
+def symbol_of(connection: Connection, series: str, day: date) -> str:
+    """Return what follows the number in a notation, such as `TB-TTHĐND`."""
+    return next_number(connection, series, day).notation.partition("/")[2]
+
+
 def check_typed_number(
     connection: Connection, series: str, notation: str, day: date, *, same_paper: Iterable[str] = ()
 ) -> None:

@@ -1,4 +1,4 @@
-"""The register of outgoing papers."""
+"""The register of outgoing papers. `office.signing` adds the pages that signers share."""
 
 from msgspec.structs import replace
 
@@ -6,9 +6,8 @@ from office.kit.search.sources import TableSearch
 from office.kit.slice import Area, Entry, Page, Slice
 from office.outgoing import annulment, entry_views, lists, numbers, paper, today
 from office.outgoing.queries import findable, hit_of
-from office.outgoing.recipients import MOST_RECIPIENTS
 from office.outgoing.tables import outgoing
-from office.registers.books import OUT, REFUSED, WAITING
+from office.registers.books import OUT, REFUSED
 from office.registers.permissions import KEEP, OVERSEE
 
 READERS, KEEPERS, ONE = OVERSEE.allowed, KEEP.allowed, f"{OUT}/{{id}}"
@@ -17,15 +16,12 @@ SLICE = Slice(
     pages=[
         Page(OUT, READERS, lists.book),
         Page(f"{OUT}/year/{{year}}", READERS, lists.book),
-        Page(WAITING, READERS, lists.waiting),
         Page(REFUSED, READERS, lists.refused),
         replace(lists.PRINTER.page, post=lists.print_book),
         Page(numbers.NUMBERS, KEEPERS, numbers.numbers, numbers.numbers),
         Page(f"{OUT}/codes", KEEPERS, numbers.body_codes, numbers.body_codes, 400),
         Page(f"{OUT}/new", KEEPERS, entry_views.form, entry_views.form),
         Page(f"{ONE}/edit", KEEPERS, entry_views.form, entry_views.form),
-        Page(ONE, READERS, paper.page),
-        Page(f"{ONE}/do/{{step}}", KEEPERS, post=paper.act, fields=MOST_RECIPIENTS + 10),
         Page(f"{ONE}/annul", KEEPERS, paper.annul, paper.annul),
         Page(f"{ONE}/withdraw", KEEPERS, paper.withdraw, paper.withdraw),
         Page(f"{ONE}/secret", KEEPERS, paper.erase, paper.erase),
@@ -33,7 +29,8 @@ SLICE = Slice(
         *paper.FILES.pages(),
     ],
     entries=[
-        Entry(Area.DOCUMENTS, "menu.outgoing", OUT, today.waiting, order=2, tab="outgoing.books")
+        Entry(Area.DOCUMENTS, "outgoing.enter", f"{OUT}/new", parent=OUT, action=True),
+        Entry(Area.DOCUMENTS, "outgoing.numbers", numbers.NUMBERS, parent=OUT, action=True),
     ],
     jobs=[lists.PRINTER.job, paper.RECEIVE],
     search=[TableSearch("outgoing.title", outgoing, hit_of, findable)],

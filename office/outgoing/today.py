@@ -18,7 +18,7 @@ from office.registers.books import OUT, count_of
 from office.registers.permissions import KEEP
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Collection, Iterator
 
     from hub.web.requests import PageRequest
 
@@ -48,12 +48,16 @@ def today(request: PageRequest) -> Iterator[Todo]:
                 )
 
 
-def waiting(request: PageRequest) -> int:
+def waiting(request: PageRequest, besides: Collection[int] = ()) -> int:
     """Count for the navigation the papers that wait for a number or a scan, or have come back."""
     if not may(actor_of(request), KEEP, None):
         return 0
     ready = outgoing.c.state.in_((State.SIGNED, State.ENTERED, State.NUMBERED))
     with request.site.office.connect() as connection:
         return count_of(
-            connection, outgoing, ready | with_delivery(Delivery.REFUSED), ~hidden(request)
+            connection,
+            outgoing,
+            ready | with_delivery(Delivery.REFUSED),
+            ~hidden(request),
+            outgoing.c.id.not_in(besides),
         )

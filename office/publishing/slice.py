@@ -2,11 +2,12 @@
 
 from office.kit.hooks import Section, Slot
 from office.kit.roles import RECORD_KEEPERS
+from office.kit.shortcuts import redirect_to
 from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.publishing import notifications, secrecy, views
 from office.publishing.audit import AUDIT
 from office.publishing.checklist import checklist
-from office.publishing.sessions import outdated_files
+from office.publishing.sessions import outdated_files, paper_section
 from office.publishing.sessions import views as session
 from office.publishing.sessions.annulments import WATCH
 from office.publishing.sessions.jobs import PREPARE
@@ -27,10 +28,10 @@ SLICE = Slice(
         Page(f"{OF_SESSION}/preview", RECORD_KEEPERS, get=session.preview, post=session.publish),
         Page(f"{OF_SESSION}/withdraw", RECORD_KEEPERS, post=session.withdraw),
         Page(f"{OF_SESSION}/papers", RECORD_KEEPERS, post=file_paper),
-        Page(outdated_files.PATH, RECORD_KEEPERS, get=outdated_files.page),
+        Page(f"{views.PATH}/documents", RECORD_KEEPERS, get=redirect_to(outdated_files.PATH)),
     ],
     entries=[
-        Entry(Area.PORTAL, "publishing.title", views.PATH, order=1),
+        Entry(Area.PORTAL, "publishing.title", views.PATH, order=1, keywords="publishing.keywords"),
         Entry(
             Area.MEETINGS,
             "publishing.session",
@@ -39,10 +40,10 @@ SLICE = Slice(
             period=Period.AFTER,
             order=16,
         ),
-        Entry(Area.PORTAL, "redaction.list", outdated_files.PATH, parent="/office/publishing"),
     ],
     sections=[
-        Section(Slot.MEETING, "publishing/body_access.html", "access", session.meeting_access)
+        Section(Slot.PAPER, "publishing/paper_section.html", "publication", paper_section.load),
+        Section(Slot.MEETING, "publishing/body_access.html", "access", session.meeting_access),
     ],
     jobs=[PREPARE, WATCH, AUDIT, SHARE_PAPER],
     today=lambda request: [*today(request), *notifications.today(request)],

@@ -13,7 +13,8 @@ from hub.auth import accounts
 from hub.meeting.base import SECOND, UserError
 from hub.meeting.rules.day_count import HALL_ZONE
 from office.kit.changes import change
-from office.kit.formats import parse_id, to_iso_datetime
+from office.kit.formats import to_iso_datetime
+from office.kit.paging import Paginator
 from office.kit.rendering import render
 from office.kit.tables.words import normalize_text
 from office.kit.text import format_timestamp
@@ -22,6 +23,7 @@ from office.publishing import editions
 from office.publishing.kinds import kinds
 from office.publishing.outcomes.public_texts import withdraw_corrected
 from office.publishing.secrecy import refuse_secrets
+from office.publishing.sessions import outdated_files
 from office.publishing.sessions.public import SESSIONS
 from office.publishing.sessions.resolutions import call_off_resolutions
 from office.publishing.status import IN_ORDER, SHAPES, PublicationStatus, publication_statuses
@@ -38,7 +40,6 @@ if TYPE_CHECKING:
 
 PATH = "/office/publishing"
 ONE = f"{PATH}/editions/{{kind}}/{{key}}"
-A_PAGE = 50
 FURTHEST = 366 * 86_400 * SECOND
 
 
@@ -57,14 +58,14 @@ def overview(request: PageRequest, error: UserError | None = None) -> Response:
     ]
     if flagged_only := bool(request.query.get("flagged")):
         rows = [row for row in rows if row.offer.flagged]
-    last = max(1, -(-len(rows) // A_PAGE))
-    page = min(parse_id(request.query.get("page", "")) or 1, last)
+    paginator = Paginator(request, len(rows), path=PATH)
     counts = Counter(publication_status.state for publication_status in every)
     return render(
         request, "publishing/overview.html", refusal=error,
-        kinds=kinds().values(), kind=kind, rows=rows[(page - 1) * A_PAGE : page * A_PAGE],
+        kinds=kinds().values(), kind=kind, rows=paginator.slice(rows),
         counts={state: counts[state] for state in SHAPES if counts[state] or state == wanted},
-        wanted=wanted, words=words, page=page, last=last, total=len(rows),
+        wanted=wanted, words=words, paginator=paginator,
+        files=outdated_files.load(request) if kind.name == SESSIONS else None,
         chosen=request.form_lists.get("chosen", ()), flagged_only=flagged_only, **_common(request),
     )  # fmt: skip
 

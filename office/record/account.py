@@ -9,9 +9,11 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
+from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.base import HALL
 from hub.meeting.kinds import AttendanceKind, Outcome
+from hub.meeting.people import Sex
 from hub.meeting.sitting.attendance import ABSENT
 from hub.meeting.state.host_state import Host, Note
 from hub.meeting.state.meeting import SeatPlan
@@ -120,6 +122,7 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
     plan: SeatPlan = SeatPlan()
     apart: dict[str, str] = {}  # what tells namesakes apart
     constituencies: dict[str, str] = {}  # by person
+    sexes: dict[str, Sex] = {}  # by person, where the list of people states it
     counted: dict[str, dict[str, tuple[Counted, ...]]] = {}  # by language and vote
     voted_items: dict[str, tuple[str, ...]] = {}  # by declared vote, whether or not it stands
     conflicts: tuple[tuple[str, str], ...] = ()  # a result, and one that reversed it without reason
@@ -166,6 +169,11 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
     def name_of(self, person: str | None) -> str:
         result = self.people.get(person or "")
         return result.name if result else person or ""
+
+    def polite_name(self, person: str | None, language: str = "vi") -> str:
+        """Return a name after "ông" or "bà", or alone if the person's sex is not recorded."""
+        name, sex = self.name_of(person), self.sexes.get(person or "")
+        return text(language, f"record.polite_{sex}", name=name) if sex else name
 
 
 def substitutes_at(sitting: SittingRecord) -> set[str]:

@@ -148,6 +148,7 @@ class Teller:
             ),
             plan=meeting.plan,
             apart=apart(meeting),
+            sexes={id: person.sex for id, person in meeting.people.items() if person.sex},
             constituencies={
                 id: person.constituency
                 for id, person in meeting.people.items()

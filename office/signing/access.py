@@ -63,9 +63,13 @@ def json_step(request: PageRequest, step: Callable[[], Answer]) -> Response:
     try:
         return JSONResponse(step())
     except UserError as error:
-        one_paper = error.reason in PAPER_ERRORS or not error.reason.startswith("signing.")
-        message = error_message(request.user.language, error)
-        return JSONResponse({"refused": message, "scope": "paper" if one_paper else "all"}, 400)
+        return json_refusal(request, error)
+
+
+def json_refusal(request: PageRequest, error: UserError) -> Response:
+    one_paper = error.reason in PAPER_ERRORS or not error.reason.startswith("signing.")
+    message = error_message(request.user.language, error)
+    return JSONResponse({"refused": message, "scope": "paper" if one_paper else "all"}, 400)
 
 
 def decoded(raw_value: str) -> bytes:

@@ -7,11 +7,14 @@ from typing import TYPE_CHECKING
 
 from hub.clock import localtime
 from hub.meeting.base import UserError
+from hub.web.rendering import may_see
+from office.kit.changes import change
 from office.kit.formats import parse_id
 from office.kit.processes import apart
+from office.outgoing.numbers import save_starts, unused_series
 from office.outgoing.series import next_number
 from office.outgoing.tables import outgoing
-from office.signing.access import json_step, page_with_token, signing_of
+from office.signing.access import json_refusal, json_step, page_with_token, signing_of
 from office.signing.child_tasks import Occasion
 from office.signing.connections import recording_use
 from office.signing.keys.file import FileKey, trial_key
@@ -47,7 +50,8 @@ def question(request: PageRequest, error: UserError | None = None, done: int = 0
         [holder_of(request, paper) for paper in waiting],
         request.site.auth.settings,
     )
-    phone = phone_way(request, waiting[0])
+    by_phone = may_see(request.site, request.user, f"{PATH}/phone")
+    phone = phone_way(request, waiting[0]) if by_phone else {}
     offered = {
         "trial": all(holder.trial for holder in holders),
         "plugin": settings.signing_plugin,
@@ -64,6 +68,9 @@ def question(request: PageRequest, error: UserError | None = None, done: int = 0
     values |= {"phone": phone, "phone_status": phone_status(request)}
     values["ticked"] = {paper.row.id for paper in waiting if _is_ticked(request, paper)}
     values["user"] = request.form.get("user", "").strip()
+    with request.site.office.connect() as connection:
+        series = (paper.row.series for paper in waiting if paper.may_issue)
+        values |= {"unused": unused_series(connection, request, series), "sent": request.form}
     return page_with_token(
         request, "ask", issuing=request.user.path == ISSUE, refusal=error, **values
     )
@@ -71,6 +78,11 @@ def question(request: PageRequest, error: UserError | None = None, done: int = 0
 
 def answer(request: PageRequest) -> Response:
     """Sign what the question showed. Each paper is done wholly or not at all."""
+    try:
+        _save_starts(request)
+    except UserError as error:
+        by_script = request.form.get("way") in ("token", "plugin", "plugin_file")
+        return json_refusal(request, error) if by_script else question(request, error)
     if request.form.get("way") == "plugin_file":
         require_plugin(request)
         begin = partial(whole_file.begin, request, _shown(request)[0], _afterwards(request))
@@ -95,6 +107,13 @@ def answer(request: PageRequest) -> Response:
     except UserError as error:
         return question(request, error, done)
     return request.redirect(_afterwards(request))
+
+
+def _save_starts(request: PageRequest) -> None:
+    if any(name.startswith("last-") and value for name, value in request.form.items()):
+        series = {paper.row.series for paper in _waiting(request) if paper.may_issue}
+        with change(request.site.office, request.acting_user, request.now) as tx:
+            save_starts(tx, request, series)
 
 
 def _waiting(request: PageRequest) -> list[Paper]:

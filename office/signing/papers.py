@@ -7,6 +7,8 @@ from typing import TYPE_CHECKING, Any
 from msgspec import Struct
 from sqlalchemy import select
 
+from hub.auth import rights
+from hub.auth.service import Door
 from hub.meeting.base import UserError
 from hub.meeting.people import Role
 from hub.web.users import known_outlines
@@ -35,6 +37,7 @@ PATH = "/office/signing"
 ISSUERS = frozenset({Role.CLERK})
 SIGNERS = ISSUERS | {Role.SECRETARY, Role.PRESIDING, Role.PRESIDIUM}
 MOST = 200
+ON_THEIR_WAY = outgoing.c.state.in_((State.SIGNING, State.SIGNED))
 
 
 class Paper(Struct, frozen=True):
@@ -94,6 +97,12 @@ def papers(request: PageRequest, *which: ColumnElement[bool], most: int = MOST) 
     """Return the newest papers that have a PDF and that the visitor may see, the oldest first."""
     query = select(outgoing).where(outgoing.c.pdf.is_not(None), *which)
     query = query.where(~of_other_workspace(request))
+    if request.session.door is Door.SEAT:  # a PIN opens only the meetings that its holder leads
+        held = request.user.roles_by_session().items()
+        led = [number for number, roles in held if roles & rights.LEADING]
+        query = query.where(
+            outgoing.c.session.in_(led), outgoing.c.subject.startswith("proceedings:")
+        )
     for office_slice in secrecy_slices():
         if office_slice.withheld_papers is not None:
             query = query.where(outgoing.c.id.not_in(office_slice.withheld_papers))
@@ -133,7 +142,7 @@ def _awaits_seal(row: Row[Any]) -> bool:
 
 
 def on_their_way(request: PageRequest) -> list[Paper]:
-    return papers(request, outgoing.c.state.in_((State.SIGNING, State.SIGNED)))
+    return papers(request, ON_THEIR_WAY)
 
 
 def paper_of(request: PageRequest, raw_value: str) -> Paper:

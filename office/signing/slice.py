@@ -2,9 +2,14 @@
 
 from hub.auth.posts import POST_HOLDERS
 from hub.web.access import ANYBODY, TECHNICAL, InAnySession
+from hub.web.rendering import may_see
+from hub.web.requests import PageRequest
 from office.kit.roles import OFFICE_AND_DESK
 from office.kit.slice import Area, Entry, Page, Slice
-from office.signing import actions, certificate_views, pictures, views
+from office.outgoing.recipients import MOST_RECIPIENTS
+from office.registers.books import OUT, WAITING
+from office.registers.permissions import KEEP, OVERSEE
+from office.signing import actions, certificate_views, paper_views, pictures, views
 from office.signing.checklist import checklist
 from office.signing.connections import REMOTE, TIME
 from office.signing.papers import ISSUERS, PATH, SIGNERS
@@ -18,9 +23,28 @@ ONE, CHECK = f"{PATH}/{{id}}", f"{PATH}/check"
 FIELDS = actions.AT_ONCE + 20
 ANY_SIGNER = InAnySession(SIGNERS)  # each paper checks the roles in its own session
 
+
+def _lacks_register(request: PageRequest) -> bool:
+    return not may_see(request.site, request.user, OUT)
+
+
+def _lacks_lists(request: PageRequest) -> bool:
+    return _lacks_register(request) and not may_see(request.site, request.user, PATH)
+
+
 SLICE = Slice(
     pages=[
+        # The list and a paper each have two addresses, for signers and for the register's readers.
         Page(PATH, ANY_SIGNER, get=views.every),
+        Page(WAITING, OVERSEE.allowed, get=views.every),
+        Page(ONE, ANY_SIGNER, get=paper_views.for_signer),
+        Page(f"{OUT}/{{id}}", OVERSEE.allowed, get=paper_views.from_register),
+        Page(
+            f"{OUT}/{{id}}/do/{{step}}",
+            KEEP.allowed,
+            post=paper_views.act,
+            fields=MOST_RECIPIENTS + 10,
+        ),
         Page(f"{PATH}/sign", ANY_SIGNER, actions.question, actions.answer, FIELDS, file=True),
         Page(actions.ISSUE, ISSUERS, actions.question, actions.answer, FIELDS, file=True),
         Page(f"{PATH}/token/{{upload}}", ANY_SIGNER, post=exchange.go_on),
@@ -42,15 +66,29 @@ SLICE = Slice(
             certificate_views.decide,
         ),
         Page(CHECK, OFFICE_AND_DESK | POST_HOLDERS, views.check_any, views.check_any, file=True),
-        Page(ONE, ANY_SIGNER, get=views.one),
         Page(f"{ONE}/pdf", ANY_SIGNER, get=views.as_pdf),
         Page(f"{ONE}/page", ANY_SIGNER, get=views.as_picture),
         Page(f"{ONE}/check", ANY_SIGNER, get=views.check_own),
         Page(f"{ONE}/return", ANY_SIGNER, views.send_back, views.send_back),
     ],
     entries=[
-        Entry(Area.DOCUMENTS, "signing.title", PATH, count=views.count, parent="/office/outgoing"),
-        Entry(Area.DOCUMENTS, "signing.check", CHECK, parent="/office/outgoing"),
+        Entry(
+            Area.DOCUMENTS,
+            "menu.outgoing",
+            OUT,
+            views.count,
+            also=PATH,
+            order=2,
+            keywords="outgoing.keywords",
+        ),
+        Entry(
+            Area.DOCUMENTS, "outgoing.waiting", PATH, views.count, parent=OUT, shown=_lacks_register
+        ),
+        Entry(Area.DOCUMENTS, "outgoing.waiting", WAITING, parent=OUT, action=True),
+        Entry(Area.DOCUMENTS, "signing.pictures", f"{PATH}/pictures", parent=OUT, action=True),
+        Entry(Area.DOCUMENTS, "signing.check", CHECK, parent=OUT, action=True),
+        # Its button is below the lists, so others need it in the menu.
+        Entry(Area.DOCUMENTS, "signing.check", CHECK, parent=OUT, shown=_lacks_lists),
     ],
     connections=[PLUGIN, REMOTE, TIME],
     today=today,

@@ -1,35 +1,36 @@
-"""The papers that wait, one paper with its signatures, and the check of a file."""
+"""The papers that wait, a paper's files, and the check of a file."""
 
 from __future__ import annotations
 
-from functools import lru_cache
 from typing import TYPE_CHECKING
 
-from sqlalchemy import func, select
+from sqlalchemy import select
 
 from hub.meeting.base import UserError
 from hub.web.typed_text import within
 from office.kit.changes import change
 from office.kit.download import download, make_file
-from office.kit.files.content import hash_chunks, read_stored_file, send_file
+from office.kit.files.content import hash_chunks, send_file
 from office.kit.notices import notify
 from office.kit.processes import apart
-from office.outgoing.ink import needs_ink
+from office.outgoing.lists import waiting_context
 from office.outgoing.operations import State, give_back
 from office.outgoing.recipients import Delivery, with_delivery
 from office.outgoing.series import title_of
 from office.outgoing.tables import outgoing
-from office.signing.access import page, page_with_token, signing_of
+from office.outgoing.today import waiting
+from office.registers.books import WAITING
+from office.signing.access import page, signing_of
+from office.signing.issuing import signable
 from office.signing.mobile.views import phone_status
-from office.signing.papers import ISSUERS, on_their_way, paper_of, papers
-from office.signing.preview import Layout, layout_of, signed_page
+from office.signing.papers import ISSUERS, ON_THEIR_WAY, paper_of
+from office.signing.preview import signed_page
 from office.signing.report import Report
 from office.signing.verification import check_pdf
 
 if TYPE_CHECKING:
     from starlette.responses import Response
 
-    from hub.settings import Settings
     from hub.web.requests import PageRequest
     from office.signing.papers import Paper
 
@@ -38,14 +39,18 @@ REASON = 1000
 
 
 def every(request: PageRequest) -> Response:
-    issued = papers(request, outgoing.c.state == State.ISSUED, most=RECENT)[::-1]
+    issued = signable(request, outgoing.c.state == State.ISSUED, most=RECENT)[::-1]
+    by_id = {paper.row.id: paper for paper in signable(request, ON_THEIR_WAY)}
     return page(
         request,
         "list",
-        waiting=on_their_way(request),
+        tab="waiting",
+        current_tab=WAITING,
+        signable=by_id,
         issued=issued,
         phone_status=phone_status(request),
         unsent=_unsent(request, issued),
+        **waiting_context(request, by_id),
     )
 
 
@@ -58,27 +63,9 @@ def _unsent(request: PageRequest, among: list[Paper]) -> list[int]:
 
 
 def count(request: PageRequest) -> int:
-    return sum(paper.may_sign or paper.may_issue for paper in on_their_way(request))
-
-
-def one(request: PageRequest) -> Response:
-    paper = paper_of(request, request.path["id"])
-    earlier = select(func.count()).where(outgoing.c.id <= paper.row.id)
-    with request.site.office.connect() as connection:
-        edition = connection.scalar(earlier.where(outgoing.c.subject == paper.row.subject))
-    layout = None if paper.row.by_hand else _layout(request.site.auth.settings, paper.row.pdf)
-    shown = page_with_token if paper.may_sign or paper.may_issue else page
-    others = [entry for entry in on_their_way(request) if entry.may_sign or entry.may_issue]
-    after = {"following": next(iter(others), None), "unsent": _unsent(request, [paper])}
-    in_ink = needs_ink(request, paper.row)
-    return shown(
-        request, "paper", paper=paper, in_ink=in_ink, edition=edition, layout=layout, **after
-    )
-
-
-@lru_cache(maxsize=64)
-def _layout(settings: Settings, digest: str) -> Layout:
-    return apart(Layout, layout_of, read_stored_file(settings, digest))
+    """Count the papers that wait for the user, as a signer or as a keeper of the register."""
+    own = [paper for paper in signable(request, ON_THEIR_WAY) if paper.may_sign or paper.may_issue]
+    return len(own) + waiting(request, besides=[paper.row.id for paper in own])
 
 
 def as_pdf(request: PageRequest) -> Response:

@@ -28,7 +28,7 @@ async function fetched(address) {
 }
 
 async function page(query) {
-  const html = await fetched(`${location.pathname}?${new URLSearchParams(query)}`);
+  const html = await fetched(`${desk.dataset.page}?${new URLSearchParams(query)}`);
   return html && new DOMParser().parseFromString(html, "text/html");
 }
 
@@ -61,7 +61,7 @@ async function choose(line, { scroll = false } = {}) {
   sound.pause();
   if (side) part("side").replaceWith(side);
   [part("side").inert, part("reading").hidden, chosen] = [false, true, part("side").dataset.line];
-  history.replaceState(null, "", `?${new URLSearchParams({ line: chosen })}`);
+  history.replaceState(null, "", `${desk.dataset.page}?${new URLSearchParams({ line: chosen })}`);
   markChosen();
   showOwnEvents();
 }
@@ -84,7 +84,7 @@ function listen(link) {
 /** Puts a fresh part in, unless the focus is there or nothing has changed. */
 function renew(selector, fresh) {
   const [old, next] = [document, fresh].map((root) => root.querySelector(selector));
-  if (old.contains(document.activeElement) || old.innerHTML === next.innerHTML) return;
+  if (!old || !next || old.contains(document.activeElement) || old.innerHTML === next.innerHTML) return;
   old.className = next.className;
   old.replaceChildren(...next.childNodes);
 }
@@ -108,8 +108,10 @@ async function follow() {
   const before = choices;
   const fresh = mark && mark !== part("draft").dataset.mark ? await page({ line: chosen }) : null;
   if (fresh?.getElementById("draft")) {
+    // Another stage brings other forms and scripts.
+    if (!typed && fresh.querySelector(".minutes").dataset.stage !== desk.dataset.stage) return location.assign(desk.dataset.page + location.search);
     renewDraft(fresh.getElementById("draft"));
-    for (const selector of ["#made-from", "#notes", "#more", "#jump", ".next"]) renew(selector, fresh);
+    for (const selector of ["#made-from", "#notes", "#review", "#more", "#jump", ".next"]) renew(selector, fresh);
     const inUse = typed || !sound.paused || before !== choices || part("side").querySelector("details[open]");
     if (!inUse && fresh.getElementById("side").dataset.line === chosen) {
       renew("#side", fresh);

@@ -55,7 +55,7 @@ OFFICE_PAGES = {
     "/office/opinions/2": "Nên họp Kỳ họp thứ 4 vào tuần nào?",
     "/office/search?q=cau+treo": "thôn 5 mục ván",
 }
-UNCHECKED_FILES = {"/office/publishing/documents": "tài liệu cũ chờ kiểm tra"}
+UNCHECKED_FILES = {"/office/publishing": "tài liệu cũ chờ kiểm tra"}
 PORTAL_PAGES = {
     "/sessions/1": "Biểu quyết thông qua Ban kiểm phiếu",
     "/resolutions/11-2024-nq-hdnd": "Sửa đổi chính sách thu hút bác sĩ",

@@ -59,6 +59,7 @@ async function prompting<T>(words: string, work: Promise<T>): Promise<T> {
 
 async function askHub(path: string, fields: Record<string, string>): Promise<unknown> {
   const body = new URLSearchParams({ token: fieldValue("[name=token]"), way, ...fields });
+  for (const input of document.querySelectorAll<HTMLInputElement>("#act [name^=last-]")) body.set(input.name, input.value);
   const response = await fetch(path, { method: "POST", body, signal: AbortSignal.timeout(SECONDS.hub * 1000) });
   const answer: unknown = await response.json();
   if (textAt(answer, "refused") !== "") throw new Refusal(textAt(answer, "refused"), textAt(answer, "scope") === "paper");

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, convert, to_builtins
+from msgspec.structs import replace
 from sqlalchemy import func, select
 
 from office.documents.access import Reader, in_the_open, select_versions
@@ -13,12 +14,14 @@ from office.documents.redaction.remarks import hidden_content, still_hides
 from office.documents.redaction.tables import PUBLIC_FILE, public_copies
 from office.documents.rules import State
 from office.documents.tables import documents, renditions, versions
+from office.kit.council.profile import current_profile
 from office.kit.files.tables import files
 from office.publishing.editions import State as Edition
 from office.publishing.editions import edition_condition
 from office.publishing.sessions.public import SESSIONS
 from office.publishing.sessions.tables import choices
 from office.publishing.tables import edition_files, editions
+from office.record.resolutions.tables import resolutions
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
@@ -31,12 +34,29 @@ class Choice(Struct, frozen=True, kw_only=True):
     sound: bool = True
     unchecked: bool = False  # also the texts that nobody has confirmed
     minutes: bool = False
+    declined: frozenset[int] = frozenset()  # signed resolutions that the clerk unticked
     upto: int = 0  # the journal's last event when it was made
 
 
-def choice_of(connection: Connection, session: int) -> Choice:
-    kept = connection.scalar(select(choices.c.choice).filter_by(session=session))
-    return convert(kept or {}, Choice)
+def proposed_choice(connection: Connection, session: int, *, of_a_body: bool) -> Choice:
+    """Return the last choice, or else the usual one, with the resolutions issued since."""
+    if kept := connection.scalar(select(choices.c.choice).filter_by(session=session)):
+        choice = convert(kept, Choice)
+    else:
+        in_full = not (of_a_body or current_profile().is_commune)
+        choice = Choice(names=in_full, sound=in_full)
+    signed = signed_resolutions(connection, session) - choice.declined
+    return replace(choice, documents=choice.documents | signed)
+
+
+def signed_resolutions(connection: Connection, session: int) -> frozenset[int]:
+    """Return the versions on offer that are the signed papers of resolutions."""
+    filed = set(connection.scalars(select(resolutions.c.document).filter_by(session=session)))
+    return frozenset(
+        row.id
+        for row in on_offer(connection, session)
+        if row.document in filed and row.number == 1 and not still_hides(row.remarks)
+    )
 
 
 def keep_choice(connection: Connection, session: int, choice: Choice) -> None:

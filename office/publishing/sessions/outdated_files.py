@@ -13,7 +13,6 @@ from office.documents.redaction.remarks import still_hides
 from office.documents.redaction.tables import PUBLIC_FILE, audits, public_copies
 from office.documents.rules import State
 from office.documents.tables import documents, renditions, versions
-from office.kit.rendering import render
 from office.kit.today import Todo
 from office.publishing.sessions.file_notes import file_notes
 from office.publishing.sessions.public import sessions
@@ -22,11 +21,10 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from sqlalchemy import Connection, Row
-    from starlette.responses import Response
 
     from hub.web.requests import PageRequest
 
-PATH = "/office/publishing/documents"
+PATH = "/office/publishing#documents"
 
 _HIDES = exists().where(audits.c.rendition == renditions.c.id, audits.c.checked)
 _HAS_COPY = renditions.c.id.in_(select(public_copies.c.rendition))
@@ -55,14 +53,12 @@ def affected(connection: Connection, request: PageRequest) -> list[AffectedFile]
     return [AffectedFile(row, names.get(row.id, "")) for row in (*hiding, *outdated)]
 
 
-def page(request: PageRequest) -> Response:
+def load(request: PageRequest) -> dict[str, object]:
     with request.site.office.connect() as connection:
         affected_files = affected(connection, request)
         notes = file_notes(connection, [affected_file.version for affected_file in affected_files])
         left = connection.scalar(select(func.count()).select_from(UNCHECKED.subquery()))
-    return render(
-        request, "publishing/documents.html", affected=affected_files, notes=notes, left=left
-    )
+    return {"affected": affected_files, "notes": notes, "left": left}
 
 
 def today(request: PageRequest) -> Iterator[Todo]:

@@ -30,7 +30,7 @@ from office.kit.roles import RECORD_KEEPERS
 from office.kit.slice import SESSION
 from office.publishing import editions
 from office.publishing.kinds import Kind, Offer
-from office.publishing.sessions.choices import Choice, choice_of, on_offer
+from office.publishing.sessions.choices import Choice, on_offer, proposed_choice, signed_resolutions
 from office.publishing.sessions.file_notes import file_notes
 from office.publishing.sessions.jobs import PREPARE, page_of
 from office.publishing.sessions.meeting_papers import issued_papers
@@ -73,18 +73,32 @@ def choose(request: PageRequest) -> Response:
     return render(request, "publishing/choose.html", papers=papers, lines=lines, **values)
 
 
-def prepare(request: PageRequest) -> Response:
+def _proposed(connection: Connection, context: SessionContext) -> Choice:
+    return proposed_choice(connection, context.number, of_a_body=bool(context.meeting.host))
+
+
+def _chosen(connection: Connection, request: PageRequest, context: SessionContext) -> Choice:
     """An item that the form did not show is left out, as one that was not ticked."""
-    context = get_session(request)
-    choice = Choice(
-        documents=frozenset(map(parse_id, request.form_lists.get("document", ()))),
+    if "proposed" in request.form:  # as if the form were sent unchanged
+        choice = _proposed(connection, context)
+        shown = {line.item for line in _lines(connection, context) if not line.secret}
+        return replace(choice, without=choice.without | (set(context.meeting.agenda) - shown))
+    documents = frozenset(map(parse_id, request.form_lists.get("document", ())))
+    return Choice(
+        documents=documents,
+        declined=signed_resolutions(connection, context.number) - documents,
         without=frozenset(context.meeting.agenda) - set(request.form_lists.get("item", ())),
         names="names" in request.form,
         sound="sound" in request.form,
         unchecked="unchecked" in request.form,
         minutes="minutes" in request.form,
     )
+
+
+def prepare(request: PageRequest) -> Response:
+    context = get_session(request)
     with write(request.site.office) as connection:
+        choice = _chosen(connection, request, context)
         earlier = latest_job(connection, PREPARE, session=context.number)
         if earlier and earlier.state in ACTIVE:  # it loses its lease, and so keeps nothing
             connection.execute(jobs.delete().filter_by(id=earlier.id))
@@ -222,13 +236,11 @@ def _values(
     public = session(connection, context.number, request.now)
     annulled = [context.meeting.votes[id].title for id in public.annulled] if public else []
     offer = _offer(context.number, context.meeting.session.name, is_behind=bool(annulled))
-    own = {"held": context, "choice": choice_of(connection, context.number), "annulled": annulled}
+    own = {"held": context, "choice": _proposed(connection, context), "annulled": annulled}
     own["notes"] = file_notes(connection, on_offer(connection, context.number))
     values = own | about(connection, request, KIND, offer)
     if context.meeting.host:
         values |= {"address": offer.page, "of_a_body": True}
-        if values["choice"] == Choice():
-            values["choice"] = Choice(sound=False)  # nobody spoke for the public
     return values
 
 

@@ -17,6 +17,7 @@ from office.kit.changes import change
 from office.kit.files.content import save_file
 from office.kit.jobs import Job, JobKind, Outcome
 from office.official.files import official_pdf, place_of
+from office.outgoing.letters import with_symbol
 from office.outgoing.operations import State, Submission, active_edition, give_back, submit
 from office.outgoing.series import EXTRACT
 from office.outgoing.tables import outgoing
@@ -90,6 +91,7 @@ def _submission(
         raise UserError("minutes.no_secretary")
     kept_by = (text(paper.language, "annexes.extract_kept"),)
     paper = replace(paper, numbered=True, place=place_of(paper.council), recipients=kept_by)
+    paper = with_symbol(job.office, paper, EXTRACT)
     number, title = source.paper and source.paper.notation, account.items[decision.item].title
     return Submission(
         subject=subject_of(source, decision),

@@ -1,6 +1,6 @@
 """Checks the archive around this file with Python 3.8 or later: its chain, results and files.
 
-python3 verify.py [FOLDER] [--head DIGEST]    DIGEST là mã nhật ký in trong biên bản đã ký.
+python3 verify.py [FOLDER] [--head DIGEST]    DIGEST là mã đối chiếu in trong biên bản đã ký.
 """
 
 from __future__ import annotations

@@ -51,7 +51,9 @@ def who(account: Account, wording: Wording, person: str) -> str:
     """Return a delegate with their group, anybody else with their title."""
     result = account.people[person]
     if person not in account.delegates:
-        return f"{result.name} ({result.title})" if result.title else result.name
+        name = account.polite_name(person, wording.language)
+        name = name[:1].upper() + name[1:]  # it starts a sentence
+        return f"{name} ({result.title})" if result.title else name
     group = next((entry.name for entry in account.export.groups if entry.id == result.group), "")
     name = wording.word("record.delegate", name=result.name)
     # "Tổ đại biểu số 1 - các phường …" is known by its first part.

@@ -68,17 +68,18 @@ def _heading(account: Account, wording: Wording, held: list[SittingRecord]) -> I
         yield DraftLine(key="venue", text=text, events=PLANNED)
     for role, block in ((Role.PRESIDIUM, "presidium"), (Role.SECRETARY, "secretaries")):
         people = (person for person in account.export.people if role in person.roles)
-        if names := join_clauses(_with_post(person, wording.block(block)) for person in people):
+        if names := join_clauses(_with_post(account, wording, person, block) for person in people):
             yield DraftLine(key=block, text=wording.block(block, names=names), events=PLANNED)
     yield DraftLine(
         key="part:what", text=wording.block("part_what"), events=PLANNED, style=Style.PART
     )
 
 
-def _with_post(person: PersonRecord, line: str) -> str:
+def _with_post(account: Account, wording: Wording, person: PersonRecord, block: str) -> str:
     """Leave out the part of a title that the line says anyway: "Thư ký kỳ họp"."""
     posts = (post.strip() for post in person.title.split(","))
-    return ", ".join((person.name, *(post for post in posts if post not in line)))
+    name, line = account.polite_name(person.id, wording.language), wording.block(block)
+    return ", ".join((name, *(post for post in posts if post not in line)))
 
 
 def _by_sitting(
@@ -169,6 +170,7 @@ def _ending(account: Account, wording: Wording, held: list[SittingRecord]) -> It
         text = wording.block(block, reason=as_clause(item.reason), **named)
         yield replace(line, key=f"left:{item.id}", text=text, item=item.id)
     head = account.export.head
+    # The digest stands below the annexes, but an office's own wording may still name it here.
     text = wording.block("journal", count=head.number, digest=head.digest)
     yield replace(line, key="journal", text=text, events=(head.number,), figures=True)
     text = wording.block("end", hour=wording.hour(end.at), day=wording.day(end.at))

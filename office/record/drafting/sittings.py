@@ -57,7 +57,8 @@ def opening(account: Account, wording: Wording, sitting: SittingRecord) -> Itera
     name = undated(sitting.title, to_local_time(at).date()) or wording.word("record.sitting")
     title = wording.block("sitting", title=name, day=wording.day(at))
     yield DraftLine(key=f"sitting:{key}", text=title, events=opened, style=Style.CENTRED)
-    chair, needed = account.name_of(account.chairs.get(key)), quorum_needed(sitting.total)
+    chair = account.polite_name(account.chairs.get(key), wording.language)
+    needed = quorum_needed(sitting.total)
     text = wording.block("sitting_opened", hour=wording.hour(at), chair=chair)
     yield DraftLine(key=f"opened:{key}", text=text, events=opened)
     block = "quorum" if sitting.present >= needed else "no_quorum"
@@ -96,7 +97,11 @@ def _attendance(
         for kind in NAMED
     }
     recorded = {attendance.person for attendance in counted}
-    missing = [account.name_of(person) for person in delegates if person not in recorded]
+    missing = [
+        account.polite_name(person, wording.language)
+        for person in delegates
+        if person not in recorded
+    ]
     for kind, names in (*named.items(), ("unknown", missing)):
         if names:
             text = wording.block(f"attendance_{kind}", count=len(names), names=join_clauses(names))
@@ -106,7 +111,7 @@ def _attendance(
 def _attendee(
     account: Account, wording: Wording, sitting: SittingRecord, entry: AttendanceRecord
 ) -> str:
-    name = account.name_of(entry.person)
+    name = account.polite_name(entry.person, wording.language)
     if whom := account.represented_by(entry.person, sitting.id):
         name = wording.word("record.stands_in", name=name, whom=whom)
     return f"{name} ({as_clause(entry.reason)})" if entry.reason.strip() else name
@@ -143,7 +148,7 @@ def interruptions(account: Account, wording: Wording) -> Iterator[DraftLine]:
         yield DraftLine(key=f"reopened:{number}", text=text, events=(number,), item=entry.item)
     for number, person in account.handovers.items():
         if (result := account.by_number.get(number)) and result.item not in account.secret:
-            name, hour = account.name_of(person), wording.hour(result.at)
+            name, hour = account.polite_name(person, wording.language), wording.hour(result.at)
             text = wording.block("handed_over", name=name, hour=hour)
             yield DraftLine(key=f"chair:{number}", text=text, events=(number,), item=result.item)
 

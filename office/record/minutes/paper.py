@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from textwrap import wrap
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
@@ -74,7 +75,13 @@ def add_page_mark(minutes: Minutes, paper: Official) -> Official:
 
 
 def with_annexes(paper: Official, account: Account, language: str) -> Official:
-    return replace(paper, annexes=annexes_of(account, language))
+    """Add the annexes. The journal's digest ends the last one, so the signatures cover it too."""
+    annexes = list(annexes_of(account, language))
+    if annexes:  # there are none before the first sitting
+        code = " ".join(wrap(account.export.head.digest, 8))
+        line = Paragraph(text(language, "minutes.check_code", code=code), Style.BASIS)
+        annexes[-1] = replace(annexes[-1], blocks=(*annexes[-1].blocks, line))
+    return replace(paper, annexes=tuple(annexes))
 
 
 def pdf_with_annexes(paper: Official, account: Account, language: str) -> bytes:

@@ -51,6 +51,8 @@ class Block(NamedTuple):
 
 def slots_of(name: str, original: str) -> list[str]:
     more = ["presenter", "title"] if name.startswith("kind_") else []
+    if name == "journal":
+        more = ["digest"]
     return list(dict.fromkeys([*PLACEHOLDER.findall(original), *more]))
 
 

@@ -15,24 +15,22 @@ from office.kit.acts import run_idempotent
 from office.kit.changes import change
 from office.kit.files.content import save_file
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
-from office.kit.rendering import render
 from office.official.files import MAKERS
+from office.outgoing.letters import with_symbol
 from office.outgoing.operations import Submission, submit
 from office.outgoing.series import MINUTES
 from office.record.loader import account_in
 from office.record.minutes import paper
-from office.record.minutes.access import OPEN, visit
-from office.record.minutes.adoption import warnings_of
+from office.record.minutes.access import OPEN, MinutesContext
 from office.record.minutes.operations import require_same_secrets
 from office.record.minutes.queries import customs_of, minutes_of
 from office.record.minutes.rules import is_over, mark_of_all
 from office.record.minutes.tables import editions
 from office.record.minutes.word import record_export
+from office.record.resolutions import access as resolutions
 from office.record.transcripts.queries import speech_texts
 
 if TYPE_CHECKING:
-    from starlette.responses import Response
-
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
     from office.official.document import Official
@@ -41,52 +39,47 @@ if TYPE_CHECKING:
 RECIPIENTS_LETTERS = 2000
 
 
-def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    context = visit(request)
+def approval_context(
+    request: PageRequest, context: MinutesContext, minutes: Minutes
+) -> dict[str, object] | None:
+    """Return the values of `minutes/approval.html`, if the user can submit the minutes now."""
+    if context.closed or not context.may_write or _obstacle(minutes):
+        return None
     with request.site.office.connect() as connection:
-        minutes, said = (
-            context.minutes(connection),
-            speech_texts(connection, context.held.number),
-        )
+        said = speech_texts(connection, context.held.number)
         usual = customs_of(connection, context.language).recipients
-        warnings = warnings_of(connection, minutes)
-    if minutes.course.under_way:
-        return request.redirect(context.path)
-    _require_ready(minutes)
     unsure = {f"said:{speech}" for speech, words in said.items() if not words.confirmed}
     papers = minutes.course.papers
-    values = {
-        **warnings,
-        "minutes": minutes,
+    with_resolutions = context.account.decisions and not minutes.course.issued
+    voted = resolutions.visit(request).resolutions if with_resolutions else []
+    return {
         "unconfirmed": [
             entry for entry in minutes.entries if entry.line.key in unsure and not entry.hand
         ],
         "candidates": paper.candidates(context.account),
         "recipients": "\n".join(papers[-1].recipients) if papers else usual,
         "seen": mark_of_all(minutes.entries),
+        "resolutions": [
+            one for one in voted if one.decided.passed and not (one.locked or one.closed)
+        ],
+        "ticked": request.form_lists.get("item", ()),
     }
-    shown = {
-        "held": context.held,
-        "visit": context,
-        "typed": request.form,
-        "refusal": refusal,
-    }
-    return render(request, "minutes/submit.html", **values, **shown)
 
 
-def approve(request: PageRequest) -> Response:
-    context = visit(request)
+def queue(request: PageRequest, context: MinutesContext) -> int | None:
+    """Queue the minutes and the ticked resolutions, and return the id of the minutes' job."""
+    ticked = request.form_lists.get("item", ())
+    voted = resolutions.visit(request) if ticked else None
 
     def work(tx: Change) -> int:
         minutes, seen = context.minutes(tx.connection), request.form.get("seen", "")
         _require_approved(minutes, seen)
         args = {"session": context.held.number, "seen": seen, **_chosen(request, minutes)}
+        if voted:
+            voted.queue_ready(tx.connection, request, ticked)
         return enqueue(tx.connection, SUBMIT, args, owner=request.session.person)
 
-    try:
-        return request.redirect(f"{context.path}?job={run_idempotent(request, work)}")
-    except UserError as error:
-        return index(request, error)
+    return run_idempotent(request, work)
 
 
 def _chosen(request: PageRequest, minutes: Minutes) -> dict[str, object]:
@@ -100,17 +93,19 @@ def _chosen(request: PageRequest, minutes: Minutes) -> dict[str, object]:
     return {"signers": signers, "recipients": "\n".join(paper.recipients_in(recipients))}
 
 
-def _require_ready(minutes: Minutes) -> None:
+def _obstacle(minutes: Minutes) -> str:
     if minutes.course.under_way:
-        raise UserError("minutes.locked")
+        return "minutes.locked"
     if not is_over(minutes.account):
-        raise UserError("minutes.not_over")
+        return "minutes.not_over"
     if minutes.course.issued and not any(entry.pending for entry in minutes.entries):
-        raise UserError("minutes.nothing_corrected")
+        return "minutes.nothing_corrected"
+    return ""
 
 
 def _require_approved(minutes: Minutes, seen: str) -> None:
-    _require_ready(minutes)
+    if obstacle := _obstacle(minutes):
+        raise UserError(obstacle)
     if mark_of_all(minutes.entries) != seen:
         raise UserError("minutes.changed_since")
 
@@ -123,7 +118,7 @@ def _submit(job: Job) -> Outcome:
     if minutes.course.under_way and mark_of_all(minutes.entries) == job.args["seen"]:
         return done  # by an earlier attempt, or by a colleague
     _require_approved(minutes, job.args["seen"])
-    official, digests = _official(job, minutes), {}
+    official, digests = with_symbol(job.office, _official(job, minutes), MINUTES), {}
     for step, (kind, make) in enumerate(MAKERS.items(), 1):
         job.progress(step, len(MAKERS) + 1)
         digests[kind] = save_file(job.office, job.settings, io.BytesIO(make(official)), job.now)

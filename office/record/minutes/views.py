@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 from urllib.parse import quote
 
 from msgspec.structs import replace
@@ -21,20 +21,25 @@ from office.official.document import Paragraph
 from office.record.account import Part
 from office.record.item_states import ItemState, item_state
 from office.record.minutes import margin_notes, next_session, operations
-from office.record.minutes.access import part_asked, read, visit
+from office.record.minutes.access import OPEN, part_asked, read, visit
 from office.record.minutes.adoption import warnings_of
 from office.record.minutes.queries import course_of
 from office.record.minutes.rules import is_over
-from office.record.minutes.submission import SUBMIT
+from office.record.minutes.submission import SUBMIT, approval_context, queue
 from office.record.minutes.tables import edits
 from office.record.minutes.word import Wish
+from office.record.resolutions.submission import SUBMIT as SUBMIT_RESOLUTIONS
 from office.record.transcripts.queries import clip_of
 from office.session.access import command_id, get_session
+from office.signing.issuing import load_issuing
 
 if TYPE_CHECKING:
     from pathlib import Path
 
+    from sqlalchemy import Row
+
     from hub.web.requests import PageRequest
+    from office.kit.jobs.display import JobSummary
     from office.record.minutes.access import MinutesContext
     from office.record.minutes.queries import Minutes
     from office.record.minutes.rules import Entry
@@ -51,6 +56,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
         request, get_session(request).number
     )  # first, so that it is never ahead of the lines
     context = visit(request)
+    jobs = [] if context.closed else _jobs(request)  # before the papers, which they add
     minutes, key = (
         read(request, context),
         request.form.get("line") or request.query.get("line", ""),
@@ -72,6 +78,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
         "left": sum(item_state(export, item) is ItemState.UNFINISHED for item in export.agenda),
         "progress": progress,
         "asked": bool(key),
+        "jobs": jobs,
     }
     return render(request, "minutes/front.html", **values)
 
@@ -86,21 +93,52 @@ def _side(request: PageRequest, context: MinutesContext, chosen: Entry) -> dict[
 
 def _around(request: PageRequest, context: MinutesContext, minutes: Minutes) -> dict[str, object]:
     with request.site.office.connect() as connection:
-        jobs = [] if context.closed else recent_jobs(connection, request, [SUBMIT])[:1]
         warnings = warnings_of(connection, minutes)
-    job_summaries = [
-        job for job in jobs if job.state != "done" and request.query.get("job") == str(job.id)
-    ]
+    standing = [] if context.closed else minutes.course.standing
     return {
         **warnings,
         **margin_notes.DRAWING,
         "pieces": margin_notes.pieces,
         "over": is_over(context.account),
-        "jobs": job_summaries,
+        "approval": approval_context(request, context, minutes),
+        "issuing": load_issuing(request, standing[-1].id) if standing else None,
         "following": next_session.following(request, minutes.course),
         "behind_doors": context.account.has_closed_part
         and bool(context.held.roles & CLOSED_RECORD_READERS),
     }
+
+
+def _jobs(request: PageRequest) -> list[JobSummary]:
+    """Return the unfinished jobs of the submission that led to this page."""
+    if "job" not in request.query:
+        return []
+    with request.site.office.connect() as connection:
+        own = recent_jobs(connection, request, [SUBMIT])[:1]
+        along = recent_jobs(connection, request, [SUBMIT_RESOLUTIONS])[:1]
+    if not own or str(own[0].id) != request.query["job"]:
+        return []
+    return [job for job in (*own, *along) if job.state != "done"]
+
+
+def to_minutes(request: PageRequest) -> Response:
+    return request.redirect(OPEN.format(session=get_session(request).number))
+
+
+def submit(request: PageRequest) -> Response:
+    context = visit(request)
+    try:
+        return request.redirect(f"{context.path}?job={queue(request, context)}")
+    except UserError as error:
+        return index(request, error)
+
+
+def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
+    """The page shows the newest paper: the minutes, or their last correction."""
+    if paper.link != OPEN.format(session=paper.session):
+        return None
+    with request.site.office.connect() as connection:
+        standing = course_of(connection, paper.session).standing
+    return paper.link if standing and standing[-1].id == paper.id else None
 
 
 def save(request: PageRequest) -> Response:

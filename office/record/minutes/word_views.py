@@ -142,7 +142,4 @@ def _shown(
         "minutes": read(request, context),
         "typed": request.form,
     }
-    status = 400 if "refusal" in more else 200
-    return render(
-        request, "minutes/word.html", status, held=context.held, marked=diff_words, **values
-    )
+    return render(request, "minutes/word.html", held=context.held, marked=diff_words, **values)

@@ -9,6 +9,7 @@ from sqlalchemy import Row, select
 
 from db.engine import write
 from hub.meeting.base import UserError
+from office.kit.jobs import enqueue
 from office.kit.jobs.tables import ACTIVE, jobs
 from office.kit.roles import CLOSED_RECORD_READERS
 from office.record.account import Account, Part
@@ -21,6 +22,8 @@ from office.record.resolutions.voted_draft import lacks_voted
 from office.session.access import SessionContext, get_session
 
 if TYPE_CHECKING:
+    from collections.abc import Collection
+
     from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
@@ -41,6 +44,24 @@ class ResolutionsContext(Struct, frozen=True):
 
     def one(self, request: PageRequest) -> Resolution:
         return picked(request, self.resolutions)
+
+    def queue_ready(
+        self, connection: Connection, request: PageRequest, wanted: Collection[str]
+    ) -> None:
+        """Submit those of some items that are still ready; the job checks each again."""
+        if not self.may_write:
+            raise UserError("doors.not_allowed")
+        chosen = [resolution for resolution in self.resolutions if resolution.item in wanted]
+        ready = [resolution.item for resolution in chosen if resolution.may_be_submitted]
+        if not ready and not any(resolution.locked for resolution in chosen):
+            raise UserError("resolutions.none_ready")
+        if items := [item for item in ready if item not in self.submitting]:
+            args = {
+                "session": self.held.number,
+                "items": items,
+                "address": request.acting_user.address,
+            }
+            enqueue(connection, SUBMIT, args, owner=request.session.person)
 
     def anew(self, request: PageRequest, connection: Connection) -> Resolution:
         """Return the page's resolution as a change finds it, if it has a row to change."""
@@ -66,6 +87,7 @@ def visit(request: PageRequest) -> ResolutionsContext:
     if entitled and account.has_closed_part:
         account = account_for(request, context.number, Part.WHOLE)
     with request.site.office.connect() as connection:
+        submitting = _being_submitted(connection, context.number)  # before the rows that it locks
         listed, rows = resolutions_of(connection, account), rows_in(connection, context.number)
         if not entitled:
             listed = [resolution for resolution in listed if not resolution.closed]
@@ -81,7 +103,6 @@ def visit(request: PageRequest) -> ResolutionsContext:
         )
         call = behind or any(row.basis for row in left)
         call = call and not is_followed(connection, context.number)
-        submitting = _being_submitted(connection, context.number)
     if call:
         with write(request.site.office) as connection:
             follow_soon(connection, context.number)

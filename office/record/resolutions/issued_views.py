@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 from typing import TYPE_CHECKING, Any
+from urllib.parse import urlencode
 
 from msgspec import convert
 from sqlalchemy import select
@@ -14,6 +15,7 @@ from hub.meeting.base import UserError
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id, to_iso_date
 from office.kit.hooks import Slot
+from office.kit.paging import PAGE_SIZE, Paginator
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.search.sources import Hit, TableSearch, joined
@@ -32,10 +34,13 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
 
 STATES = ("in_force", "amended", "not_yet", "expired", "replaced", "annulled", "void")
-PAGE = 50
 
 
 def every(request: PageRequest) -> Response:
+    if "from" in request.query:  # released addresses count rows instead of pages
+        query = dict(request.query)
+        query["page"] = str(parse_id(query.pop("from")) // PAGE_SIZE + 1)
+        return request.redirect(f"{request.user.path}?{urlencode(query)}")
     with request.site.office.connect() as connection:
         effects = Effects(connection)
     day, error = _day(request)
@@ -47,9 +52,9 @@ def every(request: PageRequest) -> Response:
         and (not state or state == effects.state(resolution, day))
     ]
     older = [name for name in effects.older() if words <= set(plain(name[0]).split())]
-    start = parse_id(request.query.get("from", ""))
-    values = {"listed": listed[start : start + PAGE], "count": len(listed), "older": older}
-    paging = {"start": start, "size": PAGE, "states": STATES, "asked": request.query}
+    paginator = Paginator(request, len(listed))
+    values = {"listed": paginator.slice(listed), "older": older}
+    paging = {"paginator": paginator, "states": STATES, "asked": request.query}
     shown = {"effects": effects, "on": day, "refusal": error}
     return render(request, "resolutions/issued.html", **values, **paging, **shown)
 

@@ -33,6 +33,7 @@ SLICE = Slice(
     ],
     jobs=[sync.WATCH, sync.FOLLOW, sync.READ, SUBMIT, FILE, ERASE],
     search=[issued_views.SEARCH],
+    paper_page=views.paper_page,
     today=today,
     checklist=checklist,
     manual="resolutions",

@@ -16,9 +16,10 @@ from office.documents.tables import recipients, versions
 from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
 from office.kit.jobs.queue import queue_time
+from office.kit.jobs.tables import ACTIVE, jobs
 from office.kit.search.index import index
 from office.outgoing import operations as outgoing_operations
-from office.outgoing.letters import typeset
+from office.outgoing.letters import typeset, with_symbol
 from office.outgoing.operations import Submission, submit
 from office.outgoing.series import NORMATIVE, RESOLUTION
 from office.record.resolutions import sources
@@ -61,10 +62,11 @@ def _now(connection: Connection, account: Account, item: str) -> Resolution | No
 
 def _submit(job: Job, resolution: Resolution, acting_user: ActingUser) -> bool:
     official, session = resolution.official(job.now), resolution.account.session
-    pdf, docx = typeset(job.office, job.settings, official)
+    series = NORMATIVE if resolution.normative else RESOLUTION
+    pdf, docx = typeset(job.office, job.settings, with_symbol(job.office, official, series))
     paper = Submission(
         subject=subject_of(session, resolution.item),
-        series=NORMATIVE if resolution.normative else RESOLUTION,
+        series=series,
         # Register, notices and mail tell this title to people outside the closed sitting.
         title=text("vi", "resolutions.closed_title")
         if resolution.withheld
@@ -138,6 +140,14 @@ def on_annulled(tx: Change, paper: Row[Any]) -> None:
         if row.submitted_on != row.basis:
             store_text(tx.connection, row.id, basis="")
             follow_soon(tx.connection, row.session)
+
+
+def is_filing(connection: Connection, session: int) -> bool:
+    """Return whether an issued resolution is still on its way into the session's documents."""
+    active = select(jobs.c.args).filter_by(kind=FILE.name).where(jobs.c.state.in_(ACTIVE))
+    ids = [args["resolution"] for args in connection.scalars(active)]
+    own = select(resolutions.c.id).filter_by(session=session).where(resolutions.c.id.in_(ids))
+    return connection.scalar(own.limit(1)) is not None
 
 
 def _file(job: Job) -> None:

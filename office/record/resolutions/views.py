@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import msgspec
 
@@ -18,7 +18,6 @@ from office.documents.dossiers.paths import item_path, read_path
 from office.documents.word_files import is_docx
 from office.kit.download import download, make_file
 from office.kit.hooks import Slot
-from office.kit.jobs import enqueue
 from office.kit.jobs.display import recent_jobs
 from office.kit.registry import load_sections
 from office.kit.rendering import render
@@ -30,10 +29,13 @@ from office.record.resolutions.annexes import available_annexes
 from office.record.resolutions.checks import NOTICE
 from office.record.resolutions.effect import KINDS, Effects
 from office.record.resolutions.signer import CAPACITIES, may_certify
-from office.record.resolutions.store import list_path
+from office.record.resolutions.store import list_path, path_of, rows_where
 from office.record.resolutions.submission import SUBMIT, full_title
+from office.record.resolutions.tables import resolutions
+from office.signing.issuing import load_issuing
 
 if TYPE_CHECKING:
+    from sqlalchemy import Row
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -51,28 +53,20 @@ def every(request: PageRequest) -> Response:
 
 
 def submit_ready(request: PageRequest) -> Response:
-    """Queue those of the items on the form that are still ready; the job checks each again."""
-    result, wanted = visit(request), set(request.form_lists.get("item", ()))
-    ready = [
-        resolution.item
-        for resolution in result.resolutions
-        if resolution.item in wanted and resolution.may_be_submitted
-    ]
-    if not result.may_write:
-        raise UserError("doors.not_allowed")
-    if not ready and not any(
-        resolution.locked for resolution in result.resolutions if resolution.item in wanted
-    ):
-        raise UserError("resolutions.none_ready")
-    if items := [item for item in ready if item not in result.submitting]:
-        args = {
-            "session": result.held.number,
-            "items": items,
-            "address": request.acting_user.address,
-        }
-        with write(request.site.office) as connection:
-            enqueue(connection, SUBMIT, args, owner=request.session.person)
+    result = visit(request)
+    with write(request.site.office) as connection:
+        result.queue_ready(connection, request, request.form_lists.get("item", ()))
+    if "stay" in request.form:
+        return request.redirect(path_of(result.held.number, request.form["item"]))
     return request.redirect(list_path(result.held.number))
+
+
+def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
+    """Not all who issue a closed sitting's resolution have its page, and a fallen one has none."""
+    with request.site.office.connect() as connection:
+        rows = rows_where(connection, resolutions.c.paper == paper.id)
+    shown = (row for row in rows if not row.closed and row.submitted_on == row.basis)
+    return next((path_of(row.session, row.item) for row in shown), None)
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
@@ -80,7 +74,9 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     if any(row.item == request.path["item"] for row in result.fallen):
         return request.redirect(list_path(result.held.number))
     resolution = result.one(request)
+    row = resolution.row
     values = {
+        "issuing": load_issuing(request, row.paper) if row and resolution.locked else None,
         "found": result,
         "one": resolution,
         **_beside(request, resolution),

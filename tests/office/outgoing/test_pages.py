@@ -12,7 +12,7 @@ from office.documents.tables import paper_items
 from office.kit.database.tables import changed_rows
 from office.outgoing import operations
 from office.outgoing.paper import forget
-from office.outgoing.series import MINUTES
+from office.outgoing.series import MINUTES, RESOLUTION, next_number
 from office.outgoing.tables import deliveries, outgoing
 from tests.hub.auth.hall import HA
 from tests.office.kit.register.stock import on_sqlite
@@ -84,7 +84,7 @@ def test_minutes_signed_in_ink_get_their_number_first_and_are_issued_with_their_
     clerk, scan = backoffice.clerk, pdf_of("Số: 01/BB-HĐND")
     with on(backoffice.office, TODAY) as tx:
         paper = submitted(tx, "paper", MINUTES, signers=(CHAIR,))
-    assert "Ghi lên bản giấy Số 01/BB-HĐND" in read(clerk, clerk.follow(do(clerk, paper, "number")))
+    assert "Số 01/BB-HĐND · 30/11/2026" in read(clerk, clerk.follow(do(clerk, paper, "number")))
     with on(backoffice.office, TODAY) as tx:
         assert operations.active_edition(tx.connection, "paper")
         with pytest.raises(UserError, match="moved_on"):
@@ -208,6 +208,7 @@ def _job(clerk) -> str:
 def test_the_menu_counts_no_paper_that_the_clerk_cannot_open(backoffice):
     for session, counted in ((5, 0), (0, 1)):
         with on(backoffice.office, TODAY) as tx:
-            submitted(tx, f"resolution:{session}:1", session=session)
+            paper = submitted(tx, f"resolution:{session}:1", session=session)
+            operations.number_on_paper(tx, paper, next_number(tx.connection, RESOLUTION, TODAY))
         counts = backoffice.clerk.browser.get("/office/counts").json()
         assert counts.get("/office/outgoing", 0) == counted

@@ -108,7 +108,7 @@ def plan_week(council: Council) -> None:
         clerk.open(f"{LINES}/new")
         clerk.fill_in(f"{LINES}/new", title=title, day="3/1/2090", note="zzghichu")
     week = f"{WEEK}?day=2090-01-02"
-    clerk.open(week)
+    clerk.follow(clerk.open(week))
     clerk.fill_in(week, **{"line-1": "portal"})
 
 

@@ -79,7 +79,7 @@ def test_a_passage_blacked_out_after_publishing_leaves_every_version(council):
     assert [lightest_in_area(one) < 16 for one in images_in(copy)] == [True, True]
     assert [text_of(copy).count(it) for it in ("BẢN SAO", "con lai", "Ket luan")] == [3, 1, 1]
     assert public_pdf(council, version, "?version=1") == copy
-    assert "Không có tài liệu nào" in clerk.open(LIST).text
+    assert "Tài liệu cần xem lại" not in clerk.open(LIST).text
     rendition = rendition_of(papers, version)
     assert SECRET in text_of(read_stored_file(papers.settings, rendition.pdf))  # for the delegates
 

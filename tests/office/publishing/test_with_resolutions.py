@@ -49,10 +49,12 @@ def test_from_the_closing_to_the_archive(office):
         signed = file_signed_paper(papers)
         council = Council(office, papers, record)
         clerk = council.clerk
-        preview = council.previews()
+        assert f'value="{signed}" checked' in clerk.open(PAGE).text
+        preview = council.previews(document=None)
         assert "1 issued resolution is left out" in clerk.page
         council.publishes(preview)
         assert (published(council), gold_link(clerk, ONE)) == ([], PAGE)
+        assert f'value="{signed}" checked' not in clerk.open(PAGE).text
 
         preview = council.previews(document=[signed])
         assert "left out of Resolutions" not in clerk.page

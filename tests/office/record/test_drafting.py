@@ -9,9 +9,10 @@ import pytest
 
 from db.journal import Row
 from hub.meeting.agenda.agenda import FinishItem, StartItem
+from hub.meeting.people import Sex
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.rooms import HandOverPresiding
-from hub.meeting.sitting.sittings import CloseSitting, ResumeSitting, SuspendSitting
+from hub.meeting.sitting.sittings import CloseSession, CloseSitting, ResumeSitting, SuspendSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
@@ -24,6 +25,7 @@ from office.record.account import Part
 from office.record.account_builder import Teller
 from office.record.drafting import SpeechText, Wording, draft
 from office.record.drafting.floor import respondent
+from office.record.minutes.settings_views import spelled, stored_form
 from tests.hub.golden.journals import FOLDER, lines_of
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.record.records import Recorded, everything
@@ -196,3 +198,23 @@ def test_who_is_questioned_is_named_with_office_and_body() -> None:
     account = next(one for one in accounts if one.export.questions)
     asked = msgspec.structs.replace(account.export.questions[0], office="Giám đốc", body="Sở Y tế")
     assert respondent("Lê Ý", asked) == "Lê Ý (Giám đốc Sở Y tế)"
+
+
+def test_names_get_their_form_of_address_only_from_a_recorded_sex() -> None:
+    record = discussing()
+    assert "Điều hành: Nguyễn Văn A1." in worded(account_of(record))
+    account = msgspec.structs.replace(account_of(record), sexes={CHAIR: Sex.FEMALE})
+    assert "Điều hành: bà Nguyễn Văn A1." in worded(account)
+    assert "Chủ tọa kỳ họp: bà Nguyễn Văn A1" in worded(account)
+
+
+def test_the_digest_is_in_the_text_only_if_the_office_words_it_so() -> None:
+    record = Recorded()
+    record.opened()
+    record.ask(CHAIR, CloseSitting(sitting="B1"), CloseSession())
+    account = account_of(record)
+    assert account.export.head.digest not in worded(account)
+    original = Wording().originals()["journal"]
+    own = stored_form("vi", "journal", original, spelled("vi", original + " {digest}"))
+    lines = draft(account, Wording(changed={"journal": own}))
+    assert any(account.export.head.digest in line.text for line in lines)

@@ -70,7 +70,6 @@ def issue(office: Secretariat, authority: Authority) -> None:
     accounts.add(office.hub.doors, clerk, ActingUser("admin", ""), office.hub.clock.now())
     secretary = office.visitor(SECRETARY)
     assert page(secretary, MINUTES).count("Nội dung được thông qua.") == 22
-    page(secretary, SUBMIT)
     assert secretary.fill_in(SUBMIT, secretary=SECRETARY, chair=CHAIR).status_code == 303
     prepare_resolutions(secretary)
     sign_all(secretary, SIGN, authority.file("secretary"), 1)

@@ -187,9 +187,8 @@ def test_each_step_leads_to_the_next_and_leaves_no_unread_notice(bureau, authori
 def test_an_issued_paper_asks_to_be_sent_and_an_annulled_one_is_not_called_valid(bureau, authority):
     paper, clerk = bureau.submit(recipients=("Chính phủ",)), bureau.clerk
     with_file(clerk, ISSUE, authority.file("seal"))
-    for path in ("/office/signing", f"/office/signing/{paper}"):
-        clerk.open(path)
-        assert f'class="key gold" href="/office/outgoing/{paper}"' in clerk.page
+    assert f'class="key gold" href="/office/outgoing/{paper}"' in clerk.open("/office/signing").text
+    assert 'class="key gold" form="deliver"' in clerk.open(f"/office/signing/{paper}").text
     with change(bureau.office, ActingUser("C1", ""), bureau.house.now) as tx:
         annul(tx, paper, "Ký nhầm")
     clerk.open(path := "/office/signing/check")
@@ -247,3 +246,13 @@ def test_without_a_trusted_authority_the_next_step_is_signing_in_ink(bureau):
     assert 'form="ink"' in bureau.clerk.page
     bureau.clerk.send(f"/office/outgoing/{paper}/do/number")
     assert bureau.row(paper).notation == "01/BB-HĐND"
+
+
+@pytest.mark.slow
+@only_once
+def test_the_first_seal_asks_where_the_numbers_go_on(bureau, authority):
+    paper, clerk = bureau.submit(), bureau.clerk
+    assert with_file(clerk, ISSUE, authority.file("seal"), **{"last-minutes": "x"}).is_client_error
+    assert 'name="last-minutes" value="x"' in clerk.page
+    with_file(clerk, ISSUE, authority.file("seal"), **{"last-minutes": "6"})
+    assert "07/BB-HĐND" in read_pdf(bureau.pdf(paper))

@@ -100,7 +100,7 @@ def until_worked(papers):
 
 
 def submit(visitor, papers, **changes):
-    page(visitor, SUBMIT)
+    page(visitor)
     visitor.follow(visitor.fill_in(SUBMIT, **changes))
     until_worked(papers)
     return page(visitor)

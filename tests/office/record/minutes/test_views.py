@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.auth.audit import AuditAction
+from hub.catalogue import text
 from hub.clock import localtime, machine_time
 from hub.meeting.state.meeting import Session
 from nghitruong.__main__ import main
@@ -26,6 +27,7 @@ from office.record.recordings.storage import MADE, Shelf
 from office.record.transcripts.queries import clip_name
 from office.registers.books import OUT
 from tests.hub.auth.hall import THE_HUB
+from tests.hub.web.guests import forms_of
 from tests.office.members.council import council, words_of
 from tests.office.record.minutes.desk import (
     BEHIND_DOORS,
@@ -72,7 +74,7 @@ def test_a_running_sitting_is_edited_beside_its_journal(office, papers):
     speech, result = key_of(secretary, "speech:"), key_of(secretary, "result:")
     assert "Công bố: 6 tán thành, thông qua" in page(secretary, f"{MINUTES}?line={result}&side")
     assert f"{ONE}/replay?event={speech[7:]}" in secretary.page
-    assert secretary.open(SUBMIT).status_code == 400
+    assert_cannot_submit(secretary)
     heard(secretary, papers, speech)
     two_at_once(secretary, office.visitor("C1"))
     secretary.follow(write(secretary, result, "Kết quả: 5 đại biểu tán thành."))
@@ -144,7 +146,9 @@ def test_minutes_are_locked_returned_issued_corrected_and_carried_on(office, pap
     told = read_pdf(secretary.open(f"{MINUTES}/file?paper=2&pdf").content)
     assert all(words in told for words in ("Nhà khách", "Chính phủ", "Phụ lục", "THƯ KÝ"))
     assert BEHIND_DOORS not in told
-    story = page(office.visitor("C1"), f"{OUT}/1") + page(secretary, f"{OUT}/2")
+    for old in (f"{OUT}/2", "/office/signing/2"):
+        assert secretary.follow(secretary.open(old)) == MINUTES
+    story = page(office.visitor("C1"), f"{OUT}/1") + page(secretary)
     deeds = ("Hệ thống trả lại", "trình ký", " đã ký ", " ban hành Tình trạng")
     assert all(one in story for one in deeds)
     corrected(secretary, papers)
@@ -156,13 +160,22 @@ def test_minutes_are_locked_returned_issued_corrected_and_carried_on(office, pap
     assert "bien-ban.docx" in capsys.readouterr().out
 
 
+def assert_cannot_submit(secretary):
+    assert secretary.follow(secretary.open(SUBMIT)) == MINUTES
+    forms = forms_of(secretary.page)
+    assert SUBMIT not in forms
+    answer = secretary.browser.post(SUBMIT, data=forms[f"{MINUTES}/carry"])
+    reasons = (text("vi", key) for key in ("minutes.not_over", "minutes.nothing_corrected"))
+    assert (answer.status_code, any(reason in answer.text for reason in reasons)) == (400, True)
+
+
 def locked_and_returned(secretary, late, papers):
-    page(late, SUBMIT)
+    page(late)
     secretary.follow(write(secretary, "venue", "Địa điểm: Nhà khách."))
     late.fill_in(SUBMIT)
     assert "vừa thay đổi" in late.refusal()
     page(late, f"{MINUTES}?line=venue")
-    assert "Đang chờ ký" in submit(secretary, papers, recipients="Chính phủ\nLưu: VT")
+    assert "In để ký" in submit(secretary, papers, recipients="Chính phủ\nLưu: VT")
     assert [one.person for one in rows(papers, signers)] == ["S1", "A1"]
     late.fill_in(f"{MINUTES}?change", text="Muộn", reason="Muộn", act="change")
     assert "không sửa được" in late.refusal()
@@ -177,7 +190,7 @@ def corrected(secretary, papers):
         account = account_in(papers.settings, papers.office, 1)
         return [one.text for one in final_lines(papers.settings, papers.office, 1, account)]
 
-    assert secretary.open(SUBMIT).status_code == 400
+    assert_cannot_submit(secretary)
     secretary.follow(write(secretary, "venue", "Địa điểm: Nhà hát."))
     assert "Địa điểm: Nhà khách." in valid()
     submit(secretary, papers)
@@ -250,4 +263,4 @@ def marked_secret_later(secretary, clerk, papers):
     assert not list(papers.settings.files_dir.rglob(pdf))
     verify_tables(papers.office, data)
     page(secretary, f"{MINUTES}?line=item:2")
-    assert "<textarea" not in secretary.page
+    assert 'name="text"' not in secretary.page

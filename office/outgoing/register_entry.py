@@ -1,0 +1,152 @@
+"""Loads what a paper's page shows from the outgoing register."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from sqlalchemy import select
+
+from hub.web.rendering import may_see
+from office.kit.lists import ListColumn
+from office.kit.register.history import format_history
+from office.kit.registry import delivery_channel
+from office.outgoing.ink import needs_ink
+from office.outgoing.numbers import unused_series
+from office.outgoing.operations import State, signing_notes
+from office.outgoing.paper import FILES
+from office.outgoing.queries import at_same_step, heading_of, hidden, is_entered, lines_of
+from office.outgoing.recipients import Delivery
+from office.outgoing.series import clock_doubt, next_number
+from office.outgoing.tables import outgoing
+from office.registers.books import OUT
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+    from datetime import date
+
+    from sqlalchemy import Row
+
+    from hub.meeting.base import UserError
+    from hub.web.requests import PageRequest
+    from office.kit.changes import Revision
+    from office.kit.files.attachments import AttachmentPanel
+    from office.kit.hooks import DeliveryChannel
+    from office.kit.slice import SigningNote
+    from office.outgoing.queries import Line
+    from office.outgoing.series import Allotment
+
+NAMED_STEPS = (State.SIGNED, State.NUMBERED, State.ISSUED, State.RETURNED, State.ANNULLED)
+HISTORY_COLUMNS = (
+    ListColumn("state", "registers.state", {state: f"outgoing.state_{state}" for state in State}),
+    ListColumn("reason", "registers.reason"),
+    ListColumn("title", "outgoing.abstract"),
+    ListColumn("note", "outgoing.printed_remarks"),
+    *(
+        ListColumn(value, f"outgoing.printed_{value}")
+        for value in ("notation", "signer", "kept_by", "copies")
+    ),
+)
+
+
+class OtherPaper(NamedTuple):
+    """A hand-signed paper of the same meeting that waits for the same step."""
+
+    row: Row[Any]
+    heading: str
+    files: AttachmentPanel
+    notes: list[SigningNote]
+
+
+@dataclass(frozen=True, kw_only=True)
+class RegisterEntry:
+    row: Row[Any]
+    line: Line
+    files: AttachmentPanel
+    history: object
+    channel: DeliveryChannel | None
+    sending: Mapping[str, Any] | None  # the value for the channel's macros
+    in_ink: bool  # it waits for this user to print and number it
+    others: list[OtherPaper]
+    next_number: Allotment | None
+    unused_series: dict[str, str]
+    doubt: UserError | None
+    today: date
+    typed: Mapping[str, str]
+
+    @property
+    def entered(self) -> bool:
+        return is_entered(self.row)
+
+    @property
+    def may_send(self) -> bool:
+        return self.files.may_change and self.row.state == State.ISSUED
+
+    @property
+    def unsent(self) -> list[Row[Any]]:
+        """The recipients whom the clerk has yet to serve, without those of the channel."""
+        electronic = self.sending["lines"] if self.sending else ()
+        copies = () if self.line["standing"].withdrawn else self.line["deliveries"]
+        return [row for row in copies if row.state == Delivery.UNSENT and row.id not in electronic]
+
+
+def load_entry(request: PageRequest, paper_id: int) -> RegisterEntry | None:
+    """Return None unless the user may read this paper in the register."""
+    if not may_see(request.site, request.user, OUT):
+        return None
+    query = select(outgoing).filter_by(id=paper_id).where(~hidden(request))
+    with request.site.office.connect() as connection:
+        row = connection.execute(query).first()
+    if row is None:
+        return None
+    files, channel, today = FILES.panel(request, row), delivery_channel(), request.today
+    in_ink = files.may_change and needs_ink(request, row)
+    by_hand = in_ink or (files.may_change and row.state == State.NUMBERED)
+    others = _others(request, row) if by_hand else []
+    unnumbered = row.state in (State.SIGNING, State.SIGNED, State.ENTERED)
+    series = [row.series, *(other.row.series for other in others)] if unnumbered else []
+    with request.site.office.connect() as connection:
+        sendings = channel.history(connection, row) if channel else []
+        return RegisterEntry(
+            row=row,
+            line=lines_of(connection, [row._mapping], set(), request.user.language)[0],
+            files=files,
+            history=format_history(
+                connection, request, outgoing, row.id, HISTORY_COLUMNS, _history_verb, sendings
+            ),
+            channel=channel,
+            sending=channel.load(connection, request, row) if channel else None,
+            in_ink=in_ink,
+            others=others,
+            next_number=next_number(connection, row.series, today, row.drafter)
+            if unnumbered
+            else None,
+            unused_series=unused_series(connection, request, series),
+            doubt=clock_doubt(connection, row.series, today) if unnumbered else None,
+            today=today,
+            typed=request.form,
+        )
+
+
+def _others(request: PageRequest, paper: Row[Any]) -> list[OtherPaper]:
+    with request.site.office.connect() as connection:
+        rows = at_same_step(connection, request, paper)
+    return [
+        OtherPaper(
+            row,
+            heading_of(row.series, row.title),
+            FILES.panel(request, row),
+            signing_notes(request, row.id),
+        )
+        for row in rows
+    ]
+
+
+def _history_verb(step: Revision) -> str:
+    """Name a step of the paper's course; a signature but the last changes only its file."""
+    was, now = step.before or {}, step.after or {}
+    if not was:
+        return "submitted" if now.get("state") in (State.SIGNING, State.SIGNED) else ""
+    if was["state"] == now.get("state"):
+        return "signed" if was["state"] == State.SIGNING and was["pdf"] != now["pdf"] else ""
+    return str(now["state"]) if now.get("state") in NAMED_STEPS else ""

@@ -1,0 +1,21 @@
+"""Offers to publish a session on the pages of its issued minutes and resolutions."""
+
+from hub.web.rendering import may_see
+from hub.web.requests import PageRequest
+from office.kit.formats import parse_id
+from office.publishing.checklist import checklist
+from office.publishing.sessions.jobs import page_of
+from office.record.resolutions.submission import is_filing
+from office.session.access import get_session
+
+
+def load(request: PageRequest, subject: str) -> dict[str, object] | None:
+    kind, _, key = subject.partition(":")
+    session = key.partition(":")[0]
+    if kind not in ("minutes", "resolution") or request.path.get("session") != session:
+        return None
+    if not may_see(request.site, request.user, page_of(session)):
+        return None
+    with request.site.office.connect() as connection:
+        filing = is_filing(connection, parse_id(session))
+    return {"step": next(checklist(request, get_session(request))), "filing": filing}

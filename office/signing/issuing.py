@@ -1,0 +1,97 @@
+"""Loads the part of a paper's page on which it is signed, numbered, issued and sent."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from functools import lru_cache
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import func, select
+
+from hub.meeting.base import UserError
+from hub.web.rendering import may_see
+from office.kit.files.content import read_stored_file
+from office.kit.hooks import Slot
+from office.kit.processes import apart
+from office.kit.registry import load_sections
+from office.kit.text import format_timestamp
+from office.outgoing.operations import State, signing_notes
+from office.outgoing.register_entry import load_entry
+from office.outgoing.series import title_of
+from office.outgoing.tables import outgoing
+from office.signing.papers import MOST, PATH, on_their_way, papers
+from office.signing.preview import Layout, layout_of
+
+if TYPE_CHECKING:
+    from sqlalchemy import ColumnElement, Row
+
+    from hub.settings import Settings
+    from hub.web.requests import PageRequest
+    from office.kit.hooks import Section
+    from office.kit.slice import SigningNote
+    from office.outgoing.register_entry import RegisterEntry
+    from office.signing.papers import Paper
+
+
+@dataclass(frozen=True, kw_only=True)
+class Issuing:
+    """The context of the macros in `signing/issuing.html`."""
+
+    row: Row[Any]
+    # Signers and readers of the register have separate rights, so either of these may be missing.
+    signing: Paper | None
+    entry: RegisterEntry | None
+    layout: Layout | None
+    edition: int
+    notes: list[SigningNote]
+    sections: list[tuple[Section, object]]
+    following: Paper | None  # the next one that waits for this user
+
+    format_time = staticmethod(format_timestamp)
+
+    @property
+    def title(self) -> str:
+        return title_of(self.row.series, self.row.title)
+
+
+def load_issuing(request: PageRequest, paper_id: int) -> Issuing | None:
+    """Return as much of an outgoing paper as the user may see, or None if that is nothing."""
+    signing = next(iter(signable(request, outgoing.c.id == paper_id)), None)
+    entry = load_entry(request, paper_id)
+    if not (source := signing or entry):
+        return None
+    row = source.row
+    editions = select(func.count()).where(outgoing.c.subject == row.subject)
+    with request.site.office.connect() as connection:
+        edition = connection.execute(editions.where(outgoing.c.id <= row.id)).scalar_one()
+    digital = signing and not row.by_hand and not (entry and entry.in_ink)
+    waiting = on_their_way(request) if signing else []
+    issued = row.state == State.ISSUED
+    return Issuing(
+        row=row,
+        signing=signing,
+        entry=entry,
+        layout=_layout(request.site.auth.settings, row.pdf) if digital else None,
+        edition=edition,
+        notes=signing_notes(request, row.id),
+        sections=load_sections(request, Slot.PAPER, row.subject) if issued else [],
+        following=next((paper for paper in waiting if paper.may_sign or paper.may_issue), None),
+    )
+
+
+def signable(request: PageRequest, *which: ColumnElement[bool], most: int = MOST) -> list[Paper]:
+    """Like `papers`, for a page whose guard also admits people who may not sign."""
+    return papers(request, *which, most=most) if may_see(request.site, request.user, PATH) else []
+
+
+def _layout(settings: Settings, digest: str) -> Layout | None:
+    """A lost or damaged file must not block the page on which its number is annulled."""
+    try:
+        return _read_layout(settings, digest)
+    except UserError:
+        return None
+
+
+@lru_cache(maxsize=64)
+def _read_layout(settings: Settings, digest: str) -> Layout:
+    return apart(Layout, layout_of, read_stored_file(settings, digest))

@@ -1,0 +1,58 @@
+"""A paper's addresses. They lead to the page on which it was drafted, or else show it alone."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from hub.meeting.base import UserError
+from hub.web.rendering import may_see
+from office.kit.formats import parse_id
+from office.kit.registry import active_slices
+from office.kit.rendering import render
+from office.kit.shortcuts import or_404
+from office.outgoing.operations import STANDING
+from office.outgoing.paper import run_step
+from office.outgoing.queries import get_paper
+from office.registers.books import OUT
+from office.signing.issuing import load_issuing
+from office.signing.papers import paper_of
+
+if TYPE_CHECKING:
+    from sqlalchemy import Row
+    from starlette.responses import Response
+
+    from hub.web.requests import PageRequest
+
+
+def for_signer(request: PageRequest) -> Response:
+    return _show(request, paper_of(request, request.path["id"]).row)
+
+
+def from_register(request: PageRequest, refusal: UserError | None = None) -> Response:
+    with request.site.office.connect() as connection:
+        row = get_paper(connection, request)
+    return _show(request, row, refusal)
+
+
+def act(request: PageRequest) -> Response:
+    try:
+        run_step(request)
+    except UserError as error:
+        return from_register(request, error)
+    return request.redirect(f"{OUT}/{parse_id(request.path['id'])}")
+
+
+def _show(request: PageRequest, row: Row[Any], refusal: UserError | None = None) -> Response:
+    if not refusal and (path := _drafting_page(request, row)):
+        return request.redirect(path)
+    issuing = or_404(load_issuing(request, row.id))
+    return render(request, "signing/paper.html", issuing=issuing, refusal=refusal)
+
+
+def _drafting_page(request: PageRequest, row: Row[Any]) -> str | None:
+    if row.state not in STANDING:  # that page has gone on to the next edition
+        return None
+    paths = (entry.paper_page(request, row) for entry in active_slices() if entry.paper_page)
+    return next(
+        (path for path in paths if path and may_see(request.site, request.user, path)), None
+    )

@@ -1,0 +1,111 @@
+"""A commune's clerk takes a closed session to the portal, with papers that are signed by hand."""
+
+import asyncio
+
+import pytest
+from msgspec.structs import replace
+from sqlalchemy import select
+
+from hub.auth.audit import ActingUser
+from hub.auth.service import MINUTE
+from hub.meeting.kinds import AttendanceKind
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.sitting.sittings import CloseSession, CloseSitting
+from office.kit.changes import change
+from office.kit.council.store import save
+from office.outgoing.tables import outgoing
+from office.publishing.sessions.public import session
+from tests.hub.meeting.sentences import CHAIR, CLERK
+from tests.office.documents.papers import papers_in
+from tests.office.publishing.council import portal_on, soon
+from tests.office.record.resolutions import council
+from tests.office.secretariat import ONE, read_pdf
+
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]
+COMMUNE = "Hội đồng nhân dân xã Tân Phú"
+
+
+@pytest.fixture
+def closed(office):
+    """A session that has adopted one resolution."""
+    plan = council.planned()
+    plan = replace(
+        plan,
+        session=replace(plan.session, name="Kỳ họp thứ 4", council=COMMUNE),
+        sittings=plan.sittings[:1],
+        items=tuple(item for item in plan.items if item.id == "roads"),
+    )
+    with papers_in(office.hub.data) as papers:
+        before = office.hub.clock.now() - MINUTE
+        papers.change = lambda: change(papers.office, ActingUser(CLERK, ""), before)
+        with papers.change() as tx:
+            save(tx, level="commune", name=COMMUNE)
+        council.draft(papers, "roads", council.SHORT)
+        office.hub.environment["NGHITRUONG_LANGUAGE"] = "vi"
+        office.opens(
+            plan,
+            (
+                CLERK,
+                RecordAttendance(sitting="B1", people=council.HERE, kind=AttendanceKind.PRESENT),
+            ),
+            (CHAIR, OpenSitting(sitting="B1")),
+            *council.voted(council.TITLES["roads"], "roads"),
+            (CHAIR, CloseSitting(sitting="B1")),
+            (CHAIR, CloseSession()),
+        )
+        # The periodic job that reads adopted drafts during a sitting is off in these tests.
+        council.settled(office.visitor("S1"))
+        yield papers
+
+
+async def test_twelve_clicks_from_the_closed_desk_to_the_portal(office, closed, user):
+    """The browser counts, so clicks into fields count too. The system's dialogs do not."""
+    page, clerk, clicks = user.page, office.visitor(CLERK), []
+    await page.context.expose_function("countClick", lambda label: clicks.append(label))
+    await page.context.add_init_script(
+        "addEventListener('mousedown', (event) => countClick(event.target.textContent), true)"
+    )
+    await user.open(clerk, "/desk?session=1")
+    async with page.expect_navigation():
+        await page.get_by_role("button", name="Soạn biên bản").click()
+    await user.follow("Trình Chủ tọa ký")
+
+    printed = []
+    for kind in ("Biên bản", "Nghị quyết"):
+        async with page.context.expect_event(
+            "request", lambda sent: sent.url.endswith("/pdf")
+        ) as opened:
+            await user.press(f"In để ký: {kind}")
+        printed.append(clerk.browser.get((await opened.value).url).content)
+    for kind, last in (("Biên bản", "3"), ("Nghị quyết", "14")):
+        await user.field(f"Số cuối đã cấp: {kind}").click()
+        await page.keyboard.insert_text(last)
+    await user.follow("Cấp số cả 2 văn bản")
+
+    for number, scan in zip(("04/BB-HĐND", "15/NQ-HĐND"), printed, strict=True):
+        panel = page.get_by_role("region", name=number)
+        async with page.expect_file_chooser() as dialog:
+            await panel.get_by_role("button", name="Đính kèm bản quét").click()
+        file = {"name": "quét.pdf", "mimeType": "application/pdf", "buffer": scan}
+        await (await dialog.value).set_files(file)
+        await panel.get_by_role("link", name="quét.pdf").wait_for()
+    await user.follow("Ban hành cả 2 văn bản")
+    assert page.url.endswith(f"{ONE}/minutes")
+
+    await user.follow("Xem trước để công khai")
+    await user.sees("15/NQ-HĐND", within="#resolutions")
+    async with page.expect_navigation():
+        await page.get_by_role("button", name="Công khai", exact=True).click()
+
+    assert len(clicks) == 12, clicks
+    with closed.office.connect() as connection:
+        rows = connection.execute(select(outgoing).order_by(outgoing.c.number)).all()
+        public = session(connection, 1, soon())
+    assert [row.state for row in rows] == ["issued", "issued"]
+    assert [bool(vote.names) for vote in public.votes] == [False]
+    assert "/NQ-HĐND" in read_pdf(printed[1])
+    assert rows[0].head in "".join(read_pdf(printed[0]).split())
+    with portal_on(closed.office, closed.settings, soon()) as citizen:
+        listed = await asyncio.to_thread(citizen.get, "/resolutions")
+    assert "15/NQ-HĐND" in listed.text
