@@ -1,6 +1,7 @@
 """An issued paper is corrected by a new edition, which says what it replaces and what changed."""
 
-from collections.abc import Iterator, Mapping, Sequence
+import re
+from collections.abc import Iterator, Sequence
 from typing import Any
 
 import msgspec
@@ -8,6 +9,7 @@ from sqlalchemy import Connection, Row, select
 
 from hub.meeting.state.host_state import Note
 from office.kit.changes import Change
+from office.official.document import Style
 from office.official.texts import dated
 from office.outgoing.operations import State, amend
 from office.proceedings.tables import duties
@@ -20,29 +22,34 @@ def lines_of(edition: Row[Any]) -> list[Line]:
     return msgspec.convert(edition.lines, list[Line])
 
 
-def replacement_line(edition: Row[Any]) -> Line:
+def replacement_lines(edition: Row[Any]) -> list[Line]:
     """Name the replaced edition. The clerk may omit an annulled one, which perhaps nobody got."""
-    stands = edition.state == State.ISSUED
-    words = say("corrects" if stands else "replaces", **_citation(edition), body=edition.body)
-    return Line(f"{PREFIX}{edition.id}", words, figures=stands)
+    key = f"{PREFIX}{edition.id}"
+    values = {**_citation(edition), "body": edition.body}
+    if edition.state == State.ANNULLED:
+        return [Line(key, say("replaces", **values))]
+    return [
+        Line(f"{key}:heading", say("correction"), Style.PART, figures=True),
+        Line(f"{key}:corrected", say("corrects", **values), figures=True),
+    ]
 
 
 def changed_duties(
-    connection: Connection, edition: Row[Any], notes: Mapping[str, Note], lines: Sequence[Line]
+    connection: Connection, edition: Row[Any], notes: Sequence[Note], lines: Sequence[Line]
 ) -> Iterator[Line]:
-    """Quote each conclusion or promise that differs from an edition's. `notes` are by subject."""
+    """Quote each conclusion or promise that differs from an edition's."""
     rows = connection.execute(select(duties).filter_by(paper=edition.id))
-    terms = {row.subject: (row.text, row.assignee, str(row.due or "")) for row in rows}
-    unchanged = {
-        note.id
-        for subject, note in notes.items()
-        if terms.get(subject) == (note.text, note.assignee, note.due)
+    # A duty's subject ends with the id of its note.
+    before = {
+        re.split(r"\D", row.subject)[-1]: (row.text, row.assignee, str(row.due or ""))
+        for row in rows
     }
+    after = {note.id: (note.text, note.assignee, note.due) for note in notes}
     old = {line.note: line for line in lines_of(edition) if line.note}
     new = {line.note: line for line in lines if line.note}
     for note, line in (old | new).items():
         was, now = _quote(old.get(note)), _quote(new.get(note))
-        if note not in unchanged and was != now:
+        if before.get(note) != after.get(note) and was != now:
             change = "reworded" if was and now else "added" if now else "removed"
             words = say(f"duty_{change}", old=was, new=now)
             # The old words are erased with their own item, should that become secret.

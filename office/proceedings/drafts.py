@@ -223,9 +223,9 @@ def load_draft(
     submissions = cite_submissions(connection, paper) if paper.item else ""
     lines = writer.lines(paper, about, submissions)
     if replaced := standing if correcting else latest(history, State.ANNULLED):
-        added = [corrections.replacement_line(replaced)]
+        added = corrections.replacement_lines(replaced)
         if correcting and paper.kind in BINDING and not replaced.withheld:
-            notes = {subject_of(paper.session, note): note for note in _duties(paper, account)}
+            notes = _duties(paper, account)
             added += corrections.changed_duties(connection, replaced, notes, lines)
         lines[-1:-1] = added  # before the closing sentence
     rows = connection.execute(select(edits).filter_by(session=paper.session, name=paper.name))

@@ -80,6 +80,7 @@ def test_the_ledger_has_the_promises_of_the_edition_in_force(clerk):
     correction = path_of(first.session, "correct-hearing")
     assert clerk.post(correction, "note", line, remove="1") == ""
     clerk.issue(correction)
+    assert "Bỏ nội dung “Sở Tài chính cam kết: Bố trí 300" in clerk.read(first.link)
     with clerk.change() as tx:
         annul(tx, first.id, "Đã thay thế")
     assert [row.text for row in clerk.rows(promises)] == ["Rà soát chợ"]

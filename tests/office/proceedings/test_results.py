@@ -132,7 +132,7 @@ async def test_clerk_and_signer_are_warned_and_an_outdated_paper_is_not_signed(c
     for name in ("conclusions", f"appraisal-{FIRST}", f"appraisal-{PART}"):
         assert clerk.post(path_of(number, name), "submit", confirmed="on") == ""
     for page in ("/office/signing/1", "/office/outgoing/1"):
-        clerk.web.open(page)
+        assert clerk.web.follow(clerk.web.open(page)) == notice
         assert "did NOT pass. “Bố trí 500 triệu" in clerk.web.text()
     settings = office.hub.doors.settings
     check_signing(clerk.engine, settings, 1)
