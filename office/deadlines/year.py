@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from sqlalchemy import select
 
 from hub.catalogue import text
+from hub.meeting.kinds import Stage
 from office.deadlines.calculator import Deadlines, has_announced_swaps, national
 from office.deadlines.edit_views import LIMITS_PATH, edit
 from office.deadlines.forms import DaysForm
@@ -43,6 +44,7 @@ def calendar_context(
     connection: Connection, request: PageRequest, deadlines: Deadlines
 ) -> dict[str, object]:
     today, session = request.today, request.site.sessions.schedule().council
+    stage = request.site.council_session().session.stage
     year = _year(request.query.get("year", ""), today)
     special = dict(_national(request.user.language, year))
     special |= dict(_custom_days(connection, request.user.language, year))
@@ -58,7 +60,8 @@ def calendar_context(
         else None,
         "days_open": "year" in request.query,
         "session": session,
-        "room": session and compare(deadlines.works, days_off, today),
+        "under_way": stage is Stage.OPEN,
+        "room": session and stage is not Stage.CLOSED and compare(deadlines.works, days_off, today),
     }
 
 

@@ -76,6 +76,7 @@ async def test_the_second_to_edit_the_journal_is_told_and_loses_nothing(office, 
     assert (person.title, set(person.roles)) == ("Trưởng ban", {"delegate", "room_operator"})
 
     await user.open(clerk, page := f"{ONE}/settings")
+    await user.page.locator("summary", has_text="Chất vấn").last.click()
     await user.page.fill("#round_most", "6")
     colleague_saves(page, f"{page}/change", round_most="7", speak_only_present="on")
     await user.press("Lưu")

@@ -65,9 +65,9 @@ PAGES = {
     "groups": f"{ONE}/groups",
     "groups_suggested": f"{ONE}/groups?suggest",
     "questioning": f"{ONE}/questioning",
-    "what_if": f"{ONE}/what-if?kind=vote&rule=majority_of_total&total=85&present=80"
+    "what_if": f"{ONE}/settings?kind=vote&rule=majority_of_total&total=85&present=80"
     "&for=61&against=10&abstain=9",
-    "what_if_wrong": f"{ONE}/what-if?kind=confidence_rating&base=total&total=47&low=48",
+    "what_if_wrong": "/office/bodies/council?kind=confidence_rating&base=total&total=47&low=48",
 }
 
 

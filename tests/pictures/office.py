@@ -51,10 +51,7 @@ PICTURES = {
     "publishing": Picture("{session}/publishing"),
     "resolution-life": Picture("/office/resolution-life", row="/office/resolution-life"),
     "roster": Picture("/office/roster"),
-    "rules": Picture(
-        "{session}/what-if?kind=vote&rule=majority_of_total"
-        "&total=85&present=80&for=61&against=10&abstain=9"
-    ),
+    "rules": Picture("/office/bodies/council"),
     "supervision": Picture("/office/supervision"),
     "tasks": Picture("/office/tasks/board?all=1"),
     "voter-meetings": Picture("/office/voter-meetings"),

@@ -55,7 +55,7 @@ def test_the_calendar_shows_swapped_days_and_takes_a_councils_own(backoffice):
 
 
 def test_a_session_says_how_it_differs_and_takes_the_calendars_days(office: Secretariat) -> None:
-    clerk, settings = office.opens().visitor("C1"), "/office/sessions/1/settings"
+    clerk, settings = office.opens().visitor("C1"), "/office/bodies/council"
     today = localtime(machine_time()).date()
     week = {"first_day": f"{today + 20 * DAY}", "last_day": f"{today + 26 * DAY}", "note": "Lũ"}
     clerk.open(f"{CALENDAR}/new")
@@ -63,6 +63,6 @@ def test_a_session_says_how_it_differs_and_takes_the_calendars_days(office: Secr
     for page in (LIMITS, settings):
         assert f'href="{settings}?calendar#days_off"' in clerk.open(page).text
     clerk.open(f"{settings}?calendar")
-    assert clerk.fill_in(f"{settings}/change").status_code == 303
+    assert clerk.fill_in(f"{settings}/settings/change").status_code == 303
     for page in (LIMITS, settings):
         assert "?calendar" not in clerk.open(page).text
