@@ -210,10 +210,16 @@ def test_a_committees_secretary_cannot_promote_their_meeting(council, fields) ->
     assert statuses(secretary, "/office/import") == {403}
 
 
-@pytest.mark.parametrize(("who", "session"), [(CLERK, "1"), (CHAIR, "1"), ("A11", "4")])
+@pytest.mark.parametrize(("who", "session"), [(CLERK, "1"), (CHAIR, "1")])
 def test_search_leads_to_the_minutes_of_the_last_meeting_held(council, who, session) -> None:
     page = council.visitor(who).open("/office/search?q=minutes").text
     assert set(re.findall(r'/sessions/(\d)/minutes"', page)) == {session}
+
+
+def test_the_menu_leads_a_secretary_to_their_own_meeting(council) -> None:
+    visitor = council.visitor("A11")
+    area = html.fromstring(visitor.open("/office").text).xpath("//nav[@id='areas']/a/@href")[1]
+    assert 'href="/office/sessions/4/minutes"' in visitor.open(area).text
 
 
 def test_a_sessions_menu_stays_in_it_and_names_any_other(council) -> None:

@@ -27,14 +27,13 @@ def test_open_steps_are_due_before_the_opening_and_go_when_done(office: Secretar
     office.opens(plan(session=Session(name="Kỳ họp", starts=day, ends=day), sittings=sittings))
     clerk, technician = office.visitor("C1"), office.visitor("T1")
     assert (gold(clerk), gold(technician)) == (f"{ONE}/seats", "/office/displays")
-    assert "Review the settings" not in technician.text()
-    assert re.search("Coming up.*Review the settings.*sitting: B2.*[89] days to go", clerk.text())
-    before = clerk.browser.get("/office/counts").json()["/office"]
-    clerk.open(f"{ONE}/settings")
-    clerk.fill_in(f"{ONE}/settings/change")
+    assert "Enter the venue" not in technician.text()
+    assert re.search("Due later.*Enter the venue.*sitting: B2.*[89] days to go", clerk.text())
+    assert "/office" not in clerk.browser.get("/office/counts").json()  # nothing is due yet
+    clerk.open(f"{ONE}/details")
+    clerk.follow(clerk.fill_in(f"{ONE}/details", venue="Hội trường", reason="Bổ sung"))
     clerk.open("/office")
-    assert "Review the settings" not in clerk.text()
-    assert clerk.browser.get("/office/counts").json()["/office"] == before - 1
+    assert "Enter the venue" not in clerk.text()
 
 
 @pytest.mark.slow
@@ -45,7 +44,7 @@ def test_what_holds_up_the_hall_comes_first(office: Secretariat) -> None:
     clerk.open(ONE)  # the council sits, so no page urges preparation
     assert re.findall(r'class="key gold" href="([^"]*)"', clerk.page) == ["/desk?session=1"]
     clerk.open("/office")
-    assert not re.search("Review the settings|Print sign-in cards|Hall displays", clerk.text())
+    assert not re.search("Seat the delegates|Print sign-in cards|Hall displays", clerk.text())
     assert re.search("Waiting for others.*Confirm the count of a vote Ban kiểm", clerk.text())
     admin.open("/sign-in/desk")  # now the house knows a device
     with office.hub.engine.begin() as connection:

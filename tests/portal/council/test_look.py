@@ -23,7 +23,7 @@ def save(clerk, path: str, **fields: str) -> None:
 def test_names_address_and_statement_are_shown_as_typed(public, backoffice) -> None:
     clerk, citizen = backoffice.clerk, public.guest()
     assert "chưa công bố lần kiểm tra" in citizen.open("/accessibility").text
-    save(clerk, PATH, lacks="- Bản đồ <b>\r\n\r\n• Phụ đề", tested_on="20.11.2026")
+    save(clerk, PATH, name="HĐND", lacks="- Bản đồ <b>\r\n\r\n• Phụ đề", tested_on="20.11.2026")
     save(clerk, PATH, name=" HĐND  xã <Ưu Lộc>", title_en="Our council", phone="(0238) 384.1022")
     assert found(citizen, "/accessibility", "//li[@lang='vi']/text()") == ["Bản đồ <b>", "Phụ đề"]
     assert "20/11/2026" in citizen.page
