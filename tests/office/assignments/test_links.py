@@ -98,8 +98,9 @@ def test_a_link_shows_nothing_unapproved_and_nothing_of_another_case(council):
     visitor = council.house.guest()
     assert visitor.open(link).status_code == 200
     assert "bà Hoa" not in visitor.page
-    for wrong in ("/photo/1", "/photo/2", "/photo/x", "x"):
+    for wrong in ("/photo/1", "/photo/2", "/photo/x"):
         assert visitor.open(link + wrong).status_code == 404
+    assert visitor.open(link + "x").status_code == 400
 
 
 @pytest.mark.slow

@@ -33,8 +33,8 @@ def test_list_filters_counts_and_today_agree(council):
     owed = ["cases/2", "work/2", "answers/1", "cases/1", "answers/2", "work/1"]
     assert listed(official, ALL) == owed
     assert "6 việc cần làm" in official.text()
-    counts = official.open("/office/counts").json()
     counted = re.search(rf'href="{ALL}"[^>]*data-counted="(.*?)"', official.page)[1]
+    counts = official.open("/office/counts").json()
     assert sum(counts[path] for path in counted.split()) == 6
     for kind in ("answers", "work", "cases"):
         assert listed(official, f"/office/{kind}") == [path for path in owed if kind in path]

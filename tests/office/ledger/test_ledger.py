@@ -135,8 +135,9 @@ def a_member_reads_and_cannot_act(member, bridge):
     member.open(LEDGER)
     assert "Cử tri nói chưa xong" in member.text()
     assert "Trả lại UBND" not in member.text()
-    for forged in ({"act": "returned", "petition": str(bridge)}, {"act": "tied"}):
+    returned = {"act": "returned", "petition": str(bridge)}
+    for forged, status in ((returned, 404), ({"act": "tied"}, 400)):
         token = re.search('name="token" value="(.*?)"', member.page)[1]
         sent = {"data": forged | {"token": token}, "headers": {"origin": member.origin}}
         answer = member.browser.post(LEDGER, **sent)
-        assert (answer.status_code, "Cầu treo" in answer.text) == (404, True)
+        assert (answer.status_code, "Cầu treo" in answer.text) == (status, True)

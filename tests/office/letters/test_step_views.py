@@ -97,8 +97,10 @@ def test_a_step_acts_once_is_undone_and_yields_to_a_colleague(backoffice):
     did(clerk, 1, "file", text="Đã được trả lời.", **SIGNED)
     did(clerk, 1, "reopen", text="Có tình tiết mới.")
     assert backoffice.rows(letters, "state", "outcome") == [("received", "")]
-    for path in ("1/do?act=decide", "1/do?act=close", "9", "x", "1/papers/3/pdf", "1/papers/2/exe"):
+    for path in ("9", "x", "1/papers/3/pdf", "1/papers/2/exe"):
         assert clerk.open(f"{PATH}/{path}").status_code == 404
+    assert clerk.open(f"{PATH}/1/do?act=decide").status_code == 400
+    assert clerk.open(f"{PATH}/1/do?act=close").status_code == 400
 
 
 @on_sqlite

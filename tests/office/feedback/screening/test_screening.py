@@ -1,5 +1,6 @@
 """The centre's clerk at the real pages."""
 
+import re
 from datetime import date, timedelta
 
 import pytest
@@ -217,8 +218,8 @@ def test_settings_switch_reports_on_and_set_deadlines(street):
     add = f"{PATH}/settings/limit"
     clerk.follow(clerk.open(add))
     assert clerk.fill_in(add, days="91").status_code == 400
-    assert forms_of(clerk.page)[add]["days"] == "91"
-    assert forms_of(clerk.page)[f"{PATH}/settings"]["screening_hours"] == "8"
+    assert re.search(r'name="days"[^>]*aria-invalid[^>]*value="91"', clerk.page)
+    assert re.search(r'name="screening_hours"[^>]*value="8"', clerk.page)
     for days in ("3", "12"):
         clerk.follow(clerk.fill_in(add, unit=str(street.health.unit), kind="road", days=days))
     assert house.rows(limits, "kind", "days") == [("road", 12)]

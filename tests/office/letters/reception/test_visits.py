@@ -115,7 +115,7 @@ def hear_all(backoffice: BackOffice, clerk: Visitor) -> None:
 
 
 def read_register(clerk: Visitor) -> None:
-    assert "Cả năm 3 Tháng 11 3 Chờ cơ quan trả lời 1 Quá hạn trả lời 0" in shown(clerk, REGISTER)
+    assert "Tất cả 3 Tháng 11 3 Chờ cơ quan trả lời 1 Quá hạn trả lời 0" in shown(clerk, REGISTER)
     for words in ("dinh luc", LUC["id_number"], "ke song"):
         assert "1–1 trong 1" in shown(clerk, f"{REGISTER}?q={words}")
     assert f"{VISITS}/1" in clerk.open("/office/search?q=ke+song").text

@@ -190,7 +190,8 @@ def test_a_closed_record_stays_as_it_is_and_keeps_what_comes_late(house):
     assert "đã chốt" in phone.send("a", "Mái tốt", 2)["refused"]
     assert phone.send("d", "Về muộn")["line"]["late"]
     assert press(clerk, keep="2") == press(clerk, act="going") == 400
-    assert phone.post(words, findings="x").status_code == clerk.open(words).status_code == 404
+    assert phone.post(words, findings="x").status_code == 404
+    assert clerk.open(words).status_code == 400
     press(clerk, act="signed")
     assert all(said in clerk.page for said in ("Biên bản đã ký", "1 mục về sau khi chốt"))
     paper, photos = record_of(clerk)

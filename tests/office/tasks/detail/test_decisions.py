@@ -153,8 +153,9 @@ def test_only_whoever_gave_a_task_decides_and_only_about_its_own_reports(shop):
     assert "Hôm nay, quá hạn 3 ngày" in clerk.text()
     shop.report(other)
     shop.report(task)
-    for address in ("decide/accept?of=1", "decide/accept?of=x", "decide/erase", "moment"):
+    for address in ("decide/accept?of=1", "decide/accept?of=x", "decide/erase"):
         assert clerk.open(f"{ONE}/{address}").status_code == 404
+    assert clerk.open(f"{ONE}/moment").status_code == 400
     assert shop.official().open(ONE).headers["location"] == "/office/work/1"
     member = shop.house.committee(SON)[0]
     member.open(ONE)

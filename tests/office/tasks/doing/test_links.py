@@ -118,8 +118,8 @@ def test_a_body_that_co_operates_reports_on_its_own_link(shop, smtp):
     stranger.open(link := link_in(deliver(shop, smtp)[0]))
     assert "Của Sở Y tế." not in stranger.text()
     stranger.follow(stranger.fill_in(link, text="Đã kéo điện.", claim="partly_done", act="send"))
-    for below in ("/extension", "/explain"):
-        assert stranger.open(link + below).status_code == 404
+    assert stranger.open(f"{link}/extension").status_code == 400
+    assert stranger.open(f"{link}/explain").status_code == 404
     shop.judge(2, accepted=False)
     assert "Chưa đủ." in deliver(shop, smtp)[1]
     page, whose = f"/office/tasks/{task}/link", urlencode({"body": POWER.body})

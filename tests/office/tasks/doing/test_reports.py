@@ -162,16 +162,14 @@ def test_nor_is_typing_lost_to_a_withdrawal_or_a_change_of_helpers(shop):
 
 @pytest.mark.slow
 @pytest.mark.both_databases
-def test_an_outside_body_has_four_areas_and_finds_only_its_own(shop):
+def test_an_outside_body_has_one_entry_and_finds_only_its_own(shop):
     shop.report(shop.give("Nạo vét kênh Zeta", lead=shop.roads), body=shop.roads, text="Zeta")
     for days in range(5):
         shop.give(f"Nạo vét hồ số {days}", days=days)
     official = shop.official()
     official.open("/office")
     areas = re.search(r'<nav class="areas".*?</nav>', official.page, re.S)[0]
-    assert re.findall('href="(.*?)"', areas) == [
-        f"/office/{name}" for name in ("assignments", "answers", "work", "cases")
-    ]
+    assert re.findall('href="(.*?)"', areas) == ["/office/assignments"]
     assert "hồ số 2" in official.text()
     assert "2 nhiệm vụ được giao khác" in official.text()
     assert official.open("/office/counts").json()["/office/work"] == 5

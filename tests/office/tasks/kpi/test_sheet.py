@@ -75,8 +75,9 @@ def test_an_extension_explains_and_each_count_opens_its_list(shop, clerk):
     shop.give(days=0)
     assert counts(clerk, KPI) == []
     assert "%</b>" not in clerk.page
-    for address in ("?period=x", "/secrets", "/file?kind=exe"):
+    for address in ("/secrets", "/file?kind=exe"):
         assert clerk.open(KPI + address).status_code == 404
+    assert clerk.open(f"{KPI}?period=x").status_code == 400
 
 
 def test_the_files_hold_the_same_figures(clerk):
