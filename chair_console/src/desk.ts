@@ -168,9 +168,11 @@ export function createDesk(live: Live): Desk {
         return location.assign(facts.peek().session?.host ? `/office/meetings/${number}` : `/office/sessions/${number}/minutes`);
       }
       case "saveNote": return withNoteForm((form) => form?.querySelector<HTMLElement>("[type=submit]")?.click());
-      case "saveHands":
-        wide.value = false;
-        return document.querySelector<HTMLElement>("#hands-form [type=submit]")?.click();
+      case "saveHands": {
+        // A document or the whole agenda may have taken the form's place.
+        const submit = document.querySelector<HTMLElement>("#hands-form [type=submit]");
+        return submit && !wide.peek() ? submit.click() : open({ is: "count" });
+      }
       case "conclude":
         notebook.begin("conclusion");
         return withNoteForm((form) => form?.querySelector("textarea")?.focus());

@@ -24,5 +24,5 @@ export function withProgrammeVote(f: Facts, sitting: SittingShape, usual: NextAc
     // A vote's id is the number of the event that prepared it.
     after: [{ do: "StartItem", item: item.id }, prepare, (recorded) => ({ do: "OpenVote", vote: String(recorded) })],
   });
-  return { ...usual, act, reason: sitting.title, label: ["desk.open_with_programme"], does };
+  return { ...usual, act, reason: hands ? ["desk.by_hands"] : sitting.title, label: ["desk.open_with_programme"], does };
 }

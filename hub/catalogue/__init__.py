@@ -35,7 +35,15 @@ delegation_wording = ContextVar("delegation_wording", default=False)
 meeting_wording = ContextVar("meeting_wording", default=False)
 SHARED_WITH_MEETINGS = (
     *("archive.", "compare.", "documents.", "dossiers.", "intake.", "office.", "publishing."),
-    *("redaction.", "refusals.", "replay.", "transcripts.", "words."),
+    *(
+        "record.event_",
+        "redaction.",
+        "refusals.",
+        "replay.",
+        "transcripts.",
+        "words.",
+        "deadlines.room_",
+    ),
 )
 MEETING_WORDS = {
     "kỳ họp": "cuộc họp",

@@ -23,6 +23,8 @@ from office.official.texts import dated
 from office.outgoing.issuers import issuer_of
 from office.outgoing.series import symbol_of
 
+FORMS_OF_ADDRESS = ("ông ", "bà ", "đồng chí ", "đ/c ", "đại diện ", "lãnh đạo ")
+
 
 def print_invitation(request: PageRequest) -> Response:
     context = get_unopened(request)
@@ -58,7 +60,11 @@ def _paragraphs(meeting: Meeting, secret: set[str]) -> Iterator[Paragraph]:
         yield _line("members", body=body.name)
     for guest in draft.guests:
         if not guest.represents:
-            yield _line("guest", name=", ".join(filter(None, (guest.name, guest.title))))
+            addressed = guest.name.lower().startswith(FORMS_OF_ADDRESS)
+            yield _line(
+                "guest" if addressed else "guest_plain",
+                name=", ".join(filter(None, (guest.name, guest.title))),
+            )
     yield _line("attend", name=draft.name)
     yield _line("chair", name=meeting.people[draft.chair].name)
     yield _time(draft.starts)

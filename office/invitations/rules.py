@@ -50,6 +50,7 @@ def name_in_series(name: str, repeat: Repeat, day: date) -> str:
     """Name a monthly meeting after its month, in place of any month that the name has."""
     if repeat in PERIODS:
         return name
+    name = re.sub(" h[ằà]ng tháng", "", name)
     month = f" tháng {day.month}/{day.year}"
     return MONTH.sub(month, name, count=1) if MONTH.search(name) else name + month
 

@@ -52,6 +52,7 @@ async def test_what_the_council_adopted_is_changed_by_another_vote(chamber: Cham
     await page.get_by_text("Thời lượng (phút): 20 → 35").wait_for()
     await propose(page)
     await page.locator(".versions").get_by_role("button", name="Biểu quyết", exact=True).click()
+    await page.get_by_role("radio", name="Công khai, ghi tên").check()
     await page.get_by_role("button", name="Chuẩn bị", exact=True).click()
     await page.get_by_role("heading", name="Điều chỉnh Chương trình kỳ họp: Thường trực").wait_for()
     await decided(chamber)

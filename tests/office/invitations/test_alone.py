@@ -44,7 +44,7 @@ def test_a_head_invites_prints_and_cancels(office: Secretariat) -> None:
         tx.insert(paper_items, session=2, item="2")
     printed = Document(BytesIO(head.browser.get(f"{MEETING}/invitation?docx").content))
     assert {paragraph.text for paragraph in printed.paragraphs} >= {
-        "- Lê An, Trưởng phòng Văn hóa - Xã hội;",
+        "- Ông (bà) Lê An, Trưởng phòng Văn hóa - Xã hội;",
         "Thời gian: 08 giờ 00, Thứ Ba, ngày 26 tháng 3 năm 2041.",
         "1. Phí",
         "2. Nội dung chỉ dùng bản giấy",

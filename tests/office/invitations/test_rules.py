@@ -9,7 +9,7 @@ from hub.meeting.sitting.outline import Outline
 from hub.meeting.state.meeting import Item, Sitting
 from office.invitations import rules
 from office.invitations.forms import MeetingForm
-from office.invitations.rules import Holidays, Repeat
+from office.invitations.rules import Holidays, Repeat, name_in_series
 
 
 @pytest.mark.parametrize(
@@ -115,3 +115,15 @@ def test_no_guest_is_merged_into_another() -> None:
     assert "hai lần" in errors("1. Lê Văn An\n2. Lê Văn An")
     assert "nhiều người" in errors("Ông Lê Văn An, bà Đỗ Thị Hà")
     assert not errors("Lê Văn An, Văn phòng UBND, Hà Nội\nLê Văn An, Luật sư")
+
+
+@pytest.mark.parametrize(
+    ("name", "repeat", "expected"),
+    [
+        ("Giao ban", Repeat.WEEKLY, "Giao ban"),
+        ("Giao ban hằng tháng", Repeat.NTH, "Giao ban tháng 3/2027"),
+        ("Phiên họp Tháng 12 năm 2026 của Ban", Repeat.LAST, "Phiên họp tháng 3/2027 của Ban"),
+    ],
+)
+def test_a_monthly_meeting_names_its_month(name: str, repeat: Repeat, expected: str) -> None:
+    assert name_in_series(name, repeat, date(2027, 3, 30)) == expected
