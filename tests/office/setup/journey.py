@@ -78,7 +78,8 @@ class CountedUser(User):
         if request.method != "POST" or path == "/sign-in/number":
             return
         # Pages validate fields and synchronise notes by themselves.
-        if path != "/shelf/notes" and not (request.post_data_buffer or b"").endswith(b"&check=1"):
+        validates = re.search(rb'&check=1$|name="check"', request.post_data_buffer or b"")
+        if path != "/shelf/notes" and not validates:
             self.steps.append(path)
 
     def _on_frame(self, payload: str | bytes) -> None:

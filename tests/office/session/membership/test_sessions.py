@@ -128,9 +128,10 @@ def test_a_mandate_ended_at_the_desk_is_a_to_do_until_the_roster_has_it(office):
     assert reminder not in clerk.open(ROSTER).text
     clerk.open(f"{ROSTER}/new")
     clerk.fill_in(f"{ROSTER}/new", name="Nguyễn Văn A9")
-    path = clerk.follow(clerk.fill_in(f"{ROSTER}/new", person="A9")).partition("?")[0]
+    clerk.follow(clerk.fill_in(f"{ROSTER}/new", person="A9"))
+    leave = re.search(rf"{ROSTER}/\d+/leave", clerk.page)[0]
     assert reminder in clerk.open(ROSTER).text
-    assert submit(clerk, f"{path}/leave")
+    assert submit(clerk, leave)
     assert reminder not in clerk.open(ROSTER).text
 
 
