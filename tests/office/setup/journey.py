@@ -183,6 +183,8 @@ async def _sign_in(user: CountedUser, cards: str, name: str, button: str) -> Non
 
 async def _open_vote(desk: CountedUser) -> None:
     label = "Khai mạc và biểu quyết chương trình"
+    # The desk proposes a show of hands until the tablets have connected.
+    await gold(desk.page).get_by_text("Bằng giơ tay").wait_for(state="detached")
     await settled(desk.page, label)
     await desk.picture("desk")
     if await desk.page.locator(".edge .gold.wait").count():  # held, before the planned hour

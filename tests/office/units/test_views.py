@@ -197,7 +197,7 @@ async def test_a_post_shows_nothing_of_the_live_room(office: Secretariat) -> Non
 @on_sqlite
 def test_an_account_names_its_posts_and_leads_to_the_first_password(admin) -> None:
     admin.open("/office/people/lam")
-    assert "Sở Y tế · head" in admin.text()
+    assert "Sở Y tế · <i>head" in admin.text()
     assert "Chưa có mật khẩu" in admin.text()
     assert 'form="set-up"' in admin.page
     admin.send("/office/people/lam/set-up")
