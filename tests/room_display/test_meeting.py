@@ -133,7 +133,7 @@ async def tells_the_result(chamber: Chamber, wall: Page, vote: str) -> None:
     assert "KHÔNG THÔNG QUA" in shown
     assert "cần 43/85, có 1" in shown
     digest = (await chamber.seen("scene"))["vote"]["result"]["digest"]
-    assert f"Mã nhật ký {digest[:4]} {digest[4:8]}" in shown
+    assert f"Mã đối chiếu {digest[:4]} {digest[4:8]}" in shown
 
 
 @pytest.mark.slow
