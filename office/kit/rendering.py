@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from functools import cache, partial
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from jinja2 import ChoiceLoader, Environment, FileSystemLoader, PackageLoader, PrefixLoader
 from starlette.responses import HTMLResponse
@@ -34,7 +34,11 @@ STATIC = Path(__file__).parents[1] / "static"
 
 
 def render(
-    request: PageRequest, /, template: str, status: int | None = None, **context: object
+    request: PageRequest,
+    /,
+    template: str,
+    status: Any = None,  # an int; typed loosely so that callers may unpack a dictionary as context
+    **context: object,
 ) -> Response:
     """Render an office page. Template names start with the slice's, as in `seats/plan.html`.
 

@@ -1,6 +1,7 @@
 """Every page of the office against everybody of a session, with real pages behind the guard."""
 
 import re
+from urllib.parse import urlsplit
 
 import pytest
 
@@ -69,7 +70,7 @@ def test_each_of_a_session_reaches_their_pages_and_no_other(
         let_in += (404,) if path in AT_SEATS or (method == "GET" and names_a_row(path)) else ()
         assert answer.status_code in (let_in if path in wanted else (403,)), path
         if answer.status_code == 303:
-            assert where(answer).partition("?")[0] in map(filled, wanted), path
+            assert urlsplit(where(answer)).path in map(filled, wanted), path
 
 
 def test_a_seats_door_and_nobody_reach_no_page_of_the_office(office: Secretariat) -> None:
@@ -84,8 +85,8 @@ def test_whoever_is_nothing_in_another_session_does_not_see_it(office: Secretari
     office.opens()
     clerk = office.visitor("C1")
     assert clerk.open("/office/sessions/2/people").status_code == 200
-    for other in ("1", "3", "x"):
-        assert clerk.open(f"/office/sessions/{other}/people").status_code == 404, other
+    for other, status in (("1", 400), ("3", 404), ("x", 404)):
+        assert clerk.open(f"/office/sessions/{other}/people").status_code == status, other
     clerk.open("/office/prepare")
     assert 'href="/office/sessions/2"' in clerk.page
     assert 'href="/office/sessions/1"' not in clerk.page

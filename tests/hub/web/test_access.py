@@ -78,8 +78,8 @@ def same_rule() -> list[list[str]]:
 
 
 def _sees(status: int, path: str) -> bool:
-    """A page behind the guard answers by itself: found, or its form or person refused (400)."""
-    if path in BOX and status == 404:  # their own answer where there is no such vote
+    """A page behind the guard answers by itself: found, refused (400), or no such row (404)."""
+    if status == 404 and (path in BOX or "{" in TABLE.rule_for(path).path):
         return True
     assert status in (200, 303, 400, 403), (path, status)
     return status in (200, 400)

@@ -37,13 +37,13 @@ def test_the_shell_marks_this_page_and_links_only_to_what_opens(house: House) ->
     page = clerk.open("/office/devices").text
     assert set(re.findall(r'href="([^"]+)"[^>]* aria-current="page"', page)) == {"/office/devices"}
     links = set(re.findall(r'<a [^>]*href="(/[^"]*)"', page))
-    assert {"/desk", "/office/displays"} <= links
+    assert {"/desk", "/office/roster"} <= links
     assert [link for link in links if clerk.open(link).status_code != 200] == []
 
 
 @pytest.mark.slow
 def test_the_account_menu_changes_language_in_place_and_signs_out(house: House) -> None:
-    admin, address = house.signed_in(ADMIN, Door.DESK), "/office/people?q=H%C3%A0&x=1"
+    admin, address = house.signed_in(ADMIN, Door.DESK), "/office/devices?q=H%C3%A0&x=1"
     admin.open(address)
     assert where(admin.send("/preferences", language="en")) == address
     assert "Skip to content" in admin.open(address).text
