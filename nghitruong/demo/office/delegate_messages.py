@@ -30,8 +30,9 @@ MESSAGES = (
 def add_demo_data(site: Site) -> None:
     with change(site.office, ActingUser("VP01", ""), site.now()) as tx:
         operations.save_switches(tx, queries.Switches(takes_messages=True))
-    for delegate in roster_of(site.at_hand())[1:2]:  # the one whom visitors sign in as
-        _write_to(site, delegate)
+    for delegate in roster_of(site.at_hand()):
+        if delegate.id == "HG002":  # visitors sign in as this delegate
+            _write_to(site, delegate)
 
 
 def _write_to(site: Site, delegate: Delegate) -> None:
