@@ -90,13 +90,6 @@ def record_audit(
     connection.execute(insert(audit), row)
 
 
-def has_entry(auth: AuthService, action: AuditAction, subject: str) -> bool:
-    """Return whether the log holds this action for a subject."""
-    query = select(audit.c.number).where(audit.c.act == action, audit.c.subject == subject).limit(1)
-    with auth.engine.connect() as connection:
-        return connection.execute(query).first() is not None
-
-
 def entries(
     auth: AuthService,
     before: int | None = None,
