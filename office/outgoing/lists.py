@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import func, select
+from sqlalchemy import case, func, select
 
 from hub.clock import localtime
 from hub.web.rendering import may_see
@@ -106,13 +106,16 @@ def book(request: PageRequest) -> Response:
     return _render_page(request, BOOK, numbered_in(year_of(request)), "book")
 
 
-def waiting_context(request: PageRequest, signable: Collection[int]) -> dict[str, Any]:
+def waiting_context(
+    request: PageRequest, signable: Collection[int], first: Collection[int]
+) -> dict[str, Any]:
     """List the unissued papers that the user sees in the register or, by these ids, as a signer."""
     own = outgoing.c.id.in_(signable)
+    queue = replace(QUEUE, order=(case((outgoing.c.id.in_(first), 0), else_=1), *QUEUE.order))
     if may_see(request.site, request.user, OUT):
         which = (outgoing.c.state.in_(UNISSUED) & known(request)) | own
-        return _context(request, QUEUE, which, hidden(request) & ~own)
-    return _context(request, QUEUE, own, ~own) | {"tabs": [], "years": {}, "keeps": False}
+        return _context(request, queue, which, hidden(request) & ~own)
+    return _context(request, queue, own, ~own) | {"tabs": [], "years": {}, "keeps": False}
 
 
 def refused(request: PageRequest) -> Response:

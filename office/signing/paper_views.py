@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from hub.meeting.base import UserError
 from hub.web.rendering import may_see
+from office.kit.council.workspace import call_in_workspace
 from office.kit.formats import parse_id
 from office.kit.registry import active_slices
 from office.kit.rendering import render
@@ -13,6 +14,7 @@ from office.kit.shortcuts import or_404
 from office.outgoing.operations import STANDING
 from office.outgoing.paper import run_step
 from office.outgoing.queries import get_paper
+from office.outgoing.series import workspace_of
 from office.registers.books import OUT
 from office.signing.issuing import load_issuing
 from office.signing.papers import paper_of
@@ -52,7 +54,8 @@ def _show(request: PageRequest, row: Row[Any], refusal: UserError | None = None)
 def _drafting_page(request: PageRequest, row: Row[Any]) -> str | None:
     if row.state not in STANDING:  # that page has gone on to the next edition
         return None
-    paths = (entry.paper_page(request, row) for entry in active_slices() if entry.paper_page)
+    hooks = (entry.paper_page for entry in active_slices() if entry.paper_page)
+    paths = (call_in_workspace(workspace_of(row.series), hook, request, row) for hook in hooks)
     return next(
         (path for path in paths if path and may_see(request.site, request.user, path)), None
     )

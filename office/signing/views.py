@@ -50,7 +50,7 @@ def every(request: PageRequest) -> Response:
         issued=issued,
         phone_status=phone_status(request),
         unsent=_unsent(request, issued),
-        **waiting_context(request, by_id),
+        **waiting_context(request, by_id, [id for id, paper in by_id.items() if paper.may_sign]),
     )
 
 

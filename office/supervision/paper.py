@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from msgspec.structs import replace
 
@@ -15,11 +15,12 @@ from office.kit.rendering import render
 from office.kit.rights import actor_of
 from office.official.document import Signer
 from office.official.files import MAKERS
-from office.outgoing.letters import typeset
+from office.outgoing.letters import typeset, with_symbol
 from office.outgoing.operations import Submission, give_back, submit
 from office.outgoing.series import own_series
 from office.petitions.report.submission import signers_for
 from office.registers.books import paper_mark
+from office.signing.issuing import load_issuing
 from office.supervision import hooks, store
 from office.supervision.actions import action_summary
 from office.supervision.dossier import dossier_of, issued_as, say
@@ -29,7 +30,7 @@ from office.tasks.doing.views import get_reports
 from office.tasks.rules import Source, Status
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection
+    from sqlalchemy import Connection, Row
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -87,7 +88,10 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
         "seen": fingerprint_of(official),
         "done": done,
     }
+    own = dossier.papers.get(kind)
+    submitted = own.outgoing if own and dossier.is_locked(kind) else None
     values |= {
+        "issuing": load_issuing(request, submitted) if submitted else None,
         "keeps": keeps and not dossier.row["closed_on"],
         "signers": _signers(request, dossier),
     }
@@ -135,7 +139,8 @@ def submit_paper(request: PageRequest) -> Response:
             if is_resubmission(connection, request):
                 return request.redirect(get_paper(connection, request).path)
             paper_context, official = _approved(connection, request)
-        files = typeset(request.site.office, request.site.auth.settings, official, make_file)
+        printed = with_symbol(request.site.office, official, own_series(paper_context.kind.value))
+        files = typeset(request.site.office, request.site.auth.settings, printed, make_file)
         run_idempotent(request, lambda tx: _submit(tx, request, *files))
     except UserError as error:
         return page(request, error)
@@ -207,3 +212,12 @@ def _submit(tx: Change, request: PageRequest, pdf: str, docx: str) -> int:
     paper = submit(tx, locked, tx.by.actor)
     hooks.fix(tx, paper_context.dossier, paper_context.kind, paper)
     return paper
+
+
+def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
+    source, _, key = paper.subject.partition(":")
+    if source != "supervision":
+        return None
+    with request.site.office.connect() as connection:
+        takes_part = holds(connection, int(key.partition(":")[0]), worked_on_by(actor_of(request)))
+    return paper.link if takes_part else None

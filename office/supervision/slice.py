@@ -74,4 +74,5 @@ SLICE = Slice(
     task_sources={"conclusion": conclusion.passages, "outline": conclusion.outline_passages},
     source_tables=dict.fromkeys(("conclusion", "outline"), ("supervision_paper", "outgoing_paper")),
     dependents=conclusion.dependents,
+    paper_page=paper.paper_page,
 )

@@ -93,6 +93,7 @@ async def test_twelve_clicks_from_the_closed_desk_to_the_portal(office, closed, 
     await user.follow("Ban hành cả 2 văn bản")
     assert page.url.endswith(f"{ONE}/minutes")
 
+    await page.set_viewport_size({"width": 390, "height": 844})  # a phone has the button too
     await user.follow("Xem trước để công khai")
     await user.sees("15/NQ-HĐND", within="#resolutions")
     async with page.expect_navigation():

@@ -22,4 +22,5 @@ SLICE = Slice(
     jobs=[WATCH, SEND],
     today=today,
     manual="centre",
+    paper_page=views.paper_page,
 )

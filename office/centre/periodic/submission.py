@@ -19,10 +19,11 @@ from office.kit.rights.actors import post_in_force
 from office.kit.rights.tables import post, unit
 from office.kit.shortcuts import get_row_or_404
 from office.official.document import Signer
-from office.outgoing.letters import typeset
+from office.outgoing.letters import typeset, with_symbol
 from office.outgoing.operations import submit
+from office.outgoing.series import own_series
 from office.outgoing.tables import outgoing
-from office.petitions.report.submission import as_submission, chosen_signer, signers_in
+from office.petitions.report.submission import SERIES, as_submission, chosen_signer, signers_in
 from office.petitions.report.texts import OFFICIAL
 
 if TYPE_CHECKING:
@@ -65,6 +66,7 @@ def submit_report(request: PageRequest) -> Response:
             return request.redirect(f"{REPORTS}/{id}")
         signer = chosen_signer(request, signers(connection, request))
     official = replace(paper.with_chart(frozen), signers=(signer,), made_at=request.now)
+    official = with_symbol(request.site.office, official, own_series(SERIES))
     files = typeset(request.site.office, request.site.auth.settings, official, make_file)
     locked = as_submission(official, files, _subject(id), f"{REPORTS}/{id}")
     run_idempotent(request, lambda tx: submit(tx, locked, request.session.person))

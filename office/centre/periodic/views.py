@@ -27,9 +27,10 @@ from office.kit.shortcuts import get_row_or_404
 from office.kit.tables.cells import tidy
 from office.outgoing.operations import STANDING
 from office.petitions.report.texts import OFFICIAL
+from office.signing.issuing import load_issuing
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection
+    from sqlalchemy import Connection, Row
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -94,6 +95,7 @@ def one(request: PageRequest) -> Response:
     values |= {"row": row, "official": paper.official_of(frozen), "sent": sent, "paper": last}
     values |= {"period": period, "bars": paper.bars_of(frozen), "frozen": frozen}
     values |= {"submits": request.user.may(OFFICE) and not (last and last.state in STANDING)}
+    values["issuing"] = load_issuing(request, last.id) if last and last.state in STANDING else None
     values |= {"moved": any(now[line.work] != line.count for line in frozen.lines)}
     return render(request, "periodic/one.html", 200, desk=desk_link(period, scope), **values)
 
@@ -124,3 +126,7 @@ def _plan_form(request: PageRequest, connection: Connection) -> PlanForm:
     form = PlanForm(request.user.language, request.form or None, mail.plan_of(connection))
     form.addresses.required = any(form.data[kind] for kind in mail.KINDS)
     return form
+
+
+def paper_page(request: PageRequest, row: Row[Any]) -> str | None:
+    return row.link if row.link.startswith(f"{REPORTS}/") else None

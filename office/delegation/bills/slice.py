@@ -24,6 +24,7 @@ SLICE = replace(
         Page(f"{ONE}/submit", OFFICE, post=views.submit_report),
     ],
     entries=[Entry(Area.DOCUMENTS, "bills.title", BILLS.path, shown=serves_delegation, order=6)],
+    paper_page=views.paper_page,
     today=views.today,
     manual="delegation",
 )

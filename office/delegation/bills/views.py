@@ -33,11 +33,13 @@ from office.kit.workspaces import (
 from office.official.document import Official
 from office.official.files import MAKERS
 from office.outgoing.issuers import delegation_signers
-from office.outgoing.letters import typeset
+from office.outgoing.letters import typeset, with_symbol
 from office.outgoing.operations import STANDING, active_edition, submit
+from office.outgoing.series import own_series
 from office.outgoing.tables import outgoing
-from office.petitions.report.submission import as_submission, chosen_signer
+from office.petitions.report.submission import SERIES, as_submission, chosen_signer
 from office.registers.books import paper_mark
+from office.signing.issuing import load_issuing
 
 MAX_COMMENTS = 1000
 MAX_TODOS = 20
@@ -59,6 +61,7 @@ def detail(request: PageRequest) -> Response:
         bill=bill,
         comments=rows,
         paper=paper,
+        issuing=load_issuing(request, paper.id) if paper else None,
         edited=parse_id(request.query.get("comment", "")),
         may_edit=partial(may, actor_of(request), EDIT_COMMENT),
         seen=fingerprint_of(official_of(bill, rows, request.site.council())),
@@ -99,6 +102,7 @@ def submit_report(request: PageRequest) -> Response:
         official = _as_seen(request, connection)
     signer = chosen_signer(request, delegation_signers(request))
     official = replace(official, signers=(signer,), mark=paper_mark(request), made_at=request.now)
+    official = with_symbol(request.site.office, official, own_series(SERIES))
     files = typeset(request.site.office, request.site.auth.settings, official, make_file)
 
     def lock(tx: Change) -> int:
@@ -107,6 +111,14 @@ def submit_report(request: PageRequest) -> Response:
 
     run_idempotent(request, lock)
     return request.redirect(path)
+
+
+def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
+    if not (paper.link.startswith(f"{BILLS.path}/") and serves_delegation(request)):
+        return None
+    bill = select(bills.c.id).filter_by(id=parse_id(paper.link.rpartition("/")[2]))
+    with request.site.office.connect() as connection:
+        return paper.link if connection.scalar(bill) else None
 
 
 def today(request: PageRequest) -> Iterator[Todo]:

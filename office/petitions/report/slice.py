@@ -17,4 +17,5 @@ SLICE = Slice(
     entries=[Entry(Area.REPORTS, "report.entry", PATH, order=3, keywords="report.title")],
     jobs=[submission.SUBMIT],
     manual="petition-report",
+    paper_page=submission.paper_page,
 )

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec import convert, to_builtins
 from msgspec.structs import replace
+from sqlalchemy import func, select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
@@ -27,15 +28,18 @@ from office.kit.rendering import paper_mark, render
 from office.official.document import Signer
 from office.official.files import MAKERS
 from office.outgoing.issuers import delegation_signers
-from office.outgoing.operations import Submission, submit
-from office.outgoing.series import own_series
+from office.outgoing.letters import with_symbol
+from office.outgoing.operations import STANDING, Submission, submit
+from office.outgoing.series import own_series, workspace_of
+from office.outgoing.tables import outgoing
 from office.petitions.report import paper, texts
 from office.petitions.report.texts import OFFICIAL, WordingForm
 from office.petitions.report.views import PATH, get_round, query_of, round_told
 from office.record.resolutions.signer import CAPACITIES, capacity_by_post
+from office.signing.issuing import load_issuing
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection
+    from sqlalchemy import Connection, Row
     from starlette.responses import Response
 
     from hub.meeting.state.meeting import Meeting
@@ -78,6 +82,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
         "seen": _mark(official),
         "signers": signers_for(request),
         "paper": last,
+        "issuing": load_issuing(request, last.id) if last and last.state in STANDING else None,
         "under_way": texts.is_under_way(last),
         "jobs": [job for job in jobs if request.query.get("job") == str(job.id)],
         "query": query_of(round),
@@ -163,7 +168,18 @@ def _submit(job: Job) -> Outcome:
         official = official and paper.with_annexes(connection, round, official)
     if official:
         _lock(job, official, subject, link)
-    return Outcome("report.submitted", link=link)
+    return Outcome("report.submitted", link=f"{PATH}/submit?{query_of(round)}")
+
+
+def paper_page(request: PageRequest, row: Row[Any]) -> str | None:
+    """The page shows the newest report of its round."""
+    path, _, query = row.link.partition("?")
+    if path != PATH:
+        return None
+    newest = select(func.max(outgoing.c.id)).filter_by(link=row.link, series=row.series)
+    with request.site.office.connect() as connection:
+        shown = connection.scalar(newest) == row.id
+    return f"{PATH}/submit?{query}&workspace={workspace_of(row.series)}" if shown else None
 
 
 def as_submission(
@@ -188,6 +204,7 @@ def _lock(job: Job, official: Official, subject: str, link: str) -> None:
     official = replace(
         official, signers=(convert(job.args["signer"], Signer),), mark=job.args["mark"]
     )
+    official = with_symbol(job.office, official, own_series(SERIES))
     files = {kind: io.BytesIO(make(official)) for kind, make in MAKERS.items()}
     pdf, docx = (
         save_file(job.office, job.settings, files[value], job.now) for value in ("pdf", "docx")

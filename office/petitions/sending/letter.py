@@ -22,6 +22,7 @@ from office.petitions.answering.tables import declined
 from office.petitions.sending import batches, operations
 from office.petitions.sending.batches import PATH, Kind
 from office.petitions.tables import petitions
+from office.signing.issuing import load_issuing
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
@@ -61,17 +62,19 @@ def page(
         rows = batches.petitions_in_letter(connection, letter.id)
         people = people_of(connection, letter.unit, request.now)
         unissued = letter.state in papers.UNISSUED
-        context = {
+        context: dict[str, Any] = {
             "letter": letter,
             "rows": rows,
+            "issuing": None,
             "unissued": unissued,
             "outdated": [row for row in rows if unissued and batches.is_outdated(letter.kind, row)],
             "accounts": len(people),
             "locked_out": locked_out(request.site.auth, people),
-            "signer": papers.next_signer(connection, letter.id),
             "mailed": bool(rows and sends_mail and mailed_links(connection, rows)),
             "declined": _declined(connection, letter),
         }
+    if letter.state in papers.STANDING and not context["outdated"]:
+        context["issuing"] = load_issuing(request, letter.id)
     return render(
         request, "sending/letter.html", form=links["form"], links=links, refusal=refusal, **context
     )
@@ -127,3 +130,13 @@ def _withdraw(request: PageRequest) -> Response:
 
     run_idempotent(request, work)
     return request.redirect(PATH)
+
+
+def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
+    """The page of an outdated letter offers only to withdraw it."""
+    with request.site.office.connect() as connection:
+        if not (letter := batches.letter_of(connection, paper.id)):
+            return None
+        rows = batches.petitions_in_letter(connection, letter.id)
+    outdated = any(batches.is_outdated(letter.kind, row) for row in rows)
+    return None if outdated and paper.state in papers.UNISSUED else f"{paper.link}/{paper.id}"

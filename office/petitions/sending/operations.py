@@ -14,7 +14,7 @@ from office.assignments.contacts import address_of
 from office.deadlines.calculator import Deadlines
 from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, Outcome
-from office.outgoing.letters import Sender, typeset
+from office.outgoing.letters import Sender, typeset, with_symbol
 from office.outgoing.operations import Submission, submit
 from office.outgoing.series import LETTER, own_series
 from office.petitions import store
@@ -161,6 +161,7 @@ def _submit_all(job: Job) -> Outcome:
             if not rows:
                 continue
             official = official_of(connection, Kind.TRANSFER, rows, sender, job.now)
+        official = with_symbol(job.office, official, own_series(SERIES[Kind.TRANSFER]))
         files = typeset(job.office, job.settings, official)
         with change(job.office, ActingUser(job.owner or "", job.args["address"]), job.now) as tx:
             job.require_lease(tx.connection)

@@ -22,4 +22,5 @@ SLICE = Slice(
     issued=operations.issued,
     annulled=operations.annulled,
     merged=mergers.merged,
+    paper_page=letter.paper_page,
 )

@@ -28,7 +28,7 @@ from office.kit.paging import paginate
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.kit.today import Todo
-from office.outgoing.letters import typeset
+from office.outgoing.letters import typeset, with_symbol
 from office.outgoing.series import own_series
 from office.outgoing.tables import outgoing
 from office.petitions.answering.notifications import people_of, with_accounts
@@ -155,6 +155,7 @@ def _submit(
         raise UserError("sending.changed_meanwhile" if ticked else "sending.tick_first")
     with request.site.office.connect() as connection:
         official = official_of(connection, kind, rows, sender_of(request, connection), request.now)
+    official = with_symbol(request.site.office, official, own_series(operations.SERIES[kind]))
     files = typeset(request.site.office, request.site.auth.settings, official, make_file)
 
     def work(tx: Change) -> int:

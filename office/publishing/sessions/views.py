@@ -13,7 +13,6 @@ from hub.catalogue import text
 from hub.meeting.base import UserError
 from hub.meeting.kinds import ItemStage
 from hub.meeting.votes.effective_results import results_of
-from hub.web.rendering import may_see
 from hub.web.users import known_outlines
 from office.convening.queries import agenda_of
 from office.documents.redaction.remarks import still_hides
@@ -24,10 +23,7 @@ from office.kit.jobs import enqueue
 from office.kit.jobs.display import describe
 from office.kit.jobs.queue import latest_job
 from office.kit.jobs.tables import ACTIVE, jobs
-from office.kit.registry import active_slices
 from office.kit.rendering import render
-from office.kit.roles import RECORD_KEEPERS
-from office.kit.slice import SESSION
 from office.publishing import editions
 from office.publishing.kinds import Kind, Offer
 from office.publishing.sessions.choices import Choice, on_offer, proposed_choice, signed_resolutions
@@ -55,8 +51,6 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.convening.rules import AgendaLine
     from office.session.access import SessionContext
-
-RECORD_PAGES = ("recordings", "transcripts", "replay", "archive")
 
 
 def choose(request: PageRequest) -> Response:
@@ -151,26 +145,11 @@ def withdraw(request: PageRequest) -> Response:
 
 
 def meeting_access(request: PageRequest, subject: str) -> dict[str, object]:
-    """Say on the page of a body's meeting whether it is public, and link to its record."""
+    """Say on the page of a body's meeting whether it is public."""
     number = parse_id(subject.removeprefix("session:"))
     with request.site.office.connect() as connection:
         public = bool(editions.versions(connection, SESSIONS, str(number), request.now))
-    keeps = request.user.roles_in(number) & RECORD_KEEPERS
-    base = SESSION.format(session=number)
-    begun = request.site.sessions.schedule().outlines[number].begun
-    paths = [page_of(number), *(f"{base}/{name}" for name in RECORD_PAGES if begun)]
-    labels = {
-        entry.path.format(session=number): entry.label
-        for slice_ in active_slices()
-        for entry in slice_.entries
-    }
-    labels[page_of(number)] = "publishing.meeting"
-    links = {
-        path: labels[path]
-        for path in paths
-        if keeps and path in labels and may_see(request.site, request.user, path)
-    }
-    return {"public": public, "links": links}
+    return {"public": public}
 
 
 def _as_seen(

@@ -65,8 +65,8 @@ def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
     """Not all who issue a closed sitting's resolution have its page, and a fallen one has none."""
     with request.site.office.connect() as connection:
         rows = rows_where(connection, resolutions.c.paper == paper.id)
-    shown = (row for row in rows if not row.closed and row.submitted_on == row.basis)
-    return next((path_of(row.session, row.item) for row in shown), None)
+    shown = any(not row.closed and row.submitted_on == row.basis for row in rows)
+    return paper.link if shown else None
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from sqlalchemy import select
+
 from hub.meeting.base import UserError
 from office.kit.acts import run_idempotent
 from office.kit.changes import change
@@ -14,15 +16,27 @@ from office.kit.formats import parse_id
 from office.kit.forms.views import render_form
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
-from office.outgoing.letters import sender_named, typeset
-from office.outgoing.operations import UNISSUED, State, give_back, next_signer
+from office.outgoing.letters import sender_named, typeset, with_symbol
+from office.outgoing.operations import STANDING, UNISSUED, State, give_back, next_signer
+from office.outgoing.series import own_series
+from office.signing.issuing import load_issuing
 from office.tasks.escalation import operations
 from office.tasks.escalation.forms import LetterForm
 from office.tasks.escalation.lists import LIST
 from office.tasks.escalation.next_steps import ways_on
-from office.tasks.escalation.texts import WORDING, WordingForm, initial_draft, official_of, say
+from office.tasks.escalation.steps import ladder_of
+from office.tasks.escalation.tables import steps
+from office.tasks.escalation.texts import (
+    SERIES,
+    WORDING,
+    WordingForm,
+    initial_draft,
+    official_of,
+    say,
+)
 from office.tasks.escalation.views import get_ladder, get_rung
-from office.tasks.permissions import GIVE
+from office.tasks.permissions import GIVE, readable
+from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
     from sqlalchemy import Row
@@ -64,6 +78,7 @@ def _mark(ladder: Ladder) -> str:
 def _submit(request: PageRequest, ladder: Ladder, official: Official) -> int | None:
     if request.form.get("seen") != _mark(ladder):
         raise UserError("escalation.changed_meanwhile")
+    official = with_symbol(request.site.office, official, own_series(SERIES[get_rung(request)]))
     files = typeset(request.site.office, request.site.auth.settings, official, make_file)
     return run_idempotent(
         request, lambda tx: operations.submit_paper(tx, ladder, get_rung(request), official, files)
@@ -85,6 +100,8 @@ def paper(request: PageRequest, error: UserError | None = None) -> Response:
     unissued = step.state in UNISSUED
     values = {"ladder": ladder, "step": step, "signer": signer, "unissued": unissued}
     values |= {"outdated": unissued and ladder.is_outdated(step), "refusal": error}
+    shown = step.state in STANDING and not values["outdated"]
+    values["issuing"] = load_issuing(request, step.paper) if shown else None
     values |= {"way": ways_on(request, ladder).get(step.rung)}
     return render(request, "escalation/paper.html", **values)
 
@@ -134,3 +151,18 @@ def wording(request: PageRequest) -> Response:
     )
     values = {"form": form, "slots": slots, "sender": sender}
     return render(request, "escalation/wording.html", **values)
+
+
+def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
+    """The page of an outdated paper offers only to withdraw it."""
+    if not paper.subject.startswith("escalation:"):
+        return None
+    own = select(tasks).where(tasks.c.id.in_(select(steps.c.task).filter_by(paper=paper.id)))
+    with request.site.office.connect() as connection:
+        task = connection.execute(own.where(readable(actor_of(request)))).mappings().first()
+        if task is None:
+            return None
+        ladder = ladder_of(connection, task, request.today)
+    step = next(step for step in (*ladder.taken, *ladder.dropped) if step.paper == paper.id)
+    outdated = paper.state in UNISSUED and ladder.is_outdated(step)
+    return None if outdated else f"{ladder.path}/papers/{step.id}"

@@ -49,4 +49,5 @@ SLICE = Slice(
     typed_numbers=select(steps.c.notation, steps.c.day).filter_by(paper=None),
     issued=operations.issued,
     annulled=operations.annulled,
+    paper_page=papers.paper_page,
 )

@@ -27,6 +27,7 @@ from office.outgoing.tables import outgoing, signers
 from office.petitions.tables import petitions
 from office.publishing.petitions.drafts import SENT
 from tests.hub.web.guests import HA
+from tests.office.registers.desk import do
 
 THEIRS = {
     "/office/petitions": "danh mục thuốc",
@@ -42,8 +43,7 @@ def words_of(response) -> str:
 
 
 def issue(house, paper: int) -> None:
-    house.clerk.open(f"/office/outgoing/{paper}")
-    house.clerk.fill_in(f"/office/outgoing/{paper}/do/number")
+    do(house.clerk, paper, "number")
     (scan,) = house.rows(outgoing, "pdf")[paper - 1]
     with change(house.office, ActingUser("VP01", ""), house.now) as tx:
         operations.issue_scan(tx, paper, scan)

@@ -17,8 +17,15 @@ def fill(visitor, path: str, **typed):
     return visitor.fill_in(path, **typed)
 
 
+def open_paper(visitor, path: str) -> None:
+    """Open a paper's address, which may lead to the page on which it was drafted."""
+    if (answer := visitor.open(path)).is_redirect:
+        visitor.follow(answer)
+    visitor.answer.raise_for_status()
+
+
 def do(clerk, paper: int, step: str, **typed):
-    clerk.open(f"{OUT}/{paper}").raise_for_status()
+    open_paper(clerk, f"{OUT}/{paper}")
     return clerk.fill_in(f"{OUT}/{paper}/do/{step}", **typed)
 
 

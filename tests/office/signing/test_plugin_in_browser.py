@@ -104,7 +104,7 @@ def test_the_page_says_why_nothing_was_signed(pc, monkeypatch):
     paper = pc.bureau.submit(CHAIR)
     pc.open(pc.bureau.chair, "secretary", SIGN)
     for way in (DIGEST, FILE):
-        assert "Văn bản cần chứng thư của" in pc.refusal(way)
+        assert "Văn bản cần chứng thư số của" in pc.refusal(way)
     pc.open(pc.bureau.chair, "chair", SIGN)
     sign = pc.plugin.sign_file
     cancelled = json.dumps({"Status": 5, "Error": "Người dùng <b>hủy</b>"})
@@ -133,7 +133,7 @@ def test_a_plugin_that_is_not_running_is_explained(pc):
     assert pc.status().error["reason"] == "signing.out_of_date"
     pc.open(pc.bureau.chair, "chair", "/office/signing/plugin")
     pc.press()
-    pc.page.get_by_text(f"Chứng thư của {CHAIR.name} dùng được").wait_for()
+    pc.page.get_by_text(f"Chứng thư số của {CHAIR.name} dùng được").wait_for()
     look_at(pc.page, "plugin-test")
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))

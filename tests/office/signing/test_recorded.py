@@ -31,12 +31,12 @@ def test_another_certificate_in_ones_name_signs_once_the_clerk_has_confirmed_it(
     with_file(chair, SIGN, authority.file("chair"))
     paper, other = bureau.submit(CHAIR), authority.file("revoked")  # no server is asked here
     with_file(chair, SIGN, other)
-    assert "khác chứng thư ông/bà vẫn dùng" in chair.refusal()
+    assert "khác chứng thư số ông/bà vẫn dùng" in chair.refusal()
     assert decide(chair, 2, "confirm").status_code >= 400
     assert recorded(bureau) == [(CHAIR.person, True), (CHAIR.person, False)]
     assert bureau.row(paper).state == "signing"
     bureau.secretary.open(PAGE)
-    assert "Chưa ghi chứng thư nào" in bureau.secretary.text()
+    assert "Chưa ghi chứng thư số nào" in bureau.secretary.text()
     clerk.open("/office")
     assert f'href="{PAGE}"' in clerk.page
     decide(clerk, 2, "confirm")

@@ -66,9 +66,9 @@ def test_nobody_signs_for_another_or_what_they_were_not_shown(bureau, authority)
     with_file(chair, SIGN, authority.file("secretary"), paper=first)
     assert "Chưa đến lượt" in chair.refusal()
     for content, fields, said in (
-        (authority.file("chair"), {}, "Chứng thư này của “Nguyễn Văn A1”"),
+        (authority.file("chair"), {}, "Chứng thư số này của “Nguyễn Văn A1”"),
         (authority.file("secretary"), {"password": "sai"}, "sai mật khẩu"),
-        (b"", {}, "Hãy chọn tệp chứng thư"),
+        (b"", {}, "Hãy chọn tệp chứng thư số"),
         (b"", {"paper": []}, "ít nhất một"),
         (b"", {"way": "trial"}, "thử nghiệm cho kỳ họp thật"),
     ):

@@ -116,7 +116,9 @@ def test_the_paper_has_the_office_s_words_and_is_submitted_once(province):
     said = "\n".join(getattr(block, "text", "") for block in blocks)
     assert [words for words in SAID if words not in said] == []
     assert "Xã Khe Sến" in " ".join(pages_of(read_stored_file(house.doors.settings, pdf)))
-    assert "Bản trình gần nhất" in clerk.open(submit).text
+    assert "In để ký" in clerk.open(submit).text
+    assert "/report/submit?" in clerk.follow(clerk.open("/office/outgoing/1"))
+    assert "In để ký" in clerk.text()
     assert 'name="signer"' not in clerk.page
 
 

@@ -66,7 +66,7 @@ def test_a_clerk_sends_by_a_letter_signed_in_ink(desk) -> None:
     upload = post(clerk, f"{entry}/files", name="quet.pdf", size=len(scan), modified="1")
     patch(clerk, upload.headers["location"], 0, scan)
     house.work()
-    clerk.open(entry)
+    assert clerk.follow(clerk.open(entry)) == f"{PATH}/{paper}"
     clerk.follow(clerk.fill_in(f"{entry}/do/scan"))
     with house.office.connect() as connection:
         due = Deadlines(connection).due("petition_local", desk.today).day

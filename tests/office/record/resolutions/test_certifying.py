@@ -82,7 +82,8 @@ def test_a_communes_normative_resolution_has_no_heading_and_no_past_date(office,
     assert council.submit(secretary, "roads") == SIGNING
     paper = council.paper_of(papers, "roads")
     assert "KỲ HỌP THỨ 31" in printed(papers, paper)
-    assert "Article 32(5)" in secretary.open(f"/office/signing/{paper.id}").text
+    assert secretary.follow(secretary.open(f"/office/signing/{paper.id}")) == page_of("roads")
+    assert "Article 32(5)" in secretary.page
     with papers.change() as tx:  # as a release without the choice stored it
         tx.connection.execute(resolutions.update().values(heading=None))
     assert "by0" in sheet(secretary, "roads")

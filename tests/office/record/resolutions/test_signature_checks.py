@@ -21,6 +21,7 @@ from tests.office.record.resolutions import council
 from tests.office.record.resolutions.council import act, page_of, settled, sheet, stages
 from tests.office.record.resolutions.test_certifying import SIGNING, printed
 from tests.office.record.resolutions.test_details import TITLE, TO, word_draft
+from tests.office.registers.desk import open_paper
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]
 OPEN, DIFFERENCE = "Points to settle: 1", f"{page_of('fees')}/difference"
@@ -64,7 +65,7 @@ def test_the_adopted_paper_is_signed_only_while_its_vote_stands(office, papers, 
     _keeps_a_paper_of_an_earlier_release(papers)
     run(papers, jobs.update().filter_by(kind=WATCH.name).values(due_at=2**62))
     clerk = office.visitor("C1")
-    clerk.open(path := f"/office/outgoing/{paper.id}")
+    open_paper(clerk, path := f"/office/outgoing/{paper.id}")
     council.annul(office, council.TITLES["fees"])
     assert clerk.send(f"{path}/do/number").status_code == 400
     with pytest.raises(UserError, match=r"cannot_sign|moved_on"):  # if the job was already running
@@ -124,7 +125,7 @@ def test_a_replacement_is_compared_with_the_voted_draft(office, papers, secretar
         (chair, "signing/sign"),
         (secretary, f"outgoing/{paper.id}"),
     ):
-        visitor.open(f"/office/{path}")
+        open_paper(visitor, f"/office/{path}")
         assert "replaced the voted draft with another text. Reason: “Bản giấy”" in visitor.text()
         assert DIFFERENCE in visitor.page
     erase(papers.office, papers.settings, 1)

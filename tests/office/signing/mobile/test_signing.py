@@ -167,7 +167,7 @@ def test_a_certificate_removed_meanwhile_signs_nothing(phone, bureau, authority)
     bureau.clerk.open("/office/signing/certificates")
     bureau.clerk.send("/office/signing/certificates", act="remove")
     assert "Đã ký 0/1" in phone.confirm()
-    assert "gỡ chứng thư" in bureau.chair.refusal()
+    assert "gỡ chứng thư số" in bureau.chair.refusal()
 
 
 @only_once
