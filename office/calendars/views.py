@@ -13,7 +13,7 @@ from hub.web.requests import PageRequest
 from office.calendars import rules, store
 from office.calendars.calendar_entries import is_invited
 from office.calendars.paths import OWN, PATH
-from office.calendars.permissions import COUNCIL_STAFF, PARTICIPANTS, WEEK_READERS
+from office.calendars.permissions import COUNCIL_STAFF, PARTICIPANTS, STAFF, WEEK_READERS
 from office.kit.calendar_entries import Audience, CalendarEntry
 from office.kit.formats import format_weekday
 from office.kit.forms.fields import YEARS
@@ -75,6 +75,8 @@ def redirect_to_all(request: PageRequest) -> Response:
 
 def redirect_invitations(request: PageRequest) -> Response:
     """The list of invitations named a body by its key, and the calendar does by its name."""
+    if not (request.user.may(PARTICIPANTS) or request.user.may(STAFF)):  # never invited
+        raise UserError("doors.no_page")
     hosts = (outline.host for outline in known_meetings(request).values() if outline.host)
     names = {body.key: body.name for host in hosts for body in host.bodies}
     query = {

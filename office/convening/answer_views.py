@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from itertools import groupby
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from db.engine import write
 from hub.meeting.base import UserError
@@ -71,7 +71,7 @@ def one(request: PageRequest, error: UserError | None = None) -> Response:
     with request.site.office.connect() as connection:
         reply = queries.replies_of(connection, context.number).get(person.id)
         contact = load_contacts(connection).get(person.id)
-    values = {
+    values: dict[str, Any] = {
         "person": person,
         "phone": contact and contact.phone,
         "reply": reply,

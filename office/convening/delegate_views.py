@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
 
@@ -30,7 +30,7 @@ def every(request: PageRequest) -> Response:
     """Lead to the only current notice, or else to the home page, which lists the sessions."""
     with request.site.office.connect() as connection:
         results = current_for(connection, request)
-    return request.redirect(results[0].path if len(results) == 1 else "/my#meetings")
+    return request.redirect(results[0].path if len(results) == 1 else "/my")
 
 
 def notice(request: PageRequest, error: UserError | None = None) -> Response:
@@ -38,7 +38,10 @@ def notice(request: PageRequest, error: UserError | None = None) -> Response:
         issue = _get_user_issue(connection, request)
         papers = queries.papers_for(connection, reader_of(request), issue.session)
         reply = queries.replies_of(connection, issue.session).get(request.session.person)
-    values = notice_context(request, issue.summons, papers) | {"issue": issue, "reply": reply}
+    values: dict[str, Any] = notice_context(request, issue.summons, papers) | {
+        "issue": issue,
+        "reply": reply,
+    }
     values |= {"over": issue.summons.last_day < request.today, "typed": request.form.get("reason")}
     values |= {"excusing": error or "absent" in request.query, "begun": has_begun(request, issue)}
     return render(request, "convening/own.html", refusal=error, **values)

@@ -2,6 +2,7 @@
 
 import io
 from collections.abc import Mapping
+from typing import Any
 
 import msgspec
 from msgspec.structs import asdict
@@ -32,7 +33,12 @@ def index(
     with request.site.office.connect() as connection:
         customs = customs_of(connection)
     form = form or CustomsForm(request.user.language, None, asdict(customs))
-    values = {"customs": customs, "form": form, "slots": NAMES, "saved": "saved" in request.query}
+    values: dict[str, Any] = {
+        "customs": customs,
+        "form": form,
+        "slots": NAMES,
+        "saved": "saved" in request.query,
+    }
     law = BY_CODE["session_documents"]
     values["law"] = {"days": law.days, "basis": citation_of(law, request.user.language)}
     return render(request, "convening/customs.html", refusal=refusal, **values)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from msgspec import to_builtins
 
@@ -59,7 +59,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
         summons = draft(connection, request, context)
         if summons is None or not roster:
             return render(request, "convening/unready.html", held=context)
-        values = _before_sending(connection, request, context, summons)
+        values: dict[str, Any] = _before_sending(connection, request, context, summons)
         issue = queries.issue_of(connection, context.number)
         same = issue if issue and issue.summons == summons else None
         delivery = _delivery(connection, request, same, roster)

@@ -14,7 +14,7 @@ from office.opinions.views import page
 
 
 def every(request: PageRequest) -> Response:
-    return request.redirect("/my#opinions")
+    return request.redirect("/my")
 
 
 def one(request: PageRequest, error: UserError | None = None) -> Response:

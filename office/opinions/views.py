@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from msgspec import to_builtins
 from sqlalchemy import func, select
@@ -126,7 +126,7 @@ def as_file(request: PageRequest) -> Response:
     )
 
 
-def page(request: PageRequest, template: str, **values: object) -> Response:
+def page(request: PageRequest, template: str, **values: Any) -> Response:
     told = partial(queries.deadline_told, request.user.language)
     return render(request, f"opinions/{template}.html", told=told, **values)
 

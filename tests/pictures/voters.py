@@ -1,22 +1,20 @@
 """A delegate reads a voter's message, and the secretariat reads voters' questions."""
 
 from hub.auth.service import Door
-from office.members.rules import roster_of
 from tests.pictures import sitting
 from tests.pictures.council import CLERK
 from tests.pictures.papers import wait_for_demo_data
 
+DELEGATE = "HG002"
 tell = sitting.tell
 
 
 async def play(studio):
     await wait_for_demo_data(studio.council.data)
-    number = int(studio.council.path.rpartition("/")[2])
-    delegate = roster_of(studio.council.read(number))[0]
-    delegates = await studio.screens(delegate.id, Door.SEAT, "/my/messages")
+    delegates = await studio.screens(DELEGATE, Door.SEAT, "/my/messages")
     await delegates.click(".rows a")
     await delegates.show("#form")
     await studio.take("voter-messages", delegates)
-    await studio.take("my-work", await studio.screens("HG002", Door.SEAT, "/my"))
+    await studio.take("my-work", await studio.screens(DELEGATE, Door.SEAT, "/my"))
     clerks = await studio.screens(CLERK, Door.DESK, f"{studio.council.path}/voter-questions")
     await studio.take("voter-questions", clerks)

@@ -5,11 +5,13 @@ from datetime import timedelta
 from functools import partial
 from typing import Any, NamedTuple
 
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, Row, exists, select
 
 from db.engine import chunked
 from hub.catalogue import text
 from hub.web.requests import PageRequest
+from office.delegate_messages.rules import State as MessageState
+from office.delegate_messages.tables import messages
 from office.home.briefing.places import Places, constituency
 from office.kit.council.profile import module_on
 from office.kit.search.sources import joined
@@ -26,6 +28,11 @@ from office.record.resolutions.articles import OPEN
 from office.record.resolutions.tables import resolutions
 
 RECENT = timedelta(days=365)  # for how long settled petitions and kept promises are listed
+# A petition that was written from a message stays in the register when its sender gets protection.
+UNPROTECTED = ~exists().where(
+    messages.c.state.in_((MessageState.PROTECTED, MessageState.CLOSED)),
+    messages.c.petition.in_([petitions.c.id, petitions.c.parent]),
+)
 
 
 class Item(NamedTuple):
@@ -76,7 +83,7 @@ def sections(connection: Connection, request: PageRequest, places: Places) -> di
 
 def _petitions(connection: Connection, request: PageRequest, places: Places) -> list[Row[Any]]:
     query = select(petitions, OWED_BY.label("owed_by"), overdue(request.today).label("late"))
-    query = query.where(COUNTED).order_by(petitions.c.id)
+    query = query.where(COUNTED, UNPROTECTED).order_by(petitions.c.id)
     return [
         row
         for chunk in chunked(sorted(places.petition_ids(connection)))

@@ -33,8 +33,9 @@ def printout(
 
 
 def _paragraphs(number: int, item: Item) -> Iterator[Paragraph]:
-    label = f" ({item.label})" if item.label else ""
-    yield from map(Paragraph, f"{number}. {item.text}{label}".splitlines())
+    head = f"{number}. {item.label}:" if item.label else f"{number}."
+    for line in f"{head} {item.text}".splitlines():
+        yield Paragraph(line, bold=(head,))
     if item.status:
         yield Paragraph(item.status, Style.BASIS)
     yield from map(Paragraph, item.answer.splitlines())

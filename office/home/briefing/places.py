@@ -32,6 +32,12 @@ class Places:
 
     def add(self, commune: int | None, place: str = "") -> None:
         self.names |= self._resolve(commune, place)
+        profile = current_profile()
+        # A commune's own petitions name only the village.
+        if profile.is_commune and toned(place) in map(
+            toned, (profile.territory, profile.short_name)
+        ):
+            self.everywhere = True
 
     def petition_ids(self, connection: Connection) -> set[int]:
         """A merged petition is represented by the one into which it was merged."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
@@ -37,7 +37,7 @@ def index(request: PageRequest) -> Response:
         form = CounterForm(connection, request, begun)
     if request.form:
         form.accepted()  # collects the errors
-    values = {
+    values: dict[str, Any] = {
         "form": form,
         "done": done,
         "made": row,

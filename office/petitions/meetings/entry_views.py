@@ -45,7 +45,13 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
         said = [] if kept else _shown(connection, request, row, lines.spoken_at(connection, row.id))
         choices = _choices(connection, row)
     editing = next((entry for entry in said if entry["key"] == request.query.get("edit")), None)
-    values = {"row": row, "said": said, "kept": kept, "editing": editing, "refusal": refusal}
+    values: dict[str, Any] = {
+        "row": row,
+        "said": said,
+        "kept": kept,
+        "editing": editing,
+        "refusal": refusal,
+    }
     values |= {"typed": request.form or editing or {}, **choices}
     return render(request, "meetings/typing.html", **values, **helpers(request))
 

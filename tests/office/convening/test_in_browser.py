@@ -32,7 +32,7 @@ def test_a_notice_and_a_form_are_answered_on_a_phone(office, chromium):
         page.get_by_role("button", name="Sẽ dự").click()
         page.get_by_text("Đã trả lời: sẽ dự").wait_for()
         assert not faults(page)
-        page.get_by_role("link", name="Xin ý kiến").click()
+        page.get_by_role("link", name="Việc của tôi").click()
         page.get_by_role("link", name="Hỏi gì?").click()
         page.wait_for_load_state()
         page.get_by_label("Thuốc").check()

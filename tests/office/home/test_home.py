@@ -8,6 +8,9 @@ from datetime import date, timedelta
 import pytest
 
 from hub.auth.service import Door
+from office.delegate_messages.operations import assign
+from office.delegate_messages.rules import TRACK
+from office.delegate_messages.tables import messages
 from office.documents.operations import mark_paper_item
 from office.documents.tables import openings
 from office.kit.council.store import save
@@ -15,6 +18,8 @@ from office.kit.derived_columns import empty_text_values
 from office.ledger.sync import follow
 from office.ledger.tables import links, promises
 from office.petitions.tables import answers
+from office.publishing.sessions.public import delegate_key
+from office.submissions import store
 from tests.days import day_ahead
 from tests.office.documents.papers import TEXT, Papers, papers_in
 from tests.office.ledger import hall
@@ -60,7 +65,13 @@ def add_petitions(papers: Papers) -> None:
     add("Zzdenunciation", state="moved")
     add("Zzdelegation", workspace="delegation")
     add("Zzold", state="evaluated", result="resolved", answered_on=date(2020, 1, 1))
+    protected = add("Zzprotected")
     with papers.change() as tx:
+        content = store.Content(text="Zzmessage", name="Zzsender")
+        new = store.NewSubmission(track=TRACK, key="1", content=content, language="vi", at=tx.now)
+        message = store.add(tx.connection, store.key_of(papers.settings), new)
+        assign(tx, message, delegate_key("A1"), "A1")
+        tx.update(messages, message, state="protected", petition=protected)
         for petition, state in ((planned, "accepted"), (planned, "draft"), (returned, "returned")):
             values = {"petition": petition, "state": state, "text": f"Zz{state}"}
             tx.insert(answers, **empty_text_values(answers) | values)
@@ -87,6 +98,8 @@ def test_a_briefing_has_the_places_petitions_and_nothing_unscreened(office, pape
     assert "8 kiến nghị chưa xong" in home
     assert 'href="/my/meetings/1"' in home
     assert 'href="/office' not in home
+    assert not markers(home + page(office, "A1", "/my/messages"))
+    assert delegate.open("/my/messages/1").status_code == 404
     for path in ("petitions/2", "ledger", "letters", "delegate-messages", "calendar"):
         assert delegate.open(f"/office/{path}").headers["location"].startswith("/sign-in")
 

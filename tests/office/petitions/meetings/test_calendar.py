@@ -40,9 +40,9 @@ def test_a_wrong_meeting_is_told_why_and_a_right_one_can_be_undone(backoffice, c
         assert told in clerk.text()
     clerk.follow(plan(clerk, place="", manner="online", hour="7 giờ rưỡi tối"))
     assert backoffice.rows(meetings, "hour", "online") == [("19:30", True)]
-    for wrong in ({"act": "invite"}, {"act": "x"}):
+    for act, status in {"invite": 400, "x": 404}.items():
         clerk.open(ONE)
-        assert clerk.send(ACT, **wrong).status_code == 404
+        assert clerk.send(ACT, act=act).status_code == status
     assert clerk.open(f"{ONE}/files/khac.pdf").status_code == 404
     clerk.follow(plan(clerk))
     assert clerk.follow(clerk.send(f"{ACT.replace('1', '2')}?undo")) == PATH
