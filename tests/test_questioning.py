@@ -13,7 +13,7 @@ from playwright.async_api import ViewportSize
 from hub.auth.service import Door
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.base import HALL
-from hub.meeting.kinds import Choice, ItemKind
+from hub.meeting.kinds import ItemKind
 from hub.meeting.people import Person, Role
 from hub.meeting.questioning.office_holders import ListOfficeHolder
 from hub.meeting.questioning.oral_answers import GiveAnswer
@@ -24,8 +24,7 @@ from hub.meeting.questioning.questions import AskInWriting, SortQuestion
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
-from hub.meeting.votes.ballots import CastBallot
-from hub.meeting.votes.vote_end import CloseVote
+from hub.meeting.votes.hands import ConfirmCount, EnterHands
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote
 from tests.browsing import ROOT, grave, looks, pictured
@@ -213,9 +212,9 @@ async def test_from_undecided_issues_to_an_answer_owed(hall: Round) -> None:
     await chair.until(lambda parts: bool(parts.get("vote")))
     vote = chair.parts["vote"]["id"]
     await chair.ask(OpenVote(vote=vote))
-    for who in DELEGATES[20:70]:
-        await hall.ask(who, CastBallot(vote=vote, choice=Choice.FOR), "tablet")
-    await chair.ask(CloseVote(vote=vote))
+    await hall.ask(CLERK, EnterHands(vote=vote, in_favour=50, against=0, abstain=0), "desk")
+    await chair.until(lambda parts: "entry" in parts["vote"])
+    await chair.ask(ConfirmCount(vote=vote, entry=chair.parts["vote"]["entry"]["id"]))
     await chair.ask(DeclareResult(vote=vote))
     await press_gold(desk, "Ghi nhận nhóm vấn đề")
     await sound_at(desk, "desk-issues-adopted")

@@ -8,6 +8,7 @@ import { SIZE, boardVote, namedIn, openVotes, standing, unrecorded } from "./com
 import type { Desk } from "./desk.ts";
 import { type Facts, delegatesOf, groupOf, nameOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
+import { withProposedForm } from "./hands.ts";
 import { say } from "./words.ts";
 
 interface Chosen { readonly vote: string; readonly members: readonly string[] }
@@ -19,7 +20,7 @@ function agreed(f: Facts): Chosen {
 
 /** A board of the wrong size is refused before the council votes on it, not after. */
 async function propose(desk: Desk, members: readonly string[], item: string | undefined): Promise<boolean> {
-  if (members.length >= SIZE.least && members.length <= SIZE.most) return desk.ask(boardVote(desk.facts.value, members, item));
+  if (members.length >= SIZE.least && members.length <= SIZE.most) return desk.ask(withProposedForm(desk.facts.value, boardVote(desk.facts.value, members, item)));
   desk.refuse("committee_size", SIZE);
   return false;
 }

@@ -5,6 +5,7 @@ import type { Desk } from "./desk.ts";
 import { Text, useFields } from "./ElectionForms.tsx";
 import { nameOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
+import { withProposedForm } from "./hands.ts";
 import { openVotes } from "./committee.ts";
 import { OTHERWISE, VOTE_NOW, decisionCommands, groupsFor, usualDecision } from "./issue-decision.ts";
 import { say } from "./words.ts";
@@ -18,7 +19,7 @@ export function IssueDecisionForm({ desk, item }: { desk: Desk; item: string }):
   return (
     <FormFrame
       desk={desk} title={say("desk.step.decide_issues")} submit={say(undecided && draft.how === VOTE_NOW ? "desk.prepare" : "desk.record")}
-      lacks={draft.groups.length === 0 ? say("desk.issues_choose") : undefined} onSubmit={() => desk.askInTurn(decisionCommands(f, item, draft))}
+      lacks={draft.groups.length === 0 ? say("desk.issues_choose") : undefined} onSubmit={() => desk.askInTurn(decisionCommands(f, item, draft).map((command) => withProposedForm(f, command)))}
     >
       <fieldset class="picks tall">
         <legend>{say("desk.issues_choose")}</legend>

@@ -12,6 +12,7 @@ import type { Desk } from "./desk.ts";
 import { Text, useFields } from "./ElectionForms.tsx";
 import { itemOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
+import { proposesHands } from "./hands.ts";
 import { say } from "./words.ts";
 
 const MATTERS = ["election", "confidence_rating", "confidence_vote", "relief"] as const;
@@ -57,7 +58,7 @@ export function ReliefForm({ desk, ...known }: { desk: Desk; name?: string; post
   const title = forRecord(() => say("desk.relief_title", { how: say(`desk.relief_${at.how}`), name: at.name.trim() || "…", post: at.post.trim() || "…" }));
   // Model working regulations, Art. 16: only a removal is decided in secret.
   const [secretly, takeSecretly] = useState<Taking>("paper");
-  const [openly, takeOpenly] = useState<Taking>("named");
+  const [openly, takeOpenly] = useState<Taking>(proposesHands(desk.facts.value) ? "hands" : "named");
   const taking = at.how === "remove" ? secretly : openly;
   const preparing = desk.facts.value.desk?.preparing;
   const time = preparing && isTimed(taking) ? { seconds: secondsFor(taking, preparing.seconds) } : {};

@@ -39,9 +39,9 @@ function repeatCommand({ id, title, item, rule }: VotePart): PrepareVote {
   return { do: "PrepareVote", title, form: "hands", rule: rule.id, repeats: id, ...(item === undefined ? {} : { item }) };
 }
 
-/** Adapts a command that the hub suggests. Its rules do not know which devices are connected. */
+/** Adapts a vote whose form nobody has chosen. The hub's rules do not know which devices are connected. */
 export function withProposedForm(f: Facts, command: Command): Command {
-  if (command.do === "PrepareVote" && command.form === "named" && proposesHands(f)) return { ...command, form: "hands" };
+  if (command.do === "PrepareVote" && (command.form ?? "named") === "named" && proposesHands(f)) return { ...command, form: "hands" };
   if (command.do === "RepeatVote" && command.vote === f.vote?.id && deviceWarning(f, f.vote) !== undefined) return repeatCommand(f.vote);
   return command;
 }

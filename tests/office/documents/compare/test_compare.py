@@ -182,7 +182,7 @@ def test_the_clerk_answers_a_clause_and_hands_out_the_table(
     clerk.browser.cookies.set("nt-language", "vi")
     clerk.open(at)
     assert "Lần 2 khác lần 1 ở 3 chỗ" in clerk.page
-    assert re.search(r'href="/office/sessions/1/documents"[^>]* aria-current', clerk.page)
+    assert re.search(r'href="/office/prepare"[^>]* aria-current', clerk.page)
     assert "<ins>12.000.000</ins>" in clerk.page
     key = re.findall(r'id="line-([^"]+)" data-differs', clerk.page)[1]
     action = f"{at}?with=1#line-{key}"
