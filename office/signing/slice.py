@@ -74,7 +74,7 @@ SLICE = Slice(
     entries=[
         Entry(
             Area.DOCUMENTS,
-            "menu.outgoing",
+            "outgoing.menu",
             OUT,
             views.count,
             also=PATH,

@@ -80,5 +80,8 @@ def test_the_shell_folds_at_double_size_and_is_not_printed(
     assert printed.count("\f") == 1  # four ballots fill one sheet exactly
     assert not re.search("Việc|Nghị Trường|Bản giấy", printed)
     page.get_by_role("link", name="Mọi việc").click()
-    page.get_by_role("link", name="Xem lại kỳ họp").click()
+    page.locator(".areas").get_by_role("link", name="Kỳ họp HĐND").click()
+    page.locator(f'main a[href="{ONE}"]').last.click()
+    page.locator(".session-menu summary", has_text="Sau họp").click()
+    page.get_by_role("link", name="Xem lại màn hình").click()
     page.wait_for_url(f"**{ONE}/replay**")
