@@ -5,8 +5,8 @@ from functools import partial
 
 from hub.catalogue import text
 from hub.web.requests import PageRequest
-from office.home.briefing.content import Item
 from office.kit.tables.cells import format_value
+from office.my_work.briefing.content import Item
 from office.official.document import Paragraph, Printout, Style
 from office.registers.books import paper_mark
 

@@ -3,12 +3,12 @@
 from starlette.responses import Response
 
 from hub.web.requests import PageRequest
-from office.home.briefing import content
-from office.home.briefing.paper import printout
-from office.home.briefing.places import Places, constituency
 from office.kit.download import download, make_file
 from office.kit.rendering import render
 from office.kit.text import capfirst
+from office.my_work.briefing import content
+from office.my_work.briefing.paper import printout
+from office.my_work.briefing.places import Places, constituency
 from office.official.files import MAKERS
 from office.petitions.meetings import papers
 from office.petitions.meetings.invitation_views import get_own_meeting, invited_to

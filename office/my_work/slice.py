@@ -1,9 +1,9 @@
 """Registers a delegate's home page, and its to-dos for the tablet."""
 
 from hub.web.access import SEAT_DOOR, InAnySession
-from office.home import views
 from office.kit.slice import Page, Slice
 from office.members.views import DELEGATES, MY
+from office.my_work import views
 
 SLICE = Slice(
     pages=[

@@ -7,12 +7,12 @@ from starlette.responses import Response
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from office.calendars.views import link_to
-from office.home import queries
-from office.home.briefing.content import constituency_counts
-from office.home.questions import own_questions
 from office.kit.rendering import render
 from office.kit.responses import json_response
 from office.meetings.permissions import organized_bodies
+from office.my_work import queries
+from office.my_work.briefing.content import constituency_counts
+from office.my_work.questions import own_questions
 from office.opinions.queries import sent_to
 from office.petitions.meetings.store import OWN as VOTERS
 
@@ -27,7 +27,7 @@ def index(request: PageRequest) -> Response:
         opinions = sent_to(connection, request.session.person) if may_open("/my/opinions") else []
     return render(
         request,
-        "home/home.html",
+        "my_work/home.html",
         todos=queries.todos(request),
         events=queries.next_events(request),
         link_to=partial(link_to, request),

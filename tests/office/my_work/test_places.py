@@ -2,8 +2,8 @@
 
 import pytest
 
-from office.home.briefing.places import Places
 from office.kit.council.profile import CouncilLevel, Profile, call_with_profile
+from office.my_work.briefing.places import Places
 from tests.office.petitions.likeness.said import DAY, raised
 
 COMMUNE = Profile(level=CouncilLevel.COMMUNE, name="Hội đồng nhân dân xã Tân Phú")

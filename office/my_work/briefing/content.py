@@ -12,12 +12,12 @@ from hub.catalogue import text
 from hub.web.requests import PageRequest
 from office.delegate_messages.rules import State as MessageState
 from office.delegate_messages.tables import messages
-from office.home.briefing.places import Places, constituency
 from office.kit.council.profile import module_on
 from office.kit.search.sources import joined
 from office.kit.tables.cells import format_value
 from office.ledger import verdicts
 from office.ledger.thread import spoken_threads
+from office.my_work.briefing.places import Places, constituency
 from office.petitions.columns import SHAPES
 from office.petitions.rules import HAS_ANSWER, WITH_BODY, Confirmation, Result, State
 from office.petitions.store import COUNTED, OWED_BY, overdue
@@ -106,7 +106,7 @@ def _describe(language: str, row: Row[Any], answer: Row[Any] | None) -> Item:
         label = joined(row.code, format_value(row.received), row.field)
         return Item(label, t("briefing.unsent"), shape, status)
     if row.state in WITH_BODY:
-        key = "home.overdue" if row.late else "home.due"
+        key = "my_work.overdue" if row.late else "my_work.due"
         status = joined(status, row.owed_by and t(key, day=format_value(row.owed_by)))
     elif row.state == State.EVALUATED and row.result:
         shape = SHAPES[row.result]
