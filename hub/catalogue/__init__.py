@@ -33,17 +33,9 @@ delegation_wording = ContextVar("delegation_wording", default=False)
 # Set on the pages of a body's meeting. Those that it shares with the council's sessions, whose keys
 # start as below, then say "meeting".
 meeting_wording = ContextVar("meeting_wording", default=False)
-SHARED_WITH_MEETINGS = (
-    *("archive.", "compare.", "documents.", "dossiers.", "intake.", "office.", "publishing."),
-    *(
-        "record.event_",
-        "redaction.",
-        "refusals.",
-        "replay.",
-        "transcripts.",
-        "words.",
-        "deadlines.room_",
-    ),
+SHARED_WITH_MEETINGS = re.compile(
+    r"(archive|compare|documents|dossiers|intake|office|publishing|redaction|refusals|replay"
+    r"|transcripts|words)\.|record\.event_|deadlines\.room_"
 )
 MEETING_WORDS = {
     "kỳ họp": "cuộc họp",
@@ -118,7 +110,7 @@ def _catalogue(language: str, level: str) -> Mapping[str, str]:
 def text(language: str, key: str, **values: object) -> str:
     """Return a filled text. An unknown key or a missing value raises `KeyError`."""
     pattern = catalogue(language)[key]
-    if meeting_wording.get() and key.startswith(SHARED_WITH_MEETINGS):
+    if meeting_wording.get() and SHARED_WITH_MEETINGS.match(key):
         pattern = SESSION_WORD.sub(lambda match: MEETING_WORDS[match[0]], pattern)
     return fill(pattern, values) if "{" in pattern else pattern
 

@@ -74,6 +74,8 @@ def stored_form(language: str, name: str, original: str, raw_value: str) -> str:
         for value in own
         for its in LANGUAGES
     }
+    if "digest" in own:
+        known[normalize_text("mã nhật ký")] = "digest"  # its released name
     unknown = [
         match[0] for match in BRACKETS.finditer(raw_value) if normalize_text(match[1]) not in known
     ]

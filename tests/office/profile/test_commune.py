@@ -67,7 +67,6 @@ MEANT = (
 )
 # A commune has no National Assembly delegation. The crawl fails if one of these is shown.
 DELEGATION = (
-    "areas.delegation",
     "bills.paper_recipients",
     "delegation.",
     "outgoing.body_delegation",
