@@ -45,7 +45,7 @@ def test_every_screen_is_fit_to_be_seen(page, backoffice, look):
     press(page, ".gold[form=ink]")
     scan = {"name": "scan.pdf", "mimeType": "application/pdf", "buffer": pdf_of("Biên bản")}
     page.set_input_files("input[type=file]", scan)
-    page.wait_for_selector("#attachments [data-busy]")
+    page.wait_for_selector("[id^=paper-files] [data-busy]")
     backoffice.work()
     page.wait_for_selector(".attached")
     look_at(page, "-".join(("registers", "scan", *look)))

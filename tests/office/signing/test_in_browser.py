@@ -32,10 +32,10 @@ def enter(page, office, person: str) -> None:
 
 def sign_with_token(page, token) -> None:
     page.get_by_role("link", name="Xem và ký").click()
-    page.get_by_text(f"USB ký số đã cắm: {CHAIR.name}").wait_for()
     look_at(page, "paper")
     page.get_by_role("link", name="Ký biên bản").click()
     page.get_by_label("USB ký số").check()
+    page.get_by_text(f"USB ký số đã cắm: {CHAIR.name}").wait_for()
     token.type("000000")
     page.get_by_role("button", name="Ký văn bản").click()
     page.get_by_text("Sai mã PIN").wait_for()
@@ -53,7 +53,7 @@ def issue_on_a_phone(page, office) -> None:
     look_at(page, "issue-phone")
     page.get_by_label("Chứng thư số thử nghiệm").check()
     page.get_by_role("button", name="Cấp số và ban hành").click()
-    page.get_by_text("số 01/BB-HĐND").wait_for()
+    page.get_by_text("Số 01/BB-HĐND", exact=True).wait_for()
     look_at(page, "issued-phone")
     page.set_viewport_size({"width": 1366, "height": 768})
     page.emulate_media(color_scheme="dark")

@@ -93,8 +93,10 @@ def test_two_people_sign_and_the_clerk_issues(pc, ways, tmp_path):
     ]
     for step, way in zip(steps, ways, strict=True):
         pc.open(*step)
+        if ISSUE in step:
+            pc.page.get_by_label("Số cuối đã cấp").fill("6")
         pc.sign(way)
-    pc.page.get_by_text("số 01/BB-HĐND").wait_for()
+    pc.page.get_by_text("Số 07/BB-HĐND", exact=True).wait_for()
     assert_valid(bureau, paper, 5, tmp_path)
     assert pc.status().success_at
 
