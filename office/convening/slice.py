@@ -51,7 +51,23 @@ SLICE = Slice(
         Page(f"{OWN}/file", DELEGATES, get=delegate_views.as_file, doors=SEAT_DOOR),
         Page(f"{OWN}/calendar", DELEGATES, get=delegate_views.calendar, doors=SEAT_DOOR),
     ],
-    entries=[Entry(Area.MEETINGS, "convening.title", NOTICE, period=Period.BEFORE, order=1)],
+    entries=[
+        Entry(
+            Area.MEETINGS,
+            "convening.title",
+            NOTICE,
+            period=Period.BEFORE,
+            order=1,
+            keywords="convening.keywords",
+        ),
+        Entry(
+            Area.MEETINGS,
+            "convening.record_absence",
+            f"{NOTICE}/answers",
+            action=True,
+            keywords="convening.absence_keywords",
+        ),
+    ],
     jobs=[mail.LETTERS, mail.CANCEL, mail.TRIAL, mail.REMIND],
     today=today,
     sections=[

@@ -62,7 +62,8 @@ def _for_delegate(connection: Connection, request: PageRequest) -> Iterator[Todo
     for state, count, due in connection.execute(query.order_by(messages.c.state.desc())).all():
         if state == State.WAITING:
             title = t("delegate_messages.todo_answer", count=count)
-            yield Todo(title=title, path=OWN_PATH, act=action, due=due)
+            detail = t("delegate_messages.todo_earliest") if count > 1 else ""
+            yield Todo(title=title, detail=detail, path=OWN_PATH, act=action, due=due)
         elif receiving_session(request):
             title = t("delegate_messages.todo_hand_in", count=count)
             yield Todo(title=title, path=OWN_PATH, act=action)

@@ -60,13 +60,14 @@ def _paragraphs(meeting: Meeting, secret: set[str]) -> Iterator[Paragraph]:
         yield _line("members", body=body.name)
     for guest in draft.guests:
         if not guest.represents:
-            addressed = guest.name.lower().startswith(FORMS_OF_ADDRESS)
-            yield _line(
-                "guest" if addressed else "guest_plain",
-                name=", ".join(filter(None, (guest.name, guest.title))),
-            )
+            name = ", ".join(filter(None, (guest.name, guest.title)))
+            if guest.name.lower().startswith(FORMS_OF_ADDRESS):
+                yield _line("guest", name=name)
+            else:
+                yield _line(f"guest_{meeting.people[guest.person].sex or 'plain'}", name=name)
     yield _line("attend", name=draft.name)
-    yield _line("chair", name=meeting.people[draft.chair].name)
+    chair = meeting.people[draft.chair]
+    yield _line("chair", name=", ".join(filter(None, (chair.name, chair.title))))
     yield _time(draft.starts)
     yield _line("place", place=format_place("vi", draft.venue, draft.online))
     if agenda := agenda_of(meeting):

@@ -176,12 +176,14 @@ class Writer:
             yield Line(f"outside:{note.id}", upper_first(words), item=item.id)
         yield self._line("part_opinions", Style.PART)
         is_draft = not about.lower().startswith("báo cáo")
+        opinions = [self._opinion(note) for note in remarks if not self._is_by_outsider(note)]
+        # Remarks are not sorted by topic, so any of them may bear on any heading.
+        unfilled = say("see_opinions" if opinions else "no_opinion")
         for topic in TOPICS:
             if is_draft:
                 yield self._line(f"topic_{topic}", Style.HEADING)
-            words = say("no_opinion") if is_draft else ""
+            words = unfilled if is_draft else ""
             yield Line(topic, words, item=item.id, hint=f"proceedings.hint_{topic}")
-        opinions = [self._opinion(note) for note in remarks if not self._is_by_outsider(note)]
         if opinions and is_draft:
             yield self._line("topic_details", Style.HEADING)
         yield from opinions

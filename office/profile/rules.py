@@ -18,7 +18,7 @@ NEEDS: dict[str, tuple[str, ...]] = {
     "kpi": ("petitions", "tasks", "supervision"),
     "centre": ("petitions", "letters", "feedback", "tasks", "supervision"),
 }
-ON_IN_A_COMMUNE = ("petitions",)
+ON_IN_A_COMMUNE = ("petitions", "tasks")  # the conclusions of its meetings give tasks
 
 _BODY = re.compile(
     r"^(?:th[ưu][ờo]ng tr[ựu]c |văn phòng )?"

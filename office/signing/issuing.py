@@ -15,6 +15,7 @@ from office.kit.hooks import Slot
 from office.kit.processes import apart
 from office.kit.registry import load_sections
 from office.kit.text import format_timestamp
+from office.outgoing.ink import needs_ink
 from office.outgoing.operations import State, signing_notes
 from office.outgoing.register_entry import load_entry
 from office.outgoing.series import title_of
@@ -42,6 +43,7 @@ class Issuing:
     signing: Paper | None
     entry: RegisterEntry | None
     layout: Layout | None
+    needs_ink: bool
     edition: int
     notes: list[SigningNote]
     sections: list[tuple[Section, object]]
@@ -72,6 +74,7 @@ def load_issuing(request: PageRequest, paper_id: int) -> Issuing | None:
         signing=signing,
         entry=entry,
         layout=_layout(request.site.auth.settings, row.pdf) if digital else None,
+        needs_ink=needs_ink(request, row),
         edition=edition,
         notes=signing_notes(request, row.id),
         sections=load_sections(request, Slot.PAPER, row.subject) if issued else [],

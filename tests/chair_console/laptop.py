@@ -38,7 +38,7 @@ async def open_meeting(page: Page) -> None:
     await page.locator(".roster").wait_for()
     ticks = page.locator(".roster").get_by_role("checkbox")
     before_its_day = await ticks.first.is_disabled()
-    everybody = page.get_by_role("button", name="Đủ thành viên")
+    everybody = page.get_by_role("button", name="Ghi tất cả có mặt")
     if await everybody.count():
         await everybody.click()
         await everybody.wait_for(state="detached")

@@ -21,7 +21,7 @@ JOBS = {
     "gửi giấy triệu tập": f"{SESSION}/convening",
     "tai tai lieu len": f"{SESSION}/documents",
     "xếp chỗ ngồi": f"{SESSION}/seats",
-    "in thẻ đăng nhập": f"{SESSION}/people",
+    "in thẻ đăng nhập": f"{SESSION}/cards",
     "làm biên bản": f"{SESSION}/minutes",
     "mời họp Ban": "/office/meetings",
     "in lịch công tác tuần": "/office/calendar",
@@ -34,7 +34,8 @@ JOBS = {
     "đăng tin": "/office/news",
     "tôi muốn thêm đại biểu": "/office/roster",
     "quên mã PIN": "/office/roster",
-    "ghép màn hình": "/office/devices",
+    "ghép màn hình": "/office/displays",
+    "xin vắng": f"{SESSION}/convening/answers",
     "nghỉ Tết": "/office/deadlines",
     "bật phân hệ": "/office/council",
 }

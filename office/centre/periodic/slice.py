@@ -18,7 +18,7 @@ SLICE = Slice(
         Page(f"{REPORTS}/{{id}}/file", READ.allowed, views.as_file),
         Page(f"{REPORTS}/{{id}}/submit", OFFICE, post=submission.submit_report),
     ],
-    entries=[Entry(Area.REPORTS, "periodic.title", REPORTS, order=2)],
+    entries=[Entry(Area.REPORTS, "periodic.title", REPORTS, order=2, keywords="periodic.keywords")],
     jobs=[WATCH, SEND],
     today=today,
     manual="centre",

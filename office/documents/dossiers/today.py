@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.meeting.base import HALL
 from hub.meeting.kinds import Stage
 from office.documents.access import APPROVERS, KEEPERS
 from office.documents.dossiers import paths
@@ -97,7 +98,8 @@ def _unopened(
     if not (rows := [row for row in rows if reach[row.id].unopened]):
         return
     first, now = rows[0], localtime(request.now).date()
-    day = day_of(context.meeting, voting_item(context.meeting, first.item))
+    item = voting_item(context.meeting, first.item)
+    day = day_of(context.meeting, item)
     more = text(language, "dossiers.todo_unopened_more", count=len(rows) - 1) if rows[1:] else ""
     yield Todo(
         title=text(language, "dossiers.todo_unopened", count=reach[first.id].unopened),
@@ -105,5 +107,6 @@ def _unopened(
         path=f"{paths.version_path(context.number, first.id)}/unopened",
         act=text(language, "dossiers.see_unopened"),
         due=day,
+        urgent=item == context.meeting.rooms[HALL].item,
         waiting=bool(day and (day - now).days > 1) or not context.roles & KEEPERS,
     )

@@ -64,4 +64,5 @@ def _todo(request: PageRequest, row: RowMapping, kind: str, path: str) -> Todo:
         due=row["day"],
         hour=time.fromisoformat(row["starts"]),
         until=time.fromisoformat(row["ends"]),
+        urgent=kind == "queue" and row["day"] == request.today,
     )

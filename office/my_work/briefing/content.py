@@ -24,8 +24,8 @@ from office.petitions.store import COUNTED, OWED_BY, overdue
 from office.petitions.tables import answers, petitions
 from office.privacy.reporters import mask_personal_data
 from office.publishing.petitions.drafts import GIVEN
-from office.record.resolutions.articles import OPEN
-from office.record.resolutions.tables import resolutions
+from office.record.resolutions.store import KEPT
+from office.record.resolutions.tables import resolutions, texts
 
 RECENT = timedelta(days=365)  # for how long settled petitions and kept promises are listed
 # A petition that was written from a message stays in the register when its sender gets protection.
@@ -158,11 +158,14 @@ def _promises(
 def _resolutions(connection: Connection, request: PageRequest) -> dict[str, list[Item]]:
     """Return what the council adopted in public, at the last session that has such resolutions."""
     schedule = request.site.sessions.schedule()
+    adopted = select(*texts.c["title", "notation"]).select_from(KEPT).order_by(resolutions.c.id)
+    adopted = adopted.where(~resolutions.c.closed, texts.c.basis != "")
+    unnumbered = text(request.user.language, "briefing.unnumbered")
     for number in schedule.latest_first:
         if number not in schedule.plenary:
             continue
-        if rows := connection.execute(OPEN.where(resolutions.c.session == number)).all():
+        if rows := connection.execute(adopted.where(resolutions.c.session == number)).all():
             name = schedule.outlines[number].session.name
             heading = text(request.user.language, "briefing.resolutions", session=name)
-            return {heading: [Item(row.notation, row.title) for row in rows]}
+            return {heading: [Item(row.notation or unnumbered, row.title) for row in rows]}
     return {}

@@ -53,7 +53,7 @@ def _to_go(request: PageRequest, visit: VisitView) -> Iterator[Todo]:
 
 def _to_keep(request: PageRequest, visit: VisitView) -> Iterator[Todo]:
     if visit.owes(HOST) or visit.owes(GOING):
-        yield _todo(request, visit, "tell", visit.path)
+        yield _todo(request, visit, "tell", visit.path, dated=True)
     elif visit.look in ("drafting", "awaited", "closed"):
         action = "sign" if visit.look == "closed" else "close"
         yield _todo(request, visit, action, visit.path, waiting=visit.look != "drafting")

@@ -25,6 +25,7 @@ SOMEBODY = tuple(role for role in Role if role is not Role.HUB)
 # What each role reaches beyond the pages of everybody; written out by hand, against the table.
 OWN = {"/account", "/account/session", "/account/others", "/sign-out"}
 WATCH = {"/metrics", "/watch", "/watch/now"}
+MERGED = {"/office/desks", "/office/displays", "/office/people"}
 BOX = {"/box/x/ballots/x", "/box/x/envelopes/x"}
 MEETINGS = {"/meetings", "/meetings/x", "/call/x", "/call/x/link"}
 OF_THE_HUB: dict[Role, set[str]] = {
@@ -58,7 +59,7 @@ def let_in(app: House, role: Role | PostRole, door: Door) -> set[str]:
     seen = set()
     for paths in same_rule():
         method = "GET" if answers_get(paths[0]) else "POST"
-        if _sees(guest.browser.request(method, paths[0]).status_code, paths[0]):
+        if _sees(guest.browser.request(method, paths[0]), paths[0]):
             seen.update(paths)
     return seen
 
@@ -77,8 +78,11 @@ def same_rule() -> list[list[str]]:
     return list(groups.values())
 
 
-def _sees(status: int, path: str) -> bool:
+def _sees(response, path: str) -> bool:
     """A page behind the guard answers by itself: found, refused (400), or no such row (404)."""
+    status = response.status_code
+    if status == 303 and path in MERGED:  # the guard would redirect to a sign-in instead
+        return response.headers["location"].startswith("/office/")
     if status == 404 and (path in BOX or "{" in TABLE.rule_for(path).path):
         return True
     assert status in (200, 303, 400, 403), (path, status)

@@ -19,6 +19,8 @@ from office.ledger.sync import follow
 from office.ledger.tables import links, promises
 from office.petitions.tables import answers
 from office.publishing.sessions.public import delegate_key
+from office.record.resolutions.store import get_or_create_row, store_text
+from office.record.resolutions.tables import resolutions
 from office.submissions import store
 from tests.days import day_ahead
 from tests.office.documents.papers import TEXT, Papers, papers_in
@@ -114,6 +116,11 @@ def test_nothing_comes_from_a_closed_sitting_or_a_secret_item(office, papers) ->
     follow(papers.office, papers.settings)
     hall.issue(papers.office, "a")
     hall.issue(papers.office, "b", closed=True)
+    with papers.change() as tx:
+        for item, closed in (("c", False), ("d", True)):
+            adopted = get_or_create_row(tx, 1, item).id
+            tx.update(resolutions, adopted, closed=closed)
+            store_text(tx.connection, adopted, basis="v", title=f"Zz{item}")
     petition = raised(papers.office, "Bờ sông lở.", commune=1, state="sent")
     office.hub.start()
     assert "Hoàn thành kè" not in page(office, "A1", "/my/meetings")
@@ -124,6 +131,7 @@ def test_nothing_comes_from_a_closed_sitting_or_a_secret_item(office, papers) ->
     sheet = page(office, "A1", "/my/meetings")
     assert "Hoàn thành kè" in sheet
     assert re.findall(r"\d/NQ-HĐND", sheet) == ["1/NQ-HĐND"]
+    assert markers(sheet) == ["c"]  # adopted in public, though not yet submitted for signing
     assert "kho đạn" not in (sheet + page(office, "A3")).lower()
     assert "Thiếu bác sĩ" in page(office, "A5")
     home = page(office, "A4")

@@ -84,7 +84,7 @@ def test_an_appraisal_cites_its_submission_and_keeps_its_headings(clerk, office)
     words = clerk.read(path_of(number, "appraisal-1"))
     for phrase in (
         "kèm theo Tờ trình số 47/TTr-UBND ngày 05 tháng 11 năm 2026 của UBND xã. Chủ trì",
-        "3. Về tính khả thi và nguồn lực thực hiện Không có ý kiến riêng",
+        "3. Về tính khả thi và nguồn lực thực hiện Xem các ý kiến cụ thể",
         "……/BC-BPC",
         "ngày … tháng … năm ……",
     ):

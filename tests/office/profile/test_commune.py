@@ -184,7 +184,8 @@ def test_every_page_fits_a_commune(commune, modules):
     assert ("Luật Tố cáo" in clerk.open("/office/deadlines").text) == bool(modules)
     assert len(opened) > 80
     assert "/office/petitions/1/triage" in opened
-    assert ("/office/tasks" in opened) == ("/promises" in public) == bool(modules)
+    assert "/office/tasks" in opened
+    assert ("/office/supervision" in opened) == ("/promises" in public) == bool(modules)
 
 
 @pytest.mark.slow

@@ -44,7 +44,7 @@ def test_a_commune_gets_its_name_place_and_modules(backoffice):
     clerk.follow(save_profile(clerk, level="commune"))
     assert load_profile(backoffice.office).name == NAME
     assert backoffice.rows(communes, "kind", "name") == [("commune", "Tân Phú")]
-    assert modules_on(backoffice) == {"petitions"}
+    assert modules_on(backoffice) == {"petitions", "tasks"}
     assert clerk.open("/office/supervision").status_code == 404
     assert "“Giám sát và lời hứa” đang tắt" in clerk.page
     assert clerk.fill_in(MODULES_PAGE).headers["location"] == "/office/supervision"
@@ -76,7 +76,7 @@ def test_open_work_warns_and_is_hidden_but_kept(backoffice, street, public):
     case = street.case(street.reported())
     page = f"/office/feedback/{case['id']}"
     clerk.follow(save_profile(clerk))
-    assert modules_on(backoffice) == {"petitions", "feedback", "letters"}
+    assert modules_on(backoffice) == {"petitions", "tasks", "feedback", "letters"}
     with street.change() as tx:
         notify(tx.connection, CLERK, "feedback.anything", tx.now, link=page)
 
@@ -97,7 +97,7 @@ def test_open_work_warns_and_is_hidden_but_kept(backoffice, street, public):
     switch(clerk, on="feedback")
     assert shown() == [True] * 7
     clerk.follow(save_profile(clerk, "Nghệ An", level="province"))
-    assert "tasks" not in modules_on(backoffice)
+    assert "supervision" not in modules_on(backoffice)
 
 
 @pytest.mark.slow
