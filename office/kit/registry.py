@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import cache
 from importlib import import_module
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from office.kit.council.profile import current_profile
 from office.kit.demo_hooks import demo_hooks
@@ -14,6 +14,8 @@ from office.slices import MODULES, SECRECY_SLICES, SHARED_SLICES, SLICES
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
+
+    from sqlalchemy import Select
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
@@ -122,6 +124,12 @@ def delivery_channel() -> DeliveryChannel | None:
     return next(
         filter(None, (office_slice.delivery_channel for office_slice in active_slices())), None
     )
+
+
+def corrected_papers() -> list[Select[Any]]:
+    """Return the queries for issued papers that a later edition replaces."""
+    queries = (office_slice.corrected_papers for office_slice in slices())
+    return [query for query in queries if query is not None]
 
 
 def erase_subjects(tx: Change, subjects: Collection[str]) -> None:

@@ -168,6 +168,8 @@ class Slice(Struct, frozen=True, kw_only=True):
     promise_results: Callable[[PageRequest, int], PromiseResults] | None = None
     # Selects one column: the subjects, such as `document:12`, on which the slice has open work.
     open_subjects: Select[Any] | None = None
+    # Selects the ids of issued papers that a later edition replaces.
+    corrected_papers: Select[Any] | None = None
     # Selects `notation` and `day` of the council's papers whose number was typed into the slice.
     typed_numbers: Select[*tuple[Any, ...]] | None = None
     # Called with a notice and the time before it is mailed. True keeps it out of the mail.

@@ -8,6 +8,7 @@ from sqlalchemy import Connection, Row, select
 from hub.clock import localtime
 from hub.meeting.sitting.schedule import Timing
 from hub.web.access import TABLET
+from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from office.calendars import store
 from office.calendars.rules import YEAR
@@ -18,6 +19,8 @@ from office.kit.calendar_entries import CalendarEntry
 from office.kit.registry import active_slices
 from office.kit.today import Todo
 from office.members.views import MY
+from office.signing.papers import PATH as SIGNING
+from office.signing.today import today as signing_todos
 
 EVENTS_SHOWN = 4
 
@@ -38,8 +41,11 @@ def todos(request: PageRequest) -> list[Todo]:
         for item in slice_.today(request)
         if isinstance(item, Todo) and item.path.startswith(MY)
     )
+    # Whoever leads a body's meeting signs its papers with the same sign-in.
+    to_sign = signing_todos(request) if may_see(request.site, request.user, SIGNING) else ()
     return sorted(
-        own, key=lambda todo: (not todo.urgent, todo.due or date.max, todo.hour or time.max)
+        (*own, *to_sign),
+        key=lambda todo: (not todo.urgent, todo.due or date.max, todo.hour or time.max),
     )
 
 

@@ -12,7 +12,7 @@ from hub.web.users import known_outlines
 from office.documents.tables import paper_items
 from office.kit.formats import parse_id
 from office.kit.hooks import DeliveryStatus
-from office.kit.registry import delivery_channel
+from office.kit.registry import corrected_papers, delivery_channel
 from office.kit.rights.groups import DELEGATION_STAFF
 from office.kit.search.sources import Hit, joined
 from office.kit.tables.cells import format_value
@@ -111,6 +111,9 @@ def lines_of(
         statuses = channel.statuses(connection, copies, language)
     else:
         statuses = {paper: DeliveryStatus() for paper in copies}
+    corrected = {paper for query in corrected_papers() for paper in connection.scalars(query)}
+    for paper in statuses.keys() & corrected:
+        statuses[paper].replaced = statuses[paper].replaced or text(language, "outgoing.superseded")
     return [
         _withheld(row, language)
         if row["id"] in withheld

@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from hub.meeting.base import UserError
 from office.kit.formats import parse_list
-from office.kit.registry import delivery_channel
+from office.kit.registry import corrected_papers, delivery_channel
 from office.kit.tables.cells import format_value, tidy
 from office.outgoing.tables import deliveries, outgoing
 
@@ -76,6 +76,8 @@ def with_delivery(state: Delivery) -> ColumnElement[bool]:
     """Say of a paper that it stands and has a recipient in this state."""
     having = select(deliveries.c.outgoing).filter_by(state=state)
     condition = (outgoing.c.state == "issued") & outgoing.c.id.in_(having)
+    for corrected in corrected_papers():
+        condition &= outgoing.c.id.not_in(corrected)
     if channel := delivery_channel():
         condition &= outgoing.c.id.not_in(channel.withdrawn)
     return condition

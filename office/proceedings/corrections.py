@@ -5,17 +5,25 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 import msgspec
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, Row, func, select
 
 from hub.meeting.state.host_state import Note
 from office.kit.changes import Change
 from office.official.document import Style
 from office.official.texts import dated
 from office.outgoing.operations import State, amend
-from office.proceedings.tables import duties
+from office.outgoing.tables import outgoing
+from office.proceedings.tables import duties, editions
 from office.proceedings.wording import Line, say
 
 PREFIX = "replaces:"  # of the keys of the lines made here
+_ISSUED = (
+    select(outgoing.c.id).join(editions).where(outgoing.c.state == State.ISSUED).correlate(None)
+)
+_IN_FORCE = _ISSUED.with_only_columns(func.max(outgoing.c.id)).group_by(
+    outgoing.c.session, editions.c.kind, editions.c.item
+)
+CORRECTED = _ISSUED.where(outgoing.c.id.not_in(_IN_FORCE))
 
 
 def lines_of(edition: Row[Any]) -> list[Line]:

@@ -7,6 +7,7 @@ from office.kit.hooks import Section, Slot
 from office.kit.slice import Page, Slice
 from office.meetings.permissions import MANAGERS
 from office.proceedings import agenda, appraisals, issuing, secrecy, signature_checks, views
+from office.proceedings.corrections import CORRECTED
 from office.proceedings.papers import OWN_FILE, PATH
 from office.proceedings.tables import duties, editions, targets
 from office.proceedings.today import today
@@ -31,6 +32,7 @@ SLICE = Slice(
     manual="meeting-papers",
     agenda_start=agenda.agenda_start,
     appraised_items=select(*targets.c["session", "item", "plenary", "draft"]),
+    corrected_papers=CORRECTED,
     paper_page=views.paper_page,
     before_signing=signature_checks.check_signing,
     signing_notes=signature_checks.signing_notes,

@@ -64,6 +64,8 @@ def today(request: PageRequest) -> Iterator[Todo]:
         title, action = (
             text(request.user.language, value) for value in (reason, "publishing.session")
         )
-        yield Todo(title=title, path=page_of(key), act=action)
+        # Citizens can read a withdrawn document until the next version.
+        urgent = reason == "publishing.todo_taken_back"
+        yield Todo(title=title, path=page_of(key), act=action, urgent=urgent)
     if request.user.may(RECORD_KEEPERS):
         yield from outdated_files.today(request)

@@ -83,6 +83,11 @@ def test_no_link_asks_a_head_for_a_password_or_says_session(office: Secretariat)
     head.open(f"{MEETING}/papers/conclusions")
     assert head.fill_in(f"{MEETING}/papers/conclusions/submit").is_redirect
     assert head.browser.get("/office/signing/1/pdf").content.startswith(b"%PDF")
+    assert "In để ký" in head.open(f"{MEETING}/papers/conclusions").text
+    assert "/office/signing/sign" not in head.page  # no certificate would be trusted
+    assert "Văn bản chờ ký: 1" in head.open("/my").text
+    assert "Văn bản chờ cấp số: 1" in office.visitor(CLERK).open("/office").text
+    assert f'class="key gold" href="{MEETING}/papers/' in head.open(MEETING).text
     waiting = {MEETING: ""}
     seen = set()
     faults = []

@@ -1,12 +1,14 @@
 """An issued paper is corrected by a new edition, and only the changed tasks need a review."""
 
 import pytest
+from sqlalchemy import select
 
 from hub.auth.service import Door
 from hub.meeting.sitting.notes import WriteNote
 from hub.meeting.state.host_state import MeetingPurpose, NoteKind
 from office.ledger.tables import promises
 from office.outgoing.operations import annul, give_back
+from office.outgoing.recipients import Delivery, with_delivery
 from office.outgoing.tables import outgoing
 from office.tasks.tables import tasks
 from tests.office.meetings.council import STANDING
@@ -25,6 +27,13 @@ def issued(clerk, name, kind, **fields):
     clerk.start()
     paper = clerk.issue(path_of(number, name))
     return paper, f"note:{next(iter(clerk.office.meeting(number).notes))}"
+
+
+def to_send(clerk):
+    with clerk.change() as tx:
+        return tx.connection.scalars(
+            select(outgoing.c.id).where(with_delivery(Delivery.UNSENT))
+        ).all()
 
 
 def test_a_notice_is_corrected_without_losing_its_number(clerk, office):
@@ -55,6 +64,8 @@ def test_a_notice_is_corrected_without_losing_its_number(clerk, office):
     replaced = clerk.rows(outgoing)[0]
     assert (replaced.state, second.notation) == ("issued", "02/TB-TTHĐND")
     assert second.notation in replaced.note
+    assert to_send(clerk) == [second.id]
+    assert "Replaced by a correction" in clerk.web.open("/office/outgoing").text
     changed, same = clerk.rows(tasks)
     assert (changed.source_change, same.source_change) == ("words", "")
     assert second.notation in same.source_title
@@ -63,6 +74,7 @@ def test_a_notice_is_corrected_without_losing_its_number(clerk, office):
         annul(tx, second.id, "Nhầm")
     assert [task.source_change for task in clerk.rows(tasks)] == ["", ""]
     assert clerk.rows(outgoing)[0].note == ""
+    assert to_send(clerk) == [first.id]
 
 
 def test_a_notice_after_an_annulled_one_names_it(clerk):
