@@ -58,5 +58,5 @@ SLICE = Slice(
         )
     ],
     today=today.today,
-    manual="staff-accounts",
+    manual="roster",
 )

@@ -35,5 +35,5 @@ SLICE = Slice(
             load=lambda _, settings: urls.redirect_uris(settings),
         )
     ],
-    manual="staff-accounts",
+    manual="roster",
 )

@@ -26,5 +26,5 @@ SLICE = Slice(
     ],
     jobs=[OUTBOX.job, MAIL_AGAIN, FINISH, EXPIRE],
     today=today.today,
-    manual="erasure",
+    manual="citizen-inbox",
 )

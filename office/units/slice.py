@@ -35,5 +35,5 @@ SLICE = replace(
         Page("/office/units/{id}/merge", KEEP.allowed, merger_views.page, merger_views.save),
     ],
     entries=[Entry(Area.SETTINGS, "units.add", f"{UNITS.path}/new", action=True)],
-    manual="staff-accounts",
+    manual="roster",
 )
