@@ -58,6 +58,7 @@ async def wait_for_demo_data(data: Path) -> None:
 
 def _in_the_making(office: Engine) -> bool:
     making = select(jobs.c.id).where(jobs.c.periodic.is_(None), jobs.c.state.in_(ACTIVE))
+    making = making.where(jobs.c.kind != "notices.mail")  # it waits for the next morning
     working = select(renditions.c.id).filter_by(state="working")
     with office.connect() as connection:
         return connection.execute(making.union(working)).first() is not None
