@@ -143,7 +143,9 @@ class MeetingForm(Form):
     day = DateField("invitations.day", required=True, width=2)
     hour = HourField("invitations.hour", default="08:00", width=2)
     until = HourField("invitations.until", width=2)
-    venue = TextField("invitations.venue", width=4, longest=MAX_NAME)
+    venue = TextField(
+        "invitations.venue", width=4, longest=MAX_NAME, optional_hint="invitations.unless_online"
+    )
     online = CheckboxesField("invitations.online")
     agenda = AgendaField("invitations.agenda")
     outside = GuestsField("invitations.outside")

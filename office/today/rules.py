@@ -28,7 +28,7 @@ class When(NamedTuple):
 def by_heading(todos: Iterable[Todo], today: date) -> dict[str, list[Todo]]:
     """Group the to-dos by their deadlines, the earliest first."""
     result: dict[str, list[Todo]] = {heading: [] for heading in HEADINGS}
-    for todo in sorted(todos, key=_urgency):
+    for todo in sorted(todos, key=lambda todo: _urgency(todo, today)):
         result[_heading(todo, today)].append(todo)
     return result
 
@@ -45,16 +45,24 @@ def _heading(todo: Todo, today: date) -> str:
     return "week" if todo.due <= today + timedelta(days=7) else "later"
 
 
-def _urgency(todo: Todo) -> tuple[bool, date, time]:
-    return not todo.urgent, todo.due or date.max, todo.hour or time.max
+def _urgency(todo: Todo, today: date) -> tuple[bool, date, time]:
+    due = date.min if _cannot_wait(todo, today) else todo.due or date.max
+    return not todo.urgent, due, todo.hour or time.max
+
+
+def _cannot_wait(todo: Todo, today: date) -> bool:
+    """An emergency is for now, even if its legal deadline is days away."""
+    return todo.urgent and not todo.waiting and (todo.due is None or todo.due > today)
 
 
 def when(language: str, now: datetime, todo: Todo) -> When:
     """Return when something is due as it is said on this day at this hour."""
+    if _cannot_wait(todo, now.date()):
+        return When(text(language, "today.now"))
     if todo.due is None:
         if todo.waiting:
             return When(text(language, "today.pending"))
-        return When(text(language, "today.now") if todo.urgent or todo.running else "")
+        return When(text(language, "today.now") if todo.running else "")
     hour, late = f"{todo.hour:%H:%M}" if todo.hour else "", (now.date() - todo.due).days
     if late:
         note = text(language, "today.late_days", count=late) if late > 0 else hour

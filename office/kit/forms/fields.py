@@ -57,13 +57,21 @@ class Field(wtforms.Field):
     theirs: str | None = None  # a conflicting value that another user saved meanwhile
 
     def __init__(
-        self, label: str, *, required: bool = False, width: int = 0, longest: int = 0, **kwargs: Any
+        self,
+        label: str,
+        *,
+        required: bool = False,
+        width: int = 0,
+        longest: int = 0,
+        optional_hint: str = "parts.optional",
+        **kwargs: Any,
     ) -> None:
         super().__init__(label, **kwargs)
         self.language: str = kwargs["_form"].language
         self.key = label
         self.label.text = text(self.language, label)
         self.required = required
+        self.optional_hint = optional_hint
         self.width = width or self.width
         self.longest = longest or self.longest
 

@@ -43,7 +43,7 @@ def test_the_shell_marks_this_page_and_links_only_to_what_opens(house: House) ->
 
 @pytest.mark.slow
 def test_the_account_menu_changes_language_in_place_and_signs_out(house: House) -> None:
-    admin, address = house.signed_in(ADMIN, Door.DESK), "/office/devices?q=H%C3%A0&x=1"
+    admin, address = house.signed_in(ADMIN, Door.DESK), "/office/audit?q=H%C3%A0&x=1"
     admin.open(address)
     assert where(admin.send("/preferences", language="en")) == address
     assert "Skip to content" in admin.open(address).text

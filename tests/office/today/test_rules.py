@@ -20,7 +20,7 @@ def test_things_stand_under_their_headings_the_most_urgent_first() -> None:
         "today": [
             *(
                 todo(urgent=True, due=date(2026, 12, 20)),
-                todo(urgent=True),
+                todo(urgent=True, due=TODAY),
                 todo(due=date(2026, 11, 2)),
             ),
             *(todo(due=TODAY, hour=time(11)), todo(due=TODAY, hour=time(16)), todo(due=TODAY)),
@@ -39,6 +39,7 @@ def test_things_stand_under_their_headings_the_most_urgent_first() -> None:
     [
         (todo(), ("", "", False)),
         (todo(urgent=True), ("Bây giờ", "", False)),
+        (todo(urgent=True, due=date(2026, 12, 3)), ("Bây giờ", "", False)),
         (todo(waiting=True), ("Đang chờ", "", False)),
         (todo(due=TODAY), ("Hôm nay", "", False)),
         (todo(due=TODAY, hour=time(9, 19)), ("09:19", "đã quá giờ", True)),
