@@ -114,5 +114,5 @@ def test_no_session_is_opened_that_there_is_not(hub: Hub) -> None:
     hold(hub, 1)
     hub.start()
     for number in ("2", "0", "999999999", "99999999999999999999"):
-        assert page(hub, f"/office/sessions/{number}").status_code == 400
+        assert page(hub, f"/office/sessions/{number}").status_code == 404
         assert page(hub, f"/desk?session={number}", CHAIR).status_code == 200
