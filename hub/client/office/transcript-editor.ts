@@ -13,6 +13,8 @@ const initial = Number(position?.value);
 const words = all(WORD);
 const doubts = all(`.passage u > ${WORD}:first-child`);
 const doubtLinks = all("[data-doubt]");
+/** A form is sent only after a check with the server, and the sound plays on meanwhile. */
+let saving = false;
 const player = setUpPlayer(initial, followSound);
 /** The word that the user chose last. F8 goes on from it. */
 let current: HTMLElement | undefined;
@@ -45,7 +47,7 @@ function highlight(word: HTMLElement | undefined): void {
 }
 
 function followSound(second: number): void {
-  if (position) position.value = second.toFixed(2);
+  if (position && !saving) position.value = second.toFixed(2);
   highlight(wordAt(second));
 }
 
@@ -168,7 +170,9 @@ position?.form?.addEventListener("submit", ({ submitter }) => {
   const field = submitter?.closest(".passage")?.querySelector("textarea");
   const word = field && wordInField(field);
   if (word) position.value = String(timeOf(word));
+  saving = Boolean(word);
 });
+position?.form?.addEventListener("unsent", () => { saving = false; });
 doubtLinks.forEach((link, index) => {
   link.addEventListener("click", (event) => {
     event.preventDefault();
