@@ -16,6 +16,7 @@ from office.kit.changes import change
 from office.kit.council.store import save
 from office.outgoing.tables import outgoing
 from office.publishing.sessions.public import session
+from tests.chair_console.page import settled
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.documents.papers import papers_in
 from tests.office.publishing.council import portal_on, soon
@@ -67,6 +68,7 @@ async def test_twelve_clicks_from_the_closed_desk_to_the_portal(office, closed, 
         "addEventListener('mousedown', (event) => countClick(event.target.textContent), true)"
     )
     await user.open(clerk, "/desk?session=1")
+    await settled(page, "Soạn biên bản")
     async with page.expect_navigation():
         await page.get_by_role("button", name="Soạn biên bản").click()
     await user.follow("Trình Chủ tọa ký")

@@ -120,10 +120,7 @@ async def conclude(month):
     await chair.follow("Lưu")
     await month.issue("chair")
     await month.clerk.page.goto(notice)
-    await month.clerk.sees("NV-0001", "đang tắt", within="#tasks")  # as in every new commune
-    await month.clerk.page.locator("#tasks .note a").click()
-    async with month.clerk.page.expect_navigation():
-        await month.clerk.page.locator("button[value=tasks]").click()
+    await month.clerk.sees("NV-0001", within="#tasks")
     await chair.page.goto(notice)
     await chair.follow("NV-0001")
     await chair.sees(CONCLUSION, "01/TB-TTHĐND", month.day(14))
