@@ -175,7 +175,7 @@ def test_only_a_delegates_own_page_is_remembered_at_the_door(office):
         guest.send("/sign-in/number", number="A5")
         assert where(guest.send("/sign-in/pin", pin=pin)) == "/tablet"
     for unsent in (OWN, f"{OWN}/file", f"{OWN}/calendar"):
-        assert guest.open(unsent).status_code == 400
+        assert guest.open(unsent).status_code == 404
 
 
 @pytest.mark.slow
