@@ -16,11 +16,11 @@ def test_a_message_goes_to_the_inbox_back_to_a_delegate_and_then_to_the_petition
     assert "Đề nghị xây chợ." in submit(clerk, MESSAGE, f"{ITEM}/take")
     submit(clerk, f"{ITEM}?way=delegate", delegate=FIVE)
     assert "Đề nghị xây chợ." in page(council.delegate(), "/my/messages/1")
-    assert clerk.open(ITEM).status_code == 400
+    assert clerk.open(ITEM).status_code == 404
 
     submit(clerk, MESSAGE, f"{ITEM}/take")
     submit(clerk, f"{ITEM}?way=petition")
-    assert council.delegate().open("/my/messages/1").status_code == 400
+    assert council.delegate().open("/my/messages/1").status_code == 404
     assert "KN-0001 đang được phân loại" in council.status(code)
 
 
