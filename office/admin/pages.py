@@ -9,6 +9,7 @@ from hub.meeting.base import UserError
 from hub.meeting.kinds import Stage
 from hub.web.requests import MAX_FIELDS, PageRequest
 from office.accounts.reauthentication import reauthenticated
+from office.kit.navigation import has_own_machine
 from office.kit.roles import ADMINISTRATOR
 from office.kit.slice import Area, Entry, Handler, Page
 
@@ -47,16 +48,12 @@ def tab_entries() -> Iterator[Entry]:
             "admin.title" if first else label,
             path,
             pages=[f"{path}/{{page}}", *old_pages],
-            shown=_has_own_pc if path in OWN_PC_TABS else None,
+            shown=has_own_machine if path in OWN_PC_TABS else None,
             order=7,
             keywords=f"{label}_keywords",
             tab=label,
             parent="" if first else HEALTH_PATH,
         )
-
-
-def _has_own_pc(request: PageRequest) -> bool:
-    return not request.site.auth.settings.on_province_server
 
 
 def admin_page(

@@ -137,6 +137,10 @@ def current_path(request: PageRequest, entries: dict[str, Entry]) -> str | None:
     return None
 
 
+def has_own_machine(request: PageRequest) -> bool:
+    return not request.site.auth.settings.on_province_server
+
+
 def is_outside(request: PageRequest) -> bool:
     """Return whether the user works only for a department or commune."""
     if request.user.roles & OFFICE_AND_DESK or request.user.first_session(OFFICE_AND_DESK):

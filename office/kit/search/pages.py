@@ -6,10 +6,9 @@ from functools import lru_cache, partial
 from hub.catalogue import text
 from hub.web.requests import PageRequest
 from office.kit.navigation import active_entries, allowed_entries
-from office.kit.search.rules import Query, parse, terms_of
+from office.kit.search.rules import Query, cached_terms, parse
 from office.kit.search.sources import Hit, joined
 
-_cached_terms = lru_cache(maxsize=1024)(terms_of)
 _cached_parse = lru_cache(maxsize=4096)(parse)
 
 
@@ -20,7 +19,7 @@ def find_pages(request: PageRequest, query: Query) -> Iterator[tuple[Hit, tuple[
     for path, entry in allowed_entries(request).items():
         title = t(entry.label)
         other_names = ",".join(t(key) for key in (entry.tab, entry.keywords) if key)
-        terms = _cached_terms(title, other_names)
+        terms = cached_terms(title, other_names)
         named = max(_named_words(query, name) for name in (title, *other_names.split(",")))
         if not named and not query.matches(terms):
             continue

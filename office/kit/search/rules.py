@@ -81,6 +81,10 @@ def terms_of(title: str, text: str) -> str:
     return " ".join(["", *title_words, GAP, *map(_fold_word, in_text), GAP, *extra, ""])
 
 
+# Pages and list sources repeat their texts in every search.
+cached_terms = lru_cache(maxsize=8192)(terms_of)
+
+
 def highlight(query: Query, text: str) -> list[Piece]:
     """Split a text into matching and other pieces. Adjacent matching words form one piece."""
     pieces: list[Piece] = []

@@ -6,7 +6,7 @@ import logging
 import re
 from collections import Counter
 from datetime import date
-from functools import cache, lru_cache, partial
+from functools import cache, partial
 from operator import itemgetter
 from typing import TYPE_CHECKING
 
@@ -24,7 +24,15 @@ from office.kit.registry import active_slices, shared_slices
 from office.kit.rendering import render
 from office.kit.search.index import MAX_HITS, find_matches, matches_by_table
 from office.kit.search.pages import find_pages
-from office.kit.search.rules import Query, clean_query, highlight, parse, snippet, terms_of
+from office.kit.search.rules import (
+    Query,
+    cached_terms,
+    clean_query,
+    highlight,
+    parse,
+    snippet,
+    terms_of,
+)
 from office.kit.search.sources import Hit, ListSearch, OwnSearch, Source
 from office.kit.workspaces import (
     serves_delegation,
@@ -41,8 +49,6 @@ PAGE_SIZE = 20
 PINNED_PAGES = 3  # the best pages and actions stand above all records
 # The guard's decision depends on a session's number, but not on a row's id.
 _NUMBER = re.compile(r"(?<=/)(?<!/sessions/)(?<!/meetings/)\d+")
-# List sources repeat their texts in every search.
-_cached_terms = lru_cache(maxsize=8192)(terms_of)
 log = logging.getLogger(__name__)
 
 
@@ -139,7 +145,7 @@ def _hits(
 ) -> tuple[list[tuple[Hit, str]], bool]:
     """Return a source's hits with their terms, and whether it may have more."""
     if isinstance(source, ListSearch):
-        candidates = ((hit, _cached_terms(hit.title, hit.text)) for hit in source.hits(request))
+        candidates = ((hit, cached_terms(hit.title, hit.text)) for hit in source.hits(request))
         return [(hit, terms) for hit, terms in candidates if query.matches(terms)], False
     if isinstance(source, OwnSearch):
         source_hits, capped = source.find(request, query)

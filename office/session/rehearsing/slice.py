@@ -1,5 +1,6 @@
 """Registers the rehearsal."""
 
+from office.kit.navigation import has_own_machine
 from office.kit.roles import OPERATORS
 from office.kit.slice import SESSIONS, Area, Entry, Page, Slice
 from office.session.rehearsing import views
@@ -19,7 +20,7 @@ SLICE = Slice(
             Area.MEETINGS,
             "doors.rehearsal",
             "/office/rehearsal",
-            shown=views.has_own_machine,
+            shown=has_own_machine,
             parent=SESSIONS,
             action=True,
         )

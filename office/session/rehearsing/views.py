@@ -14,6 +14,7 @@ from hub.meeting.kinds import Stage
 from hub.web.links import qr_data_uri
 from hub.web.rehearsal import MAX_TABLETS
 from office.kit.download import download
+from office.kit.navigation import has_own_machine
 from office.kit.rendering import render
 from office.session.rehearsing.process import REPORT, Rehearsals, folder_of
 
@@ -80,10 +81,6 @@ class RehearsalPages:
             raise UserError("doors.no_page")
         name = "bao-cao-dien-tap.pdf" if request.user.language == "vi" else "rehearsal.pdf"
         return download(request, file, name)
-
-
-def has_own_machine(request: PageRequest) -> bool:
-    return not request.site.auth.settings.on_province_server
 
 
 def _refuse_on_province_server(request: PageRequest) -> None:
