@@ -5,6 +5,7 @@ FULL, without asking who votes or whether they may. Measured from the first byte
 delegate has the acknowledgement. Beside both, what most programmes do: each ballot a transaction of
 its own, by SQLAlchemy's ORM into the same kind of file; once in a server as it is usually written,
 once with the floor's sockets and one thread that writes, which is the best that can be had so.
+Then all four again over TLS.
 """
 
 from __future__ import annotations
@@ -13,13 +14,15 @@ import asyncio
 import itertools
 import sys
 from contextlib import contextmanager
+from functools import partial
 from typing import TYPE_CHECKING
 
 from bench.load import Screens, Served, compiled
 from bench.machine import processor_ns
 from bench.peers.installing import SERVERS, python_of
-from bench.product import asked, doors, started
+from bench.product import asked, desk_of, doors, started
 from bench.rounds import Round, as_figures, check, in_turn, middle, steadiness
+from bench.tls import certificate_arguments, plain_and_tls
 from hub.meeting.kinds import AttendanceKind, Choice
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.attendance import RecordAttendance
@@ -48,20 +51,24 @@ BARS = {"ballots_x_floor": 2.0, "orm_x": 20.0}
 
 def measure(folder: Path, *, quick: bool, voters: int = VOTERS) -> dict[str, object]:
     """Return how the hub compares with the floor, and with a commit for each ballot."""
-    with a_hub(folder / "data") as hub:
+    return plain_and_tls(folder, partial(_measure, quick=quick, voters=voters))
+
+
+def _measure(folder: Path, *, tls: bool, quick: bool, voters: int) -> dict[str, object]:
+    with a_hub(folder / "data", NGHITRUONG_TLS=str(tls).lower()) as hub:
         hub.prepare(council(voters), *opening(voters))
         process = started(hub)
         tablets = doors(hub, "tablet", delegates(voters))
-        with Screens(compiled("screens", folder), hub.port, tablets) as screens:
+        with Screens(compiled("screens", folder), hub.port, tablets, tls=tls) as screens:
             screens.quiet()
             press = pressing(screens, process, asyncio.run(opened(hub)))
-            with served(ours("floor"), folder, voters) as floor:
+            with served(ours("floor"), folder, voters, tls=tls) as floor:
                 rounds = QUICK_ROUNDS if quick else ROUNDS
                 product, least = in_turn(rounds, WARM, press, floor)
             rounds = QUICK_ORM_ROUNDS if quick else ORM_ROUNDS
             with (
-                served((str(python_of("ballots_orm")), USUAL), folder, voters) as usual,
-                served(ours("orm"), folder, voters) as best,
+                served((str(python_of("ballots_orm")), USUAL), folder, voters, tls=tls) as usual,
+                served(ours("orm"), folder, voters, tls=tls) as best,
             ):
                 beside = in_turn(rounds, ORM_WARM, press, usual, best)
     figures = _figures(product, least) | _orm(*map(middle, beside))
@@ -76,13 +83,15 @@ def ours(name: str) -> tuple[str, ...]:
 
 @contextmanager
 def served(
-    command: tuple[str, ...], folder: Path, voters: int, record: str = ""
+    command: tuple[str, ...], folder: Path, voters: int, record: str = "", *, tls: bool = False
 ) -> Iterator[Callable[[], Round]]:
     """Give a round of another server that keeps ballots, with as many tablets connected."""
     port = free_port()
+    record = record or str(folder / f"{port}.sqlite3")
+    certificate = certificate_arguments(folder, tls=tls)
     with (
-        Served(port, *command, str(port), record or str(folder / f"{port}.sqlite3")) as process,
-        Screens(folder / "screens", port, [("/", "-")] * voters) as screens,
+        Served(port, *command, str(port), record, *certificate) as process,
+        Screens(folder / "screens", port, [("/", "-")] * voters, tls=tls) as screens,
     ):
         screens.quiet()
         yield pressing(screens, process.process, "")
@@ -119,7 +128,7 @@ def opening(voters: int) -> tuple[tuple[str, Command], ...]:
 
 async def opened(hub: Hub) -> str:
     """Let the chair open the vote, and return its number."""
-    async with hub.screen(CHAIR, "desk") as desk:
+    async with desk_of(hub, CHAIR) as desk:
         vote: str = desk.parts["vote"]["id"]
         await desk.ask(OpenVote(vote=vote))
     return vote

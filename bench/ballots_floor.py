@@ -1,6 +1,6 @@
 """The floor of a vote: picows takes ballots, SQLite keeps them by group commit, synchronous = FULL.
 
-    python -m bench.ballots_floor PORT FILE
+    python -m bench.ballots_floor PORT FILE [CERTIFICATE]
 
 Nothing is checked but the frame's form; a ballot is acknowledged after its commit.
 """
@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import asyncio
 import sqlite3
+import ssl
 import sys
 import time
 from collections import deque
@@ -129,15 +130,28 @@ class Tablet(WSListener):
         self.transport.send(WSMsgType.TEXT, self.encode(told))
 
 
-async def serve(port: int, ballots: Ballots) -> None:
-    """Serve until the process is ended."""
+def _report(loop: asyncio.AbstractEventLoop, error: dict[str, Any]) -> None:
+    # The bench learns that we listen by connecting and hanging up.
+    if error["message"] != "SSL handshake failed":
+        loop.default_exception_handler(error)
+
+
+async def serve(port: int, ballots: Ballots, certificate: str = "") -> None:
+    """Serve until the process is ended; over TLS, given a file with a certificate and its key."""
+    context = None
+    if certificate:
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        context.load_cert_chain(certificate)
+        asyncio.get_running_loop().set_exception_handler(_report)
 
     def come(_: Any) -> Tablet:
         return Tablet(ballots)
 
-    server = await ws_create_server(come, "127.0.0.1", port, backlog=4096)
+    server = await ws_create_server(come, "127.0.0.1", port, backlog=4096, ssl=context)
     await server.serve_forever()
 
 
 if __name__ == "__main__":
-    uvloop.run(serve(int(sys.argv[1]), Ballots(one_table(sys.argv[2]), MOST_TOGETHER)))
+    uvloop.run(
+        serve(int(sys.argv[1]), Ballots(one_table(sys.argv[2]), MOST_TOGETHER), *sys.argv[3:])
+    )

@@ -1,6 +1,6 @@
 """A vote as it is usually kept: each ballot a transaction of its own, by SQLAlchemy's ORM.
 
-    python -m bench.ballots_orm PORT FILE
+    python -m bench.ballots_orm PORT FILE [CERTIFICATE]
 
 The sockets are the floor's, so that nothing but the keeping is another; the file is as safe as the
 hub's (SQLite, synchronous = FULL). A ballot is acknowledged after its commit.
@@ -58,4 +58,4 @@ def _prepare(connection: sqlite3.Connection, _record: object) -> None:
 
 
 if __name__ == "__main__":
-    uvloop.run(serve(int(sys.argv[1]), Ballots(one_by_one(sys.argv[2]), 1)))
+    uvloop.run(serve(int(sys.argv[1]), Ballots(one_by_one(sys.argv[2]), 1), *sys.argv[3:]))

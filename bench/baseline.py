@@ -27,6 +27,19 @@ EXTERNAL = {"memory", "hall", "pauses"}
 # For these an earlier commit fills its own data, but our crawler finds and times the pages.
 CRAWLED = {"petitions", "tasks"}
 CRAWLER = "bench/pages.py"
+# For these our load client, floors and peers drive the earlier hub, whose own may lack TLS.
+DRIVEN = {"fanout", "ballots", "peers"}
+DRIVERS = (
+    "bench/*.[ch]",
+    "bench/ballots*.py",
+    "bench/fanout.py",
+    "bench/load.py",
+    "bench/product.py",
+    "bench/tls.py",
+    "bench/peers/**/*.py",
+    "bench/peers/servers/*.cjs",
+    "tests/ports.py",
+)
 
 
 def repeat(name: str, options: list[str], runs: int, commit: str | None) -> Figures:
@@ -36,7 +49,9 @@ def repeat(name: str, options: list[str], runs: int, commit: str | None) -> Figu
     if commit:
         tree = check_out(commit)
         if name in CRAWLED:
-            shutil.copyfile(ROOT / CRAWLER, tree / CRAWLER)  # the next check-out undoes it
+            _copy_into(tree, CRAWLER)
+        if name in DRIVEN:
+            _copy_into(tree, *DRIVERS)
         python = str(tree / ".venv" / "bin" / "python")
         external = ([*ours, "--python", python], ROOT)
         sides.append(external if name in EXTERNAL else ([python, *ours[1:]], tree))
@@ -52,6 +67,15 @@ def repeat(name: str, options: list[str], runs: int, commit: str | None) -> Figu
     if reasons := [run["invalid"] for side in results for run in side if "invalid" in run]:
         raise Invalid(f"in {len(reasons)} of the runs: {reasons[0]}", figures)
     return figures
+
+
+def _copy_into(tree: Path, *patterns: str) -> None:
+    """Put our files in place of a commit's own, until its next check-out."""
+    for pattern in patterns:
+        for source in ROOT.glob(pattern):
+            copy = tree / source.relative_to(ROOT)
+            copy.parent.mkdir(parents=True, exist_ok=True)
+            shutil.copyfile(source, copy)
 
 
 def _turns(runs: int, sides: int) -> list[tuple[int, int]]:
@@ -73,8 +97,10 @@ def add_common_pages(ours: Figures, baseline: Figures) -> None:
 def summarize(ours: list[Figures], baseline: list[Figures] | None = None) -> Figures:
     """Take the ratios run by run, because a machine's speed drifts between runs."""
     columns = _columns(ours)
-    figures: Figures = _medians(columns)
+    figures: Figures = _medians(columns) | _tables(ours)
     figures |= {"runs": len(ours), "bars": ours[0].get("bars", {})}
+    if "tls" in ours[0]:
+        figures["tls"] = ours[0]["tls"]
     figures["range"] = {name: [min(values), max(values)] for name, values in columns.items()}
     if baseline:
         earlier = _columns(baseline)
@@ -83,7 +109,8 @@ def summarize(ours: list[Figures], baseline: list[Figures] | None = None) -> Fig
             for name, values in earlier.items()
             if name in columns and all(values)
         }
-        figures |= {"baseline": _medians(earlier), "x_baseline": _medians(ratios)}
+        figures["baseline"] = _medians(earlier) | _tables(baseline)
+        figures["x_baseline"] = _medians(ratios)
     return figures
 
 
@@ -110,6 +137,29 @@ def _columns(runs: list[Figures]) -> dict[str, list[float]]:
 
 def _medians(columns: dict[str, list[float]]) -> dict[str, float]:
     return {name: round(median(values), 3) for name, values in columns.items()}
+
+
+def _tables(runs: list[Figures]) -> Figures:
+    """Return the medians within the tables that every run has, in the shape of one run."""
+    tables = {name: _median_of([run.get(name) for run in runs]) for name in runs[0]}
+    return {
+        name: table
+        for name, table in tables.items()
+        if isinstance(table, dict | list) and name not in ("bars", "machine")
+    }
+
+
+def _median_of(values: list[Any]) -> Any:
+    """Return the median of numbers, or of tables entry by entry; of anything else, None."""
+    if all(type(value) in (int, float) for value in values):
+        return round(median(values), 3)
+    if all(isinstance(value, dict) for value in values):
+        table = {name: _median_of([value.get(name) for value in values]) for name in values[0]}
+        return {name: entry for name, entry in table.items() if entry is not None} or None
+    if all(isinstance(value, list) and len(value) == len(values[0]) for value in values):
+        row = [_median_of(list(column)) for column in zip(*values, strict=True)]
+        return None if None in row else row
+    return None
 
 
 def _measure(command: list[str], tree: Path, kept_data: str) -> Figures:

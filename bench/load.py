@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any, Self, TypedDict, cast
 
 from bench.machine import pin, places
 from bench.rounds import Unable
+from bench.tls import NEGOTIATED
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
@@ -33,12 +34,18 @@ class Told(TypedDict):
 
 def compiled(name: str, folder: Path) -> Path:
     """Compile one of this folder's C programmes."""
-    if shutil.which("gcc") is None:
-        raise Unable("gcc is needed to compile the floor and the load client")
+    if shutil.which("gcc") is None or not _has_openssl_headers():
+        raise Unable("gcc and libssl-dev are needed to compile the floor and the load client")
     path = folder / name
     command = ["gcc", "-O2", "-Wall", "-Werror", "-o", str(path), str(SOURCES / f"{name}.c")]
-    subprocess.run(command, check=True, timeout=60)
+    subprocess.run([*command, "-lssl", "-lcrypto"], check=True, timeout=60)
     return path
+
+
+def _has_openssl_headers() -> bool:
+    source = b"#include <openssl/opensslv.h>\n"
+    done = subprocess.run(["gcc", "-E", "-"], input=source, capture_output=True, timeout=60)
+    return done.returncode == 0
 
 
 class Served:
@@ -79,10 +86,12 @@ class Screens:
         port: int,
         screens: Iterable[tuple[str, str]],
         beside_hub_on: int | None = None,
+        *,
+        tls: bool = False,
     ) -> None:
         sleeping = () if beside_hub_on is None else ("sleeping",)
         self._process = subprocess.Popen(
-            [str(program), str(port), *sleeping],
+            [str(program), str(port), *sleeping, *(["tls"] if tls else [])],
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             text=True,
@@ -91,10 +100,13 @@ class Screens:
         lines = [f"{path} {cookie}" for path, cookie in screens]
         self.count = len(lines)
         try:
-            self._told(*lines, "")
+            negotiated = self._told(*lines, "")["tls"]
         except BaseException:
             self.__exit__()
             raise
+        if tls and negotiated != NEGOTIATED:
+            self.__exit__()
+            raise Unable(f"a server chose {negotiated}, but all must use {NEGOTIATED}")
 
     def __enter__(self) -> Self:
         return self

@@ -11,7 +11,7 @@ import httpx
 import msgspec
 
 from bench.machine import pin, places
-from tests.hub.served import DOORS
+from tests.hub.served import DOORS, PatientScreen
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -45,8 +45,20 @@ def wait_for_portal(port: int | str) -> None:
 
 def doors(hub: Hub, kind: str, people: Iterable[str]) -> list[tuple[str, str]]:
     """Sign people in and return, for each, the path of their screen and its cookie."""
-    entered = (cookie.popitem() for cookie in hub.all_cookies(people, DOORS[kind]))
+    entered = (cookie.popitem() for cookie in _cookies(hub, kind, people))
     return [(f"/live?screen={kind}", f"{name}={token}") for name, token in entered]
+
+
+def desk_of(hub: Hub, person: str) -> PatientScreen:
+    """Return somebody's desk, over TLS if the hub speaks it."""
+    url = f"ws{hub.url.removeprefix('http')}/live?screen=desk"
+    return PatientScreen(url, _cookies(hub, "desk", [person])[0], hub.url, ssl=hub.trust())
+
+
+def _cookies(hub: Hub, kind: str, people: Iterable[str]) -> list[dict[str, str]]:
+    prefix = "__Host-" if hub.url.startswith("https") else ""
+    entered = (cookie.popitem() for cookie in hub.all_cookies(people, DOORS[kind]))
+    return [{prefix + name: token} for name, token in entered]
 
 
 def screens_of(hub: Hub) -> int:

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "frames.h"
+#include "tls.h"
 
 enum { KEPT_BYTES = 16384, ANSWER_BYTES = 256, REQUEST_BYTES = 2048, ADDRESSES = 250 };
 enum { TURNED_AWAY = 3 };
@@ -22,6 +23,7 @@ static const char MASK[] = "mask";
 
 struct screen {
     int fd;
+    SSL *tls;                 /* NULL on a plain socket */
     int seat;                 /* its place among all, from which it has an address of its own */
     int begun;                /* connected, and what is wanted was said */
     int inside;               /* the handshake is done */
@@ -61,12 +63,24 @@ static void send_whole(struct screen *screen, const void *data, size_t size)
         fail("a screen can't send");
 }
 
+static void send_message(struct screen *screen, const void *data, size_t size)
+{
+    unsigned char out[HEADER_MOST + KEPT_BYTES + RECORD_OVERHEAD];
+
+    if (screen->tls)
+        send_whole(screen, out, tls_encrypt(screen->tls, out, data, size));
+    else
+        send_whole(screen, data, size);
+}
+
 static void make_ask(struct screen *screen, const char *text)
 {
     size_t length = strlen(text);
 
-    screen->ask = realloc(screen->ask, length + HEADER_MOST);
+    screen->ask = realloc(screen->ask, length + HEADER_MOST + RECORD_OVERHEAD);
     screen->asking = frame(screen->ask, TEXT, text, length, MASK);
+    if (screen->tls)
+        screen->asking = tls_encrypt(screen->tls, screen->ask, screen->ask, screen->asking);
 }
 
 static int starts_with(const unsigned char *text, size_t length, const char *start)
@@ -78,7 +92,7 @@ static void say(struct screen *screen, int opcode, const void *data, size_t leng
 {
     unsigned char out[HEADER_MOST + KEPT_BYTES];
 
-    send_whole(screen, out, frame(out, opcode, data, length, MASK));
+    send_message(screen, out, frame(out, opcode, data, length, MASK));
 }
 
 /* Socket.IO's own words: let in when it opens, and say that one is still there when it asks. */
@@ -147,16 +161,18 @@ static size_t skipped(struct screen *screen, size_t here)
     return part;
 }
 
-static void hear(struct screen *screen)
+/* Return whether anything came. */
+static int hear_once(struct screen *screen)
 {
-    ssize_t size = recv(screen->fd, screen->buffer + screen->kept, KEPT_BYTES - screen->kept, 0);
-    size_t here, used;
+    unsigned char *into = screen->buffer + screen->kept;
+    size_t room = KEPT_BYTES - screen->kept, here, used;
+    ssize_t size = screen->tls ? tls_receive(screen->tls, into, room) : recv(screen->fd, into, room, 0);
 
     if (size < 0 && errno == EAGAIN)
-        return;
+        return 0;
     if (size <= 0) {
         lose(screen, "a screen was cut off");
-        return;
+        return 0;
     }
     heard_bytes += size;
     here = screen->kept + size;
@@ -171,6 +187,14 @@ static void hear(struct screen *screen)
         here -= used;
     }
     screen->kept = here;
+    return 1;
+}
+
+static void hear(struct screen *screen)
+{
+    /* epoll knows nothing of the records that OpenSSL has read ahead. */
+    while (hear_once(screen) && screen->tls && SSL_has_pending(screen->tls))
+        ;
 }
 
 static struct sockaddr_in place(unsigned long address, int port)
@@ -203,19 +227,22 @@ static void knock(struct screen *screen)
 {
     char request[REQUEST_BYTES];
     const char *host = screen->host ? screen->host : "127.0.0.1";
+    const char *scheme = screen->tls ? "https" : "http";
 
     snprintf(request, sizeof request,
-             "GET %s HTTP/1.1\r\nHost: %s:%d\r\nOrigin: http://%s:%d\r\n"
+             "GET %s HTTP/1.1\r\nHost: %s:%d\r\nOrigin: %s://%s:%d\r\n"
              "Upgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\n"
              "Sec-WebSocket-Key: " KEY "\r\nCookie: %s\r\n\r\n",
-             screen->path, host, screen->port, host, screen->port, screen->cookie);
-    send_whole(screen, request, strlen(request));
+             screen->path, host, screen->port, scheme, host, screen->port, screen->cookie);
+    send_message(screen, request, strlen(request));
 }
 
 static void come_in(struct screen *screen)
 {
     if (dial(screen, 0, EPOLLIN))
         fail("a screen can't connect");
+    if (tls_context && !(screen->tls = tls_connect(screen->fd)))
+        fail("the TLS handshake failed");
     fcntl(screen->fd, F_SETFL, O_NONBLOCK);
     knock(screen);
 }

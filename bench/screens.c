@@ -1,7 +1,7 @@
 /*
  * A hall full of screens: WebSocket clients on one epoll loop, told over stdin what to ask.
  *
- *     screens PORT
+ *     screens PORT [sleeping] [tls]
  *
  * First come the screens, "PATH COOKIE" one a line, ended by an empty line; all connect, and when
  * every handshake is done a line says so. "PATH COOKIE PORT" is a screen of another server,
@@ -15,7 +15,7 @@
  *     press N MARK     the same for the first N screens; over when they have their answers and
  *                      every screen has a text in which MARK stands
  *     hear MARK        over when every screen has a text in which MARK stands
- *     back             over when every screen was cut off and is live again
+ *     back             over when every screen was cut off and is live again; not with TLS
  *
  * and is answered by one line of JSON, after "all" and "press" also by the answers, one a line.
  * Times are microseconds since the first byte was sent, those of "back" on the system's own clock.
@@ -210,16 +210,25 @@ static void watch_stdin(void)
 
 int main(int argc, char **argv)
 {
-    if (argc < 2 || argc > 3 || (argc == 3 && strcmp(argv[2], "sleeping"))) {
-        fprintf(stderr, "usage: screens PORT [sleeping]\n");
+    int used = 2;
+
+    if (used < argc && !strcmp(argv[used], "sleeping")) {
+        sleeping = 1;
+        used++;
+    }
+    if (used < argc && !strcmp(argv[used], "tls")) {
+        use_tls();
+        used++;
+    }
+    if (used != argc) {
+        fprintf(stderr, "usage: screens PORT [sleeping] [tls]\n");
         return 2;
     }
     epoll = epoll_create1(0);
     port = atoi(argv[1]);
-    sleeping = argc == 3;
     all_come_in();
     watch_stdin();
-    printf("{\"inside\":%d}\n", all_inside());
+    printf("{\"inside\":%d,\"tls\":\"%s\"}\n", all_inside(), tls_negotiated(screens[0].tls));
     for (;;) {
         fflush(stdout);
         char *line = next_line();
@@ -233,7 +242,7 @@ int main(int argc, char **argv)
             press(line + 6);
         else if (!strncmp(line, "hear ", 5))
             all_hear(line + 5);
-        else if (!strcmp(line, "back"))
+        else if (!strcmp(line, "back") && !tls_context)
             come_back();
         else
             fail("an unknown line");

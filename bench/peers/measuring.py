@@ -30,7 +30,7 @@ def measure(
     names = only or tuple(name for name in PEERS if name != OPENSLIDES or not quick)
     figures: dict[str, object] = {}
     disturbed: list[str] = []
-    with sides(folder / "ours", screens) as ours:
+    with sides(folder / "ours", screens, tls=False) as ours:
         for name in names:
             try:
                 beside = _beside_openslides if name == OPENSLIDES else _beside

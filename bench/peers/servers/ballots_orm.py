@@ -76,4 +76,5 @@ if __name__ == "__main__":
         ws_per_message_deflate=False,
         log_level="error",
         backlog=4096,
+        ssl_certfile=sys.argv[3] if len(sys.argv) > 3 else None,
     )
