@@ -24,6 +24,7 @@ static const char MASK[] = "mask";
 struct screen {
     int fd;
     SSL *tls;                 /* NULL on a plain socket */
+    int shaking_hands;        /* TLS is not yet set up */
     int seat;                 /* its place among all, from which it has an address of its own */
     int begun;                /* connected, and what is wanted was said */
     int inside;               /* the handshake is done */
@@ -237,12 +238,27 @@ static void knock(struct screen *screen)
     send_message(screen, request, strlen(request));
 }
 
+static void shake_hands(struct screen *screen)
+{
+    int done = tls_connect(screen->tls);
+
+    if (done < 0)
+        fail("the TLS handshake failed");
+    screen->shaking_hands = !done;
+    if (done)
+        knock(screen);
+}
+
 static void come_in(struct screen *screen)
 {
     if (dial(screen, 0, EPOLLIN))
         fail("a screen can't connect");
-    if (tls_context && !(screen->tls = tls_connect(screen->fd)))
-        fail("the TLS handshake failed");
     fcntl(screen->fd, F_SETFL, O_NONBLOCK);
-    knock(screen);
+    if (tls_context) {
+        screen->tls = SSL_new(tls_context);
+        SSL_set_fd(screen->tls, screen->fd);
+        shake_hands(screen);
+    } else {
+        knock(screen);
+    }
 }

@@ -113,6 +113,8 @@ static int hear_some(int milliseconds)
         struct screen *screen = events[i].data.ptr;
         if (!screen)
             asked_for = 1;
+        else if (screen->shaking_hands)
+            shake_hands(screen);
         else if (screen->way)
             go_on(screen);
         else

@@ -1,7 +1,7 @@
 /* TLS for the load client. It checks no certificate, as it only meets the bench's own servers. */
 #include <openssl/ssl.h>
 
-enum { RECORD_OVERHEAD = 64, HANDSHAKE_SECONDS = 30 };
+enum { RECORD_OVERHEAD = 64 };
 
 static const char CHROMIUM_CIPHERS[] =
     "TLS_AES_128_GCM_SHA256:TLS_AES_256_GCM_SHA384:TLS_CHACHA20_POLY1305_SHA256";
@@ -15,18 +15,15 @@ static void use_tls(void)
     SSL_CTX_set_read_ahead(tls_context, 1); /* one system call a record, not two */
 }
 
-/* Shake hands on a blocking socket; return NULL if that fails. */
-static SSL *tls_connect(int fd)
+/* Go on with the handshake; return 1 when it is done, 0 while it waits, -1 if it failed. */
+static int tls_connect(SSL *tls)
 {
-    struct timeval patience = {.tv_sec = HANDSHAKE_SECONDS};
-    SSL *tls = SSL_new(tls_context);
+    int result = SSL_connect(tls);
 
-    setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
-    SSL_set_fd(tls, fd);
-    if (SSL_connect(tls) != 1)
-        return NULL;
-    SSL_set0_wbio(tls, BIO_new(BIO_s_mem())); /* so that asks are encrypted before the clock starts */
-    return tls;
+    if (result != 1)
+        return SSL_get_error(tls, result) == SSL_ERROR_WANT_READ ? 0 : -1;
+    SSL_set0_wbio(tls, BIO_new(BIO_s_mem())); /* to encrypt asks before the clock starts */
+    return 1;
 }
 
 /* Return the size in `out`, at most RECORD_OVERHEAD more. Records must be sent in this order. */
