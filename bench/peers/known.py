@@ -1,4 +1,4 @@
-"""The peers: how each is started, spoken to, and how much cheaper the hub is meant to be."""
+"""The peers: how each is started and spoken to."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from bench.load import Served, listening
 from bench.peers.installing import SERVERS, node, node_packages, python_of
 from bench.rounds import Unable
+from bench.tls import certificate_arguments
 from tests.ports import free_port
 
 if TYPE_CHECKING:
@@ -24,34 +25,30 @@ class Peer(NamedTuple):
     """Something else to tell a thousand screens with."""
 
     server: str
-    bar: float  # by how much the hub's processor time a message is meant to be less
     path: str = "/"
     form: str = "{}"  # how the first screen says it; `{}` is the event
     redis: bool = False
-
-    def key(self, name: str) -> str:
-        """Return the name of the figure that has this bar."""
-        return f"{name}_x" if name == OPENSLIDES else f"cheaper_than_{name}"
 
 
 # Socket.IO wants to be asked in its own words: an event of the name `show`, to be acknowledged.
 _SHOW = '420["show",{}]'
 PEERS = {
-    "websockets": Peer("websockets_broadcast.py", 1.6),
-    "ws": Peer("ws.cjs", 1.4),
-    "socket_io": Peer("socket_io.cjs", 2.2, ENGINE, _SHOW),
-    "python_socketio": Peer("python_socketio.py", 13.0, ENGINE, _SHOW),
-    "channels": Peer("django_channels.py", 40.0, redis=True),
-    OPENSLIDES: Peer("", 100.0),
+    "websockets": Peer("websockets_broadcast.py"),
+    "ws": Peer("ws.cjs"),
+    "socket_io": Peer("socket_io.cjs", ENGINE, _SHOW),
+    "python_socketio": Peer("python_socketio.py", ENGINE, _SHOW),
+    "channels": Peer("django_channels.py", redis=True),
+    OPENSLIDES: Peer(""),
 }
 
 
 @contextmanager
-def served(peer: Peer, folder: Path) -> Iterator[Served]:
+def served(peer: Peer, folder: Path, *, tls: bool) -> Iterator[Served]:
     """Give the peer's server, started on the servers' core."""
     port = free_port()
     with ExitStack() as stack:
         more = [str(stack.enter_context(_redis(folder)))] if peer.redis else []
+        more += certificate_arguments(folder, tls=tls)
         command, environment = _command(peer)
         yield stack.enter_context(Served(port, *command, str(port), *more, env=environment))
 

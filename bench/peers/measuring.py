@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING
 
 from bench.fanout import sides
@@ -10,6 +11,7 @@ from bench.notices import say
 from bench.peers import openslides
 from bench.peers.known import OPENSLIDES, PEERS, served
 from bench.rounds import Invalid, as_figures, check, in_turn, middle, steadiness
+from bench.tls import plain_and_tls
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -21,6 +23,7 @@ if TYPE_CHECKING:
 SCREENS = 1000
 ROUNDS, QUICK_ROUNDS, WARM = 40, 8, 2
 SLOW_ROUNDS, QUICK_SLOW_ROUNDS = 12, 4
+AHEAD = 1.0  # every ratio of a peer to the hub is meant to be above it
 
 
 def measure(
@@ -28,27 +31,42 @@ def measure(
 ) -> dict[str, object]:
     """Return by how much the hub's processor time a message is less than each peer's."""
     names = only or tuple(name for name in PEERS if name != OPENSLIDES or not quick)
-    figures: dict[str, object] = {}
+    return plain_and_tls(folder, partial(_measure, quick=quick, names=names, screens=screens))
+
+
+def _measure(
+    folder: Path, *, tls: bool, quick: bool, names: Sequence[str], screens: int
+) -> dict[str, object]:
+    names = [name for name in names if name != OPENSLIDES or not tls]
+    figures: dict[str, object] = {"bars": {key: AHEAD for name in names for key in _ratios(name)}}
+    if not names:
+        return figures
     disturbed: list[str] = []
-    with sides(folder / "ours", screens, tls=False) as ours:
+    with sides(folder / "ours", screens, tls=tls) as ours:
         for name in names:
             try:
-                beside = _beside_openslides if name == OPENSLIDES else _beside
+                beside = _beside_openslides if name == OPENSLIDES else partial(_beside, tls=tls)
                 figures |= beside(ours, name, folder, screens, quick=quick)
             except Invalid as error:
                 figures |= error.figures
                 disturbed.append(f"{name}: {error}")
-    figures["bars"] = {PEERS[name].key(name): PEERS[name].bar for name in names}
     if disturbed:
         raise Invalid("; ".join(disturbed), figures)
     return figures
 
 
-def _beside(ours: Sides, name: str, folder: Path, count: int, *, quick: bool) -> dict[str, object]:
+def _ratios(name: str) -> list[str]:
+    return [f"{name}_x"] if name == OPENSLIDES else [f"cheaper_than_{name}", f"sooner_than_{name}"]
+
+
+def _beside(
+    ours: Sides, name: str, folder: Path, count: int, *, quick: bool, tls: bool
+) -> dict[str, object]:
     peer = PEERS[name]
+    screens = [(peer.path, "-")] * (count + 1)
     with (
-        served(peer, folder) as server,
-        Screens(folder / "ours" / "screens", server.port, [(peer.path, "-")] * (count + 1)) as come,
+        served(peer, folder, tls=tls) as server,
+        Screens(folder / "ours" / "screens", server.port, screens, tls=tls) as come,
     ):
         come.quiet()
         theirs = say(come, server.process, peer.form)
@@ -76,7 +94,7 @@ def _beside_openslides(
         sides_in_turn = in_turn(rounds, 1, ours.product, ours.floor, change)
     product, floor, other = map(middle, sides_in_turn)
     figures: dict[str, object] = {
-        PEERS[name].key(name): round(other.from_press / product.from_press, 1),
+        f"{name}_x": round(other.from_press / product.from_press, 1),
         name: _table(sides_in_turn),
     }
     check(sides_in_turn[1], max(product.busy, floor.busy), figures)

@@ -40,6 +40,27 @@ def test_both_sides_use_our_crawler_and_are_compared_on_the_same_pages(tmp_path,
     assert len(kept) == len({folder for _, folder in kept}) == 2
 
 
+def test_tables_are_summarized_entry_by_entry():
+    runs = [
+        {"ws": {"peer": {"ms": ms}}, "costs": {"10": [ms, 7]}, "names": ["a"], "tls": "TLSv1.3"}
+        for ms in (80, 10, 30)
+    ]
+    runs[0]["costs"]["only once"] = [1, 1]
+    figures = baseline.summarize(runs, runs)
+    for side in (figures, figures["baseline"]):
+        assert (side["ws"], side["costs"]) == ({"peer": {"ms": 30}}, {"10": [30, 7]})
+        assert "names" not in side
+    assert figures["tls"] == "TLSv1.3"
+
+
+def test_an_earlier_hub_is_driven_by_our_load_client(tmp_path, monkeypatch):
+    monkeypatch.setattr(baseline, "check_out", lambda _: tmp_path)
+    monkeypatch.setattr(baseline, "_measure", lambda *_: {"ms": 1})
+    baseline.repeat("fanout", [], 1, "0e26858e")
+    assert all(list(tmp_path.glob(pattern)) for pattern in baseline.DRIVERS)
+    assert not (tmp_path / "hub").exists()
+
+
 def test_an_unknown_commit_is_named(capsys):
     assert main(["cold", "--baseline", "no-such-commit"]) == UNABLE
     assert "no-such-commit" in capsys.readouterr().err

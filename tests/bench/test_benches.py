@@ -57,13 +57,12 @@ def unhurried(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.mark.long
 def test_fanout_tells_every_ratio_that_has_a_bar(tmp_path: Path) -> None:
-    figures = fanout.measure(tmp_path, quick=True, screens=5, many=10)
-    assert set(fanout.BARS) <= set(figures)
-    product, floor = figures["product"], figures["floor"]
-    assert isinstance(product, dict)
-    assert isinstance(floor, dict)
-    ratio = product["processor_ms"] / floor["processor_ms"]
-    assert figures["cpu_x_floor"] == pytest.approx(ratio, rel=0.05)
+    figures: Figures = fanout.measure(tmp_path, quick=True, screens=5, many=10)
+    assert {*fanout.BARS, "cpu_x_floor_tls", "last_x_floor_tls"} == set(figures["bars"])
+    assert {*figures["bars"], "screen_kb_tls", "tls"} <= set(figures)
+    for way in ("", "_tls"):
+        ratio = figures[f"product{way}"]["processor_ms"] / figures[f"floor{way}"]["processor_ms"]
+        assert figures[f"cpu_x_floor{way}"] == pytest.approx(ratio, rel=0.05)
 
 
 def test_tally_waits_for_every_screen(tmp_path: Path) -> None:

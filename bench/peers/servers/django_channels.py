@@ -31,7 +31,7 @@ class Screen(AsyncWebsocketConsumer):
             await self.send(text_data=event["text"])
 
 
-def main(port: int, redis_port: int) -> None:
+def main(port: int, redis_port: int, certificate: str | None = None) -> None:
     layer = {
         "BACKEND": "channels_redis.core.RedisChannelLayer",
         "CONFIG": {"hosts": [("127.0.0.1", redis_port)], "capacity": 4000},
@@ -49,8 +49,9 @@ def main(port: int, redis_port: int) -> None:
         log_level="error",
         backlog=4096,
         lifespan="off",
+        ssl_certfile=certificate,
     )
 
 
 if __name__ == "__main__":
-    main(int(sys.argv[1]), int(sys.argv[2]))
+    main(int(sys.argv[1]), int(sys.argv[2]), *sys.argv[3:])

@@ -7,7 +7,11 @@ from typing import Any
 import socketio
 import uvicorn
 
-server = socketio.AsyncServer(async_mode="asgi", transports=["websocket"])
+# Left to itself it takes its own origin for http, also over TLS.
+ORIGINS = [f"{scheme}://127.0.0.1:{sys.argv[1]}" for scheme in ("http", "https")]
+server = socketio.AsyncServer(
+    async_mode="asgi", transports=["websocket"], cors_allowed_origins=ORIGINS
+)
 telling: set[asyncio.Task[None]] = set()
 
 
@@ -30,4 +34,5 @@ if __name__ == "__main__":
         ws_per_message_deflate=False,
         log_level="error",
         backlog=4096,
+        ssl_certfile=sys.argv[2] if len(sys.argv) > 2 else None,
     )

@@ -1,9 +1,8 @@
 // The peer Socket.IO: the first screen's event is acknowledged, then goes to all the others.
-const { createServer } = require("node:http");
 const { Server } = require("socket.io");
+const { listen } = require("./listen.cjs");
 
-const http = createServer();
-const io = new Server(http, { transports: ["websocket"], serveClient: false });
+const io = new Server(listen(), { transports: ["websocket"], serveClient: false });
 
 io.on("connection", (screen) => {
   screen.on("show", (event, recorded) => {
@@ -11,4 +10,3 @@ io.on("connection", (screen) => {
     screen.broadcast.emit("shown", event);
   });
 });
-http.listen({ host: "127.0.0.1", port: Number(process.argv[2]), backlog: 4096 });

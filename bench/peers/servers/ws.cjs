@@ -1,8 +1,9 @@
 // The peer `ws`: the first screen's text goes to all the others.
 const { WebSocketServer } = require("ws");
+const { listen } = require("./listen.cjs");
 
 const RECORDED = '{"say":"recorded"}';
-const server = new WebSocketServer({ host: "127.0.0.1", port: Number(process.argv[2]), backlog: 4096 });
+const server = new WebSocketServer({ server: listen() });
 
 server.on("connection", (screen) => {
   screen.on("message", (data) => {
