@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
+from functools import partial
 from typing import TYPE_CHECKING, Protocol
 
 from db.journal import Receipt
@@ -167,7 +168,7 @@ class Conversation:
         if not self.visitor.signed_in:
             self.dismiss("revoked")
             return
-        if not self.allow_frame():
+        if not self.allow_frame(now):
             return
         try:
             frame = wire.decode(text)
@@ -206,10 +207,10 @@ class Conversation:
                 self.visitor.command_context(now),
                 frame.id,
                 command,
-                lambda outcome: self._send_outcome(frame, outcome, now),
+                partial(self._send_outcome, frame, now),
             )
 
-    def _send_outcome(self, frame: wire.Ask, outcome: Outcome, submitted_at: int) -> None:
+    def _send_outcome(self, frame: wire.Ask, submitted_at: int, outcome: Outcome) -> None:
         if isinstance(outcome, Receipt):
             self.send(wire.Recorded(id=frame.id, number=outcome.number, at=outcome.at))
         else:
@@ -228,9 +229,9 @@ class Conversation:
     def _send_refusal(self, command_id: str, error: UserError) -> None:
         self.send(wire.Refusal(id=command_id, reason=error.reason, values=error.values))
 
-    def allow_frame(self) -> bool:
+    def allow_frame(self, now: int = 0) -> bool:
         """Count a frame. Over the rate limit, disconnect the screen and return False."""
-        second = self._clock.now() // SECOND
+        second = (now or self._clock.now()) // SECOND
         if second != self._second:
             self._second = second
             self._frame_count = 0

@@ -184,26 +184,28 @@ class Fanout:
         cache = PartCache(self._meeting)
         for (viewer, room), group in self._groups.items():
             frames = group.changes(views.ViewContext(self._meeting, room, viewer), cache)
-            if frames:
+            if stale_people:
+                self._send_with_own_patches(group, frames, stale_people)
+            elif frames:
                 group.publish(frames)
+            if frames:
                 sent = True
                 if group.tap is not None:
                     group.tap.on_frames(self._meeting.number, frames)
-            if stale_people:
-                self._send_own_patches(group, stale_people)
         committed_at, self._committed_at = self._committed_at, 0.0
         if sent and committed_at:
-            # The writes leave the process at the end of this loop iteration.
-            asyncio.get_running_loop().call_soon(self._metrics.record_fanout, mode, committed_at)
+            self._metrics.record_fanout(mode, committed_at)
 
-    def _send_own_patches(self, group: ScreenGroup, stale_people: dict[str, None]) -> None:
+    def _send_with_own_patches(
+        self, group: ScreenGroup, frames: bytes, stale_people: dict[str, None]
+    ) -> None:
+        """Send the group's frames and a screen's own patch in one write, and so in one packet."""
         for screen in group.screens.values():
-            if screen.person not in stale_people:
-                continue
+            is_stale = screen.person in stale_people
             if not screen.live:
-                screen.missed = True
-            elif frame := self._own_patch(screen):
-                screen.connection.pipe.write(frame)
+                screen.missed = screen.missed or is_stale or bool(frames)
+            elif data := frames + self._own_patch(screen) if is_stale else frames:
+                screen.connection.pipe.write(data)
 
     def _group_of(self, screen: Screen) -> ScreenGroup:
         return self._get_or_create_group(screen.viewer, screen.room)

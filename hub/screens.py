@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
     from msgspec import Raw
 
-    from hub.connection import FrameTransport, ScreenConnection, Tap
+    from hub.connection import ScreenConnection, Tap
     from hub.meeting.shape import Shape
     from hub.meeting.state.meeting import Meeting
     from hub.meeting.viewers import ViewerKind
@@ -89,31 +89,31 @@ class ScreenSet:
 
     def __init__(self) -> None:
         self.screens: dict[str, Screen] = {}
-        self._transports: list[FrameTransport] | None = None
+        self._writers: list[Callable[[bytes], None]] | None = None
 
     def publish(self, data: bytes) -> None:
         """Write frames to every live screen, and mark the paused ones as needing a snapshot."""
-        if len(self._live_transports()) < len(self.screens):
+        if len(self._live_writers()) < len(self.screens):
             for screen in self.screens.values():
                 screen.missed = not screen.live
         self.write(data)
 
     def write(self, data: bytes) -> None:
         """Write the same frames to every live screen."""
-        for transport in self._live_transports():
-            transport.write(data)
+        for write in self._live_writers():
+            write(data)
 
     def invalidate(self) -> None:
-        """Clear the cached transports after a screen joined, left, paused or resumed."""
-        self._transports = None
+        """Clear the cached writers after a screen joined, left, paused or resumed."""
+        self._writers = None
 
-    def _live_transports(self) -> list[FrameTransport]:
-        """Return the live screens' transports, cached to keep the write loop tight."""
-        if self._transports is None:
-            self._transports = [
-                screen.connection.pipe for screen in self.screens.values() if screen.live
+    def _live_writers(self) -> list[Callable[[bytes], None]]:
+        """Return the live screens' write methods, cached to keep the write loop tight."""
+        if self._writers is None:
+            self._writers = [
+                screen.connection.pipe.write for screen in self.screens.values() if screen.live
             ]
-        return self._transports
+        return self._writers
 
 
 class CachedPart:

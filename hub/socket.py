@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import socket as sockets
+from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any, cast
 
 from uvicorn.protocols.websockets.websockets_sansio_impl import WebSocketsSansIOProtocol
-from websockets.frames import CloseCode
+from websockets.frames import CloseCode, apply_mask  # type: ignore[attr-defined]
 from websockets.protocol import State
+
+from hub.wire import TEXT_FRAME
 
 if TYPE_CHECKING:
     import asyncio
@@ -21,6 +24,7 @@ MAX_FRAME_BYTES = 64 * 1024
 HIGH_WATER = 64 * 1024
 KERNEL_BUFFER = 64 * 1024  # small, or the kernel hides thousands of stale events per dead tablet
 CLOSE_SECONDS = 0.5
+MASKED = 0x80
 EXTENSION = "nghitruong.line"
 
 
@@ -34,6 +38,24 @@ class NullTransport:
 NULL_TRANSPORT = NullTransport()
 
 
+def find_payload(data: bytes, start: int) -> tuple[int, int]:
+    """Return where the payload of the frame at `start` begins and ends (RFC 6455, 5.2).
+
+    The end lies beyond the data while the frame, or its header, is incomplete.
+    """
+    position = start + 2
+    if position > len(data):
+        return position, position
+    second = data[start + 1]
+    length = second & ~MASKED
+    if length >= 126:
+        position += 2 if length == 126 else 8
+        length = int.from_bytes(data[start + 2 : position]) if position <= len(data) else 0
+    if second & MASKED:
+        position += 4
+    return position, position + length
+
+
 class LiveProtocol(WebSocketsSansIOProtocol):
     """uvicorn's WebSocket protocol, extended to implement `ScreenConnection`."""
 
@@ -44,12 +66,14 @@ class LiveProtocol(WebSocketsSansIOProtocol):
     on_resume: Callable[[], None] | None = None
     on_lost: Callable[[], None] | None = None
     last_seen = 0.0
+    _partial = b""  # the start of a frame that has not fully arrived
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         """Limit the write buffers, in the process and in the kernel."""
         super().connection_made(transport)
         self.transport.set_write_buffer_limits(high=HIGH_WATER)
-        self.pipe = self.transport  # no wrapper: its cost shows with a thousand screens
+        # We write only bytes, on the loop. Checking that shows with a thousand screens.
+        self.pipe = SimpleNamespace(write=cast("Any", transport).write_nocheck)
         sock = cast("sockets.socket | None", transport.get_extra_info("socket"))
         if sock is not None:
             sock.setsockopt(sockets.SOL_SOCKET, sockets.SO_SNDBUF, KERNEL_BUFFER)
@@ -65,15 +89,38 @@ class LiveProtocol(WebSocketsSansIOProtocol):
         extensions[EXTENSION] = self
         await super().run_asgi()
 
+    def data_received(self, data: bytes) -> None:
+        """Pass text messages to the callback, and all other frames to the library.
+
+        Its parser would cost more than deciding a ballot.
+        """
+        if not self.handshake_initiated:
+            super().data_received(data)
+            return
+        if self._partial:
+            data = self._partial + data
+        start = 0
+        while start < len(data) and not self.transport.is_closing():
+            payload, end = find_payload(data, start)
+            if end - payload > MAX_FRAME_BYTES:
+                end = len(data)  # the library refuses it by its header
+                super().data_received(data[start:])
+            elif end > len(data):
+                break
+            elif data[start] == TEXT_FRAME and data[start + 1] & MASKED and self.on_text:
+                self.on_text(apply_mask(data[payload:end], data[payload - 4 : payload]))
+            else:
+                super().data_received(data[start:end])
+            start = end
+        self._partial = b"" if self.transport.is_closing() else data[start:]
+
     def handle_text(self, event: Frame) -> None:
-        """Pass a complete message to the callback. Reject a fragmented one at its first frame."""
-        if self.on_text is not None and event.fin:
-            self.on_text(bytes(event.data))
-        else:
-            self.handle_bytes(event)
+        """Reject a message that is fragmented, or that nobody listens for."""
+        self.handle_bytes(event)
 
     def handle_bytes(self, event: Frame) -> None:
         """Pass an empty message to the application, which closes the connection."""
+        self.on_text = None
         self.frames = [b""]
         self.send_receive_event_to_app()
 

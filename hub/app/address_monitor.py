@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from hub.addresses import is_address
+from hub.app.listener import peek_server_name
 from hub.auth import certificates
 from hub.auth.installed_certificate import FILE, InstalledCertificate, load_installed
 from hub.clock import localtime
@@ -19,7 +20,8 @@ from hub.clock import localtime
 if TYPE_CHECKING:
     from collections.abc import Callable
     from pathlib import Path
-    from ssl import SSLContext, SSLObject, SSLSocket
+    from socket import socket
+    from ssl import SSLContext
 
     from hub.auth.certificates import CertificateFiles
     from hub.settings import Settings
@@ -75,17 +77,15 @@ class AddressMonitor:
                 log.info("the hub is reached at %s", origin)
                 on_moved()
 
-    def choose_certificate(
-        self, connection: SSLObject | SSLSocket, name: str | None, _context: object
-    ) -> None:
-        """The SNI callback. A browser that connects to an IP address sends no name."""
+    async def choose_context(self, own: SSLContext, sock: socket) -> SSLContext:
+        """Return a new connection's context. A browser that asks an IP address sends no name."""
         installed = self._installed
         if installed is None or not installed.is_valid(datetime.now(UTC)):
-            return
+            return own
+        name = await peek_server_name(sock)
         hosts = (urlsplit(origin).hostname or "" for origin in self._origins.all)
         host = name.lower() if name else next(filter(is_address, hosts), "")
-        if host in installed.hosts:
-            connection.context = installed.context
+        return installed.context if host in installed.hosts else own
 
     def _refresh_installed(self) -> None:
         version = _version(self._folder / FILE)

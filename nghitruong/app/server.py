@@ -8,6 +8,7 @@ import logging
 import os
 import sys
 import threading
+from functools import partial
 from time import monotonic
 from typing import TYPE_CHECKING, Any
 
@@ -16,6 +17,7 @@ from uvicorn.config import STARTUP_FAILURE
 
 from hub.app.address_monitor import AddressMonitor
 from hub.app.connection_limits import MAX_PER_ADDRESS, ConnectionLimiter
+from hub.app.listener import Listener
 from hub.settings import raise_descriptor_limit
 from hub.socket import MAX_FRAME_BYTES, LiveProtocol
 from nghitruong.app.sockets import BACKLOG, bind_sockets
@@ -75,12 +77,17 @@ class Server(uvicorn.Server):
         self._ready = ready
         self._moved = moved
         self._tasks: list[asyncio.Task[None]] = []
+        self._listeners: list[Listener] = []
 
     async def startup(self, sockets: list[socket.socket] | None = None) -> None:
-        if self.config.ssl:
-            self.config.ssl.sni_callback = self._reachable.choose_certificate
+        config = self.config
+        choose = partial(self._reachable.choose_context, config.ssl) if config.ssl else None
         try:
-            await super().startup(sockets or bind_sockets(self.config.host, self.config.port))
+            sockets = sockets or bind_sockets(config.host, config.port)
+            await super().startup(sockets=[])
+            self._listeners = [
+                Listener(sock, config.backlog, self._create_protocol, choose) for sock in sockets
+            ]
         except OSError as error:
             log.error("nobody can be served there: %s", error.strerror)
             sys.exit(STARTUP_FAILURE)
@@ -93,9 +100,18 @@ class Server(uvicorn.Server):
             self._tasks += [asyncio.create_task(work()) for work in self.background_tasks]
             self._ready()
 
+    def _create_protocol(self) -> asyncio.Protocol:
+        create: Callable[..., asyncio.Protocol] = self.config.http_protocol_class
+        return create(self.config, self.server_state, self.lifespan.state)
+
+    def _stop_accepting(self) -> None:
+        for listener in self._listeners:
+            listener.close()
+
     async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:
         """Shut down within a deadline. Everything acknowledged is already on disk."""
         schedule_forced_exit()
+        self._stop_accepting()
         for task in self._tasks:
             task.cancel()
         await super().shutdown(sockets)
@@ -107,12 +123,12 @@ class Server(uvicorn.Server):
         requests, since = state.total_requests, monotonic()
         while True:
             await asyncio.sleep(IDLE_POLL_SECONDS)
-            if state.connections or state.total_requests != requests or is_needed():
+            connected = state.connections or any(each.connecting for each in self._listeners)
+            if connected or state.total_requests != requests or is_needed():
                 requests, since = state.total_requests, monotonic()
             elif monotonic() - since >= seconds:
                 break
-        for listener in self.servers:  # at once, or a connection might be accepted and dropped
-            listener.close()
+        self._stop_accepting()  # at once, or a connection might be accepted and dropped
         self.idle = self.should_exit = True
 
     def fail(self) -> None:
