@@ -18,9 +18,10 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection
 
+    Fields = tuple[int, int, str, str, str, bytes]  # those of an `Entry`
+
 GENESIS = bytes(32)
 SALT_BYTES = 16
-_SALTS_AT_ONCE = 32
 _FETCH_SIZE = 500
 COPY_THRESHOLD = 10  # up to this many rows, INSERT is faster than COPY
 # The events that session outlines are built from (`db/summaries.py`). They have a partial index, so
@@ -94,7 +95,7 @@ class Receipt(NamedTuple):
     at: int
 
 
-def digest_of(previous: bytes, entry: Entry | Row, salt: bytes) -> bytes:
+def digest_of(previous: bytes, entry: Fields | Row, salt: bytes) -> bytes:
     """Return SHA-256(previous ‖ number ‖ at ‖ actor ‖ command_id ‖ name ‖ SHA-256(salt ‖ body)).
 
     Numbers are eight bytes, big-endian; texts are UTF-8 after their length in four bytes, so that
@@ -111,6 +112,7 @@ def digest_of(previous: bytes, entry: Entry | Row, salt: bytes) -> bytes:
 
 _NUMBERS = struct.Struct(">QqI").pack
 _LENGTH = struct.Struct(">I").pack
+_SALTS = struct.Struct(f"{SALT_BYTES}s").iter_unpack
 
 
 class Chain:
@@ -122,7 +124,6 @@ class Chain:
     def __init__(self, head: Head) -> None:
         self.head = self._start = head
         self.rows: list[Row] = []
-        self._random = b""
 
     def truncate(self, length: int) -> None:
         """Discard the unwritten rows after the first `length`."""
@@ -132,13 +133,21 @@ class Chain:
 
     def add(self, entry: Entry) -> Head:
         """Append a row with a new salt and its digest, and return the new head."""
-        # Each call to the system gives up the interpreter lock, so take many salts at once.
-        random = self._random or secrets.token_bytes(SALT_BYTES * _SALTS_AT_ONCE)
-        salt, self._random = random[:SALT_BYTES], random[SALT_BYTES:]
-        digest = digest_of(self.head.digest, entry, salt)
-        self.rows.append(Row(*entry, salt, digest))
-        self.head = Head(entry.number, digest)
+        self.extend((entry,))
         return self.head
+
+    def extend(self, entries: Sequence[Fields]) -> None:
+        """Append all of these rows, or none."""
+        # Each call to the system gives up the interpreter lock, so take all salts at once.
+        salts = _SALTS(secrets.token_bytes(SALT_BYTES * len(entries)))
+        digest = self.head.digest
+        rows = []
+        for entry, (salt,) in zip(entries, salts, strict=True):
+            digest = digest_of(digest, entry, salt)
+            rows.append(Row._make((*entry, salt, digest)))
+        if rows:
+            self.rows += rows
+            self.head = Head(rows[-1].number, digest)
 
 
 _COLUMNS = ("meeting", "number", "at", "actor", "command_id", "name", "body", "salt", "digest")

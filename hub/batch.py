@@ -14,6 +14,7 @@ from sqlalchemy.exc import SQLAlchemyError
 from db import journal
 from hub.meeting.base import (
     ANONYMOUS_ACTOR,
+    BallotEvent,
     Command,
     CommandContext,
     Event,
@@ -23,10 +24,10 @@ from hub.meeting.base import (
 )
 from hub.meeting.registry import decode_event, encode_event
 from hub.meeting.state.meeting import Meeting
-from hub.meeting.step import apply_event, decide
+from hub.meeting.step import apply_ballots, apply_event, check_permission, decide
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
+    from collections.abc import Callable, Iterable, Iterator, Sequence
 
     Receipts = dict[tuple[str, str], journal.Receipt]
     Outcome = journal.Receipt | UserError
@@ -89,7 +90,7 @@ def _decode(meeting_id: int, number: int, body: bytes) -> Event:
         raise NewerJournal(meeting_id, number) from error
 
 
-class PendingCommand(NamedTuple):
+class PendingCommand(msgspec.Struct, frozen=True):
     """A queued command and the callback for its outcome."""
 
     context: CommandContext
@@ -101,6 +102,23 @@ class PendingCommand(NamedTuple):
     def actor(self) -> str:
         """The actor to record in the journal."""
         return ANONYMOUS_ACTOR if self.command.anonymous else self.context.actor
+
+
+def split_bursts(commands: Iterable[PendingCommand]) -> Iterator[list[PendingCommand]]:
+    """Yield consecutive ballots of different people in one vote together, and all else alone."""
+    burst: dict[str, PendingCommand] = {}
+    current = None
+    for pending in commands:
+        vote = pending.command.ballot_in()
+        kind = type(pending.command), vote
+        actor = pending.context.actor
+        if burst and (vote is None or kind != current or actor in burst):
+            yield list(burst.values())
+            burst = {}
+        current = kind
+        burst[actor] = pending
+    if burst:
+        yield list(burst.values())
 
 
 class Batch:
@@ -132,6 +150,56 @@ class Batch:
             if isinstance(outcome, journal.Receipt):
                 self._receipts[pending.actor, pending.command_id] = outcome
         self.outcomes.append(outcome)
+
+    def add_burst(
+        self, burst: Sequence[PendingCommand], on_accept: AcceptHook = lambda *_: []
+    ) -> None:
+        """Add a list from `split_bursts`. Ballots share one next state, and skip `on_accept`."""
+        if burst[0].command.ballot_in() is not None:
+            try:
+                self._add_ballots(burst)
+                return
+            except Exception:  # a bug in a rule: fail only the ballots that meet it
+                log.exception("a burst of ballots could not be decided")
+        for pending in burst:
+            self.add(pending, on_accept)
+
+    def _add_ballots(self, burst: Sequence[PendingCommand]) -> None:
+        meeting = self.meeting
+        number, at = meeting.number, meeting.at
+        outcomes: list[Outcome] = []
+        receipts: Receipts = {}
+        ballots: list[tuple[BallotEvent, Stamp]] = []
+        entries: list[journal.Fields] = []
+        sealed: list[SealedBallot | None] = []
+        for pending in burst:
+            context, command = pending.context, pending.command
+            key = context.actor, pending.command_id
+            if key in self._receipts:
+                outcomes.append(self._receipts[key])
+                continue
+            try:
+                check_permission(meeting, context, command)
+                (event,) = command.decide(meeting, context)
+            except UserError as error:
+                outcomes.append(error)
+                continue
+            assert isinstance(event, BallotEvent)
+            number += 1
+            at = max(at, context.now)
+            ballots.append((event, Stamp(number, at, context.actor)))
+            entries.append((number, at, *key, type(event).__name__, encode_event(event)))
+            sealed.append(command.sealed_ballot())
+            receipts[key] = receipt = journal.Receipt(number, at)
+            outcomes.append(receipt)
+        after = apply_ballots(meeting, ballots) if ballots else meeting
+        # The batch changes only from here on, when no rule can fail any more.
+        self.chain.extend(entries)
+        self.meeting = after
+        self.events += [event for event, _ in ballots]
+        self.ballots += filter(None, sealed)
+        self.outcomes += outcomes
+        self._receipts.update(receipts)
 
     def look_up(self, pending: PendingCommand, reason: str) -> None:
         """Take a command's outcome from the journal, or refuse it if it is not there."""

@@ -19,6 +19,7 @@ from hub.batch import (
     Checkpoint,
     PendingCommand,
     replay_rows,
+    split_bursts,
 )
 
 if TYPE_CHECKING:
@@ -61,8 +62,8 @@ class JournalWriter:
         began = perf_counter()
         with self._connection.writing() as connection:
             batch = self._catch_up(connection, checkpoint, commands)
-            for pending in commands:
-                batch.add(pending, partial(self._accept, connection, batch.meeting))
+            for burst in split_bursts(commands):
+                batch.add_burst(burst, partial(self._accept, connection, batch.meeting))
             self._store_ballots(connection, self._number, *batch.ballots)
             journal.append(connection, self._number, batch.chain.rows)
         batch.began = began

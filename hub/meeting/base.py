@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import TYPE_CHECKING, ClassVar, Self
 
 from msgspec import Struct
 
@@ -10,7 +10,7 @@ from hub.meeting.people import Role
 from hub.meeting.state.host_state import account_roles_in, sign_in_roles_in
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Sequence
 
     from hub.meeting.state.meeting import Meeting
 
@@ -29,7 +29,7 @@ class UserError(Exception):
         self.values = values
 
 
-class CommandContext(Struct, frozen=True):
+class CommandContext(Struct, frozen=True, gc=False):
     """Who sent a command, and when the hub received it (microseconds on the journal's clock).
 
     `through` limits the roles by kind of sign-in (None: no limit), so that a tablet opened with a
@@ -51,7 +51,7 @@ class CommandContext(Struct, frozen=True):
         return roles & sign_in_roles_in(meeting.host, self.through)
 
 
-class Stamp(Struct, frozen=True):
+class Stamp(Struct, frozen=True, gc=False):
     """An event's number, time (microseconds) and actor.
 
     `previous` is the hex digest of the event before it, which a declared result includes.
@@ -100,6 +100,14 @@ class Command(
         """Return the length of this command's proofs, as a measure of the cost to check them."""
         return 0
 
+    def ballot_in(self) -> str | None:
+        """Return the vote, if this is a ballot that can be decided together with other people's.
+
+        It must then read no ballot but its sender's, need no check outside the rules, and result
+        in one `BallotEvent`.
+        """
+        return None
+
     def sealed_ballot(self) -> SealedBallot | None:
         """Return the ballot to store in the secret box if this command is accepted."""
         return None
@@ -125,3 +133,22 @@ class Event(Struct, frozen=True, kw_only=True, tag=True, tag_field="is"):
     def touches(self, meeting: Meeting) -> Iterable[str]:
         """Return the people whose `own` part may change. `meeting` is the state afterwards."""
         return meeting.people
+
+
+class BallotEvent(Event, frozen=True, gc=False):
+    """One person's ballot. Many of them in one vote can be applied in one step."""
+
+    paced: ClassVar = True
+    vote: str
+    person: str
+
+    @classmethod
+    def apply_all(cls, meeting: Meeting, ballots: Sequence[tuple[Self, Stamp]]) -> Meeting:
+        """Return the meeting after these ballots, which are all in the same vote."""
+        raise NotImplementedError
+
+    def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
+        return self.apply_all(meeting, ((self, stamp),))
+
+    def touches(self, meeting: Meeting) -> Iterable[str]:
+        return (self.person,)

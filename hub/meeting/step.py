@@ -25,7 +25,9 @@ from hub.meeting.sitting.sittings import SessionClosed
 from hub.meeting.votes.vote_quorum import being_taken, halts
 
 if TYPE_CHECKING:
-    from hub.meeting.base import Command, CommandContext, Event
+    from collections.abc import Sequence
+
+    from hub.meeting.base import BallotEvent, Command, CommandContext, Event
     from hub.meeting.people import Role
     from hub.meeting.state.meeting import Meeting
 
@@ -55,7 +57,17 @@ def roles_in_force(meeting: Meeting, context: CommandContext, room: str) -> froz
 
 def apply_event(meeting: Meeting, event: Event, stamp: Stamp) -> Meeting:
     """Return the meeting after one event, numbered and dated."""
-    after = replace(event.apply(meeting, stamp), number=stamp.number, at=stamp.at)
+    return _finish_event(meeting, event, stamp, event.apply(meeting, stamp))
+
+
+def apply_ballots(meeting: Meeting, ballots: Sequence[tuple[BallotEvent, Stamp]]) -> Meeting:
+    """Return what `apply_event` would after each of these ballots, of one type and in one vote."""
+    last, stamp = ballots[-1]
+    return _finish_event(meeting, last, stamp, last.apply_all(meeting, ballots))
+
+
+def _finish_event(meeting: Meeting, event: Event, stamp: Stamp, after: Meeting) -> Meeting:
+    after = replace(after, number=stamp.number, at=stamp.at)
     if after.presentations:
         after = with_lasting_presentations(after)
     return with_privacy(meeting, event, with_step_back(meeting, event, stamp, after))

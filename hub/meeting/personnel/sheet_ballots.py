@@ -63,6 +63,9 @@ class DropSheet(Command, frozen=True):
     def __repr__(self) -> str:  # whatever is logged about this command, it is never the marks
         return f"DropSheet(vote={self.vote!r})"
 
+    def ballot_in(self) -> str:
+        return self.vote
+
     def sealed_ballot(self) -> SealedBallot:
         return SealedBallot(self.vote, paper_of_sheet(self.marks))
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import TYPE_CHECKING, ClassVar, Self
 
-from hub.meeting.base import Command, CommandContext, Event, Stamp, UserError
+from hub.meeting.base import BallotEvent, Command, CommandContext, Event, Stamp, UserError
 from hub.meeting.kinds import Choice, Form, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.state.vote_state import Press
@@ -12,7 +12,7 @@ from hub.meeting.votes.remote_hands import added_anew, is_settled, on_device
 from hub.meeting.votes.votes import frozen_of, is_entitled, with_vote
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Sequence
 
     from hub.meeting.state.meeting import Meeting
     from hub.meeting.state.vote_state import Vote
@@ -63,6 +63,9 @@ class CastBallot(Command, frozen=True):
     choice: Choice
     replaces: int = 0
 
+    def ballot_in(self) -> str:
+        return self.vote
+
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
         form = form_pressed(meeting.votes.get(self.vote), context.actor)
         vote = receiving_vote(meeting, context, self.vote, form)
@@ -76,42 +79,25 @@ class CastBallot(Command, frozen=True):
         return [BallotCast(vote=self.vote, person=context.actor, choice=self.choice)]
 
 
-class BallotCast(Event, frozen=True):
+class BallotCast(BallotEvent, frozen=True):
     """A delegate's choice is recorded, in place of an earlier one if there was one."""
 
-    paced: ClassVar = True
-    vote: str
-    person: str
     choice: Choice
 
-    def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
-        after = pressed(meeting, stamp, self.vote, self.person, self.choice)
-        return added_anew(after, self.vote, stamp)
+    @classmethod
+    def apply_all(cls, meeting: Meeting, ballots: Sequence[tuple[Self, Stamp]]) -> Meeting:
+        last, last_stamp = ballots[-1]
+        presses = dict(meeting.votes[last.vote].ballots)
+        for event, stamp in ballots:
+            presses[event.person] = next_press(presses.get(event.person), event.choice, stamp)
+        return added_anew(with_vote(meeting, last.vote, ballots=presses), last.vote, last_stamp)
 
-    def touches(self, meeting: Meeting) -> Iterable[str]:
-        return (self.person,)
 
-
-def pressed(
-    meeting: Meeting,
-    stamp: Stamp,
-    vote: str,
-    person: str,
-    choice: Choice,
-    *,
-    corrected: bool = False,
-) -> Meeting:
-    """Return the meeting with one counted choice of one person."""
-    ballots = meeting.votes[vote].ballots
-    earlier = ballots.get(person)
-    press = Press(
-        choice=choice,
-        number=stamp.number,
-        at=stamp.at,
-        changes=earlier.changes + 1 if earlier else 0,
-        corrected=corrected,
-    )
-    return with_vote(meeting, vote, ballots={**ballots, person: press})
+def next_press(
+    earlier: Press | None, choice: Choice, stamp: Stamp, *, corrected: bool = False
+) -> Press:
+    """Return a person's counted choice, in place of their earlier one."""
+    return Press(choice, stamp.number, stamp.at, earlier.changes + 1 if earlier else 0, corrected)
 
 
 COMMANDS = (CastBallot,)

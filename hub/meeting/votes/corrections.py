@@ -11,7 +11,7 @@ from hub.meeting.conditions import require_text
 from hub.meeting.kinds import Choice, Form, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.state.vote_state import Correction
-from hub.meeting.votes.ballots import pressed
+from hub.meeting.votes.ballots import next_press
 from hub.meeting.votes.votes import count_presses, find_vote, frozen_of, with_vote
 
 if TYPE_CHECKING:
@@ -130,9 +130,9 @@ class CorrectionConfirmed(Event, frozen=True):
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
         corrections = meeting.votes[self.vote].corrections
         correction = replace(corrections[self.correction], confirmed_by=stamp.actor)
-        meeting = pressed(
-            meeting, stamp, self.vote, correction.person, correction.choice, corrected=True
-        )
+        ballots = meeting.votes[self.vote].ballots
+        press = next_press(ballots.get(correction.person), correction.choice, stamp, corrected=True)
+        meeting = with_vote(meeting, self.vote, ballots={**ballots, correction.person: press})
         vote = meeting.votes[self.vote]
         return with_vote(
             meeting,

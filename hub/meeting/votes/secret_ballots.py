@@ -2,9 +2,17 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import TYPE_CHECKING, ClassVar, Self
 
-from hub.meeting.base import Command, CommandContext, Event, SealedBallot, Stamp, UserError
+from hub.meeting.base import (
+    BallotEvent,
+    Command,
+    CommandContext,
+    Event,
+    SealedBallot,
+    Stamp,
+    UserError,
+)
 from hub.meeting.kinds import Choice, Form, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.state.vote_state import Given
@@ -13,7 +21,7 @@ from hub.meeting.votes.vote_results import annulled
 from hub.meeting.votes.votes import find_vote, tally_of, with_vote
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Sequence
 
     from hub.meeting.state.meeting import Meeting
     from hub.meeting.state.vote_state import Vote
@@ -57,6 +65,9 @@ class DropSecretBallot(Command, frozen=True):
     def __repr__(self) -> str:  # whatever is logged about this command, it is never the choice
         return f"DropSecretBallot(vote={self.vote!r})"
 
+    def ballot_in(self) -> str:
+        return self.vote
+
     def sealed_ballot(self) -> SealedBallot:
         return SealedBallot(self.vote, paper_of(self.choice))
 
@@ -68,20 +79,14 @@ class DropSecretBallot(Command, frozen=True):
         return [SecretBallotGiven(vote=self.vote, person=context.actor)]
 
 
-class SecretBallotGiven(Event, frozen=True):
+class SecretBallotGiven(BallotEvent, frozen=True):
     """A delegate's ballot is in the box."""
 
-    paced: ClassVar = True
-    vote: str
-    person: str
-
-    def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
-        given = meeting.votes[self.vote].given
-        mark = Given(number=stamp.number, at=stamp.at)
-        return with_vote(meeting, self.vote, given={**given, self.person: mark})
-
-    def touches(self, meeting: Meeting) -> Iterable[str]:
-        return (self.person,)
+    @classmethod
+    def apply_all(cls, meeting: Meeting, ballots: Sequence[tuple[Self, Stamp]]) -> Meeting:
+        vote = meeting.votes[ballots[0][0].vote]
+        marks = {event.person: Given(number=stamp.number, at=stamp.at) for event, stamp in ballots}
+        return with_vote(meeting, vote.id, given=vote.given | marks)
 
 
 class RecordCount(Command, frozen=True):
