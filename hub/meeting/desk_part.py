@@ -17,6 +17,7 @@ from hub.meeting.conditions import has_begun
 from hub.meeting.media.gates import excluded
 from hub.meeting.personnel.sheet_views import committee_shape
 from hub.meeting.shapes import DeskPart
+from hub.meeting.sitting.discussion import group_rooms
 from hub.meeting.sitting.hours import clock_shape
 from hub.meeting.sitting.standby import copies_shape
 from hub.meeting.speaking.availability import away
@@ -55,7 +56,7 @@ def desk_part(meeting: Meeting, room: str) -> DeskPart:
 
 def _ahead(meeting: Meeting, room: str, steps: list[StepShape]) -> AheadShape:
     current = progress(meeting)
-    items = (*turn_of_groups(meeting), *waiting(meeting))
+    items = (*turn_of_groups(meeting), *waiting(meeting)) if group_rooms(meeting) else ()
     minutes = (key for key, purpose in current.purposes.items() if purpose is Purpose.MINUTES)
     listed = set(in_lists(meeting))
     failed = failed_programme(meeting)

@@ -6,15 +6,19 @@ proportion to what it changes, not to the size of the meeting.
 
 from __future__ import annotations
 
-from operator import is_
-from typing import TYPE_CHECKING, Generic, TypeVar, TypeVarTuple
+from itertools import compress
+from operator import is_, ne
+from typing import TYPE_CHECKING, Any, Generic, TypeVar, TypeVarTuple
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
+    from collections.abc import Callable, Iterator, Mapping
 
 Pieces = TypeVarTuple("Pieces")
 Piece = TypeVar("Piece")
 Result = TypeVar("Result")
+
+# A hub serves several meetings, and each one also as those outside a closed sitting know it.
+RESULTS_KEPT = 4
 
 
 def identical(before: tuple[object, ...], after: tuple[object, ...]) -> bool:
@@ -22,21 +26,39 @@ def identical(before: tuple[object, ...], after: tuple[object, ...]) -> bool:
     return len(before) == len(after) and all(map(is_, before, after))
 
 
-def memoize_last(compute: Callable[[*Pieces], Result]) -> Callable[[*Pieces], Result]:
-    """Cache a function's last result, keyed by the identity of its arguments.
+def changed_keys(before: Mapping[str, object], after: Mapping[str, object]) -> Iterator[str]:
+    """Yield the keys of `after` whose values differ. A missing value counts as None."""
+    return compress(after, map(ne, after.values(), map(before.get, after)))
 
-    Arguments and result are stored as one tuple, because the rules run in several threads.
-    """
-    last: tuple[tuple[object, ...], Result] | None = None
+
+def memoize_last(
+    compute: Callable[[*Pieces], Result], *, stable: bool = False
+) -> Callable[[*Pieces], Result]:
+    """Cache a function's last few results, keyed by the identity of its arguments."""
+    # Holding the arguments keeps their ids unique.
+    cache: dict[tuple[int, ...], tuple[Result, object]] = {}
 
     def wrapper(*args: *Pieces) -> Result:
-        nonlocal last
-        cached = last
-        if cached is None or not identical(cached[0], args):
-            last = cached = args, compute(*args)
-        return cached[1]
+        nonlocal cache
+        key = tuple(map(id, args))
+        if cached := cache.get(key):
+            return cached[0]
+        result = compute(*args)
+        if stable:
+            result = next((earlier for earlier, _ in cache.values() if earlier == result), result)
+        # Replaced and never changed, because the rules run in several threads.
+        cache = dict([(key, (result, args)), *cache.items()][:RESULTS_KEPT])
+        return result
 
     return wrapper
+
+
+def memoize_stable(compute: Callable[[*Pieces], Result]) -> Callable[[*Pieces], Result]:
+    """Like `memoize_last`, but return an earlier result in place of an equal one.
+
+    What is derived from the result then stays cached. Equal dictionaries may differ in order.
+    """
+    return memoize_last(compute, stable=True)
 
 
 class MemoizedMap(Generic[Piece, Result]):
@@ -47,11 +69,12 @@ class MemoizedMap(Generic[Piece, Result]):
         self._last: tuple[Mapping[str, Piece], dict[str, Result]] = {}, {}
 
     def of(self, pieces: Mapping[str, Piece]) -> dict[str, Result]:
-        """Return the result for each key."""
+        """Return the result for each key. No value may be None."""
         before, cached = self._last
-        results = {
-            key: cached[key] if key in before and before[key] == piece else self._compute(piece)
-            for key, piece in pieces.items()
-        }
+        if pieces is before:
+            return cached
+        results: dict[str, Any] = dict(zip(pieces, map(cached.get, pieces), strict=True))
+        for key in changed_keys(before, pieces):
+            results[key] = self._compute(pieces[key])
         self._last = pieces, results
         return results

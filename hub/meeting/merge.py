@@ -1,10 +1,16 @@
 """Compute and apply JSON merge patches (RFC 7396) between views."""
 
+from itertools import compress
+from operator import is_not
 from typing import Any
 
+from msgspec.structs import astuple
+
+from hub.meeting.memo import changed_keys
 from hub.meeting.shape import Shape
 
 Json = dict[str, Any]
+_OBJECTS = (dict, Shape)
 
 
 def diff(old: Json | Shape, new: Json | Shape) -> Json:
@@ -17,26 +23,24 @@ def diff(old: Json | Shape, new: Json | Shape) -> Json:
     old_members = _members(old)
     new_members = _members(new)
     patch: Json = dict.fromkeys(old_members.keys() - new_members.keys())
-    for key, value in new_members.items():
-        before = old_members.get(key)
-        if before is not value and before != value:
-            patch[key] = _diff_value(before, value)
+    for key in changed_keys(old_members, new_members):
+        patch[key] = _diff_value(old_members.get(key), new_members[key])
     return patch
 
 
 def _diff_shapes(old: Shape, new: Shape) -> Json:
     """Diff two shapes of the same type. A field that became None is deleted."""
     patch: Json = {}
-    for name in old.__struct_fields__:
+    for name in compress(old.__struct_fields__, map(is_not, astuple(old), astuple(new))):
         before = getattr(old, name)
         value = getattr(new, name)
-        if before is not value and before != value:
+        if before != value:
             patch[name] = _diff_value(before, value)
     return patch
 
 
 def _diff_value(before: Any, value: Any) -> Any:
-    both_objects = isinstance(before, dict | Shape) and isinstance(value, dict | Shape)
+    both_objects = isinstance(before, _OBJECTS) and isinstance(value, _OBJECTS)
     return diff(before, value) if both_objects else value
 
 

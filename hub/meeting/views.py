@@ -10,6 +10,7 @@ part, so it is built once for all of them.
 
 from __future__ import annotations
 
+from operator import attrgetter
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 import msgspec
@@ -45,7 +46,7 @@ from hub.meeting.speaking.floor_shapes import floor_part
 from hub.meeting.verifiable.box_part import BoxPart, box_part, box_reads
 from hub.meeting.viewers import DESK, EVERYBODY, OPERATED, SEATED, ViewerKind
 from hub.meeting.votes import procedure_shapes, vote_shapes
-from hub.meeting.votes.effective_results import results_reads
+from hub.meeting.votes.effective_results import decisions
 from hub.meeting.votes.procedure_views import proceedings_part, proceedings_reads
 from hub.meeting.votes.vote_views import past_votes, vote_part
 from hub.meeting.votes.vote_visibility import sight
@@ -66,7 +67,7 @@ _FLOOR = (*_BUSINESS, "speech", "interrupted", "microphones", "secretary")  # ne
 
 def room_fields(context: ViewContext, names: tuple[str, ...]) -> tuple[object, ...]:
     """Return these fields of every room."""
-    return tuple(getattr(room, name) for room in context.meeting.rooms.values() for name in names)
+    return sum(map(attrgetter(*names), context.meeting.rooms.values()), ())
 
 
 def session_reads(context: ViewContext) -> tuple[object, ...]:
@@ -94,8 +95,8 @@ def agenda_reads(context: ViewContext) -> tuple[object, ...]:
 def progress_reads(context: ViewContext) -> tuple[object, ...]:
     """Return the state that determines which items are decided."""
     meeting = context.meeting
-    decisions = (meeting.procedure, meeting.elections, meeting.committee)
-    return (meeting.progress_told, *decisions, *votes_over(meeting.votes))
+    decided = (meeting.procedure, meeting.elections, meeting.committee)
+    return (meeting.progress_told, *decided, votes_over(meeting.votes))
 
 
 def floor_reads(context: ViewContext) -> tuple[object, ...]:
@@ -129,13 +130,20 @@ def vote_reads(context: ViewContext) -> tuple[object, ...]:
     """Return a room's current vote, who may take part in it, and the earlier results."""
     meeting = context.meeting
     vote = meeting.votes.get(context.place.vote or "")
-    before = (*results_reads(meeting), context.place.left_behind) if vote else ()
+    before = (decisions(meeting), meeting.items, context.place.left_behind) if vote else ()
     return (vote, meeting.attendance, meeting.people, meeting.committee, *before)
 
 
 def people_reads(context: ViewContext) -> tuple[object, ...]:
     """Return the people and their groups."""
     return (context.meeting.people, context.meeting.groups)
+
+
+def groups_reads(context: ViewContext) -> tuple[object, ...]:
+    """Return the state that the `groups` part depends on."""
+    meeting = context.meeting
+    rooms = room_fields(context, (*_FLOOR, "aside", "groups", "members"))
+    return (*programme_reads(context), meeting.people, meeting.requests, meeting.procedure, *rooms)
 
 
 Json = dict[str, Any]
@@ -293,7 +301,7 @@ VIEWS: dict[str, View] = {
     "votes": View(
         vote_shapes.VotesPart,
         EVERYBODY,
-        lambda context: results_reads(context.meeting),
+        lambda context: (decisions(context.meeting),),
         lambda context: context.viewer,
         past_votes,
     ),
@@ -325,11 +333,7 @@ VIEWS: dict[str, View] = {
     "groups": View(
         group_shapes.GroupsPart,
         SEATED,
-        lambda context: (
-            *activity_reads(context),
-            *people_reads(context),
-            context.meeting.procedure,
-        ),
+        groups_reads,
         _same_for_all,
         lambda meeting, _: groups_part(meeting),
     ),

@@ -26,12 +26,13 @@ from hub.meeting.conditions import (
     refuse_open_vote,
     require_open_sitting,
 )
-from hub.meeting.kinds import ItemStage, RequestStage, Stage
+from hub.meeting.kinds import ItemStage, Stage
 from hub.meeting.memo import MemoizedMap
 from hub.meeting.people import Role
 from hub.meeting.shapes import AgendaPart, ItemShape
 from hub.meeting.sitting.discussion import GROUP_ROOM, discussed_elsewhere, may_join, with_discussed
 from hub.meeting.speaking.floor import floor_cleared
+from hub.meeting.speaking.floor_shapes import current_requests
 from hub.meeting.speaking.speakers import floor_for_item
 from hub.meeting.votes.left_behind import moved_on
 
@@ -43,7 +44,6 @@ if TYPE_CHECKING:
     Lying = tuple[Item, int, bool, bool, bool]
 
 CHAIR = frozenset({Role.PRESIDING})
-PAST = frozenset({RequestStage.SPOKEN, RequestStage.WITHDRAWN})
 
 
 class StartItem(Command, frozen=True):
@@ -188,11 +188,8 @@ def asking_on(meeting: Meeting, item: str) -> Iterable[str]:
 
     Of a turn that was taken nothing is shown that the item could change.
     """
-    return {
-        request.person
-        for request in meeting.requests.values()
-        if request.item in (item, None) and request.stage not in PAST
-    }
+    requests = current_requests(meeting.requests)
+    return {request.person for request in requests if request.item in (item, None)}
 
 
 def halted(item: Item, at: int) -> Item:
@@ -256,7 +253,7 @@ def _as_budgeted(meeting: Meeting) -> Meeting:
     left = {
         item.id: replace(item, sitting=meeting.sitting)
         for item in waiting(meeting)
-        if item.stage is ItemStage.PLANNED and items[item.id].sitting != meeting.sitting
+        if items[item.id].sitting != meeting.sitting and item.stage is ItemStage.PLANNED
     }
     return replace(meeting, items=items | left | done) if done or left else meeting
 

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from hub.meeting.base import UserError
 from hub.meeting.kinds import ItemKind, ItemStage
-from hub.meeting.memo import memoize_last
+from hub.meeting.memo import MemoizedMap, memoize_last, memoize_stable
 from hub.meeting.sitting.discussion import GROUP_ROOM, group_rooms
 
 if TYPE_CHECKING:
@@ -30,14 +30,32 @@ def known_item(meeting: Meeting, item: str) -> Item:
     return known
 
 
-@memoize_last
+@memoize_stable
+def as_planned(items: Mapping[str, Item]) -> dict[str, Item]:
+    """Return the items without their progress. Starting or ending one leaves this the same."""
+    return _AS_PLANNED.of(items)
+
+
+def _as_planned(item: Item) -> Item:
+    stage = ItemStage.PLANNED if item.stage in BEGUN else item.stage
+    return replace(item, stage=stage, sitting="", started_at=None, used=0, reason="")
+
+
+_AS_PLANNED = MemoizedMap(_as_planned)
+
+
 def with_any_parts(items: Mapping[str, Item]) -> frozenset[str]:
     """Return the items that have parts which are not dropped."""
+    return _parents(as_planned(items))
+
+
+@memoize_last
+def _parents(items: Mapping[str, Item]) -> frozenset[str]:
     parents = {item.parent for item in items.values() if item.stage is not ItemStage.DROPPED}
     return frozenset(filter(None, parents))
 
 
-@memoize_last
+@memoize_stable
 def headings(items: Mapping[str, Item]) -> frozenset[str]:
     """Return the items that only hold others: they have parts and never were under way."""
     return frozenset(key for key in with_any_parts(items) if items[key].stage not in BEGUN)

@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 MINUTE = 60 * SECOND
 # Looked at for every item: a name of its own is found three times as fast as an enum's.
 PLANNED, FINISHED, DROPPED = ItemStage.PLANNED, ItemStage.FINISHED, ItemStage.DROPPED
+UNDER_WAY = ItemStage.UNDER_WAY
 GROUPS = ItemKind.GROUP_DISCUSSION
 _BEFORE_OVER = (ItemStage.UNDER_WAY, ItemStage.PLANNED)
 
@@ -83,7 +84,7 @@ def _sums(
     """Return delay and rest of a sitting, and what runs in it."""
     counted = _counted(items, agenda, sitting)
     together = [item for item in counted if item.kind is GROUPS]
-    alone = [item for item in counted if item not in together] if together else counted
+    alone = [item for item in counted if item.kind is not GROUPS] if together else counted
     stretches: list[Item | Stretch] = [*alone, *([_together(together)] if together else ())]
     delay = rest = 0
     running: list[Stretch] = []

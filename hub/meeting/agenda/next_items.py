@@ -11,7 +11,8 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.agenda.agenda_tree import PAPERS, belongs, with_any_parts
+from hub.meeting.agenda.agenda_tree import PAPERS, as_planned, belongs, with_any_parts
+from hub.meeting.agenda.forecast import FINISHED, PLANNED, UNDER_WAY
 from hub.meeting.agenda.progress import CEREMONIES, left_unvoted, progress
 from hub.meeting.agenda.purposes import Purpose, plain
 from hub.meeting.base import HALL
@@ -39,6 +40,8 @@ def ahead(meeting: Meeting, room: str) -> Iterator[Item]:
     """Yield what a room has still to deal with in this sitting."""
     if meeting.rooms[room].kind == GROUP_ROOM:
         return _of_group(meeting, room)
+    if not group_rooms(meeting):
+        return iter(waiting(meeting))
     return (item for item in waiting(meeting) if belongs(meeting, item, room))
 
 
@@ -64,45 +67,49 @@ def _waiting(
 ) -> tuple[Item, ...]:
     to_come = {key for key, entry in sittings.items() if entry.stage is Stage.PLANNED}
     later = to_come | {""} if to_come else to_come  # what has no sitting is left to the last
-    due = [item for item in _placed(items, agenda) if item.sitting not in later]
-    due = [item for item in due if item.id not in with_any_parts(items)]
-    planned = [
-        item for item in due if _is_to_begin(item, now) and item.id not in handed_out(items, now)
-    ]
+    parents = with_any_parts(items)
+    placed = _placed(items, agenda)
+    due = [item for item in placed if item.sitting not in later and item.id not in parents]
+    skipped = handed_out(items, now) | {
+        key for key in now.decided - now.reopened if items[key].kind not in CEREMONIES
+    }
+    planned = [item for item in due if item.stage is PLANNED and item.id not in skipped]
     own = [item for item in planned if item.sitting == sitting]
-    own = own[_passed([item for item in due if item.sitting == sitting], own) :]
-    left = [item for item in planned if item not in own]
-    left += [item for item in due if item.stage is ItemStage.FINISHED and item.id in now.owed]
-    end = next((place for place, item in enumerate(own) if _ends(item, now)), len(own))
-    rest = sorted((*left, *own[end:]), key=lambda item: (_ends(item, now), agenda.index(item.id)))
+    passed = _passed([item for item in due if item.sitting == sitting], skipped)
+    left = [item for item in planned if item.sitting != sitting] + own[:passed]
+    left += [item for item in due if item.stage is FINISHED and item.id in now.owed]
+    own = own[passed:]
+    endings, places = _endings(as_planned(items), now.purposes), _places(agenda)
+    end = next((place for place, item in enumerate(own) if item.id in endings), len(own))
+    rest = sorted((*left, *own[end:]), key=lambda item: (item.id in endings, places[item.id]))
     return (*own[:end], *rest)
+
+
+@memoize_last
+def _places(agenda: tuple[str, ...]) -> dict[str, int]:
+    return {key: place for place, key in enumerate(agenda)}
 
 
 def _placed(items: Mapping[str, Item], agenda: tuple[str, ...]) -> list[Item]:
     """Return the items in order; one without a sitting is of that of the item it stands before."""
     placed: list[Item] = []
-    for item in (items[key] for key in reversed(agenda)):
+    for key in reversed(agenda):
+        item = items[key]
         loose = placed and not item.sitting
         placed.append(replace(item, sitting=placed[-1].sitting) if loose else item)
     return placed[::-1]
 
 
-def _passed(items: list[Item], planned: list[Item]) -> int:
+def _passed(items: list[Item], skipped: frozenset[str]) -> int:
     """Return how many were skipped on purpose: the hall is at its second item beyond them."""
     passed, in_order = 0, False
     for item in items:
-        if item.stage is ItemStage.UNDER_WAY and item.kind is not ItemKind.GROUP_DISCUSSION:
+        if item.stage is UNDER_WAY and item.kind is not ItemKind.GROUP_DISCUSSION:
             return passed if in_order else 0
-        if item in planned:
+        if item.stage is PLANNED and item.id not in skipped:
             passed, in_order = passed + 1, False
-        in_order = in_order or item.stage is ItemStage.FINISHED
+        in_order = in_order or item.stage is FINISHED
     return 0
-
-
-def _is_to_begin(item: Item, now: Progress) -> bool:
-    return item.stage is ItemStage.PLANNED and (
-        item.id not in now.decided or item.id in now.reopened or item.kind in CEREMONIES
-    )
 
 
 @memoize_last
@@ -110,15 +117,16 @@ def handed_out(items: Mapping[str, Item], now: Progress) -> frozenset[str]:
     """Return the papers that nobody presents: planned without minutes where others have some."""
     if not any(item.minutes for item in items.values()):
         return frozenset()
-    papers = (
-        item for item in items.values() if item.kind in PAPERS and item.stage is ItemStage.PLANNED
-    )
-    unread = frozenset(item.id for item in papers if not item.minutes and not item.reason)
+    papers = (item for item in items.values() if not item.minutes and item.kind in PAPERS)
+    unread = frozenset(item.id for item in papers if item.stage is PLANNED and not item.reason)
     return unread - now.owed - now.decided - with_any_parts(items)
 
 
-def _ends(item: Item, now: Progress) -> bool:
-    return item.kind is ItemKind.CLOSING or now.purposes.get(item.id) is Purpose.MINUTES
+@memoize_last
+def _endings(items: Mapping[str, Item], purposes: Mapping[str, Purpose]) -> set[str]:
+    """Return the items that end a session: the minutes and the closing."""
+    minutes = {key for key, purpose in purposes.items() if purpose is Purpose.MINUTES}
+    return minutes | {key for key, item in items.items() if item.kind is ItemKind.CLOSING}
 
 
 def _of_group(meeting: Meeting, room: str) -> Iterator[Item]:

@@ -4,25 +4,28 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.agenda.agenda_tree import headings
+from msgspec.structs import replace
+
+from hub.meeting.agenda.agenda_tree import as_planned, headings
 from hub.meeting.agenda.purposes import RELIEF, TEXTS, Purpose, has_a_text, purposes_of, says
 from hub.meeting.kinds import ItemKind, ItemStage, SeriesKind, SubjectKind, VoteStage
 from hub.meeting.memo import memoize_last
 from hub.meeting.personnel.election_results import posts_left
 from hub.meeting.state.course_state import Progress
-from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.state.vote_state import Subject, Vote
 from hub.meeting.votes.drafts import drafts
-from hub.meeting.votes.effective_results import decided_items, results_of
+from hub.meeting.votes.effective_results import Results, decided_items, decisions, results_of
 from hub.meeting.votes.matters import FIRST_PROGRAMME
 from hub.meeting.votes.votes import votes_over
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
     from typing import Any
 
     from hub.meeting.state.election_state import Election
+    from hub.meeting.state.meeting import Item, Meeting
 
-PIECES = ("items", "agenda", "procedure", "elections", "committee", "settings", "host")
+PIECES = ("agenda", "committee", "settings", "host")
 CEREMONIES = ItemKind.OPENING, ItemKind.CLOSING  # held though their vote is over
 WITH_DRAFTS = ItemKind.DRAFT_RESOLUTION, ItemKind.SUBMISSION, ItemKind.VOTE
 THE_PROGRAMME = Subject(kind=SubjectKind.AGENDA)
@@ -31,8 +34,12 @@ THE_BOARD = Subject(kind=SubjectKind.PROCEDURE, part="board")
 
 def progress(meeting: Meeting) -> Progress:
     """Return how far the programme has come; those who were shut out are told, they can't count."""
-    pieces = (getattr(meeting, name) for name in PIECES)
-    return meeting.progress_told or _progress(*pieces, *votes_over(meeting.votes))
+    if meeting.progress_told:
+        return meeting.progress_told
+    decided = decisions(meeting)
+    pieces = [getattr(meeting, name) for name in PIECES]
+    so_far = _progress(decided, headings(meeting.items), *pieces)
+    return _with_reopened(so_far, decided, meeting.procedure.reopened)
 
 
 def left_unvoted(meeting: Meeting) -> set[str]:
@@ -51,10 +58,14 @@ def decided_ahead(meeting: Meeting) -> set[str]:
 
 def undecided_drafts(meeting: Meeting) -> list[str]:
     """Return the items with a draft to decide, be they ahead or left behind without their vote."""
-    now = progress(meeting)
-    voted = decided_items(meeting)
-    items = (meeting.items[key] for key in meeting.agenda if key not in voted)
-    return [item.id for item in items if item.kind in WITH_DRAFTS and _is_a_draft(item, now)]
+    keys = _with_drafts(as_planned(meeting.items), meeting.agenda)
+    now, voted = progress(meeting), decided_items(meeting)
+    return [key for key in keys if key not in voted and _is_a_draft(meeting.items[key], now)]
+
+
+@memoize_last
+def _with_drafts(items: Mapping[str, Item], agenda: tuple[str, ...]) -> list[str]:
+    return [key for key in agenda if items[key].kind in WITH_DRAFTS]
 
 
 def failed_programme(meeting: Meeting) -> Vote | None:
@@ -64,7 +75,12 @@ def failed_programme(meeting: Meeting) -> Vote | None:
     results = results_of(meeting)
     if vote := meeting.votes.get(results.standing.get(FIRST_PROGRAMME, "")):
         return None if vote.result and vote.result.passed else vote
-    votes = (vote for vote in reversed(meeting.votes.values()) if vote.result)
+    return _last_on_programme(votes_over(meeting.votes), results)
+
+
+@memoize_last
+def _last_on_programme(over: tuple[Vote, ...], results: Results) -> Vote | None:
+    votes = (vote for vote in reversed(over) if vote.result)
     return next((vote for vote in votes if FIRST_PROGRAMME in results.matters[vote.id]), None)
 
 
@@ -81,29 +97,35 @@ def _is_a_draft(item: Item, now: Progress) -> bool:
 
 
 @memoize_last
-def _progress(*pieces: Any) -> Progress:
-    """Work it out of what `PIECES` names and the votes that are over: a ballot changes nothing."""
-    votes = {piece.id: piece for piece in pieces[len(PIECES) :]}
-    meeting = Meeting(votes=votes, **dict(zip(PIECES, pieces, strict=False)))
+def _progress(decided: Meeting, holders: frozenset[str], *pieces: Any) -> Progress:
+    """Work it out of the decisions, the headings and what `PIECES` names."""
+    meeting = replace(decided, **dict(zip(PIECES, pieces, strict=True)))
     lists = {(election.closed_by, election.item) for election in meeting.elections.values()}
     deciding = (vote for vote in _declared(meeting) if (vote.id, vote.item) not in lists)
     voted = frozenset(item for vote in deciding for item in drafts(meeting, vote))
-    so_far = Progress(frozenset(), voted & decided_items(meeting), *_purposes(meeting))
+    so_far = Progress(frozenset(), voted & decided_items(meeting), *_purposes(meeting, holders))
     owed = frozenset(key for key in so_far.purposes if _owes(meeting, so_far, key))
-    return so_far._replace(
-        owed=owed, decided=frozenset(so_far.purposes) - owed, reopened=_reopened(meeting)
-    )
+    return so_far._replace(owed=owed, decided=frozenset(so_far.purposes) - owed)
 
 
-def _reopened(meeting: Meeting) -> frozenset[str]:
-    """Return the items that have got no new result since they were reopened."""
-    standing, since = results_of(meeting).drafts, meeting.procedure.reopened
-    return frozenset(key for key in since if int(standing.get(key, 0)) < since[key])
+@memoize_last
+def _with_reopened(so_far: Progress, decided: Meeting, since: Mapping[str, int]) -> Progress:
+    """Add the items that have got no new result since they were reopened."""
+    standing = _standing(decided)
+    reopened = frozenset(key for key in since if int(standing.get(key, 0)) < since[key])
+    return so_far._replace(reopened=reopened)
 
 
-def _purposes(meeting: Meeting) -> tuple[dict[str, Purpose], dict[str, str]]:
+@memoize_last
+def _standing(decided: Meeting) -> dict[str, str]:
+    return results_of(decided).drafts
+
+
+def _purposes(
+    meeting: Meeting, holders: frozenset[str]
+) -> tuple[dict[str, Purpose], dict[str, str]]:
     """Return what the titles say, and over it what the desk has prepared."""
-    listed = (meeting.items[key] for key in meeting.agenda if key not in headings(meeting.items))
+    listed = (meeting.items[key] for key in meeting.agenda if key not in holders)
     items = [item for item in listed if item.stage is not ItemStage.DROPPED]
     if meeting.host:  # a body discusses the council's drafts and owes no vote on them
         items = [item for item in items if item.kind is ItemKind.VOTE]

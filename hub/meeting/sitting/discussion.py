@@ -82,6 +82,8 @@ def roles_anywhere(meeting: Meeting, person: str) -> frozenset[Role]:
 
 def discussing_in(meeting: Meeting, person: str) -> str | None:
     """Return the room in which somebody's group discusses just now."""
+    if not group_rooms(meeting):
+        return None
     room = group_room_of(meeting, person)
     return room if room and meeting.rooms[room].item else None
 

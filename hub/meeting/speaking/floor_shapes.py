@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from hub.meeting.agenda.step_back import step_back
 from hub.meeting.conditions import business_room
 from hub.meeting.kinds import RequestKind, RequestStage
-from hub.meeting.memo import memoize_last
+from hub.meeting.memo import MemoizedMap, memoize_last
 from hub.meeting.questioning.question_stages import is_questioning
 from hub.meeting.sitting.closed import hidden_from
 from hub.meeting.speaking.availability import is_away
@@ -32,6 +32,7 @@ if TYPE_CHECKING:
 
 NOTHING_SPOKEN = SpeakingTime()
 NO_CONCERN = (4, 0)
+PAST = frozenset({RequestStage.SPOKEN, RequestStage.WITHDRAWN})
 
 
 def floor_part(meeting: Meeting, room: str) -> FloorPart:
@@ -113,7 +114,14 @@ def skipped_requests(meeting: Meeting, room: str) -> dict[str, QueueShape]:
 
 @memoize_last
 def _skipped(requests: Mapping[str, Request]) -> tuple[Request, ...]:
-    return tuple(request for request in requests.values() if request.stage is RequestStage.SKIPPED)
+    current = current_requests(requests)
+    return tuple(request for request in current if request.stage is RequestStage.SKIPPED)
+
+
+@memoize_last
+def current_requests(requests: Mapping[str, Request]) -> list[Request]:
+    """Return the requests that a screen may still show. Late in a session, most are past."""
+    return [request for request in requests.values() if request.stage not in PAST]
 
 
 def undo_shape(meeting: Meeting, room: str) -> UndoShape | None:
@@ -198,7 +206,7 @@ def can_write(meeting: Meeting, person: str) -> str | None:
 @memoize_last
 def _by_person(requests: Mapping[str, Request]) -> dict[str, list[Request]]:
     mine: dict[str, list[Request]] = {}
-    for request in requests.values():
+    for request in current_requests(requests):
         mine.setdefault(request.person, []).append(request)
     return mine
 
@@ -208,10 +216,12 @@ def _by_person(requests: Mapping[str, Request]) -> dict[str, list[Request]]:
 
 def speaking_times(meeting: Meeting) -> dict[str, SpokenShape]:
     """Return what each person has spoken so far in the session."""
-    return {
-        person: SpokenShape(used=time.used, turns=time.turns)
-        for person, time in meeting.speaking.items()
-    }
+    return _SPOKEN.of(meeting.speaking)
+
+
+_SPOKEN = MemoizedMap[SpeakingTime, SpokenShape](
+    lambda time: SpokenShape(used=time.used, turns=time.turns)
+)
 
 
 def groups_speaking(meeting: Meeting) -> dict[str, SpokenShape]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import Stage, VoteStage
+from hub.meeting.memo import memoize_last
 from hub.meeting.shape import Shape
 from hub.meeting.sitting.attendance import present_delegates
 from hub.meeting.state.box_state import Dealing, Objection, SealingFault, SealingStage
@@ -95,8 +96,13 @@ def box_reads(meeting: Meeting, place: str) -> tuple[object, ...]:
 
 
 def _is_shown(meeting: Meeting) -> bool:
-    used = meeting.sealing is not None or any(vote.verifiable for vote in meeting.votes.values())
+    used = meeting.sealing is not None or _any_verifiable(meeting.votes)
     return used or readiness.is_allowed(meeting)
+
+
+@memoize_last
+def _any_verifiable(votes: dict[str, Vote]) -> bool:
+    return any(vote.verifiable for vote in votes.values())
 
 
 def box_part(meeting: Meeting, place: str) -> BoxPart | None:

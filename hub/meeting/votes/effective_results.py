@@ -6,21 +6,22 @@ annulled or never declared replaces nothing, so the result before it stands.
 
 from __future__ import annotations
 
-from collections import deque
 from operator import attrgetter
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from msgspec.structs import replace
 
+from hub.meeting.agenda.agenda_tree import as_planned
 from hub.meeting.agenda.purposes import RESOLUTION, says
 from hub.meeting.kinds import ResultStatus, VoteStage
-from hub.meeting.memo import identical, memoize_last
+from hub.meeting.memo import memoize_last
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.procedure_state import Procedure
 from hub.meeting.votes.drafts import drafts
 from hub.meeting.votes.matters import Matter, draft_of, matters_by_vote, wording
-from hub.meeting.votes.votes import OVER, declared_votes, votes_over
+from hub.meeting.votes.votes import declared_votes, votes_over, without_ballots
 
 if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
     from hub.meeting.state.vote_state import Vote
 
 
@@ -76,24 +77,38 @@ def _by_vote(replacements: tuple[Replacement, ...]) -> dict[str, list[Replacemen
     return index
 
 
-_QUESTION = attrgetter("id", "title", "item", "about", "repeats", "sheet", "frozen")
-_last: deque[tuple[tuple[object, ...], Results]] = deque(maxlen=4)
-
-
 def results_of(meeting: Meeting) -> Results:
     """Return which results stand, which are replaced, and which are annulled."""
-    # The views ask after every ballot, and a ballot changes none of these pieces.
-    running = (vote for vote in meeting.votes.values() if vote.stage not in OVER)
-    pieces = (*results_reads(meeting), *(field for vote in running for field in _QUESTION(vote)))
-    results = next((results for read, results in tuple(_last) if identical(read, pieces)), None)
-    if results is None:
-        _last.appendleft((pieces, results := _results(meeting)))
-    return results
+    return _results(without_ballots(meeting.votes), _background(meeting))
 
 
-def results_reads(meeting: Meeting) -> tuple[object, ...]:
-    """Return the pieces of state that the status of a finished vote depends on."""
-    return (meeting.items, meeting.procedure, meeting.elections, *votes_over(meeting.votes))
+def decisions(meeting: Meeting) -> Meeting:
+    """Return a meeting with only the finished votes, and what their meaning depends on.
+
+    It stays the same object through ballots, speeches, and the start and end of items.
+    """
+    return _with_votes(votes_over(meeting.votes), _background(meeting))
+
+
+def _background(meeting: Meeting) -> Meeting:
+    """Return a meeting with only what votes can be about."""
+    procedure = _SUBJECTS(meeting.procedure)
+    return _background_of(as_planned(meeting.items), meeting.elections, *procedure)
+
+
+_SUBJECTS = attrgetter("series", "amendments", "order", "versions")
+
+
+@memoize_last
+def _background_of(*pieces: Any) -> Meeting:
+    items, elections, series, amendments, order, versions = pieces
+    procedure = Procedure(series=series, amendments=amendments, order=order, versions=versions)
+    return Meeting(items=items, elections=elections, procedure=procedure)
+
+
+@memoize_last
+def _with_votes(votes: tuple[Vote, ...], background: Meeting) -> Meeting:
+    return replace(background, votes={vote.id: vote for vote in votes})
 
 
 def is_adopted(meeting: Meeting, vote: str) -> bool:
@@ -130,8 +145,10 @@ def decided_elsewhere(meeting: Meeting, title: str, item: str | None) -> str | N
     return None if item in named else next(decided, None)
 
 
-def _results(meeting: Meeting) -> Results:
-    matters, votes = matters_by_vote(meeting), meeting.votes.values()
+@memoize_last
+def _results(votes: tuple[Vote, ...], background: Meeting) -> Results:
+    meeting = replace(background, votes={vote.id: vote for vote in votes})
+    matters = matters_by_vote(meeting)
     declared = declared_votes(meeting)
     standing: dict[Matter, str] = {}
     outcomes: dict[Matter, object] = {}

@@ -15,7 +15,7 @@ from hub.meeting.votes.vote_shapes import PastBallotShape
 from hub.meeting.votes.votes import votes_over
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
+    from collections.abc import Callable
 
     from hub.meeting.state.meeting import Meeting
     from hub.meeting.state.vote_state import Vote
@@ -27,7 +27,7 @@ def own_past(meeting: Meeting, person: str) -> Ballots | None:
     """Return a delegate's ballots by vote; a vote that did not have them on its roll is missing."""
     if not meeting.people[person].mandate:
         return None
-    return _among(meeting.votes)(person) or None
+    return _by_person(votes_over(meeting.votes))(person) or None
 
 
 def _ballot(vote: Vote, person: str) -> PastBallotShape:
@@ -48,11 +48,6 @@ _ROLLS = MemoizedMap(_of_roll)
 
 
 @memoize_last
-def _among(votes: Mapping[str, Vote]) -> Callable[[str], Ballots]:
-    return _by_person(*votes_over(votes))
-
-
-@memoize_last
-def _by_person(*over: Vote) -> Callable[[str], Ballots]:
+def _by_person(over: tuple[Vote, ...]) -> Callable[[str], Ballots]:
     rolls = _ROLLS.of({vote.id: vote for vote in over}).items()
     return cache(lambda person: {vote: roll[person] for vote, roll in rolls if person in roll})

@@ -9,6 +9,7 @@ from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes import procedure_shapes as shapes
 from hub.meeting.votes.drafts import deciding
 from hub.meeting.votes.vote_subjects import deciding_vote, of_amendment, outcome_of, vote_about
+from hub.meeting.votes.votes import without_ballots
 
 if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
@@ -36,9 +37,9 @@ def proceedings_part(meeting: Meeting) -> shapes.ProceedingsPart | None:
 
 def proceedings_reads(meeting: Meeting) -> tuple[object, ...]:
     """Return the pieces of state that say what has become of anything that is voted on."""
-    stages = (vote.stage for vote in meeting.votes.values())
+    votes = without_ballots(meeting.votes)
     before = (room.vote for room in meeting.rooms.values())
-    return (meeting.procedure, meeting.items, meeting.elections, *stages, *before)
+    return (meeting.procedure, meeting.items, meeting.elections, votes, *before)
 
 
 def _series(meeting: Meeting, series: Series) -> shapes.SeriesShape:

@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from hub.meeting.kinds import Form, Visibility, VoteStage
+from hub.meeting.memo import MemoizedMap
 from hub.meeting.personnel.sheet_views import entries_shape, rounds, sheet_result, sheet_shape
 from hub.meeting.rules.citations import citation_pattern
 from hub.meeting.rules.thresholds import article_of, percent, rules_of
 from hub.meeting.sitting.closed import sits_in_private
 from hub.meeting.sitting.roll import delegates_shut_out
 from hub.meeting.verifiable.readiness import is_allowed
+from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes import vote_shapes
 from hub.meeting.votes.adopted_amendments import adopted_amendments
 from hub.meeting.votes.effective_results import Results, results_of
@@ -26,7 +29,6 @@ from hub.meeting.votes.votes import OVER, count_presses, frozen_of, is_entitled
 if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
     from hub.meeting.state.vote_state import Correction, Entry, Rule, Tally, Vote
-    from hub.meeting.viewers import ViewerKind
     from hub.meeting.votes.vote_visibility import VoteVisibility
 
 PLAIN = (  # what everybody sees just as it is
@@ -106,10 +108,8 @@ def past_votes(meeting: Meeting, viewer: ViewerKind) -> vote_shapes.VotesPart:
         if vote.stage in OVER and vote.annulled_from is not VoteStage.PREPARED
     ]
     results = results_of(meeting)
-    return vote_shapes.VotesPart(
-        votes={vote.id: _past(meeting, vote, sight(viewer, vote), results) for vote in over},
-        order=tuple(vote.id for vote in over),
-    )
+    pieces = {vote.id: (vote, _relations(meeting, vote, results)) for vote in over}
+    return vote_shapes.VotesPart(votes=_PAST[viewer].of(pieces), order=tuple(pieces))
 
 
 def vote_before(meeting: Meeting, person: str) -> Vote | None:
@@ -231,10 +231,23 @@ def _amendments(meeting: Meeting, vote: Vote) -> tuple[vote_shapes.AdoptedShape,
     return tuple(shapes) or None
 
 
-def _past(
-    meeting: Meeting, vote: Vote, sees: VoteVisibility, results: Results
-) -> vote_shapes.PastVoteShape:
+def _relations(meeting: Meeting, vote: Vote, results: Results) -> dict[str, Any]:
+    """Return the fields of a past vote that depend on the rest of the meeting."""
     later = results.replaced_by(vote.id)
+    return {
+        "status": results.status[vote.id] if later else None,
+        "replaced_by": later or None,
+        "standing": standing_shapes(meeting, vote),
+        "replaces": results.replaces(vote.id) or None,
+        "sheet": sheet_shape(vote.sheet, rounds(meeting, vote)) if vote.sheet else None,
+        "private": _private(meeting, vote) or None,
+        "texts": shared_texts(meeting, vote),
+        "amendments": _amendments(meeting, vote),
+    }
+
+
+def _past(viewer: ViewerKind, piece: tuple[Vote, dict[str, Any]]) -> vote_shapes.PastVoteShape:
+    vote, relations = piece
     return vote_shapes.PastVoteShape(
         id=vote.id,
         title=vote.title,
@@ -245,21 +258,17 @@ def _past(
         about=_about(vote),
         repeats=vote.repeats,
         repeated_by=vote.repeated_by,
-        status=results.status[vote.id] if later else None,
-        replaced_by=later or None,
         declared_at=vote.declared_at if vote.stage is VoteStage.ANNULLED else None,
-        standing=standing_shapes(meeting, vote),
-        replaces=results.replaces(vote.id) or None,
         repeat_reason=vote.repeat_reason or None,
         reason=vote.reason or None,
-        sheet=sheet_shape(vote.sheet, rounds(meeting, vote)) if vote.sheet else None,
-        private=_private(meeting, vote) or None,
-        texts=shared_texts(meeting, vote),
-        amendments=_amendments(meeting, vote),
         rule=_rule(vote.rule),
+        **relations,
         **_box(vote),
-        **_numbers(vote, sees),
+        **_numbers(vote, sight(viewer, vote)),
     )
+
+
+_PAST = {viewer: MemoizedMap(partial(_past, viewer)) for viewer in ViewerKind}
 
 
 def _about(vote: Vote) -> vote_shapes.SubjectShape | None:

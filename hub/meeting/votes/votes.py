@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from hub.meeting.base import UserError
 from hub.meeting.kinds import Choice, VoteStage
-from hub.meeting.memo import memoize_last
+from hub.meeting.memo import MemoizedMap, memoize_stable
 from hub.meeting.sitting.attendance import present_delegates
 from hub.meeting.state.vote_state import Tally, Turnover
 
@@ -114,7 +114,20 @@ def declared_votes(meeting: Meeting) -> list[Vote]:
     return sorted(declared, key=lambda vote: vote.declared_at or 0)
 
 
-@memoize_last
+@memoize_stable
 def votes_over(votes: Mapping[str, Vote]) -> tuple[Vote, ...]:
     """Return the votes of which nothing more becomes."""
-    return tuple(vote for vote in votes.values() if vote.stage in OVER)
+    return tuple([vote for vote in votes.values() if vote.stage in OVER])
+
+
+@memoize_stable
+def without_ballots(votes: Mapping[str, Vote]) -> tuple[Vote, ...]:
+    """Return all votes, the running ones without their ballots. A ballot leaves this the same."""
+    return tuple(_WITHOUT_BALLOTS.of(votes).values())
+
+
+def _without_ballots(vote: Vote) -> Vote:
+    return vote if vote.stage in OVER else replace(vote, ballots={}, given={}, ready={}, box=None)
+
+
+_WITHOUT_BALLOTS = MemoizedMap(_without_ballots)
