@@ -78,6 +78,7 @@ class LimitedHTTPProtocol(HttpToolsProtocol):
         self._limiter = limiter
         self._address: str | None = None
         self._timer: asyncio.TimerHandle | None = None
+        self._refused = False
         self._in_body = False
         self._unparsed_bytes = 0  # of a head or trailer that has not ended
 
@@ -88,7 +89,9 @@ class LimitedHTTPProtocol(HttpToolsProtocol):
         if self._limiter.register(self._address):
             self._start_timer()
         else:
-            transport.abort()
+            # Not at once: aiofastnet would still watch the descriptor, and so miss its next user.
+            self._refused = True
+            self.loop.call_soon(transport.abort)
 
     def connection_lost(self, exc: Exception | None) -> None:
         self._unregister()
@@ -96,6 +99,8 @@ class LimitedHTTPProtocol(HttpToolsProtocol):
 
     def data_received(self, data: bytes) -> None:
         """Apply the limits. No timeout runs while a complete request is being answered."""
+        if self._refused:
+            return
         self._unparsed_bytes += len(data)
         self._unset_keepalive_if_required()
         self._parse(data)

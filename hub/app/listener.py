@@ -10,7 +10,7 @@ import asyncio
 import logging
 import socket
 import ssl
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import aiofastnet
 
@@ -43,6 +43,7 @@ class Listener:
         self._choose_context = choose_context
         self._loop = asyncio.get_running_loop()
         self._closed = False
+        self._loop.set_exception_handler(_report_error)
         sock.setblocking(False)
         sock.listen(backlog)
         self._resume()
@@ -99,6 +100,12 @@ class Listener:
         except BaseException:
             sock.close()  # no transport owns it yet
             raise
+
+
+def _report_error(loop: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:
+    # aiofastnet reports the bare class when a client leaves during the handshake, as browsers do.
+    if context.get("exception") is not ConnectionResetError:
+        loop.default_exception_handler(context)
 
 
 async def peek_server_name(sock: socket.socket) -> str | None:
