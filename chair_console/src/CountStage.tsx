@@ -8,7 +8,7 @@ import { Key } from "../../hub/client/parts/Key.tsx";
 import type { VotePart } from "../../hub/client/protocol.ts";
 import { figureWord } from "../../hub/client/sheet-words.ts";
 import { type Counter, countWhole, counterAt, handIn, stepBack, write } from "./counter.ts";
-import { HANDS, askedFor, figuresOf, sumOf, untyped } from "./counting.ts";
+import { HANDS, askedFor, figuresOf, isRequired, sumOf, untyped } from "./counting.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, nameOf } from "./facts.ts";
 import { HandsAfar } from "./HandsAfar.tsx";
@@ -120,7 +120,7 @@ function Row({ vote, name, columns }: { vote: VotePart; name: string; columns: r
   const differs = vote.count?.differing.includes(name) === true;
   const field = ({ typed }: Counter): JSX.Element => (
     <input
-      required inputMode="numeric" autocomplete="off" maxLength={4} aria-label={whom ? `${whom}: ${what}` : what} value={typed[name] ?? ""}
+      required={isRequired(name)} inputMode="numeric" autocomplete="off" maxLength={4} aria-label={whom ? `${whom}: ${what}` : what} value={typed[name] ?? ""}
       onInput={(event) => write({ ...typed, [name]: event.currentTarget.value.replace(/\D/gu, "") })}
     />
   );

@@ -23,8 +23,13 @@ export function askedFor({ count }: VotePart): readonly string[] {
   return count?.differing.length ? count.differing : count?.figures ?? [];
 }
 
+/** A person's invalid lines may be left blank, which means none. */
+export function isRequired(name: string): boolean {
+  return !name.startsWith("line_invalid-");
+}
+
 export function untyped(vote: VotePart, typed: Typed): readonly string[] {
-  return askedFor(vote).filter((name) => !typed[name] && !name.startsWith("line_invalid-"));
+  return askedFor(vote).filter((name) => !typed[name] && isRequired(name));
 }
 
 /** What is handed in: of hands, those of the hall. */

@@ -42,7 +42,7 @@ async def shows_card(chamber: Chamber, page: Page, person: str) -> None:
         await page.keyboard.type(await asyncio.to_thread(issue, *issuing) + "\n")
 
 
-async def types(page: Page, *figures: int, look: str = "") -> None:
+async def types(page: Page, *figures: int | str, look: str = "") -> None:
     """Enter figures down the column and hand them in."""
     await page.locator(".count input:focus").wait_for()
     await page.keyboard.type("".join(f"{figure}\n" for figure in figures))
@@ -152,14 +152,14 @@ async def test_a_visitor_in_the_chair_takes_a_list_by_hands_and_a_rating(chamber
     assert "đã thông qua 5 nghị quyết: Nghị quyết về nội dung thứ 48;" in words
     await chamber.ask(CHAIR, PrepareRating(title=RATED, item=RESOLUTION, persons=office_holders(2)))
     await press_gold(page, "Mở biểu quyết")
-    figures = 80, 80, 79, 1, 60, 15, 4, 10, 24, 45
+    figures = 80, 80, 79, 1, 60, 15, 4, "", 10, 23, 45, 1  # invalid lines may be left blank
     await tries(page, *figures, look="")
     await page.get_by_text("đã nhập, còn che").first.wait_for()  # until then, the first is offered
     await tries(page, *figures, look="sheet-figures")
     assert "có thể xin từ chức" in await read_aloud(page, "rating-declared")
 
 
-async def tries(page: Page, *figures: int, look: str) -> None:
+async def tries(page: Page, *figures: int | str, look: str) -> None:
     await press_gold(page, ENTER)
     if look:
         await sound(page, "counter")
