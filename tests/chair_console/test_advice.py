@@ -131,7 +131,7 @@ async def test_what_follows_from_a_rating_names_its_persons(chamber: Chamber) ->
     await chamber.ask(CHAIR, rating)
     vote = await opened_vote(chamber, page)
     for place, person in enumerate(PRESENT[:58]):
-        marks = "ll" if place < 45 else "hl"
+        marks = "ll" if place < 35 else "hl"  # over half of 58 ballots, under two thirds
         await chamber.ask(person, DropSheet(vote=vote, marks=marks), "tablet")
     await chamber.ask(CHAIR, CloseVote(vote=vote))
     await press_gold(page, "Công bố kết quả")
