@@ -7,13 +7,14 @@ from datetime import date
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Select, select
 
 from hub.catalogue import text
 from hub.meeting.rules.time_limits import NEW_HOLIDAY, is_new_holiday
 from office.deadlines.defaults import BEFORE_UPGRADE, USUAL
 from office.deadlines.rules import Due, Rule, is_weekend, last_day, last_day_before, rule_on
 from office.deadlines.tables import days, rules, upgrades
+from office.kit.council.cached_sql import cached_sql
 from office.kit.database.tables import changed_rows
 from office.kit.formats import format_weekday
 
@@ -27,21 +28,25 @@ ANY_OTHER_YEAR = 0
 # The `holidays` package has this year's days as a summary of Notice 11483/TB-BNV gives them.
 LAST_CHECKED_YEAR = 2027
 
+_RULES = select(rules).order_by(rules.c.id)
+_DAYS = select(days)
+_UPGRADED_ON = select(upgrades.c.day)
+
 
 class Deadlines:
     """The rules and the calendar as they stand; read them once for many deadlines."""
 
     def __init__(self, connection: Connection | None) -> None:
         """Without a connection they are the usual rules and the national calendar."""
-        entered = connection.execute(select(rules).order_by(rules.c.id)) if connection else ()
+        entered = connection.execute(_RULES) if connection else ()
         own = (
             Rule(row.code, row.days, row.working, row.basis, row.first_day, entered=True)
             for row in entered
         )
         self.rules = (*USUAL, *own)
-        changed = connection.execute(select(days)) if connection else ()
+        changed = connection.execute(_DAYS) if connection else ()
         self._days = {row.day: bool(row.works) for row in changed}
-        upgraded = connection.scalar(select(upgrades.c.day)) if connection else None
+        upgraded = connection.scalar(_UPGRADED_ON) if connection else None
         self.upgraded_on: date = upgraded or date.min
         self._calendar: Callable[[int], HolidayBase] = national
 
@@ -77,9 +82,13 @@ class Deadlines:
 
 def entered_before_upgrade(connection: Connection, table: Table) -> set[int]:
     """Return the ids of the rows that were there under the former defaults."""
+    return set(map(int, connection.scalars(_before_upgrade(table))))
+
+
+@cached_sql
+def _before_upgrade(table: Table) -> Select[str]:
     earlier = changed_rows.c.change <= select(upgrades.c.last_change).scalar_subquery()
-    query = select(changed_rows.c.row_id).where(changed_rows.c.table_name == table.name, earlier)
-    return set(map(int, connection.scalars(query)))
+    return select(changed_rows.c.row_id).where(changed_rows.c.table_name == table.name, earlier)
 
 
 @lru_cache(maxsize=64)

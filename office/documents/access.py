@@ -13,6 +13,7 @@ from hub.meeting.people import Role
 from hub.web.access import InAnySession
 from office.documents.rules import State, item_behind_closed_doors
 from office.documents.tables import documents, paper_items, recipients, renditions, versions
+from office.kit.council.cached_sql import cached_sql
 from office.kit.formats import parse_id
 from office.kit.roles import ORGANIZERS
 from office.kit.sessions import next_session
@@ -51,6 +52,10 @@ class Reader(Struct, frozen=True, kw_only=True):
     deleted: frozenset[int] = frozenset()
     private: frozenset[int] = frozenset()  # the bodies' meetings, in which `roles` do not count
 
+    def __hash__(self) -> int:
+        """For `cached_sql`. Dictionaries have no hash, but equality still compares all fields."""
+        return hash((self.person, self.session))
+
     def sessions_as(self, roles: frozenset[Role]) -> list[int]:
         """Return the sessions in which the reader has one of these roles."""
         held = self.by_session or {self.session or 0: self.roles}
@@ -88,6 +93,7 @@ def withdrawn_from(reader: Reader) -> ColumnElement[bool]:
     return and_(versions.c.state == State.WITHDRAWN, _addressed(reader), in_the_open(reader))
 
 
+@cached_sql
 def findable(reader: Reader) -> ColumnElement[bool]:
     """Return the condition on `SHELF` for the office's pages: its keepers see every state."""
     keeps = reader.roles & KEEPERS

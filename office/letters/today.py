@@ -6,10 +6,10 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from msgspec import structs
-from sqlalchemy import func, select
+from sqlalchemy import Select, func, select
 
 from hub.catalogue import LANGUAGES, text
-from hub.clock import localtime
+from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.rights import actor_of, may, permitted
 from office.kit.search.sources import Hit, joined
@@ -23,6 +23,7 @@ from office.letters.tables import letters
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
+    from datetime import date
 
     from sqlalchemy import ColumnElement
 
@@ -32,17 +33,22 @@ if TYPE_CHECKING:
 MOST_FOUND = 50
 
 
+@cached_sql
+def _by_state(day: date) -> Select[str, int, date]:
+    state, due = letters.c.state, letters.c.due
+    count = func.count().filter((state != State.MONITORING) | (due < day))
+    counted = select(state, count, func.min(due)).where(
+        state.in_((*OURS, State.MONITORING)), in_workspace(letters)
+    )
+    return counted.group_by(state)
+
+
 def _chores(request: PageRequest) -> list[Any]:
     """Count by state what is the office's turn: a body's letter is so once it is late."""
     if not may(actor_of(request), KEEP, None):
         return []
-    state, due = letters.c.state, letters.c.due
-    count = func.count().filter((state != State.MONITORING) | (due < localtime(request.now).date()))
-    counted = select(state, count, func.min(due)).where(
-        state.in_((*OURS, State.MONITORING)), in_workspace(letters)
-    )
     with request.site.office.connect() as connection:
-        return [row for row in connection.execute(counted.group_by(state)) if row[1]]
+        return [row for row in connection.execute(_by_state(request.today)) if row[1]]
 
 
 def waiting(request: PageRequest) -> int:
@@ -61,13 +67,18 @@ def today(request: PageRequest) -> Iterator[Todo]:
         yield Todo(title=title, path=f"{PATH}/{ids[0]}", act=t("letters.open_first"))
 
 
+@cached_sql
+def _open_with(summary: str) -> Select[int]:
+    is_open = letters.c.state.in_((*OURS, State.MONITORING))
+    query = select(letters.c.id).filter_by(summary=summary)
+    return query.where(is_open, in_workspace(letters))
+
+
 def _without_summary(request: PageRequest) -> list[int]:
     if not may(actor_of(request), KEEP, None):
         return []
-    is_open = letters.c.state.in_((*OURS, State.MONITORING))
-    query = select(letters.c.id).filter_by(summary=placeholder())
     with request.site.office.connect() as connection:
-        return sorted(connection.scalars(query.where(is_open, in_workspace(letters))))
+        return sorted(connection.scalars(_open_with(placeholder())))
 
 
 def visible(request: PageRequest) -> ColumnElement[bool]:

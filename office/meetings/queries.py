@@ -6,9 +6,10 @@ from datetime import date
 from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, Row, Select, select
 
 from hub.meeting.state.host_state import Body, BodyKind, BodyRules, Host, Threshold
+from office.kit.council.cached_sql import cached_sql
 from office.kit.registry import slices
 from office.kit.rights.actors import post_in_force, post_is_staffed
 from office.kit.rights.tables import post, unit
@@ -24,8 +25,7 @@ UNIT_KINDS = [kind.value for kind in BodyKind if kind is not BodyKind.TEAM]
 def list_bodies(connection: Connection, day: date) -> dict[str, Body]:
     """Return the bodies of a day by key, the Standing Committee first."""
     posts = defaultdict(list)
-    query = select(post).join(unit).where(unit.c.kind.in_(UNIT_KINDS), post_in_force(day))
-    for row in sorted(connection.execute(query), key=seniority):
+    for row in sorted(connection.execute(_posts_on(day)), key=seniority):
         posts[row.unit].append(row)
     bodies = [
         Body(
@@ -47,6 +47,11 @@ def list_bodies(connection: Connection, day: date) -> dict[str, Body]:
         body.key: replace(body, rules=_rules(connection, body, saved.get(body.key), day))
         for body in bodies
     }
+
+
+@cached_sql
+def _posts_on(day: date) -> Select[Any]:
+    return select(post).join(unit).where(unit.c.kind.in_(UNIT_KINDS), post_in_force(day))
 
 
 def _rules(connection: Connection, body: Body, row: Row[Any] | None, day: date) -> BodyRules:

@@ -14,9 +14,10 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 import msgspec
 from msgspec import Struct
-from sqlalchemy import exists, func, select
+from sqlalchemy import Select, bindparam, exists, func, select
 
 from db.engine import chunked
+from office.kit.council.cached_sql import cached_sql
 from office.kit.council.profile import current_profile, module_on
 from office.outgoing.operations import State as PaperState
 from office.outgoing.tables import outgoing
@@ -99,14 +100,20 @@ def stamp(connection: Connection, now: int) -> str:
     return "-".join(str(part or 0) for part in (*row, *sorted(current_profile().modules_off)))
 
 
+@cached_sql
+def _newest_public(kind: str) -> Select[*tuple[Any, ...]]:
+    now = bindparam("now", type_=editions.c.shows_at.type)
+    same = (_LATER.c.kind == editions.c.kind) & (_LATER.c.key == editions.c.key)
+    outdated = exists().where(same, _LATER.c.version > editions.c.version, _shows(_LATER, now))
+    wanted = HEADS.where(editions.c.kind == kind, _shows(editions, now), ~outdated)
+    return wanted.order_by(editions.c.day.desc(), editions.c.key.desc())
+
+
 def every(
     connection: Connection, kind: str, now: int, shape: type[Content]
 ) -> list[Edition[Content]]:
     """Return the newest public version of everything of a kind, the latest day first."""
-    same = (_LATER.c.kind == editions.c.kind) & (_LATER.c.key == editions.c.key)
-    outdated = exists().where(same, _LATER.c.version > editions.c.version, _shows(_LATER, now))
-    wanted = HEADS.where(editions.c.kind == kind, _shows(editions, now), ~outdated)
-    rows = connection.execute(wanted.order_by(editions.c.day.desc(), editions.c.key.desc())).all()
+    rows = connection.execute(_newest_public(kind), {"now": now}).all()
     return opened(connection, rows, shape)
 
 
@@ -159,7 +166,7 @@ def prepared(kind: str, key: str) -> ColumnElement[bool]:
     return edition_condition(kind, key) & (editions.c.state == State.PREPARED)
 
 
-def _shows(table: FromClause, now: int) -> ColumnElement[bool]:
+def _shows(table: FromClause, now: int | ColumnElement[int]) -> ColumnElement[bool]:
     return (table.c.state == State.PUBLISHED) & (table.c.shows_at <= now)
 
 

@@ -6,8 +6,9 @@ from datetime import date
 from typing import Any, NamedTuple
 
 from msgspec.structs import replace
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, Row, Select, select
 
+from office.kit.council.cached_sql import cached_sql
 from office.kit.database.tables import changed_rows
 from office.kit.rights.actors import covers, post_in_force
 from office.kit.rights.tables import post, unit
@@ -129,8 +130,13 @@ def posts_during(connection: Connection, mandate: Row[Any]) -> Sequence[Row[Any]
 
 def bodies_on(connection: Connection, day: date, *kinds: str) -> Sequence[Row[Any]]:
     """Return the units of these kinds that exist on a day."""
+    return connection.execute(_units_on(day, kinds)).all()
+
+
+@cached_sql
+def _units_on(day: date, kinds: tuple[str, ...]) -> Select[Any]:
     query = select(unit).where(unit.c.kind.in_(kinds), covers(unit, day))
-    return connection.execute(query.order_by(unit.c.name_order, unit.c.id)).all()
+    return query.order_by(unit.c.name_order, unit.c.id)
 
 
 def body_kinds(connection: Connection, day: date) -> dict[str, str]:

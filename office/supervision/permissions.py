@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import Select, select
 
+from office.kit.council.cached_sql import cached_sql
 from office.kit.formats import parse_id
 from office.kit.rights import INSIDE, Policy, actor_of, permitted
 from office.kit.rights.groups import COMMITTEES, DELEGATION_STAFF, GROUPS, LEADERS, OFFICE
@@ -25,11 +26,13 @@ READ = Policy(all=OFFICE | LEADERS | INSIDE, delegation=DELEGATION_STAFF)
 KEEP = Policy(all=OFFICE | LEADERS, unit=COMMITTEES | GROUPS, delegation=DELEGATION_STAFF)
 
 
+@cached_sql
 def in_delegation(actor: Actor, *ranks: str) -> ColumnElement[bool]:
     query = select(members.c.supervision).filter_by(person=actor.person)
     return supervisions.c.id.in_(query.where(members.c.rank.in_(ranks)) if ranks else query)
 
 
+@cached_sql
 def managed_by(actor: Actor) -> ColumnElement[bool]:
     """What somebody plans and writes papers for. The guard lets `READ.allowed` through."""
     return permitted(actor, KEEP, supervisions) | in_delegation(actor, "head", "deputy")

@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections import defaultdict
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import Text, cast, exists, func, select
+from sqlalchemy import Select, Text, cast, exists, func, select
 
 from hub.meeting.base import UserError
 from office.deadlines.calculator import Deadlines, entered_before_upgrade
+from office.kit.council.cached_sql import cached_sql
 from office.kit.derived_columns import empty_text_values
 from office.outgoing.operations import UNISSUED
 from office.outgoing.tables import outgoing
@@ -46,7 +47,8 @@ _WAITING = select(reports.c.id).where(
     reports.c.state == ReportState.SENT,
     reports.c.claim == Status.DONE,
 )
-HANDED_IN = (tasks.c.status == Status.DONE) | _WAITING.exists()
+_DONE = tasks.c.status == Status.DONE
+HANDED_IN = _DONE | _WAITING.exists()
 _OTHER = tasks.alias()
 _REPLACED = exists().where(
     _OTHER.c.subject == tasks.c.subject,
@@ -110,7 +112,7 @@ def _figures(connection: Connection, ids: list[int], today: date) -> dict[str, M
         "signing": signing,
         "answers": _tallies(connection, outlines, HANDED_IN, today),
         "visits": visits_made(connection, ids, today),
-        "tasks": _tallies(connection, conclusions, tasks.c.status == Status.DONE, today),
+        "tasks": _tallies(connection, conclusions, _DONE, today),
     }
 
 
@@ -120,14 +122,21 @@ def _count_held_drafts(connection: Connection, subjects: dict[str, int]) -> dict
     return {subjects[subject]: count for subject, count in connection.execute(counted)}
 
 
-def _tallies(
-    connection: Connection, subjects: dict[str, int], done: ColumnElement[bool], today: date
-) -> dict[int, Tally]:
+@cached_sql
+def _by_subject(
+    subjects: tuple[str, ...], done: ColumnElement[bool], today: date
+) -> Select[*tuple[Any, ...]]:
     count, owed = func.count(), IS_OPEN & ~done
     late = count.filter(owed & (tasks.c.due < today))
     counted = select(tasks.c.subject, count.filter(done), count, count.filter(owed), late)
-    query = counted.where(tasks.c.subject.in_(subjects), ASKED).group_by(tasks.c.subject)
-    return {subjects[subject]: Tally(*figures) for subject, *figures in connection.execute(query)}
+    return counted.where(tasks.c.subject.in_(subjects), ASKED).group_by(tasks.c.subject)
+
+
+def _tallies(
+    connection: Connection, subjects: dict[str, int], done: ColumnElement[bool], today: date
+) -> dict[int, Tally]:
+    rows = connection.execute(_by_subject(tuple(subjects), done, today))
+    return {subjects[subject]: Tally(*figures) for subject, *figures in rows}
 
 
 def read(connection: Connection, id: int) -> RowMapping:

@@ -7,7 +7,7 @@ from urllib.parse import urlencode
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import Row, select
+from sqlalchemy import Row, Select, select
 
 from hub.catalogue import text
 from hub.meeting.kinds import ItemStage, Stage
@@ -15,6 +15,7 @@ from office.convening.comments.tables import comments
 from office.convening.queries import agenda_of
 from office.documents.access import select_versions
 from office.documents.tables import documents, versions
+from office.kit.council.cached_sql import cached_sql
 
 if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection
@@ -46,8 +47,7 @@ def subjects_of(
     person: str = "",
 ) -> list[Subject]:
     """Return the subjects among the `visible` versions, with one person's comments or with all."""
-    query = select_versions(visible & (documents.c.session == context.number))
-    rows = connection.execute(query.order_by(versions.c.document, versions.c.number)).all()
+    rows = connection.execute(_versions(visible, context.number)).all()
     newest = set({row.document: row.id for row in rows}.values())
     subjects = {}
     for item in _items(connection, context, language):
@@ -63,6 +63,12 @@ def subjects_of(
         if subject := subjects.get((row.item, row.version)):
             subject.comments.append(row)
     return list(subjects.values())
+
+
+@cached_sql
+def _versions(visible: ColumnElement[bool], session: int) -> Select[Any]:
+    query = select_versions(visible & (documents.c.session == session))
+    return query.order_by(versions.c.document, versions.c.number)
 
 
 def _items(connection: Connection, context: SessionContext, language: str) -> list[Subject]:

@@ -8,7 +8,7 @@ from itertools import groupby
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
-from sqlalchemy import Row, func, select
+from sqlalchemy import Row, Select, func, select
 
 from hub.meeting.agenda.agenda_tree import headings
 from hub.meeting.agenda.progress import progress
@@ -17,11 +17,12 @@ from hub.meeting.base import UserError
 from hub.meeting.kinds import ItemKind, ItemStage, Stage
 from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.votes.effective_results import draft_decided
-from office.documents.access import KEEPERS, SHELF, findable, reader_of, select_versions
+from office.documents.access import KEEPERS, SHELF, Reader, findable, reader_of, select_versions
 from office.documents.dossiers.rules import VersionStatus, compute_status, missing_paper
 from office.documents.dossiers.tables import returns
 from office.documents.rules import Kind, State
 from office.documents.tables import documents, paper_items, renditions, versions
+from office.kit.council.cached_sql import cached_sql
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -77,24 +78,33 @@ def version_status(version: Version) -> VersionStatus:
     return compute_status(version.state, version.rendition_state, returned=bool(version.returned))
 
 
-def versions_where(connection: Connection, condition: ColumnElement[bool]) -> list[Version]:
-    """Return versions as `shelved` does, with their remarks and without their long outlines."""
+@cached_sql
+def _versions(condition: ColumnElement[bool]) -> Select[Any]:
     query = select_versions(condition).order_by(versions.c.document, versions.c.number)
     kept = (column for column in query.selected_columns if column is not renditions.c.outline)
-    return list(connection.execute(query.with_only_columns(*kept, RETURNED)))
+    return query.with_only_columns(*kept, RETURNED)
+
+
+def versions_where(connection: Connection, condition: ColumnElement[bool]) -> list[Version]:
+    """Return versions as `shelved` does, with their remarks and without their long outlines."""
+    return list(connection.execute(_versions(condition)))
+
+
+@cached_sql
+def _newest_states(condition: ColumnElement[bool]) -> Select[*tuple[Any, ...]]:
+    newest = select(func.max(versions.c.id)).select_from(SHELF).where(condition)
+    ids = newest.group_by(versions.c.document).correlate(None)
+    facts = documents.c.item, versions.c.state, renditions.c.state
+    return select(*facts, RETURNED).select_from(SHELF).where(versions.c.id.in_(ids))
 
 
 def count_by_status(
     connection: Connection, condition: ColumnElement[bool]
 ) -> Counter[tuple[str, VersionStatus]]:
     """Count documents by item and standing without loading them, for every page shows the sum."""
-    newest = select(func.max(versions.c.id)).select_from(SHELF).where(condition)
-    ids = newest.group_by(versions.c.document).correlate(None)
-    facts = documents.c.item, versions.c.state, renditions.c.state
-    rows = select(*facts, RETURNED).select_from(SHELF).where(versions.c.id.in_(ids))
     return Counter(
         (item, compute_status(state, rendition, returned=bool(returned)))
-        for item, state, rendition, returned in connection.execute(rows)
+        for item, state, rendition, returned in connection.execute(_newest_states(condition))
     )
 
 
@@ -107,7 +117,12 @@ def papers_where(connection: Connection, condition: ColumnElement[bool]) -> list
 
 def in_session(request: PageRequest, context: SessionContext) -> ColumnElement[bool]:
     """Return the condition that a version is of this session, and the visitor's to see."""
-    return findable(reader_of(request)) & (documents.c.session == context.number)
+    return _in_session(reader_of(request), context.number)
+
+
+@cached_sql
+def _in_session(reader: Reader, session: int) -> ColumnElement[bool]:
+    return findable(reader) & (documents.c.session == session)
 
 
 def folders_of(

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from sqlalchemy import exists, func, select
+from sqlalchemy import Select, exists, func, select
 
 from hub.catalogue import text
 from office.assignments.kinds import Worklist
@@ -14,6 +14,7 @@ from office.feedback.permissions import ANSWER, READ, SCREEN
 from office.feedback.rules import State, Step, code_in, format_code
 from office.feedback.store import COUNTED, PATH, WORK
 from office.feedback.tables import cases, reporters
+from office.kit.council.cached_sql import cached_sql
 from office.kit.rights import actor_of, may, permitted
 from office.kit.search.index import MAX_HITS
 from office.kit.search.sources import Hit, joined
@@ -22,6 +23,7 @@ from office.kit.today import Todo
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
+    from datetime import date
 
     from sqlalchemy import ColumnElement, Connection, RowMapping
 
@@ -77,13 +79,16 @@ def today(request: PageRequest) -> Iterator[Todo]:
         yield from _at_centre(request)
 
 
+@cached_sql
+def _summary(which: ColumnElement[bool]) -> Select[int, int, date]:
+    return select(func.count(), func.min(C.id), func.min(C.due).filter(_OWED)).where(which)
+
+
 def _at_centre(request: PageRequest) -> Iterator[Todo]:
     t = partial(text, request.user.language)
     for (name, page), which in AT_CENTRE.items():
         with request.site.office.connect() as connection:
-            total, first, due = connection.execute(
-                select(func.count(), func.min(C.id), func.min(C.due).filter(_OWED)).where(which)
-            ).one()
+            total, first, due = connection.execute(_summary(which)).one()
         if total:
             title, action = t(f"cases.todo_{name}", count=total), t(f"cases.open_{page}")
             yield Todo(title=title, path=f"{PATH}/{first}/{page}", act=action, due=due)

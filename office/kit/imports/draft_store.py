@@ -6,9 +6,10 @@ import zlib
 from typing import TYPE_CHECKING
 
 import msgspec
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Select, select
 
 from hub.meeting.base import UserError
+from office.kit.council.cached_sql import cached_sql
 from office.kit.imports.draft import Draft
 from office.kit.imports.tables import drafts
 from office.kit.lists.page import parse_ids
@@ -24,20 +25,31 @@ MAX_DRAFTS = 10  # per user and list
 MAX_BYTES = 8 * 2**20
 
 
+@cached_sql
+def _owned(kind: str, owner: str) -> ColumnElement[bool]:
+    return (drafts.c.kind == kind) & (drafts.c.owner == owner)
+
+
+@cached_sql
+def _names(owned: ColumnElement[bool]) -> Select[int, str]:
+    return select(drafts.c.id, drafts.c.name).where(owned).order_by(drafts.c.id)
+
+
 class DraftStore:
     """The user's drafts of one kind. `load`, `save` and `delete` use the URL's `{draft}`."""
 
     def __init__(self, connection: Connection, request: PageRequest, kind: str) -> None:
         self._connection = connection
         self._owner_values = {"kind": kind, "owner": request.session.person}
-        self._is_owned = (drafts.c.kind == kind) & (drafts.c.owner == request.acting_user.actor)
-        self._is_requested = self._is_owned & drafts.c.id.in_(
-            parse_ids([request.path.get("draft", "")])
-        )
+        self._is_owned = _owned(kind, request.acting_user.actor)
+        self._requested = parse_ids([request.path.get("draft", "")])
+
+    @property
+    def _is_requested(self) -> ColumnElement[bool]:
+        return self._is_owned & drafts.c.id.in_(self._requested)
 
     def waiting(self) -> Sequence[RowMapping]:
-        query = select(drafts.c.id, drafts.c.name).where(self._is_owned).order_by(drafts.c.id)
-        return self._connection.execute(query).mappings().all()
+        return self._connection.execute(_names(self._is_owned)).mappings().all()
 
     def add(self, draft: Draft) -> int:
         """Store a draft unless an identical one exists, and return its id."""

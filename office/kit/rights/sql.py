@@ -8,6 +8,7 @@ from office.kit.council.workspace_sql import in_workspace
 from office.kit.rights.rules import Actor, Policy, grants
 
 
+@cached_sql
 def permitted(actor: Actor, policy: Policy, table: FromClause) -> ColumnElement[bool]:
     """Return a WHERE clause for exactly the rows that the policy permits to the actor."""
     granted = _granted(actor, policy, table)

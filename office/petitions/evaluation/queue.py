@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import func, select
+from sqlalchemy import Select, func, select
 
 from office.deadlines.calculator import Deadlines
+from office.kit.council.cached_sql import cached_sql
 from office.petitions.evaluation.permissions import judged_by
 from office.petitions.evaluation.rules import DATED
 from office.petitions.rules import HAS_ANSWER, Confirmation, Result, State
@@ -31,23 +32,34 @@ def reasons(today: date) -> dict[str, ColumnElement[bool]]:
     return {"new": petitions.c.state == State.ANSWERED, "come": _EVALUATED & come, "denied": DENIED}
 
 
+@cached_sql
 def waiting(actor: Actor, today: date) -> ColumnElement[bool]:
     new, come, denied = reasons(today).values()
     return petitions.c.state.in_(HAS_ANSWER) & LIVE & judged_by(actor) & (new | come | denied)
 
 
-def counts(connection: Connection, actor: Actor, today: date) -> dict[str, int]:
+@cached_sql
+def _counts(actor: Actor, today: date) -> Select[*tuple[Any, ...]]:
     each = (func.count().filter(which).label(name) for name, which in reasons(today).items())
-    return connection.execute(select(*each).where(waiting(actor, today))).one()._asdict()
+    return select(*each).where(waiting(actor, today))
 
 
-def deadlines(connection: Connection, actor: Actor, today: date) -> dict[str, date | None]:
-    """Return the earliest deadline for each reason that has one."""
+def counts(connection: Connection, actor: Actor, today: date) -> dict[str, int]:
+    return connection.execute(_counts(actor, today)).one()._asdict()
+
+
+@cached_sql
+def _earliest(actor: Actor, today: date) -> Select[Any, Any]:
     new, come, _ = reasons(today).values()
     query = select(
         func.min(petitions.c.answered_on).filter(new), func.min(petitions.c.result_due).filter(come)
     )
-    answered, promised = connection.execute(query.where(waiting(actor, today))).one()
+    return query.where(waiting(actor, today))
+
+
+def deadlines(connection: Connection, actor: Actor, today: date) -> dict[str, date | None]:
+    """Return the earliest deadline for each reason that has one."""
+    answered, promised = connection.execute(_earliest(actor, today)).one()
     due = Deadlines(connection).due("petition_evaluation", answered).day if answered else None
     return {"new": due, "come": promised}
 

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from sqlalchemy import exists, func, select
 
 from db.engine import write
+from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import (
     COUNCIL_WORK,
     DELEGATION_WORK,
@@ -138,9 +139,12 @@ OPEN_PAIRS = _open_pairs()
 
 
 def count_open(connection: Connection, most: int | None = None) -> int:
-    return (
-        connection.scalar(select(func.count()).select_from(OPEN_PAIRS.limit(most).subquery())) or 0
-    )
+    return connection.scalar(_count_pairs(most)) or 0
+
+
+@cached_sql
+def _count_pairs(most: int | None) -> Select[int]:
+    return select(func.count()).select_from(OPEN_PAIRS.limit(most).subquery())
 
 
 def undecided_twin(

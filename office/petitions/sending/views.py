@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from msgspec import to_builtins
-from sqlalchemy import func, select
+from sqlalchemy import Select, func, select
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -14,6 +14,7 @@ from office.assignments.contacts import address_of, remember_address
 from office.assignments.tables import contacts
 from office.kit.acts import run_idempotent
 from office.kit.changes import change
+from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import (
     for_delegation,
 )
@@ -43,6 +44,7 @@ from office.petitions.sending.texts import WORDING, WordingForm
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
+    from datetime import date
 
     from sqlalchemy import Connection, RowMapping
     from starlette.responses import Response
@@ -186,10 +188,14 @@ def wording(request: PageRequest) -> Response:
     return render(request, "sending/wording.html", **values)
 
 
+@cached_sql
+def _count_unsent(day: date) -> Select[int]:
+    return select(func.count()).where(batches.waiting(Kind.TRANSFER, day))
+
+
 def count(request: PageRequest) -> int:
-    waiting = batches.waiting(Kind.TRANSFER, localtime(request.now).date())
     with request.site.office.connect() as connection:
-        return connection.execute(select(func.count()).where(waiting)).scalar_one()
+        return connection.execute(_count_unsent(request.today)).scalar_one()
 
 
 def today(request: PageRequest) -> Iterator[Todo]:

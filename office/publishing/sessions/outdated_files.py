@@ -4,15 +4,16 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from sqlalchemy import exists, func, select
+from sqlalchemy import Select, exists, func, select
 
 from hub.catalogue import text
-from office.documents.access import findable, reader_of, select_versions
+from office.documents.access import Reader, findable, reader_of, select_versions
 from office.documents.redaction.audit import UNCHECKED
 from office.documents.redaction.remarks import still_hides
 from office.documents.redaction.tables import PUBLIC_FILE, audits, public_copies
 from office.documents.rules import State
 from office.documents.tables import documents, renditions, versions
+from office.kit.council.cached_sql import cached_sql
 from office.kit.today import Todo
 from office.publishing.sessions.file_notes import file_notes
 from office.publishing.sessions.public import sessions
@@ -35,13 +36,17 @@ class AffectedFile(NamedTuple):
     session: str  # its name, if the document is on the portal
 
 
-def affected(connection: Connection, request: PageRequest) -> list[AffectedFile]:
-    """Return those with hidden content first."""
-    wanted = select_versions(findable(reader_of(request)) & (_HIDES | _HAS_COPY))
+@cached_sql
+def _candidates(reader: Reader) -> Select[*tuple[Any, ...]]:
+    wanted = select_versions(findable(reader) & (_HIDES | _HAS_COPY))
     light = (column for column in wanted.selected_columns if column.name != "outline")
     wanted = wanted.with_only_columns(*light, PUBLIC_FILE.label("file"), _HIDES.label("hides"))
-    ordered = wanted.order_by(documents.c.session.desc(), versions.c.id)
-    rows: list[Any] = list(connection.execute(ordered))
+    return wanted.order_by(documents.c.session.desc(), versions.c.id)
+
+
+def affected(connection: Connection, request: PageRequest) -> list[AffectedFile]:
+    """Return those with hidden content first."""
+    rows: list[Any] = list(connection.execute(_candidates(reader_of(request))))
     if not rows:
         return []
     public = sessions(connection, request.now)

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import Text, cast, select
+from sqlalchemy import Select, Text, cast, select
 
+from office.kit.council.cached_sql import cached_sql
 from office.kit.database.rows import decode
 from office.kit.database.tables import changed_rows
 from office.outgoing.operations import State
@@ -22,18 +23,27 @@ if TYPE_CHECKING:
     from office.record.resolutions.effect import Effects, IssuedResolution, Name
 
 
-def former_names(connection: Connection) -> dict[Name, str]:
-    """Return resolutions' keys by names that they once had. This is cheap, and mostly empty."""
-    annulled = (
+@cached_sql
+def _annulled() -> Select[*tuple[Any, ...]]:
+    return (
         select(resolutions.c.id, *outgoing.c["notation", "day"])
         .join_from(resolutions, outgoing, outgoing.c.subject == "resolution:" + KEY)
         .where(outgoing.c.state == State.ANNULLED, outgoing.c.day.is_not(None))
     )
-    names = {(row.notation, row.day.year): str(row.id) for row in connection.execute(annulled)}
+
+
+@cached_sql
+def _corrected() -> Select[str]:
     corrected = select(changed_rows.c.before).filter_by(table_name=entered.name)
     typed = select(cast(entered.c.id, Text)).where(TYPED)
     corrected = corrected.where(changed_rows.c.row_id.in_(typed))
-    for line in connection.scalars(corrected.where(changed_rows.c.before.is_not(None))):
+    return corrected.where(changed_rows.c.before.is_not(None))
+
+
+def former_names(connection: Connection) -> dict[Name, str]:
+    """Return resolutions' keys by names that they once had. This is cheap, and mostly empty."""
+    names = {(row.notation, row.day.year): str(row.id) for row in connection.execute(_annulled())}
+    for line in connection.scalars(_corrected()):
         before = decode(entered, line)
         if before["day"]:
             names[before["notation"], before["day"].year] = entered_key(before["id"])

@@ -1,18 +1,21 @@
 """Field visits in the calendars."""
 
 from collections.abc import Iterator
+from datetime import date
+from typing import Any
 
-from sqlalchemy import Connection
+from sqlalchemy import Connection, Select
 
 from office.kit.calendar_entries import CalendarEntry, CalendarQuery
 from office.kit.changes import version
+from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import (
     COUNCIL_WORK,
     DELEGATION_WORK,
     call_in_workspace,
 )
 from office.kit.council.workspace_sql import in_workspace
-from office.kit.rights import permitted
+from office.kit.rights import Actor, permitted
 from office.kit.search.sources import joined
 from office.supervision.permissions import READ, managed_by
 from office.supervision.tables import supervisions
@@ -26,14 +29,18 @@ def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[C
         yield from call_in_workspace(workspace, lambda: list(_entries(connection, query)))
 
 
-def _entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
+@cached_sql
+def _visits(actor: Actor, first: date, last: date) -> Select[*tuple[Any, ...]]:
     rows = store.with_subject().add_columns(
         supervisions.c.overseer,
-        permitted(query.actor, READ, supervisions).label("readable"),
-        managed_by(query.actor).label("managed"),
+        permitted(actor, READ, supervisions).label("readable"),
+        managed_by(actor).label("managed"),
     )
-    rows = rows.where(in_workspace(supervisions))
-    for row in connection.execute(rows.where(visits.c.day.between(query.first, query.last))).all():
+    return rows.where(in_workspace(supervisions), visits.c.day.between(first, last))
+
+
+def _entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
+    for row in connection.execute(_visits(query.actor, query.first, query.last)).all():
         names = [person["name"] for person in row.going]
         mine = query.actor.person in store.people_on(row)
         yield CalendarEntry(

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from sqlalchemy import func, select
+from sqlalchemy import Select, func, select
 
+from office.kit.council.cached_sql import cached_sql
 from office.supervision.rules import Tally
 from office.supervision.visits.rules import State
 from office.supervision.visits.tables import visits
@@ -16,9 +17,14 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
 
-def visits_made(connection: Connection, ids: list[int], today: date) -> dict[int, Tally]:
+@cached_sql
+def _counts(ids: tuple[int, ...], today: date) -> Select[int, int, int]:
     result = func.count().filter((visits.c.day < today) | (visits.c.state != State.OPEN))
     own = visits.c.supervision.in_(ids), visits.c.state != State.CANCELLED
     counted = select(visits.c.supervision, result, func.count()).where(*own)
-    rows = connection.execute(counted.group_by(visits.c.supervision))
+    return counted.group_by(visits.c.supervision)
+
+
+def visits_made(connection: Connection, ids: list[int], today: date) -> dict[int, Tally]:
+    rows = connection.execute(_counts(tuple(ids), today))
     return {id: Tally(done, total, total - done) for id, done, total in rows}

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from datetime import date, timedelta
+from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
+from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.today import Todo
 from office.supervision.tables import supervisions
@@ -18,22 +19,27 @@ from office.supervision.visits.tables import visits
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
+    from sqlalchemy import Select
+
     from hub.web.requests import PageRequest
     from office.supervision.visits.overview import VisitView
 
 AHEAD, BACK = timedelta(days=14), timedelta(days=90)
 
 
-def today(request: PageRequest) -> Iterator[Todo]:
-    near = store.with_subject().where(
-        visits.c.day.between(request.today - BACK, request.today + AHEAD)
-    )
+@cached_sql
+def _unsigned_near(day: date) -> Select[Any]:
+    near = store.with_subject().where(visits.c.day.between(day - BACK, day + AHEAD))
     near = near.where(visits.c.state != State.SIGNED, in_workspace(supervisions)).add_columns(
         supervisions.c.owner
     )
+    return near.order_by(visits.c.day)
+
+
+def today(request: PageRequest) -> Iterator[Todo]:
     person = request.session.person
     with request.site.office.connect() as connection:
-        rows = connection.execute(near.order_by(visits.c.day)).all()
+        rows = connection.execute(_unsigned_near(request.today)).all()
         own = [row for row in rows if row.owner == person or person in store.people_on(row)]
         visit_views = build_visit_views(connection, request, own) if own else []
     for visit_view in visit_views:

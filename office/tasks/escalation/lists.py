@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select
 
 from hub.catalogue import text
+from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.paging import Paginator
 from office.kit.rendering import render
@@ -43,6 +44,7 @@ _OWED = (
 )
 
 
+@cached_sql
 def views(today: date) -> dict[str, ColumnElement[bool]]:
     """Say in SQL what `Ladder.next` says of one task."""
     stepped = select(steps.c.task).select_from(_STEPS)
@@ -64,17 +66,26 @@ def views(today: date) -> dict[str, ColumnElement[bool]]:
     }
 
 
-def _counts(
-    connection: Connection, among: dict[str, ColumnElement[bool]], whose: ColumnElement[bool]
-) -> dict[str, int]:
+@cached_sql
+def _count_each(
+    whose: ColumnElement[bool], *conditions: ColumnElement[bool]
+) -> Select[*tuple[Any, ...]]:
     each = (
         select(func.count())
         .select_from(tasks)
         .where(condition, whose, in_workspace(tasks))
         .scalar_subquery()
-        for condition in among.values()
+        for condition in conditions
     )
-    return dict(zip(among, connection.execute(select(*each)).one(), strict=True))
+    return select(*each)
+
+
+def _counts(
+    connection: Connection, among: dict[str, ColumnElement[bool]], whose: ColumnElement[bool]
+) -> dict[str, int]:
+    return dict(
+        zip(among, connection.execute(_count_each(whose, *among.values())).one(), strict=True)
+    )
 
 
 def every(request: PageRequest) -> Response:
@@ -123,6 +134,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
             )
 
 
+@cached_sql
 def _own_owed(condition: ColumnElement[bool]) -> Select[int, str, str, date]:
     query = select(tasks.c.id, tasks.c.code, tasks.c.title, explanations.c.due)
     owed = explanations.c.state == ExplanationStatus.ASKED, explanations.c.body == tasks.c.body

@@ -5,9 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 from urllib.parse import quote
 
-from sqlalchemy import func, select
+from sqlalchemy import Select, func, select
 
 from hub.catalogue import text
+from office.kit.council.cached_sql import cached_sql
 from office.kit.rights import actor_of
 from office.kit.today import Todo
 from office.tasks.giving.sheet import State
@@ -87,11 +88,16 @@ def parts_of(
     return {subject.rpartition(":")[2]: part for subject, part in parts.items()}
 
 
-def today(request: PageRequest) -> Iterator[Todo]:
+@cached_sql
+def _drafts_by_subject(person: str) -> Select[str, int, str]:
     query = select(drafts.c.subject, func.count(), func.min(drafts.c.title))
-    query = query.where(open_drafts_of(request.session.person)).group_by(drafts.c.subject)
+    query = query.where(open_drafts_of(person)).group_by(drafts.c.subject)
+    return query.order_by(func.min(drafts.c.id)).limit(MOST_TODOS)
+
+
+def today(request: PageRequest) -> Iterator[Todo]:
     with request.site.office.connect() as connection:
-        rows = connection.execute(query.order_by(func.min(drafts.c.id)).limit(MOST_TODOS)).all()
+        rows = connection.execute(_drafts_by_subject(request.session.person)).all()
     for subject, count, detail in rows:
         title, action = (
             text(request.user.language, f"giving.todo_{value}", count=count)

@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from datetime import date, timedelta
+from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import func, select
+from sqlalchemy import Select, func, select
 
 from hub.auth import accounts
 from hub.catalogue import text
 from hub.meeting.base import UserError
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undoable_changes
+from office.kit.council.cached_sql import cached_sql
 from office.kit.forms import DateField, Field, Invalid
 from office.kit.rendering import render
 from office.kit.rights import Policy, actor_of, may, require
@@ -120,15 +121,19 @@ def save(request: PageRequest) -> Response:
     return request.redirect(f"{PATH}?done={submission_key(request)}") if done else page(request)
 
 
+@cached_sql
+def _clashes_ahead(person: str, day: date) -> Select[*tuple[Any, ...]]:
+    subquery = clashes(person, day, day + AHEAD).subquery()
+    condition = subquery.c.absent == person
+    sums = func.count(subquery.c.id.distinct()), func.min(subquery.c.due)
+    return select(func.max(subquery.c.absent), *sums).group_by(condition)
+
+
 def today(request: PageRequest) -> Iterator[Todo]:
     """Warn of deadlines of the next two weeks that fall into an absence."""
     person, language = request.session.person, request.user.language
-    subquery = clashes(person, request.today, request.today + AHEAD).subquery()
-    condition = subquery.c.absent == person
-    sums = func.count(subquery.c.id.distinct()), func.min(subquery.c.due)
-    grouped = select(func.max(subquery.c.absent), *sums).group_by(condition)
     with request.site.office.connect() as connection:
-        rows = connection.execute(grouped).all()
+        rows = connection.execute(_clashes_ahead(person, request.today)).all()
     for absent, count, due in rows:
         key = "reminders.today_own" if absent == person else "reminders.today_given"
         action = text(language, "reminders.see_clashes")

@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import func, literal, select, union_all
+from sqlalchemy import CompoundSelect, Select, func, literal, select, union_all
 
 from hub.catalogue import text
+from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.formats import format_number
-from office.kit.rights import actor_of, permitted
+from office.kit.rights import Actor, actor_of, permitted
 from office.kit.text import gist
 from office.kit.today import Todo
 from office.tasks.links import list_link
@@ -20,6 +21,7 @@ from office.tasks.views.conditions import WAITING, followed_by
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
+    from datetime import date
 
     from sqlalchemy import ColumnElement
 
@@ -34,36 +36,46 @@ _LISTS = {
 }
 
 
-def _piles(request: PageRequest) -> dict[str, ColumnElement[bool]]:
-    own = followed_by(actor_of(request)) & COUNTED & in_workspace(tasks)
+def _piles(actor: Actor, day: date) -> dict[str, ColumnElement[bool]]:
+    own = followed_by(actor) & COUNTED & in_workspace(tasks)
     return {
         "report": own & WAITING["report"],
         "extension": own & WAITING["extension"],
-        "referred": permitted(actor_of(request), DECIDE_REFERRED, tasks) & WAITING["referred"],
-        "source": permitted(actor_of(request), DECIDE, tasks) & WAITING["source"],
-        "overdue": own & overdue(request.today),
+        "referred": permitted(actor, DECIDE_REFERRED, tasks) & WAITING["referred"],
+        "source": permitted(actor, DECIDE, tasks) & WAITING["source"],
+        "overdue": own & overdue(day),
     }
 
 
-def count(request: PageRequest) -> int:
+@cached_sql
+def _total(actor: Actor, day: date) -> Select[int]:
     piles = union_all(
-        *(select(tasks.c.id).where(condition) for condition in _piles(request).values())
+        *(select(tasks.c.id).where(condition) for condition in _piles(actor, day).values())
     ).subquery()
+    return select(func.count(piles.c.id.distinct()))
+
+
+def count(request: PageRequest) -> int:
     with request.site.office.connect() as connection:
-        return connection.scalar(select(func.count(piles.c.id.distinct()))) or 0
+        return connection.scalar(_total(actor_of(request), request.today)) or 0
+
+
+@cached_sql
+def _summaries(actor: Actor, day: date) -> CompoundSelect[*tuple[Any, ...]]:
+    first = [func.min(column) for column in tasks.c["id", "title", "body", "due"]]
+    piles = (
+        select(literal(at), func.count(), *first).where(condition)
+        for at, condition in _piles(actor, day).items()
+    )
+    return union_all(*piles)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
     """One todo a pile; a pile of one leads to its task."""
     if not request.user.may(READ.allowed):
         return
-    first = [func.min(column) for column in tasks.c["id", "title", "body", "due"]]
-    piles = (
-        select(literal(at), func.count(), *first).where(condition)
-        for at, condition in _piles(request).items()
-    )
     with request.site.office.connect() as connection:
-        rows = connection.execute(union_all(*piles)).all()
+        rows = connection.execute(_summaries(actor_of(request), request.today)).all()
     language = request.user.language
     lists = dict(_LISTS)
     if request.user.may(DECIDE.all):  # they see everybody's, since people leave
