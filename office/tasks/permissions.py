@@ -49,19 +49,18 @@ def assigned_to(actor: Actor) -> ColumnElement[bool]:
 @cached_sql
 def readable(actor: Actor) -> ColumnElement[bool]:
     """A task from a body's meeting is also read by those who owe it or must decide on it."""
-    known = permitted(actor, READ, tasks)
     if not (actor.hidden_meetings and may(actor, READ, None)):
-        return known
+        return permitted(actor, READ, tasks)
     referred = select(extensions.c.task).where(
         (extensions.c.state == ExtensionState.REFERRED) | (extensions.c.decided_by == actor.person)
     )
     to_decide = permitted(actor, DECIDE_REFERRED, tasks) & tasks.c.id.in_(referred)
-    return (
-        known
-        | (assigned_to(actor) & in_workspace(tasks))
-        | permitted(actor, DECIDE, tasks)
-        | to_decide
+    concerned = assigned_to(actor) | permitted(actor, DECIDE, tasks) | to_decide
+    hidden = select(tasks.c.id).where(
+        tasks.c.session.in_(actor.hidden_meetings), concerned.is_not(True)
     )
+    # Testing only the id lets the database answer a list from its indexes.
+    return in_workspace(tasks) & tasks.c.id.not_in(hidden.correlate(None))
 
 
 def get_readable(connection: Connection, actor: Actor, task: int) -> RowMapping:

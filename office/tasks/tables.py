@@ -23,7 +23,7 @@ tasks = Table(
     text_column("source_title"),  # "Điều 2, Nghị quyết 131/NQ-HĐND"
     text_column("source_path"),
     text_column("quote"),
-    Column("session", Integer),
+    Column("session", Integer, index=True),
     Column("paper", Integer),  # the outgoing paper that asks for it, which the lead may read
     text_column("title"),
     text_column("product"),
