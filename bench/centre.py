@@ -24,7 +24,7 @@ from sqlalchemy import func, select
 
 from bench import centre_lists
 from bench.machine import ROOT, processor_ns
-from bench.pages import WAIT_SECONDS, filled, ms_of, reached
+from bench.pages import BARS, WAIT_SECONDS, filled, ms_of, reached
 from bench.product import wait_for_portal
 from bench.rounds import Unable
 from db.engine import write
@@ -59,7 +59,6 @@ if TYPE_CHECKING:
 
 CASES, DAYS, BATCH = 200_000, 5 * 365, 5000
 ROUNDS, QUICK_ROUNDS = 5, 1
-BARS = {"slowest_ms": 300}
 CLERK, OFFICIAL = "VP01", "syt.lam"
 CACHED = re.compile(r"/(feedback|open311)/")
 FOLLOWED = re.compile(r"/office/(centre|feedback|cases)(?!.*(/file|/export|/photo/|print=))")

@@ -26,5 +26,5 @@ Index("ix_centre_received", *cases.c["received_on", "state", "commune", "body"])
 Index(
     "ix_centre_body",
     *cases.c["body", "first_due", "state", "done_on", "proven", "extended", "stopped_on"],
-    cases.c.received_on,
+    *cases.c["received_on", "commune"],
 )

@@ -22,6 +22,7 @@ from office.feedback.rules import (
 )
 from office.feedback.screening.conditions import NEEDS, marks
 from office.feedback.screening.forms import KIND_WORDS
+from office.feedback.screening.tables import BROAD_FILTERS
 from office.feedback.store import PATH
 from office.feedback.tables import cases
 from office.kit.derived_columns import text_key
@@ -92,7 +93,7 @@ class CaseListing(Listing):
         key: ColumnElement[Any] = cases.c[name := sort.removeprefix("-")]
         ties = [cases.c.first_due] if name in ("state", "body") else []  # as their indexes go on
         wanted = self.where(selection)
-        if selection.words and selection.filters and name != RECEIVED.name:
+        if selection.words and selection.filters.keys() - BROAD_FILTERS and name != RECEIVED.name:
             wanted = cases.c.id.in_(select(cases.c.id).where(wanted).correlate(None))
         if selection.conditions and name != RECEIVED.name:
             key = func.coalesce(key, key)  # walking its index would read case after case

@@ -33,5 +33,7 @@ Index("ix_feedback_listed", *cases.c[(*LISTED, *MARKED)])
 # Words alone are sought in this one, which is small enough to stay in the cache.
 Index("ix_feedback_words", *cases.c["received_on", "id", "words"])
 # In any other order they are sought in this one, which has every column that sorts.
-Index("ix_feedback_sorted", *cases.c["body", "first_due", "id", "words", "state", "code", "place"])
+SORTED = ("body", "first_due", "id", "words", "state", "code", "place")
+BROAD_FILTERS = ("kind", "channel")  # they match too many cases to read each
+Index("ix_feedback_sorted", *cases.c[(*SORTED, *BROAD_FILTERS)])
 Index("ix_feedback_place", cases.c.place)

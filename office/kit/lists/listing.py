@@ -30,10 +30,7 @@ MAX_SEARCH_WORDS = 12
 
 
 class Position(FunctionElement[int]):
-    """The 1-based position of the second string in the first, or 0 if it is absent.
-
-    In SQLite this is a quarter faster than `LIKE`.
-    """
+    """The 1-based position of a normalized word in a text, or 0. A space may precede the word."""
 
     type = Integer()
     inherit_cache = True
@@ -41,8 +38,12 @@ class Position(FunctionElement[int]):
 
 @compiles(Position)
 def _compile_position(element: Position, compiler: SQLCompiler, **kwargs: Any) -> str:
-    name = "strpos" if compiler.dialect.name == "postgresql" else "instr"
-    return f"{name}({compiler.process(element.clauses, **kwargs)})"
+    words, word = (compiler.process(clause, **kwargs) for clause in element.clauses)
+    if compiler.dialect.name == "postgresql":
+        return f"strpos({words}, {word})"
+    # `GLOB` skips to the word's first letter, so it rules rows out faster than `instr` or `LIKE`.
+    has_letters = f"{words} GLOB '*' || ltrim({word}) || '*'"
+    return f"CASE WHEN {has_letters} THEN instr({words}, {word}) ELSE 0 END"
 
 
 @dataclass(frozen=True)
@@ -199,11 +200,11 @@ class Listing:
         return tuple(sorted(values)[:MAX_OPTIONS])
 
     def _conditions(self, selection: Selection) -> Iterator[ColumnElement[bool]]:
+        for name, values in selection.filters.items():  # first, since they are cheaper to test
+            yield self.condition(name, values)
         for word in normalize_text(selection.words).split()[:MAX_SEARCH_WORDS]:
             # Words match by prefix, and numbers anywhere.
             yield Position(self.table.c.words, word if word.isdecimal() else f" {word}") > 0
-        for name, values in selection.filters.items():
-            yield self.condition(name, values)
 
     def condition(self, name: str, values: tuple[str, ...]) -> ColumnElement[bool]:
         """Return a filter's condition. Override this and `is_dated` if it is not a column."""
