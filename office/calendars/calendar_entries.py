@@ -22,7 +22,7 @@ from office.invitations.paths import MEETINGS, OWN
 from office.invitations.rules import Reply
 from office.invitations.tables import announcements, invitations
 from office.kit.calendar_entries import Audience, CalendarEntry, CalendarQuery
-from office.kit.changes import version
+from office.kit.changes import version_column
 from office.kit.rights import may
 from office.kit.search.sources import joined
 from office.meetings.permissions import MANAGERS
@@ -176,7 +176,9 @@ def _cancelled_meetings(connection: Connection, query: CalendarQuery) -> Iterato
 def _lines(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
     keeps = may(query.actor, KEEP, None)
     last_day = func.coalesce(lines.c.last_day, lines.c.day)
-    rows = select(lines).where(lines.c.day <= query.last, last_day >= query.first)
+    rows = select(lines, version_column(lines)).where(
+        lines.c.day <= query.last, last_day >= query.first
+    )
     for row in connection.execute(rows).all():
         mine = query.actor.person in row.people
         yield CalendarEntry(
@@ -188,7 +190,7 @@ def _lines(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEnt
             chair=row.chair,
             attendees=row.attendees,
             note=row.note,
-            sequence=version(connection, lines, row.id) if mine else 0,
+            sequence=row.version if mine else 0,
             path=f"{LINES}/{row.id}",
             audience=Audience.COUNCIL,
             mine=mine,

@@ -15,7 +15,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
-from sqlalchemy import func, select
+from sqlalchemy import Text, func, select
 from sqlalchemy.exc import IntegrityError
 
 from db.engine import write
@@ -260,6 +260,14 @@ def _strip_nul(values: Values) -> Values:
         name: value.replace("\0", "") if isinstance(value, str) else value
         for name, value in values.items()
     }
+
+
+def version_column(table: Table) -> ColumnElement[int]:
+    """Return `version` as a column, for a query that reads many rows of the table."""
+    latest = select(func.coalesce(func.max(changed_rows.c.change), 0)).where(
+        changed_rows.c.table_name == table.name, changed_rows.c.row_id == table.c.id.cast(Text)
+    )
+    return latest.label("version")
 
 
 def _row_condition(table: Table, id: Id) -> ColumnElement[bool]:

@@ -20,6 +20,7 @@ from office.roster.bodies import proposed_heads
 from office.roster.queries import bodies_on, delegates_on, members_on, seniority
 
 UNIT_KINDS = [kind.value for kind in BodyKind if kind is not BodyKind.TEAM]
+_INVITED_KINDS = ("peoples_committee", "department")
 
 
 def list_bodies(connection: Connection, day: date) -> dict[str, Body]:
@@ -27,6 +28,8 @@ def list_bodies(connection: Connection, day: date) -> dict[str, Body]:
     posts = defaultdict(list)
     for row in sorted(connection.execute(_posts_on(day)), key=seniority):
         posts[row.unit].append(row)
+    units = bodies_on(connection, day, *UNIT_KINDS, *_INVITED_KINDS)
+    outside = {row.name: row.kind for row in units if row.kind in _INVITED_KINDS}
     bodies = [
         Body(
             kind=BodyKind(row.kind),
@@ -37,15 +40,15 @@ def list_bodies(connection: Connection, day: date) -> dict[str, Body]:
                 dict.fromkeys(held.person for held in posts[row.id] if held.rank == "head")
             ),
         )
-        for row in bodies_on(connection, day, *UNIT_KINDS)
+        for row in units
+        if row.kind in UNIT_KINDS
     ]
     for hook in filter(None, (entry.teams for entry in slices())):
         bodies.extend(hook(connection, day))
     bodies.sort(key=lambda body: list(BodyKind).index(body.kind))
     saved = {row.body: row for row in connection.execute(select(body_rules))}
     return {
-        body.key: replace(body, rules=_rules(connection, body, saved.get(body.key), day))
-        for body in bodies
+        body.key: replace(body, rules=_rules(body, saved.get(body.key), outside)) for body in bodies
     }
 
 
@@ -54,7 +57,7 @@ def _posts_on(day: date) -> Select[Any]:
     return select(post).join(unit).where(unit.c.kind.in_(UNIT_KINDS), post_in_force(day))
 
 
-def _rules(connection: Connection, body: Body, row: Row[Any] | None, day: date) -> BodyRules:
+def _rules(body: Body, row: Row[Any] | None, outside: dict[str, str]) -> BodyRules:
     if row is not None:
         return BodyRules(
             quorum=Threshold(row.quorum),
@@ -65,9 +68,7 @@ def _rules(connection: Connection, body: Body, row: Row[Any] | None, day: date) 
         )
     if body.kind is not BodyKind.STANDING:
         return DEFAULT_RULES[body.kind]
-    units = bodies_on(connection, day, "peoples_committee", "department")
-    invited = standing_invitees({entry.name: entry.kind for entry in units})
-    return replace(DEFAULT_RULES[body.kind], invited=invited)
+    return replace(DEFAULT_RULES[body.kind], invited=standing_invitees(outside))
 
 
 def representatives(connection: Connection, names: Sequence[str], day: date) -> dict[str, Guest]:

@@ -1,18 +1,24 @@
 """Decides whether a paper can only be signed in ink."""
 
+from collections.abc import Iterable
 from typing import Any
 
-from sqlalchemy import Row
+from sqlalchemy import Row, select
 
 from hub.meeting.kinds import Mark
+from hub.meeting.sitting.outline import Outline
 from hub.web.requests import PageRequest
 from hub.web.users import known_outlines
-from office.outgoing.operations import State, next_signer
+from office.outgoing.operations import State
+from office.outgoing.tables import signers
 
 
 def is_trial(request: PageRequest, paper: Row[Any]) -> bool:
     """Tell whether the paper is made up, so that a test certificate may sign it."""
-    outlines = known_outlines(request.site, request.user)
+    return _is_trial(request, paper, known_outlines(request.site, request.user))
+
+
+def _is_trial(request: PageRequest, paper: Row[Any], outlines: dict[int, Outline]) -> bool:
     if outline := request.site.sessions.schedule().outlines.get(paper.session):
         return outline.mark is not None
     # A paper of no session is made up only where every session is.
@@ -21,11 +27,20 @@ def is_trial(request: PageRequest, paper: Row[Any]) -> bool:
 
 def needs_ink(request: PageRequest, paper: Row[Any]) -> bool:
     """Tell whether the paper awaits signatures that cannot be digital."""
-    if paper.state != State.SIGNING:
-        return False
+    return paper.id in needing_ink(request, [paper])
+
+
+def needing_ink(request: PageRequest, papers: Iterable[Row[Any]]) -> set[int]:
+    """Return the ids of the papers of which `needs_ink` is true."""
+    signing = {paper.id: paper for paper in papers if paper.state == State.SIGNING}
+    if not signing:
+        return set()
+    query = select(signers).where(signers.c.outgoing.in_(signing), signers.c.signed_at.is_(None))
     with request.site.office.connect() as connection:
-        signer = next_signer(connection, paper.id)
-    if signer and not signer.person:
-        return True
-    trusted = any(request.site.auth.settings.signing_roots_dir.glob("*"))
-    return not (trusted or is_trial(request, paper))
+        rows = connection.execute(query.order_by(signers.c.id.desc()))
+        next_signers = {row.outgoing: row.person for row in rows}
+    ids = {id for id, person in next_signers.items() if not person}
+    if any(request.site.auth.settings.signing_roots_dir.glob("*")):
+        return ids
+    outlines = known_outlines(request.site, request.user)
+    return ids | {id for id, paper in signing.items() if not _is_trial(request, paper, outlines)}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
 
@@ -18,9 +18,10 @@ from office.outgoing.series import COUNCIL, DELEGATION, OFFICE, issuing_units, s
 from office.roster.queries import members_on
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
     from datetime import date
 
-    from sqlalchemy import Connection
+    from sqlalchemy import Connection, Row
 
     from hub.meeting.state.host_state import Body
     from hub.web.requests import PageRequest
@@ -84,7 +85,11 @@ def get_issuer(connection: Connection, key: str, council: str) -> Issuer:
 
 
 def issuer_name(connection: Connection, key: str, language: str) -> str:
-    row = issuing_units(connection).get(key)
+    return name_among(issuing_units(connection), key, language)
+
+
+def name_among(units: Mapping[str, Row[Any]], key: str, language: str) -> str:
+    row = units.get(key)
     return str(row.name) if row else text(language, f"outgoing.body_{key.partition(':')[0]}")
 
 

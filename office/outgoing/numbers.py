@@ -13,12 +13,13 @@ from hub.clock import localtime
 from hub.meeting.base import UserError
 from office.kit.forms.views import render_form, save_form
 from office.outgoing.forms import HIGHEST, CodesForm, StartForm, codes_form
-from office.outgoing.issuers import issuer_name, issuer_names
+from office.outgoing.issuers import issuer_names, name_among
 from office.outgoing.operations import State
 from office.outgoing.series import (
     body_of,
     codes_of,
-    next_number,
+    issuing_units,
+    next_numbers,
     series_of,
     symbol_of,
     type_of,
@@ -94,15 +95,15 @@ def numbers(request: PageRequest) -> Response:
         return request.redirect(f"{NUMBERS}?saved")
     with request.site.office.connect() as connection:
         begun = numbered.union(select(starts.c.series).filter_by(year=today.year))
+        each = sorted(connection.scalars(begun), key=lambda entry: (body_of(entry), entry))
+        units = issuing_units(connection)
         rows = [
             (
-                issuer_name(connection, body_of(entry), request.user.language),
-                type_of(entry),
-                next_number(connection, entry, today).notation,
+                name_among(units, body_of(free.series), request.user.language),
+                type_of(free.series),
+                free.notation,
             )
-            for entry in sorted(
-                connection.scalars(begun), key=lambda entry: (body_of(entry), entry)
-            )
+            for free in next_numbers(connection, each, today)
         ]
         values = {"rows": rows, "codes": codes_of(connection), "year": today.year}
         values["saved"] = "saved" in request.query

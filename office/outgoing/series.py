@@ -8,7 +8,7 @@ from itertools import count
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
-from sqlalchemy import func, select
+from sqlalchemy import func, or_, select
 
 from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import UserError
@@ -25,7 +25,7 @@ from office.registers.days import doubt_about
 from office.registers.notation import number_key
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Sequence
 
     from sqlalchemy import ColumnElement, Connection, Row
 
@@ -200,23 +200,42 @@ class UsedNumbers:
     def is_free(self, notation: str, series: str) -> bool:
         return not (self.papers_with(notation, series) or self.is_typed(notation, series))
 
+    def first_free(self, series: str, after: int, drafter: str) -> Allotment:
+        code = self.code_of(series)
+        following = (Allotment(series, n, self._day, code, drafter) for n in count(after + 1))
+        return next(entry for entry in following if self.is_free(entry.notation, series))
+
 
 def next_number(
     connection: Connection, series: str, day: date, drafter: str = "", *, after: int = 0
 ) -> Allotment:
     """Return the first free number, as if those up to `after` were taken too."""
-    own = {"series": series, "year": day.year}
+    return next_numbers(connection, [series], day, drafter, after=after)[0]
+
+
+def next_numbers(
+    connection: Connection, each: Sequence[str], day: date, drafter: str = "", *, after: int = 0
+) -> list[Allotment]:
+    """Return `next_number` for each series."""
     # Annulled numbers are skipped below. Counting on from them would keep a mistyped start.
-    standing = select(func.max(outgoing.c.number)).where(outgoing.c.state != "annulled")
-    last = connection.scalar(standing.filter_by(**own))
-    last = max(after, last or 0, connection.scalar(select(starts.c.last).filter_by(**own)) or 0)
+    standing = select(outgoing.c.series, func.max(outgoing.c.number)).where(
+        outgoing.c.series.in_(each), outgoing.c.year == day.year, outgoing.c.state != "annulled"
+    )
+    started = select(starts.c.series, starts.c.last).where(
+        starts.c.series.in_(each), starts.c.year == day.year
+    )
+    last = dict.fromkeys(each, after)
+    for series, number in connection.execute(started.union(standing.group_by(outgoing.c.series))):
+        last[series] = max(last[series], number or 0)
+    ahead = (_ahead(series, last[series]) for series in each)
+    used = UsedNumbers(connection, day, or_(outgoing.c.number.is_(None), *ahead))
+    return [used.first_free(series, last[series], drafter) for series in each]
+
+
+def _ahead(series: str, last: int) -> ColumnElement[bool]:
     # The other body's series may have had this body's code earlier in the year.
     alike = (outgoing.c.series == series) | (outgoing.c.kind == kind_of(series))
-    ahead = alike & (outgoing.c.number > last)
-    used = UsedNumbers(connection, day, outgoing.c.number.is_(None) | ahead)
-    code = used.code_of(series)
-    following = (Allotment(series, number, day, code, drafter) for number in count(last + 1))
-    return next(allotment for allotment in following if used.is_free(allotment.notation, series))
+    return alike & (outgoing.c.number > last)
 
 
 def symbol_of(connection: Connection, series: str, day: date) -> str:

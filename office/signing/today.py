@@ -7,7 +7,7 @@ from hub.catalogue import text
 from hub.web.access import InAnySession
 from hub.web.requests import PageRequest
 from office.kit.today import Todo
-from office.outgoing.ink import needs_ink
+from office.outgoing.ink import needing_ink
 from office.signing.certificate_views import CERTIFICATES, count_unconfirmed
 from office.signing.papers import ISSUERS, PATH, SIGNERS, on_their_way
 
@@ -21,11 +21,9 @@ def today(request: PageRequest) -> Iterator[Todo]:
         yield Todo(title=title, path=CERTIFICATES, act=t("signing.open_confirm"), urgent=True)
     to_sign = [paper for paper in waiting if paper.may_sign]
     to_issue = [paper for paper in waiting if paper.may_issue]
-    to_issue += [
-        paper
-        for paper in waiting
-        if paper.roles & ISSUERS and not paper.may_sign and needs_ink(request, paper.row)
-    ]
+    others = [paper for paper in waiting if paper.roles & ISSUERS and not paper.may_sign]
+    in_ink = needing_ink(request, (paper.row for paper in others))
+    to_issue += [paper for paper in others if paper.row.id in in_ink]
     for step, papers in (("sign", to_sign), ("issue", to_issue)):
         if papers:
             yield Todo(

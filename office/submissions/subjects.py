@@ -3,27 +3,31 @@
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from datetime import date
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Row, select
 
 from hub.clock import localtime
 from hub.meeting.base import UserError
 from office.feedback import identity
-from office.feedback import store as cases
 from office.feedback.links import holder
 from office.feedback.personal_data import erase_reporter
 from office.feedback.rules import OPEN, code_in
-from office.feedback.tables import reporters
+from office.feedback.store import by_code
+from office.feedback.tables import cases, reporters
 from office.kit.registry import secrecy_slices
 from office.submissions import store
 from office.submissions.codes import submission_in
 from office.submissions.retention import erase_content
+from office.submissions.tables import submissions
 from office.submissions.tracks import tracks
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from sqlalchemy import Connection, RowMapping
 
     from hub.settings import Settings
@@ -53,16 +57,23 @@ def name_of(kind: str, id: int) -> str:
 
 def load(connection: Connection, name: str) -> Subject | None:
     """Return None for an undone import's report, or for a track whose slice was withdrawn."""
-    kind, _, id = name.partition(":")
-    if kind == REPORTER:
-        query = select(reporters).filter_by(id=int(id))
-        reporter = connection.execute(query).mappings().first()
-        return _of_reporter(connection, reporter) if reporter else None
-    row = store.get(connection, int(id))
-    if row is None or row.track not in tracks():
-        return None
-    title = f"{tracks()[row.track].words}_title"
-    return Subject(kind, row.id, title, localtime(row.at).date(), row.closed_at is None)
+    return load_all(connection, [name]).get(name)
+
+
+def load_all(connection: Connection, names: Iterable[str]) -> dict[str, Subject]:
+    """Return by name the subjects that still exist."""
+    ids = defaultdict(list)
+    for kind, _, id in (name.partition(":") for name in names):
+        ids[kind].append(int(id))
+    found = []
+    if REPORTER in ids:
+        query = select(reporters, cases.c.state).join_from(reporters, cases)
+        rows = connection.execute(query.where(reporters.c.id.in_(ids[REPORTER]))).mappings()
+        found += [_of_reporter(row, row["state"]) for row in rows]
+    if SUBMISSION in ids:
+        sent = connection.execute(select(submissions).where(submissions.c.id.in_(ids[SUBMISSION])))
+        found += [_of_submission(row) for row in sent if row.track in tracks()]
+    return {subject.name: subject for subject in found}
 
 
 def find(connection: Connection, settings: Settings, typed: str, *, in_person: bool) -> Subject:
@@ -72,7 +83,7 @@ def find(connection: Connection, settings: Settings, typed: str, *, in_person: b
     """
     linked = _REPORT_LINK.search(typed)
     code = code_in(linked[1] if linked else typed)
-    case = cases.by_code(connection, code) if code else None
+    case = by_code(connection, code) if code else None
     if case is None:
         subject = load(connection, name_of(SUBMISSION, submission_in(connection, settings, typed)))
         if subject is None:
@@ -84,7 +95,7 @@ def find(connection: Connection, settings: Settings, typed: str, *, in_person: b
         reporter = connection.execute(first.order_by(reporters.c.id)).mappings().first()
     if reporter is None:
         raise UserError("submissions.needs_link")
-    return _of_reporter(connection, reporter)
+    return _of_reporter(reporter, case["state"])
 
 
 def erase(tx: Change, settings: Settings, subject: Subject) -> list[str]:
@@ -101,7 +112,11 @@ def erase(tx: Change, settings: Settings, subject: Subject) -> list[str]:
     return list(dict.fromkeys([*kept, "submissions.kept_dates"]))
 
 
-def _of_reporter(connection: Connection, reporter: RowMapping) -> Subject:
-    is_open = cases.read(connection, reporter["feedback"])["state"] in OPEN
+def _of_submission(row: Row[Any]) -> Subject:
+    title = f"{tracks()[row.track].words}_title"
+    return Subject(SUBMISSION, row.id, title, localtime(row.at).date(), row.closed_at is None)
+
+
+def _of_reporter(reporter: RowMapping, state: str) -> Subject:
     sent_on = localtime(reporter["at"]).date()
-    return Subject(REPORTER, reporter["id"], "submissions.report_title", sent_on, is_open)
+    return Subject(REPORTER, reporter["id"], "submissions.report_title", sent_on, state in OPEN)

@@ -34,11 +34,11 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
     )
     with request.site.office.connect() as connection:
         rows, paginator = paginate(connection, request, query)
-        listed = [(row, subjects.load(connection, row.subject)) for row in rows]
+        found = subjects.load_all(connection, (row.subject for row in rows))
     return render(
         request,
         "submissions/list.html",
-        listed=listed,
+        listed=[(row, found.get(row.subject)) for row in rows],
         paginator=paginator,
         typed=request.form.get("code", ""),
         this_day=request.today,

@@ -9,7 +9,7 @@ from office.petitions.likeness import lineage
 from office.petitions.likeness.matter import matter_of
 from office.petitions.likeness.places import Places
 from office.petitions.likeness.rules import Verdict, common_terms, other_hamlets
-from office.petitions.likeness.suggestions import earlier_answer
+from office.petitions.likeness.suggestions import earlier_answers
 from office.petitions.likeness.terms import USUAL, Wording, analyze_text
 from office.petitions.rules import UNCOUNTED, State
 from office.places.queries import gazetteer
@@ -57,7 +57,8 @@ def comparison(connection: Connection, first: int, second: int) -> Comparison:
     if row["merged_into"] == other["id"]:
         text = Verdict.MERGED
     texts = [left.marked(both), right.marked(both)]
-    earlier, later = (earlier_answer(connection, side) for side in (other, row))
+    answered = earlier_answers(connection, (other, row))
+    earlier, later = answered[other["id"]], answered[row["id"]]
     answers = [earlier, None if later == earlier else later]
     return Comparison(other, row, texts, facts, text, _acts(row, other, text), answers)
 

@@ -18,7 +18,7 @@ from office.places.queries import gazetteer
 from office.similarity.process import ModelUnavailable
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Iterable, Sequence
 
     from sqlalchemy import Connection, Row, RowMapping
 
@@ -80,24 +80,34 @@ def describe(
 ) -> list[Suggestion]:
     query = select(petitions).where(store.COUNTED, petitions.c.id.in_([it.id for it in matches]))
     rows = {row["id"]: row for row in connection.execute(query).mappings()}
+    answered = earlier_answers(connection, rows.values())
     return [
         Suggestion(
             row,
             match.score,
             match.likely,
             reason_for(text, row["text"], here.names),
-            earlier_answer(connection, row),
+            answered[match.id],
         )
         for match in matches
         if (row := rows.get(match.id))
     ]
 
 
-def earlier_answer(connection: Connection, row: RowMapping) -> Row[Any] | None:
-    """Return the last answer to a petition or to those it repeats, but no draft or returned one."""
-    given = select(answers).where(answers.c.state.in_(("sent", "accepted")))
-    for petition in (row, *reversed(lineage.earlier_ones(connection, row))):
-        own = given.filter_by(petition=petition["merged_into"] or petition["id"])
-        if answer := connection.execute(own.order_by(answers.c.id.desc()).limit(1)).first():
-            return answer
-    return None
+def earlier_answers(
+    connection: Connection, rows: Iterable[RowMapping]
+) -> dict[int, Row[Any] | None]:
+    """Return the last answer to each petition or those it repeats, but no draft or returned one."""
+    chains = {
+        row["id"]: [
+            petition["merged_into"] or petition["id"]
+            for petition in (row, *reversed(lineage.earlier_ones(connection, row)))
+        ]
+        for row in rows
+    }
+    given = select(answers).where(
+        answers.c.state.in_(("sent", "accepted")),
+        answers.c.petition.in_({id for chain in chains.values() for id in chain}),
+    )
+    last = {answer.petition: answer for answer in connection.execute(given.order_by(answers.c.id))}
+    return {id: next(filter(None, map(last.get, chain)), None) for id, chain in chains.items()}

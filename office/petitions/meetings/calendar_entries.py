@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from sqlalchemy import Connection, select
 
 from office.kit.calendar_entries import Audience, CalendarEntry, CalendarQuery
-from office.kit.changes import version
+from office.kit.changes import version_column
 from office.kit.council.workspace import (
     COUNCIL_WORK,
     call_in_workspace,
@@ -21,7 +21,7 @@ from office.petitions.tables import meetings
 
 def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
     rows = (
-        select(meetings, unit.c.name.label("group"), invitations.c.roster)
+        select(meetings, unit.c.name.label("group"), invitations.c.roster, version_column(meetings))
         .outerjoin(unit, unit.c.id == meetings.c.unit)
         .outerjoin(invitations, invitations.c.id == meetings.c.id)
         .where(meetings.c.day.between(query.first, query.last))
@@ -39,7 +39,7 @@ def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[C
             bodies=(row.group,) if row.group else (),
             cancelled=row.state == Stage.CANCELLED,
             tentative=bool(row.commune) and row.state in (Stage.PLANNED, Stage.DECLINED),
-            sequence=version(connection, meetings, row.id) if mine else 0,
+            sequence=row.version if mine else 0,
             path=f"{store.PATH}/{row.id}",
             own_path=f"{store.OWN}/{row.id}",
             audience=Audience.COUNCIL if row.workspace == COUNCIL_WORK else Audience.PRIVATE,

@@ -7,7 +7,7 @@ from typing import Any
 from sqlalchemy import Connection, Select
 
 from office.kit.calendar_entries import CalendarEntry, CalendarQuery
-from office.kit.changes import version
+from office.kit.changes import version_column
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import (
     COUNCIL_WORK,
@@ -35,6 +35,7 @@ def _visits(actor: Actor, first: date, last: date) -> Select[*tuple[Any, ...]]:
         supervisions.c.overseer,
         permitted(actor, READ, supervisions).label("readable"),
         managed_by(actor).label("managed"),
+        version_column(visits),
     )
     return rows.where(in_workspace(supervisions), visits.c.day.between(first, last))
 
@@ -52,7 +53,7 @@ def _entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarE
             attendees=", ".join(names[1:]),
             bodies=(row.overseer,) if row.overseer else (),
             cancelled=row.state == State.CANCELLED,
-            sequence=version(connection, visits, row.id) if mine else 0,
+            sequence=row.version if mine else 0,
             path=f"{store.PATH}/{row.id}",
             own_path=f"{store.OWN}/{row.id}",
             mine=mine,

@@ -7,12 +7,13 @@ from __future__ import annotations
 
 from hashlib import sha256
 from pathlib import PurePath
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import msgspec
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Row, select
 
+from db.engine import chunked
 from hub.catalogue import text
 from hub.web.download import safe_name
 from office.documents.access import KEEPERS, Reader, findable
@@ -25,7 +26,7 @@ from office.kit.files.file_types import with_extension
 from office.kit.files.tables import files
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterator, Mapping
     from datetime import date
 
     from sqlalchemy import Connection
@@ -69,7 +70,13 @@ def members_of(connection: Connection, order: Order) -> list[Member]:
     wanted = findable(office) & (documents.c.session == order.session)
     wanted &= versions.c.state.in_(states) & (renditions.c.state == "ready")
     papers = papers_where(connection, wanted if order.restricted else wanted & documents.c.to_all)
-    members = (member for paper in papers for member in _members(connection, order, paper.latest))
+    digests = {digest for paper in papers for digest in (paper.latest.pdf, paper.latest.source)}
+    stored = {
+        file.digest: file
+        for some in chunked(digests)
+        for file in connection.execute(select(files).where(files.c.digest.in_(some)))
+    }
+    members = (member for paper in papers for member in _members(stored, order, paper.latest))
     return sorted(members, key=lambda member: member.path)
 
 
@@ -90,7 +97,7 @@ def line_of(order: Order, member: Member) -> list[str | int | date | None]:
     return [item, kind, *facts, state, member.path]
 
 
-def _members(connection: Connection, order: Order, row: Version) -> Iterator[Member]:
+def _members(stored: Mapping[str, Row[Any]], order: Order, row: Version) -> Iterator[Member]:
     outside = (LAST, "dossiers.view_stray") if row.item else (0, "dossiers.general")
     number, title = order.agenda.get(row.item) or (outside[0], text(order.language, outside[1]))
     folder = f"{number:03} {_cut(title, FOLDER_LETTERS)}"
@@ -99,7 +106,7 @@ def _members(connection: Connection, order: Order, row: Version) -> Iterator[Mem
     stem = f"{folder}/{place:02}-{row.document:05} {_cut(named, TITLE_LETTERS)}"
     # The ZIP is handed on, so an original with hidden content stays in the office.
     digests = [row.pdf] if hidden_content(row.remarks) else [row.pdf, row.source]
-    for file in connection.execute(select(files).where(files.c.digest.in_(digests))):
+    for file in (stored[digest] for digest in stored.keys() & digests):
         suffix = PurePath(with_extension(row.name, file.type)).suffix.lower()
         if file.digest != row.pdf and suffix == ".pdf":
             suffix = f" ({text(order.language, 'dossiers.original')}){suffix}"
