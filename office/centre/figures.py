@@ -11,6 +11,7 @@ from sqlalchemy import false, func, select
 from office.centre.periods import PROVINCE, Period, Scope
 from office.centre.rules import Count, Klass, Work
 from office.centre.work_kinds import Shape, shape_of
+from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import (
     for_delegation,
 )
@@ -39,9 +40,45 @@ def classes_of(shape: Shape, today: date) -> dict[Klass, ColumnElement[bool]]:
 
 
 @lru_cache(maxsize=2 * len(Work))
+def _classes(work: Work, today: date) -> dict[Klass, ColumnElement[bool]]:
+    return classes_of(shape_of(work, today), today)
+
+
+@lru_cache(maxsize=2 * len(Work))
 def _counts(work: Work, today: date) -> list[ColumnElement[int]]:
-    rule = classes_of(shape_of(work, today), today)
+    rule = _classes(work, today)
     return [func.count().filter(rule[Klass(field)]) for field in Count._fields[1:]]
+
+
+def _select(shape: Shape, scope: Scope, *what: Any) -> Select[Any]:
+    query = select(*what).select_from(shape.source).where(shape.counted)
+    if for_delegation() and not shape.shared:
+        query = query.where(false())
+    if scope.commune:
+        query = query.where(shape.commune == scope.commune)
+    return query.where(shape.body == scope.body) if scope.body else query
+
+
+@cached_sql
+def _share(work: Work, today: date, scope: Scope, days: tuple[date, date]) -> Select[Any]:
+    shape = shape_of(work, today)
+    return _select(shape, scope, *_counts(work, today)[:2]).where(shape.due.between(*days))
+
+
+@cached_sql
+def _due_and_received(
+    work: Work,
+    today: date,
+    scope: Scope,
+    days: tuple[date, date],
+    body: str | None,
+    *by: ColumnElement[Any],
+) -> tuple[Select[Any], Select[Any]]:
+    shape = shape_of(work, today)
+    due = _select(shape, scope, *by, *_counts(work, today)).where(shape.due.between(*days))
+    due = due if body is None else due.where(shape.body == body)
+    new = _select(shape, scope, *by, func.count()).where(shape.received_on.between(*days))
+    return due.group_by(*by), new.group_by(*by)
 
 
 class Figures:
@@ -59,9 +96,8 @@ class Figures:
 
     def share(self, work: Work, period: Period) -> Count:
         """Count only what a percentage needs, in half the time; the other figures stay 0."""
-        shape = shape_of(work, self.today)
-        counted = self._select(shape, *_counts(work, self.today)[:2])
-        due, on_time = self.connection.execute(counted.where(shape.due.between(*period.days))).one()
+        counted = _share(work, self.today, self.scope, period.days)
+        due, on_time = self.connection.execute(counted).one()
         return Count(due=due, on_time=on_time)
 
     def by_month(self, work: Work, last: Period, months: int = 12) -> dict[Period, Count]:
@@ -96,18 +132,10 @@ class Figures:
     def cases(self, work: Work, period: Period | None, klass: Klass, *what: Any) -> Select[Any]:
         """Select from exactly the cases behind a figure. Without a period, from those of all."""
         shape = shape_of(work, self.today)
-        query, day = self._select(shape, *what), shape.received_on
+        query, day = _select(shape, self.scope, *what), shape.received_on
         if klass is not Klass.RECEIVED:
-            query, day = query.where(classes_of(shape, self.today)[klass]), shape.due
+            query, day = query.where(_classes(work, self.today)[klass]), shape.due
         return query.where(day.between(*period.days) if period else day.is_not(None))
-
-    def _select(self, shape: Shape, *what: Any) -> Select[Any]:
-        query = select(*what).select_from(shape.source).where(shape.counted)
-        if for_delegation() and not shape.shared:
-            query = query.where(false())
-        if self.scope.commune:
-            query = query.where(shape.commune == self.scope.commune)
-        return query.where(shape.body == self.scope.body) if self.scope.body else query
 
     def _ranked(
         self, work: Work, period: Period, by: ColumnElement[Any], *, received: bool
@@ -124,13 +152,11 @@ class Figures:
         received: bool,
         body: str | None = None,
     ) -> dict[tuple[Any, ...], Count]:
-        shape, width = shape_of(work, self.today), len(by)
-        due = self._select(shape, *by, *_counts(work, self.today)).where(shape.due.between(*days))
-        due = due if body is None else due.where(shape.body == body)
+        due, new = _due_and_received(work, self.today, self.scope, days, body, *by)
+        width = len(by)
         result: dict[tuple[Any, ...], Count] = defaultdict(Count)
-        for row in self.connection.execute(due.group_by(*by)):
+        for row in self.connection.execute(due):
             result[row[:width]] = Count(0, *row[width:])
-        new = self._select(shape, *by, func.count()).where(shape.received_on.between(*days))
-        for row in self.connection.execute(new.group_by(*by)) if received else ():
+        for row in self.connection.execute(new) if received else ():
             result[row[:width]] = result[row[:width]]._replace(received=row[width])
         return result

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from hub.catalogue import text
 from office.kit.rights import actor_of, may
@@ -33,14 +33,16 @@ def today(request: PageRequest) -> Iterator[Todo]:
         "send": with_delivery(Delivery.UNSENT),
         "refused": with_delivery(Delivery.REFUSED),
     }
-    t, seen = partial(text, request.user.language), ~hidden(request)
+    t = partial(text, request.user.language)
+    counted = select(
+        *outgoing.c["id", "notation", "series", "title", "day"], func.count().over().label("papers")
+    )
+    oldest = counted.where(~hidden(request)).order_by(outgoing.c.id).limit(1)
     with request.site.office.connect() as connection:
         for chore, which in chores.items():
-            if count := count_of(connection, outgoing, which, seen):
-                oldest = select(outgoing).where(which, seen).order_by(outgoing.c.id).limit(1)
-                row = connection.execute(oldest).one()
+            if row := connection.execute(oldest.where(which)).first():
                 yield Todo(
-                    title=t(f"outgoing.todo_{chore}", count=count),
+                    title=t(f"outgoing.todo_{chore}", count=row.papers),
                     path=f"{OUT}/{row.id}",
                     act=t("registers.open"),
                     detail=f"{row.notation} {heading_of(row.series, row.title)}".strip(),

@@ -86,6 +86,8 @@ petitions = Table(
     Index("ix_petition_field", "field"),
     Index("ix_petition_committee", "committee"),
     Index("ix_petition_received", "received"),
+    # Finds the few evaluated petitions that need a second look.
+    Index("ix_petition_result", "state", "result", "confirmation", "result_due"),
     workspace_column(),
     sqlite_autoincrement=True,
 )

@@ -17,6 +17,8 @@ from office.roster.rules import BODY_KINDS, Delegate, Position, Roster, Term, is
 from office.roster.tables import details, mandates, terms
 from office.roster.titles import current_title
 
+_BODY_POSTS = select(post, unit.c.kind, unit.c.name).join(unit).where(unit.c.kind.in_(BODY_KINDS))
+
 
 class Member(NamedTuple):
     """Somebody who holds posts in a body. `accounts.names` has the person's name."""
@@ -100,18 +102,16 @@ def delegates_on(connection: Connection, day: date) -> dict[str, Delegate]:
 
 def _ended_posts(connection: Connection, day: date) -> dict[str, list[tuple[date, Position]]]:
     """Return the posts that ended before a day with their last days, by person."""
-    query = select(post, unit.c.kind, unit.c.name).join(unit).where(unit.c.kind.in_(BODY_KINDS))
     ended = defaultdict(list)
-    for row in connection.execute(query.where(post.c.last_day < day)):
+    for row in connection.execute(_BODY_POSTS.where(post.c.last_day < day)):
         ended[row.person].append((row.last_day, Position(row.kind, row.name, row.title, row.rank)))
     return ended
 
 
 def positions_on(connection: Connection, day: date) -> dict[str, tuple[Position, ...]]:
     """Return everybody's posts in the council's bodies, by person."""
-    query = select(post, unit.c.kind, unit.c.name).join(unit).where(unit.c.kind.in_(BODY_KINDS))
     positions = defaultdict(set)
-    for row in connection.execute(query.where(post_in_force(day))):
+    for row in connection.execute(_BODY_POSTS.where(post_in_force(day))):
         positions[row.person].add(Position(row.kind, row.name, row.title, row.rank))
     return {person: tuple(sorted(held)) for person, held in positions.items()}
 

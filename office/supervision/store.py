@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import Select, Text, cast, exists, func, select
+from sqlalchemy import Select, Text, bindparam, cast, exists, func, select
 
 from hub.meeting.base import UserError
 from office.deadlines.calculator import Deadlines, entered_before_upgrade
@@ -61,6 +61,15 @@ _SUPERVISED = exists().where(
 # A supervised body whose task was withdrawn has still not reported.
 ASKED = COUNTED | (_SUPERVISED & ~_REPLACED)
 _PAPERS = select(papers, *outgoing.c["state", "reason", "pdf", "docx"]).outerjoin(outgoing)
+_IDS = bindparam("ids", expanding=True, type_=supervisions.c.id.type)
+_STATES = _PAPERS.with_only_columns(
+    *papers.c["supervision", "kind", "day"], outgoing.c.state
+).where(papers.c.supervision.in_(_IDS))
+_SIZES = (
+    select(members.c.supervision, func.count())
+    .where(members.c.supervision.in_(_IDS))
+    .group_by(members.c.supervision)
+)
 
 
 def load_statuses(
@@ -94,11 +103,9 @@ def short_notice(
 
 
 def _figures(connection: Connection, ids: list[int], today: date) -> dict[str, Mapping[int, Any]]:
-    sizes = select(members.c.supervision, func.count()).where(members.c.supervision.in_(ids))
     issued: dict[int, dict[str, date]] = defaultdict(dict)
     signing: dict[int, frozenset[str]] = defaultdict(frozenset)
-    states = _PAPERS.with_only_columns(*papers.c["supervision", "kind", "day"], outgoing.c.state)
-    for row in connection.execute(states.where(papers.c.supervision.in_(ids))):
+    for row in connection.execute(_STATES, {"ids": ids}):
         if row.day:
             issued[row.supervision][row.kind] = row.day
         elif row.state in UNISSUED:
@@ -106,7 +113,7 @@ def _figures(connection: Connection, ids: list[int], today: date) -> dict[str, M
     outlines = {outline_subject(id): id for id in ids}
     conclusions = {conclusion_subject(id): id for id in ids}
     return {
-        "people": dict(map(tuple, connection.execute(sizes.group_by(members.c.supervision)))),
+        "people": dict(map(tuple, connection.execute(_SIZES, {"ids": ids}))),
         "held": _count_held_drafts(connection, conclusions),
         "issued": issued,
         "signing": signing,

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import func, select
+from sqlalchemy import Select, func, select
 
 from hub.catalogue import text
 from office.feedback.permissions import SCREEN
@@ -14,7 +14,8 @@ from office.feedback.screening.conditions import NEEDS, UNSCREENED
 from office.feedback.screening.deadlines import due_by
 from office.feedback.store import IS_OPEN, PATH
 from office.feedback.tables import cases
-from office.kit.rights import actor_of, permitted
+from office.kit.council.cached_sql import cached_sql
+from office.kit.rights import Actor, actor_of, permitted
 from office.kit.today import Todo
 
 if TYPE_CHECKING:
@@ -33,14 +34,18 @@ def unscreened(request: PageRequest) -> int:
         return queue_views.left(connection)
 
 
-def today(request: PageRequest) -> Iterator[Todo]:
+@cached_sql
+def _waiting_for(actor: Actor) -> Select[*tuple[Any, ...]]:
     oldest = func.min(cases.c.received_at).filter(UNSCREENED)
     counted = (func.count().filter(NEEDS[need]).label(need) for need in OURS)
     earliest = (func.min(cases.c.due).filter(NEEDS[need]).label(f"{need}_due") for need in DATED)
     waits = select(oldest.label("since"), *counted, *earliest).select_from(cases)
+    return waits.where(IS_OPEN, permitted(actor, SCREEN, cases))
+
+
+def today(request: PageRequest) -> Iterator[Todo]:
     with request.site.office.connect() as connection:
-        ours = waits.where(IS_OPEN, permitted(actor_of(request), SCREEN, cases))
-        row = connection.execute(ours).mappings().one()
+        row = connection.execute(_waiting_for(actor_of(request))).mappings().one()
         by = due_by(connection, row["since"]) if row["since"] else None
     for need in OURS:
         timed = by if need == "screening" else None

@@ -102,6 +102,13 @@ def find_matches(
         .join_from(search_terms, table, table.c.id == search_terms.c.row_id)
         .where(search_terms.c.table_name == table.name, visible)
     )
+    if not few:  # all matches may be hidden, and then each tier would read them again
+        any_row = rows.with_only_columns(table.c.id).limit(1)
+        if (
+            connection.scalar(filter_by_terms(connection, any_row, query, query.words, ROW_INDEX))
+            is None
+        ):
+            return []
     hits: dict[int, tuple[Hit, str]] = {}
     for terms in [query.words] if few else query.tiers():
         if len(hits) == MAX_HITS:

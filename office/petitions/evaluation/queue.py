@@ -10,7 +10,7 @@ from office.deadlines.calculator import Deadlines
 from office.kit.council.cached_sql import cached_sql
 from office.petitions.evaluation.permissions import judged_by
 from office.petitions.evaluation.rules import DATED
-from office.petitions.rules import HAS_ANSWER, Confirmation, Result, State
+from office.petitions.rules import Confirmation, Result, State
 from office.petitions.store import LIVE
 from office.petitions.tables import petitions
 
@@ -35,7 +35,7 @@ def reasons(today: date) -> dict[str, ColumnElement[bool]]:
 @cached_sql
 def waiting(actor: Actor, today: date) -> ColumnElement[bool]:
     new, come, denied = reasons(today).values()
-    return petitions.c.state.in_(HAS_ANSWER) & LIVE & judged_by(actor) & (new | come | denied)
+    return LIVE & judged_by(actor) & (new | come | denied)
 
 
 @cached_sql
