@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from difflib import SequenceMatcher
 from functools import cached_property
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Row, select
 
 from hub.catalogue import text
 from office.consultations.queries import name_of
@@ -77,6 +77,7 @@ class Outcomes:
 
     def __init__(self, connection: Connection, now: int) -> None:
         self._connection, self._now = connection, now
+        self._adopted: dict[int, Sequence[Row[*tuple[Any, ...]]]] = {}  # by session
 
     @cached_property
     def _resolutions(self) -> dict[tuple[int | None, str], Resolution]:
@@ -105,7 +106,9 @@ class Outcomes:
             .where(resolutions.c.session == consultation.session)
             .order_by(resolutions.c.id)
         )
-        rows = self._connection.execute(query).all()
+        if consultation.session not in self._adopted:
+            self._adopted[consultation.session] = self._connection.execute(query).all()
+        rows = self._adopted[consultation.session]
         same_document = [row for row in rows if row.document == consultation.document]
         same_item = [
             row

@@ -39,6 +39,17 @@ def current_ballots(connection: Connection, decision: Decision) -> dict[str, Bal
     return counted_ballots(ballot_history(connection, decision))
 
 
+def ballots_by_decision(connection: Connection, ids: list[int]) -> dict[int, dict[str, Ballot]]:
+    """Return `current_ballots` for each of these decisions."""
+    if not ids:
+        return {}
+    history: dict[int, list[Ballot]] = {id: [] for id in ids}
+    query = select(ballots).where(ballots.c.decision.in_(ids)).order_by(ballots.c.id)
+    for row in connection.execute(query):
+        history[row.decision].append(convert(row, Ballot, from_attributes=True))
+    return {id: counted_ballots(cast) for id, cast in history.items()}
+
+
 def deciding_bodies(connection: Connection, day: date) -> dict[str, Body]:
     kinds = (BodyKind.STANDING, BodyKind.COMMITTEE)
     return {key: body for key, body in list_bodies(connection, day).items() if body.kind in kinds}

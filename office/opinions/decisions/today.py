@@ -12,7 +12,14 @@ from hub.web.requests import PageRequest
 from office.kit.today import Todo
 from office.opinions.decisions import queries
 from office.opinions.decisions.access import Access
-from office.opinions.decisions.rules import OFFICE_PATH, OWN_PATH, Decision, Stage, silent_members
+from office.opinions.decisions.rules import (
+    OFFICE_PATH,
+    OWN_PATH,
+    Ballot,
+    Decision,
+    Stage,
+    silent_members,
+)
 from office.opinions.decisions.tables import decisions
 from office.outgoing.operations import STANDING
 from office.outgoing.tables import outgoing
@@ -30,10 +37,11 @@ def today(request: PageRequest) -> list[Todo]:
     with request.site.office.connect() as connection:
         access = Access(connection, request)
         unfinished = access.readable(queries.UNDECIDED | LACKS_PAPER)
-        return [todo for decision in unfinished for todo in _todos(access, decision)]
+        ballots = queries.ballots_by_decision(connection, [decision.id for decision in unfinished])
+        return [todo for one in unfinished for todo in _todos(access, one, ballots[one.id])]
 
 
-def _todos(access: Access, decision: Decision) -> Iterator[Todo]:
+def _todos(access: Access, decision: Decision, ballots: dict[str, Ballot]) -> Iterator[Todo]:
     request = access.request
     t = partial(text, request.user.language, question=decision.question)
     todo = partial(Todo, detail=decision.body.name)
@@ -43,7 +51,6 @@ def _todos(access: Access, decision: Decision) -> Iterator[Todo]:
             path = paper_path(decision.subject)
             yield todo(title=t("decisions.todo_paper"), path=path, act=t("decisions.to_paper"))
         return
-    ballots = queries.current_ballots(access.connection, decision)
     if stage is Stage.OPEN and access.is_member(decision) and request.session.person not in ballots:
         deadline = localtime(decision.deadline)
         yield todo(

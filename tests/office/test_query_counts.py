@@ -1,0 +1,191 @@
+"""No list asks the database once for each of its rows.
+
+Every page whose address names no row counts as a list. It is opened on a released demonstration,
+and on a copy in which each row has a twin.
+"""
+
+import re
+import shutil
+import sqlite3
+from collections import Counter
+from contextlib import closing
+from datetime import date
+
+import pytest
+from sqlalchemy import event, select
+from starlette.testclient import TestClient
+
+from db.engine import OFFICE_FILE, write
+from db.tables import office
+from hub.auth import sessions
+from hub.auth.service import Door
+from nghitruong.app.asgi import ASGIApplication
+from office.kit.lists import ListPage
+from office.kit.registry import pages
+from tests.compiled import sharing_statements
+from tests.hub.served import at
+from tests.releases.test_opening import NOW, opened, unpack
+
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(60)]
+
+FORMS_AND_FILES = re.compile(
+    r"/(new|edit|import|export|settings|wording|progress|preview|print|template"
+    r"|file|copies|pdf|word|xlsx|ics|worker\.js)$"
+)
+PATHS = [page.path.replace("{session}", "1") for page in pages() if page.get]
+LISTS = [
+    path
+    for path in PATHS
+    if path.startswith("/office") and "{" not in path and not FORMS_AND_FILES.search(path)
+]
+PEOPLE = ("VP01", "QT01", "syt.lam", "uuloc.hanh", "HG017", "HG001")  # tried in turn
+TWIN = 100_000  # is added to an id
+FULL_PAGE = 20  # the fewest rows that fill a page, to which twins add none
+NO_TWINS = ("office_", "search_", "roster_term", "post", "deputy")  # log, index and rights
+# A row for each list that the demonstration leaves empty. Other required columns get `FILLERS`.
+ROWS = {
+    "code_reissue": {"subject": "submission:1", "person": "VP01", "identity_check": "mail"},
+    "consultation": {"opens": date(2026, 12, 1), "published_at": NOW},
+    "consultation_text": {"id": 1, "pieces": []},
+    "feedback_look": {"person": "VP01"},
+    "legal_finding": {"owner": "VP01", "reviewer": "standing", "verdict": "unlawful"},
+    "saved_view": {"path": "/office/tasks", "owner": "VP01"},
+    "session_draft": {"kind": "resolution", "state": "open", "owner": "VP01", "session": 1},
+    "signing_certificate": {"person": "HG001"},
+    "written_decision": {
+        "body": {"kind": "standing", "unit": 1, "name": "Thường trực"},
+        "sent_at": NOW,
+    },
+    "written_ballot": {"person": "HG001"},
+    "written_question": {"person": "HG017", "stage": "submitted"},
+}
+FILLERS = {str: "", int: 1, bool: False, date: date(2026, 12, 31)}
+# Lists read these too, but no row of theirs is tried. Give a new table a line in `ROWS` instead.
+UNTRIED = """
+    body_rules calendar_day calendar_feed centre_plan closed_account consultation_answer
+    consultation_comment convening_setting deadline_rule delegate_letter document_paper_item
+    document_recipient document_return edition_annulled_vote feedback_letter feedback_mail
+    feedback_petition file_upload health_problem import_draft imported_appraiser kpi_entry
+    kpi_target ledger_word legal_check library_import mailbox minutes_block minutes_customs
+    minutes_edition minutes_extract outgoing_code paperwork_text paperwork_withheld person_phone
+    personnel_answer personnel_entry personnel_filing personnel_part petition_declined
+    petition_question petition_report petition_verdict petition_wording phone_account phone_batch
+    public_text questioning_plan questioning_proposal rendition_audit rendition_public_copy
+    rendition_work resolution_recipients rule_set sharing_consent signing_picture stored_setting
+    subscriber subscription subscription_digest subscription_sent_mail supervision_decision
+    supervision_proposal task_feed task_reminder_days transcript_replacement unit_merger
+    written_question_answer zalo_consent
+"""
+
+
+def add_rows(connection):
+    for name, values in ROWS.items():
+        table = office.tables[name]
+        required = (it for it in table.c if not (it.nullable or it.default or it.name in values))
+        row = {column.name: FILLERS[column.type.python_type] for column in required}
+        connection.execute(table.insert(), row | values)
+
+
+def add_twins(database):
+    tables = {
+        table
+        for table in office.tables.values()
+        if not table.name.startswith(NO_TWINS)
+        and "id" in table.c
+        and table.c.id.type.python_type is int
+    }
+    unique_columns = """SELECT group_concat(c.name) FROM pragma_index_list(?) i,
+        pragma_index_info(i.name) c WHERE i."unique" GROUP BY i.name"""
+    for table in tables:
+        changed = {key.parent for key in table.foreign_keys if key.column.table in tables}
+        changed.add(table.c.id)
+        for (names,) in database.execute(unique_columns, [table.name]).fetchall():
+            columns = [table.c[name] for name in names.split(",")]
+            if changed.isdisjoint(columns):
+                changed.add(columns[-1])
+        names = ", ".join(f"[{column.name}]" for column in table.c)
+        values = ", ".join(another(it) if it in changed else f"[{it.name}]" for it in table.c)
+        database.execute(f"INSERT INTO {table.name} ({names}) SELECT {values} FROM {table.name}")
+
+
+def another(column):
+    return {
+        "int": f"[{column.name}] + {TWIN}",
+        "date": f"date([{column.name}], '-10 years')",
+    }.get(column.type.python_type.__name__, f"[{column.name}] || '2'")
+
+
+class Reader:
+    def __init__(self, house):
+        self.house = house
+        self.statements = []
+        self.tables = set()
+        app = ASGIApplication(house, stop=lambda: None)
+        self.client = TestClient(app, house.settings.public_origins[0], follow_redirects=False)
+        with write(house.engine) as connection:
+            self.tokens = [
+                sessions.create_session(
+                    connection, house.settings, person, Door.DESK, at(person, Door.DESK), NOW
+                ).token
+                for person in PEOPLE
+            ]
+        for engine in map(sharing_statements, (house.engine, house.site.office)):
+            event.listen(engine, "before_cursor_execute", self._record)
+
+    def _record(self, _connection, _cursor, statement, *_):
+        self.statements.append(re.sub(r"\?(, \?)+", "?", statement))
+        self.tables.update(re.findall(r"FROM (\w+)", statement))
+
+    def queries(self, path):
+        """Return how often the page runs each statement."""
+        for token in self.tokens:
+            self.statements.clear()
+            answer = self.client.get(path, headers={"cookie": f"nt-desk={token}"})
+            assert not answer.is_server_error, path
+            if answer.status_code != 403:
+                return Counter(self.statements)
+        raise AssertionError(f"none of PEOPLE may open {path}")
+
+    def empty_tables(self):
+        """Return those that the pages have read so far."""
+        with self.house.site.office.connect() as connection:
+            tables = [office.tables[name] for name in self.tables & office.tables.keys()]
+            return {it.name for it in tables if not connection.execute(select(it)).first()}
+
+
+@pytest.fixture
+def readers(tmp_path, bundled):
+    single, double = unpack("0e26858e", "demo", tmp_path), tmp_path / "double"
+    with opened(single) as house, write(house.site.office) as connection:
+        add_rows(connection)
+    shutil.copytree(single, double)
+    with closing(sqlite3.connect(double / OFFICE_FILE)) as database, database:
+        add_twins(database)
+    with opened(single) as few, opened(double) as many:
+        yield Reader(few), Reader(many)
+
+
+def growing_queries(few, many, path):
+    """Return the statements that a page repeats more often with more rows."""
+    repeated = {sql: count for sql, count in many.queries(path).items() if count > 1}
+    before = few.queries(path) if repeated else {}
+    return [sql for sql, count in repeated.items() if count >= FULL_PAGE or 0 < before[sql] < count]
+
+
+def test_no_list_runs_more_queries_for_more_rows(readers):
+    few, many = readers
+    assert {path: sql for path in LISTS if (sql := growing_queries(few, many, path))} == {}
+    assert many.empty_tables() == set(UNTRIED.split())
+
+
+@pytest.mark.slow
+def test_a_query_for_each_row_is_noticed(readers, monkeypatch):
+    def read_one_by_one(page, connection, visible):
+        queries = (
+            select(page.listing.table).filter_by(id=id) for id in page.ids(connection, visible)
+        )
+        return [connection.execute(query).mappings().one() for query in queries]
+
+    monkeypatch.setattr(ListPage, "_read", read_one_by_one)
+    assert growing_queries(*readers, "/office/guests")
+    assert growing_queries(*readers, "/office/feedback")  # its page is full without the twins
