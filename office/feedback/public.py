@@ -167,8 +167,9 @@ def _without_address(case: PublicCase) -> PublicCase:
 
 
 def _photos(connection: Connection, ids: list[int]) -> dict[tuple[int, int | None], list[Photo]]:
-    passed = select(photos).where(photos.c.feedback.in_(ids), photos.c.covered.is_not(None))
+    columns = photos.c["feedback", "answer", "id", "at", "covered", "metres"]
+    passed = select(*columns).where(photos.c.feedback.in_(ids), photos.c.covered.is_not(None))
     result = defaultdict(list)
-    for row in connection.execute(passed.order_by(photos.c.id)):
-        result[row.feedback, row.answer].append(Photo(row.id, row.at, row.covered, row.metres))
+    for case, answer, *photo in connection.execute(passed.order_by(photos.c.id)).all():
+        result[case, answer].append(Photo(*photo))
     return result

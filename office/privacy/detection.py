@@ -73,7 +73,8 @@ def mask_flagged(text: str) -> str:
 
 
 def mask_addresses(text: str) -> str:
-    return _masked(_split(text, [(*span, "address") for span in address_spans(text)]))
+    spans = [(*span, "address") for span in address_spans(text)]
+    return _masked(_split(text, spans)) if spans else text
 
 
 def _masked(parts: Iterable[Segment]) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from itertools import starmap
 from typing import TYPE_CHECKING
 from xml.sax.saxutils import escape
 
@@ -33,7 +34,9 @@ _ITEMS = {
 _STATUS = {"open311.bad_key": 403} | dict.fromkeys(
     ("open311.no_resource", "open311.no_service", "open311.no_request"), 404
 )
-_NOT_IN_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
+_FORBIDDEN = "\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff"
+_NOT_IN_XML = re.compile(f"[{_FORBIDDEN}]")
+_SPECIAL = re.compile(f"[&<>{_FORBIDDEN}]")
 
 
 def answering(
@@ -71,12 +74,14 @@ def _response(form: str, root: str, content: object, status: int) -> Response:
 
 
 def _element(name: str, value: object) -> str:
-    if isinstance(value, dict):
-        inner = "".join(_element(*entry) for entry in value.items())
+    if isinstance(value, str):  # a page has 15,000 of them, and few need a change
+        inner = _NOT_IN_XML.sub("", escape(value)) if _SPECIAL.search(value) else value
+    elif isinstance(value, dict):
+        inner = "".join(starmap(_element, value.items()))
     elif isinstance(value, list):
         inner = "".join(_element(_ITEMS[name], entry) for entry in value)
     elif isinstance(value, bool):
         inner = str(value).lower()
     else:
-        inner = "" if value is None else escape(_NOT_IN_XML.sub("", str(value)))
+        inner = "" if value is None else escape(str(value))
     return f"<{name}>{inner}</{name}>"

@@ -37,10 +37,12 @@ def build_query(request: PortalRequest) -> Select[Any]:
         codes = [code_in(value) for value in ids[:MOST]]
         return select(cases).where(cases.c.code.in_(codes)).order_by(*order)
     moved = cases.c.moved_on.desc(), cases.c.id.desc()
-    query = select(cases).order_by(*(moved if _asks(request, UPDATED) else order))
+    keys = moved if _asks(request, UPDATED) else order
     size, page = min(_number(request, "page_size", MOST), MOST), _number(request, "page", 1)
-    query = query.where(*_days(request), *_conditions(request))
-    return query.limit(size).offset(min((page - 1) * size, 10**9))
+    # The earlier pages are sorted too, so only their ids are read.
+    ordered = select(cases.c.id).where(*_days(request), *_conditions(request)).order_by(*keys)
+    on_page = ordered.limit(size).offset(min((page - 1) * size, 10**9)).correlate(None)
+    return select(cases).where(cases.c.id.in_(on_page)).order_by(*keys)
 
 
 def _days(request: PortalRequest) -> Iterator[ColumnElement[bool]]:

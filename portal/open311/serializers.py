@@ -53,15 +53,16 @@ def _get_case(request: PortalRequest, connection: Connection) -> RowMapping:
 def _shown(request: PortalRequest, connection: Connection, rows: Sequence[RowMapping]) -> object:
     mains = {row["code"]: main_case(connection, row)["code"] for row in rows if row["same_as"]}
     shown = public_cases(connection, rows, request.today)
+    origin = request.settings.portal_url
     return [
-        _what(request, public_case, mains.get(public_case.code, ""))
+        _what(request, public_case, mains.get(public_case.code, ""), origin)
         | _when(public_case)
-        | _where(request, public_case)
+        | _where(public_case, origin)
         for public_case in shown
     ]
 
 
-def _what(request: PortalRequest, case: PublicCase, main: str) -> dict[str, object]:
+def _what(request: PortalRequest, case: PublicCase, main: str, origin: str) -> dict[str, object]:
     said = dict.fromkeys(filter(None, (case.title, case.text)))
     return {
         "service_request_id": case.code,
@@ -71,7 +72,7 @@ def _what(request: PortalRequest, case: PublicCase, main: str) -> dict[str, obje
         "service_code": case.kind,
         "description": "\n".join(said)[:LONGEST] or None,
         "agency_responsible": case.body or None,
-        "service_notice": notice(request, case.code),
+        "service_notice": notice(request, case.code, origin),
     }
 
 
@@ -85,8 +86,8 @@ def _when(case: PublicCase) -> dict[str, object]:
     }
 
 
-def _where(request: PortalRequest, case: PublicCase) -> dict[str, object]:
-    page = f"{request.settings.portal_url}/feedback/{case.code}"
+def _where(case: PublicCase, origin: str) -> dict[str, object]:
+    page = f"{origin}/feedback/{case.code}"
     return {
         "address": ", ".join(filter(None, (case.village, case.place))) or None,
         "address_id": case.commune and str(case.commune),
@@ -110,8 +111,8 @@ def _notes(request: PortalRequest, case: PublicCase, main: str) -> Iterator[str]
         yield case.answers[-1].text
 
 
-def notice(request: PortalRequest, code: str) -> str:
-    return request.t("open311.follow", url=f"{request.settings.portal_url}/feedback/{code}")
+def notice(request: PortalRequest, code: str, origin: str) -> str:
+    return request.t("open311.follow", url=f"{origin}/feedback/{code}")
 
 
 def _at(day: date, hour: time) -> datetime:

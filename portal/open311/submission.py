@@ -42,7 +42,8 @@ def send(request: PortalRequest) -> object:
     case = request.portal.intake.report(request, report, request.photos, limits)
     for form in ("", ".json", ".xml"):
         request.portal.cache.forget(f"{PATH}/requests{form}")
-    said = {"service_notice": notice(request, case["code"]), "account_id": None}
+    follow = notice(request, case["code"], request.settings.portal_url)
+    said = {"service_notice": follow, "account_id": None}
     return [{"service_request_id": case["code"], **said}]
 
 
