@@ -89,6 +89,12 @@ class LiveProtocol(WebSocketsSansIOProtocol):
         extensions[EXTENSION] = self
         await super().run_asgi()
 
+    def start_keepalive(self) -> None:
+        """The handshake is over, so free its headers: they are a tenth of a screen's memory."""
+        super().start_keepalive()
+        self.request.headers.clear()
+        del self.request, self.response
+
     def data_received(self, data: bytes) -> None:
         """Pass text messages to the callback, and all other frames to the library.
 

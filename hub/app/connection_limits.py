@@ -170,6 +170,7 @@ class LimitedHTTPProtocol(HttpToolsProtocol):
         """Stop counting the connection: live sockets have their own limits."""
         self._unregister()
         super().handle_websocket_upgrade()
+        del self.parser  # it refers back to us, so both would wait for the garbage collector
 
     def _start_timer(self) -> None:
         if self._timer is None:
