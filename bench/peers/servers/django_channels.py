@@ -32,9 +32,11 @@ class Screen(AsyncWebsocketConsumer):
 
 
 def main(port: int, redis_port: int, certificate: str | None = None) -> None:
+    # With the default timeout, the wait for a first message fails while TLS screens connect.
+    redis = {"host": "127.0.0.1", "port": redis_port, "socket_timeout": 60}
     layer = {
         "BACKEND": "channels_redis.core.RedisChannelLayer",
-        "CONFIG": {"hosts": [("127.0.0.1", redis_port)], "capacity": 4000},
+        "CONFIG": {"hosts": [redis], "capacity": 4000},
     }
     settings.configure(CHANNEL_LAYERS={"default": layer}, SECRET_KEY="bench", USE_TZ=True)
     django.setup()
