@@ -63,7 +63,7 @@ BARS = {"search_p95_ms": 300, "import_s": 600, "import_mb": 1000}
 
 def measure(folder: Path, *, quick: bool, source: Path = SOURCE) -> dict[str, object]:
     if not ((source / "alqac").is_dir() and (source / "resolutions").is_dir()):
-        raise Unable(f"{source} has no alqac/ and resolutions/; see docs/performance.md")
+        raise Unable(f"{source} has no alqac/ and resolutions/; see docs/accuracy.md")
     try:
         cached_model("similarity")
     except pytest.skip.Exception as error:
