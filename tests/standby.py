@@ -95,6 +95,7 @@ class Machine(Postgres):
 
     def kill(self) -> None:
         """Kill it and all it started, as a power cut would."""
+        self.pause()  # or it may start a backend that outlives it and keeps it from restarting
         master = self.master()
         all_of_it = (master, *children(master)) if master else ()
         self.send(signal.SIGKILL)
