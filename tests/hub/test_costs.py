@@ -126,7 +126,7 @@ class UncachedHouse(House):
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(memo.MemoizedMap, "of", compute_all)
             patch.setattr(memo, "RESULTS_KEPT", 0)
-            patch.setattr(effective_results, "_background", lambda meeting: meeting)
+            patch.setattr(effective_results, "_vote_subjects", lambda meeting: meeting)
             return super().fresh(screen)
 
 

@@ -97,13 +97,13 @@ def _is_a_draft(item: Item, now: Progress) -> bool:
 
 
 @memoize_last
-def _progress(decided: Meeting, holders: frozenset[str], *pieces: Any) -> Progress:
+def _progress(decided: Meeting, heading_ids: frozenset[str], *pieces: Any) -> Progress:
     """Work it out of the decisions, the headings and what `PIECES` names."""
     meeting = replace(decided, **dict(zip(PIECES, pieces, strict=True)))
     lists = {(election.closed_by, election.item) for election in meeting.elections.values()}
     deciding = (vote for vote in _declared(meeting) if (vote.id, vote.item) not in lists)
     voted = frozenset(item for vote in deciding for item in drafts(meeting, vote))
-    so_far = Progress(frozenset(), voted & decided_items(meeting), *_purposes(meeting, holders))
+    so_far = Progress(frozenset(), voted & decided_items(meeting), *_purposes(meeting, heading_ids))
     owed = frozenset(key for key in so_far.purposes if _owes(meeting, so_far, key))
     return so_far._replace(owed=owed, decided=frozenset(so_far.purposes) - owed)
 
@@ -111,21 +111,21 @@ def _progress(decided: Meeting, holders: frozenset[str], *pieces: Any) -> Progre
 @memoize_last
 def _with_reopened(so_far: Progress, decided: Meeting, since: Mapping[str, int]) -> Progress:
     """Add the items that have got no new result since they were reopened."""
-    standing = _standing(decided)
+    standing = _deciding_votes(decided)
     reopened = frozenset(key for key in since if int(standing.get(key, 0)) < since[key])
     return so_far._replace(reopened=reopened)
 
 
 @memoize_last
-def _standing(decided: Meeting) -> dict[str, str]:
+def _deciding_votes(decided: Meeting) -> dict[str, str]:
     return results_of(decided).drafts
 
 
 def _purposes(
-    meeting: Meeting, holders: frozenset[str]
+    meeting: Meeting, heading_ids: frozenset[str]
 ) -> tuple[dict[str, Purpose], dict[str, str]]:
     """Return what the titles say, and over it what the desk has prepared."""
-    listed = (meeting.items[key] for key in meeting.agenda if key not in holders)
+    listed = (meeting.items[key] for key in meeting.agenda if key not in heading_ids)
     items = [item for item in listed if item.stage is not ItemStage.DROPPED]
     if meeting.host:  # a body discusses the council's drafts and owes no vote on them
         items = [item for item in items if item.kind is ItemKind.VOTE]

@@ -79,7 +79,7 @@ def _by_vote(replacements: tuple[Replacement, ...]) -> dict[str, list[Replacemen
 
 def results_of(meeting: Meeting) -> Results:
     """Return which results stand, which are replaced, and which are annulled."""
-    return _results(without_ballots(meeting.votes), _background(meeting))
+    return _results(without_ballots(meeting.votes), _vote_subjects(meeting))
 
 
 def decisions(meeting: Meeting) -> Meeting:
@@ -87,28 +87,28 @@ def decisions(meeting: Meeting) -> Meeting:
 
     It stays the same object through ballots, speeches, and the start and end of items.
     """
-    return _with_votes(votes_over(meeting.votes), _background(meeting))
+    return _with_votes(votes_over(meeting.votes), _vote_subjects(meeting))
 
 
-def _background(meeting: Meeting) -> Meeting:
+def _vote_subjects(meeting: Meeting) -> Meeting:
     """Return a meeting with only what votes can be about."""
     procedure = _SUBJECTS(meeting.procedure)
-    return _background_of(as_planned(meeting.items), meeting.elections, *procedure)
+    return _vote_subjects_of(as_planned(meeting.items), meeting.elections, *procedure)
 
 
 _SUBJECTS = attrgetter("series", "amendments", "order", "versions")
 
 
 @memoize_last
-def _background_of(*pieces: Any) -> Meeting:
+def _vote_subjects_of(*pieces: Any) -> Meeting:
     items, elections, series, amendments, order, versions = pieces
     procedure = Procedure(series=series, amendments=amendments, order=order, versions=versions)
     return Meeting(items=items, elections=elections, procedure=procedure)
 
 
 @memoize_last
-def _with_votes(votes: tuple[Vote, ...], background: Meeting) -> Meeting:
-    return replace(background, votes={vote.id: vote for vote in votes})
+def _with_votes(votes: tuple[Vote, ...], subjects: Meeting) -> Meeting:
+    return replace(subjects, votes={vote.id: vote for vote in votes})
 
 
 def is_adopted(meeting: Meeting, vote: str) -> bool:
@@ -146,8 +146,8 @@ def decided_elsewhere(meeting: Meeting, title: str, item: str | None) -> str | N
 
 
 @memoize_last
-def _results(votes: tuple[Vote, ...], background: Meeting) -> Results:
-    meeting = replace(background, votes={vote.id: vote for vote in votes})
+def _results(votes: tuple[Vote, ...], subjects: Meeting) -> Results:
+    meeting = replace(subjects, votes={vote.id: vote for vote in votes})
     matters = matters_by_vote(meeting)
     declared = declared_votes(meeting)
     standing: dict[Matter, str] = {}
