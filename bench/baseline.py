@@ -25,7 +25,7 @@ RUN_SECONDS = 4 * 3600
 # These use only the product's commands and pages, so they can measure a commit that lacks them.
 EXTERNAL = {"memory", "hall", "pauses"}
 # For these an earlier commit fills its own data, but our crawler finds and times the pages.
-CRAWLED = {"petitions", "tasks"}
+CRAWLED = {"petitions", "tasks", "centre"}
 CRAWLER = "bench/pages.py"
 # For these our load client, floors and peers drive the earlier hub, whose own may lack TLS.
 DRIVEN = {"fanout", "ballots", "peers"}
@@ -60,7 +60,7 @@ def repeat(name: str, options: list[str], runs: int, commit: str | None) -> Figu
         for run, side in _turns(runs, len(sides)):
             print(f"Run {run + 1} of {runs}: {commit if side else 'this tree'}", file=sys.stderr)
             results[side].append(_measure(*sides[side], f"{kept}/{side}"))
-    if commit and name in CRAWLED:
+    if commit and "each_ms" in results[0][0]:
         for pair in zip(*results, strict=True):
             add_common_pages(*pair)
     figures = summarize(*results)

@@ -21,7 +21,10 @@ from urllib.parse import parse_qsl, urljoin, urlsplit
 import httpx
 
 from bench.rounds import Unable
+from db.engine import office_engine
+from office.kit.jobs.tables import ACTIVE, State, jobs
 from tests.hub.served import DOORS
+from tests.servers import wait_until
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -42,12 +45,30 @@ def filled(hub: Hub, fill: Callable[..., None], *counts: int) -> Hub:
     if kept and Path(kept).exists():
         shutil.rmtree(hub.data)
         shutil.copytree(kept, hub.data)
-        return hub.start()
-    with ProcessPoolExecutor(1, get_context("spawn")) as apart:
-        apart.submit(fill, hub.doors.settings, *counts).result(FILL_SECONDS)
-    if kept:
-        shutil.copytree(hub.data, kept)
-    return hub.start()
+    else:
+        with ProcessPoolExecutor(1, get_context("spawn")) as apart:
+            apart.submit(fill, hub.doors.settings, *counts).result(FILL_SECONDS)
+        if kept:
+            wait_for_jobs(hub.start()).stop()
+            shutil.copytree(hub.data, kept)
+    return wait_for_jobs(hub.start())
+
+
+def wait_for_jobs(hub: Hub) -> Hub:
+    """Let the demonstration's jobs finish: they take a core, and change what the links lead to."""
+    office = office_engine(hub.data)
+
+    def finished() -> bool:
+        due = (jobs.c.state == State.RUNNING) | (jobs.c.due_at <= hub.clock.now())
+        pending = jobs.c.state.in_(ACTIVE) & (due | jobs.c.kind.like("%.demo%"))
+        with office.connect() as connection:
+            return connection.execute(jobs.select().where(pending)).first() is None
+
+    try:
+        wait_until(finished, FILL_SECONDS)
+    finally:
+        office.dispose()
+    return hub
 
 
 def timed(
