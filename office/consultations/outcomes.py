@@ -81,7 +81,9 @@ class Outcomes:
 
     @cached_property
     def _resolutions(self) -> dict[tuple[int | None, str], Resolution]:
-        published = public_resolutions.resolutions(self._connection, self._now, imported=False)
+        published = public_resolutions.resolutions(
+            self._connection, self._now, imported=False, tasks=False
+        )
         return {(resolution.session, resolution.item): resolution for resolution in published}
 
     def of(self, consultation: Consultation) -> Outcome | None:

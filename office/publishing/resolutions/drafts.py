@@ -37,7 +37,7 @@ from office.tasks.rules import Source
 from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Iterator
+    from collections.abc import Collection, Iterator
     from datetime import date
 
     from sqlalchemy import Connection
@@ -71,14 +71,19 @@ def _public_key(act: IssuedResolution, *, typed: bool) -> str:
     return f"{slug(act.notation or 'van ban')}-{act.key}"
 
 
+def _without_article(subject: str) -> str:
+    return ":".join(subject.split(":")[:3])
+
+
 class Register:
     """`open` has, by public key, those that are issued and owe nothing to a closed sitting.
 
-    An imported act must be checked and dated. With `keys`, no other imported act is loaded.
+    An imported act must be checked and dated. With `keys`, no other imported act is loaded,
+    and only those resolutions have their tasks.
     """
 
     def __init__(
-        self, connection: Connection, today: date, keys: Iterable[str] | None = None
+        self, connection: Connection, today: date, keys: Collection[str] | None = None
     ) -> None:
         self._connection, self._today = connection, today
         issued = OPEN.where(outgoing.c.state == State.ISSUED)
@@ -91,14 +96,22 @@ class Register:
         self._digests = {entered_key(row.id): row.text_digest for row in acts}
         self._effects = Effects(connection, [*self._rows, *self._digests])
         self.open = {self._key(act): act for act in self._effects.known.values()}
-        given = select(tasks.c.subject).filter_by(source=Source.RESOLUTION).distinct()
-        self._work: dict[str, list[Work]] = defaultdict(list)
-        for task in work_for(connection, connection.scalars(given).all()):
-            self._work[":".join(task.subject.split(":")[:3])].append(task)
+        self._keys = self.open.keys() if keys is None else self.open.keys() & set(keys)
 
     def work(self, key: str) -> list[Work]:
-        row = self._rows.get(self.open[key].key)
-        return self._work[subject_of(row.session, row.item)] if row else []
+        return self._work[key]
+
+    @cached_property
+    def _work(self) -> dict[str, list[Work]]:
+        """The tasks of the wanted resolutions, by public key."""
+        rows = {key: self._rows.get(self.open[key].key) for key in self._keys}
+        owners = {key: subject_of(row.session, row.item) for key, row in rows.items() if row}
+        found: dict[str, list[Work]] = {subject: [] for subject in owners.values()}
+        given = select(tasks.c.subject).filter_by(source=Source.RESOLUTION).distinct()
+        articles = [it for it in self._connection.scalars(given) if _without_article(it) in found]
+        for task in work_for(self._connection, articles):
+            found[_without_article(task.subject)].append(task)
+        return {key: found[owners[key]] if row else [] for key, row in rows.items()}
 
     def heading(self, key: str) -> Resolution:
         """Return it without text and tasks."""

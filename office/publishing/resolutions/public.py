@@ -34,7 +34,9 @@ __all__ = [
 ]  # fmt: skip
 
 
-def resolutions(connection: Connection, now: int, *, imported: bool = True) -> list[Resolution]:
+def resolutions(
+    connection: Connection, now: int, *, imported: bool = True, tasks: bool = True
+) -> list[Resolution]:
     """Return the public ones, the latest first. A library text is loaded only if it was amended."""
     results = editions.every(connection, RESOLUTIONS, now, Resolution)
     results = [edition for edition in results if imported or not edition.content.origin]
@@ -46,7 +48,7 @@ def resolutions(connection: Connection, now: int, *, imported: bool = True) -> l
     results.sort(
         key=lambda edition: (edition.day, edition.key.partition("-")[0].zfill(6)), reverse=True
     )
-    found = (_current(edition, register, keys) for edition in results if edition.key in keys)
+    found = (_current(it, register, keys, tasks=tasks) for it in results if it.key in keys)
     return [with_text(connection, it, it.act) if it.act and it.wordings else it for it in found]
 
 
@@ -99,7 +101,11 @@ def _frozen(edition: editions.Edition[Resolution]) -> Resolution:
 
 
 def _current(
-    edition: editions.Edition[Resolution], register: Register, public: Container[str]
+    edition: editions.Edition[Resolution],
+    register: Register,
+    public: Container[str],
+    *,
+    tasks: bool = True,
 ) -> Resolution:
     standing = register.heading(edition.key)
     standing = replace(standing, relations=tuple(_public_relations(standing.relations, public)))
@@ -113,7 +119,7 @@ def _current(
         expires=standing.expires,
         relations=standing.relations,
         wordings=tuple(_valid_wordings(edition.content.wordings, standing)),
-        tasks=current(register.work(edition.key), edition.content.tasks),
+        tasks=current(register.work(edition.key), edition.content.tasks) if tasks else (),
     )
 
 

@@ -2,12 +2,15 @@
 
 import io
 from datetime import date
+from unittest.mock import ANY, Mock
 
 import pytest
 
 from office.kit.files.content import save_file
 from office.outgoing.operations import annul
 from office.outgoing.tables import outgoing
+from office.publishing.resolutions import drafts
+from office.publishing.resolutions.public import resolutions
 from office.publishing.tables import editions
 from office.record.life.tables import entered, links
 from office.record.resolutions.store import store_text
@@ -69,6 +72,21 @@ def test_figures_follow_the_office_and_words_wait_for_publication(public, street
     assert not [it for it in ("0912345678", "Chưa ai duyệt") if it in page]
     assert "Xong 1 trong 2 nhiệm vụ, 1 quá hạn" in read(guest, "/resolutions")
     assert "Xong 0 trong 1 nhiệm vụ" in read(guest, f"{PAGE}?version=1")
+
+
+def test_only_the_tasks_that_are_shown_are_loaded(public, street, monkeypatch):
+    for item in "ab":
+        issue(street, item, "Về đê điều")
+        give(public, f"resolution:1:{item}:1", f"Đắp kè {item}")
+    publish(public, "resolutions", KEY)
+    load = Mock(wraps=drafts.work_for)
+    monkeypatch.setattr(drafts, "work_for", load)
+    with street.house.office.connect() as connection:
+        listed = resolutions(connection, street.house.now, tasks=False)
+    assert [(it.key, it.tasks) for it in listed] == [(KEY, ())]
+    load.assert_not_called()
+    assert "Đắp kè a" in read(public.guest(), PAGE)
+    load.assert_called_once_with(ANY, ["resolution:1:a:1"])
 
 
 @pytest.mark.long
