@@ -131,6 +131,16 @@ def create_session(
     return NewSession(_session(row), token, tuple(replaced))
 
 
+def renew_session(
+    connection: Connection, settings: Settings, device: str, door: Door, now: int
+) -> str | None:
+    """Return a new token for a device's session, if it has one. This is no new sign-in."""
+    token = new_token()
+    own = update(session).filter_by(device=device, door=door, ended_at=None)
+    renewal = own.values(token=token_digest(token), expires_at=now + _lifetime(settings, door))
+    return token if connection.execute(renewal).rowcount else None
+
+
 def find(auth: AuthService, token: str, now: int) -> Session | None:
     """Return a token's active session, if any, and update `seen_at` at most once a minute.
 

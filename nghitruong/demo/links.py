@@ -194,8 +194,13 @@ def _feeds(meeting: Meeting) -> dict[str, Feed]:
 
 def _sign_in(app: Application, connection: Connection, person: str, door: Door) -> Cookies:
     visit = ClientInfo(device=f"simulation-{person}", address="127.0.0.1")
-    came = sessions.create_session(connection, app.settings, person, door, visit, app.clock.now())
-    return {cookie_name(app.site, door): came.token}
+    now = app.clock.now()
+    # After a restart, a new sign-in would take the seat back from a visitor.
+    token = (
+        sessions.renew_session(connection, app.settings, visit.device, door, now)
+        or sessions.create_session(connection, app.settings, person, door, visit, now).token
+    )
+    return {cookie_name(app.site, door): token}
 
 
 def _operator(meeting: Meeting, room: str) -> list[Person]:
