@@ -216,6 +216,7 @@ def send_twice_and_overwrite(council, clerk, colleague, form, counts):
         yield "overwrites a colleague, or loses the second text: it needs data-edits"
 
 
+@pytest.mark.no_cover
 @pytest.mark.parametrize(
     ("below", "least"),
     [
