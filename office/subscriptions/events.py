@@ -166,7 +166,7 @@ class PublicEvents:
                 yield Event(key, draft.path, draft.title, summary, subjects, draft.title)
 
     def _resolutions(self) -> Iterator[Event]:
-        for resolution in resolutions(self._connection, self._now):
+        for resolution in resolutions(self._connection, self._now, tasks=False):
             news = updates.of_resolution(resolution, self._language, self._today)
             if resolution.origin and news.at < localtime(resolution.published_at) - RECENT_ACT:
                 continue  # publishing a library must not mail a thousand old acts

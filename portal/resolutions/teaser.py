@@ -12,6 +12,6 @@ if TYPE_CHECKING:
 
 def teaser(request: PortalRequest) -> dict[str, object]:
     with request.office.connect() as connection:
-        results = resolutions(connection, request.now)
+        results = resolutions(connection, request.now, tasks=False)
     newest = [act for act in results if act.kind == "resolution"][:3]
     return {"newest": newest, "total": len(results)} if newest else {}

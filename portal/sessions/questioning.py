@@ -70,7 +70,7 @@ def page(request: PortalRequest) -> Response:
         }
         issued = [
             resolution
-            for resolution in resolutions(connection, request.now, imported=False)
+            for resolution in resolutions(connection, request.now, imported=False, tasks=False)
             if resolution.session == session.id
         ]
     kept = count_promises(

@@ -62,8 +62,10 @@ def _annulled(request: PortalRequest, session: Session) -> Response:
 
 
 def _issued(request: PortalRequest, vote: Vote) -> list[Resolution]:
+    if not vote.item:
+        return []
     with request.office.connect() as connection:
-        every = resolutions(connection, request.now, imported=False) if vote.item else []
+        every = resolutions(connection, request.now, imported=False, tasks=False)
     return [
         resolution
         for resolution in every

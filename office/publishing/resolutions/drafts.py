@@ -30,7 +30,7 @@ from office.record.life.tables import entered
 from office.record.resolutions.articles import OPEN
 from office.record.resolutions.effect import Effects, IssuedResolution
 from office.record.resolutions.register import TYPED, key_conditions
-from office.record.resolutions.store import subject_of
+from office.record.resolutions.store import subject_of, without_article
 from office.record.resolutions.tables import texts
 from office.record.resolutions.text.pieces import parse_blocks
 from office.tasks.rules import Source
@@ -71,10 +71,6 @@ def _public_key(act: IssuedResolution, *, typed: bool) -> str:
     return f"{slug(act.notation or 'van ban')}-{act.key}"
 
 
-def _without_article(subject: str) -> str:
-    return ":".join(subject.split(":")[:3])
-
-
 class Register:
     """`open` has, by public key, those that are issued and owe nothing to a closed sitting.
 
@@ -108,9 +104,9 @@ class Register:
         owners = {key: subject_of(row.session, row.item) for key, row in rows.items() if row}
         found: dict[str, list[Work]] = {subject: [] for subject in owners.values()}
         given = select(tasks.c.subject).filter_by(source=Source.RESOLUTION).distinct()
-        articles = [it for it in self._connection.scalars(given) if _without_article(it) in found]
+        articles = [it for it in self._connection.scalars(given) if without_article(it) in found]
         for task in work_for(self._connection, articles):
-            found[_without_article(task.subject)].append(task)
+            found[without_article(task.subject)].append(task)
         return {key: found[owners[key]] if row else [] for key, row in rows.items()}
 
     def heading(self, key: str) -> Resolution:

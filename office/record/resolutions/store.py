@@ -59,6 +59,11 @@ def subject_of(session: int, item: str) -> str:
     return f"resolution:{session}:{item}"
 
 
+def without_article(subject: str) -> str:
+    """Return the resolution's subject, given that of one of its articles."""
+    return ":".join(subject.split(":")[:3])
+
+
 def rows_where(connection: Connection, condition: ColumnElement[bool]) -> list[Row[Any]]:
     """Return resolutions with their texts and the state of their last paper."""
     return list(connection.execute(WHOLE.where(condition)))

@@ -47,7 +47,7 @@ from office.record.life.tables import entered, links, stages
 from office.record.resolutions.articles import articles_of
 from office.record.resolutions.effect import Effects
 from office.record.resolutions.register import key_conditions
-from office.record.resolutions.store import path_of, rows_where
+from office.record.resolutions.store import path_of, rows_where, without_article
 from office.record.resolutions.tables import resolutions
 from office.supervision.life.lists import issuer_choices, matching_keys
 from office.supervision.life.marked_text import mark_text, section_statuses
@@ -89,7 +89,7 @@ def _summed(rows: list[Row[Any]]) -> dict[str, list[int]]:
     """Add them up by resolution."""
     sums: dict[str, list[int]] = defaultdict(lambda: [0, 0, 0])
     for row in rows:
-        key = ":".join(row.subject.split(":")[:3])
+        key = without_article(row.subject)
         sums[key] = [so_far + row[at] for at, so_far in enumerate(sums[key], 1)]
     return sums
 
