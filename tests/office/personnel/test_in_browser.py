@@ -29,6 +29,7 @@ from office.record.resolutions.tables import texts
 from office.roster.operations import begin_term, save_list
 from office.roster.rules import Delegate
 from tests.browsing import faults
+from tests.chair_console.page import SETTLED
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY, items, people, plan
 from tests.office.documents.dossiers.sittings import wait_until
@@ -108,6 +109,7 @@ def test_the_new_chair_takes_over_and_the_resolution_is_ready_to_certify(office,
         desk.goto("/desk")
         gold = desk.locator(".edge .gold")
         expect(gold).to_contain_text("Mời Chủ tịch mới chủ tọa", timeout=PATIENCE_MS)
+        desk.wait_for_function(SETTLED, arg={"wanted": ".edge .gold:not(.lock)", "words": ""})
         gold.click()
         desk.locator(".gold.lock").wait_for()
     assert office.meeting().rooms["hall"].presiding == NEW
