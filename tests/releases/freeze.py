@@ -2,6 +2,9 @@
 
 import asyncio
 import json
+import lzma
+import re
+import shutil
 import sqlite3
 import subprocess
 import sys
@@ -29,7 +32,7 @@ from hub.settings import Settings
 from nghitruong.cli.demo import open_demonstration
 from nghitruong.demo.axis import FOLDER, with_axis
 from nghitruong.demo.office import documents
-from nghitruong.province import records
+from nghitruong.province import records, records_backup
 from office.exchange.simulator.state import prepare
 from office.kit.jobs.queue import schedule
 from office.kit.jobs.worker import Worker
@@ -39,9 +42,13 @@ from tests.hub.record.boxed import RATING
 from tests.hub.served import a_hub
 from tests.hub.verifiable.council import PRESENT, Council
 from tests.nghitruong.province.served import a_province
+from tests.releases.writing.papers import write_papers
 
 CHOICES = (Choice.FOR,) * 4 + (Choice.AGAINST,) * 2 + (Choice.ABSTAIN,)
+STORED_FILE = re.compile(r"files/\w\w/[0-9a-f]{64}$")  # named after its content
 KEPT = ("live.sqlite3", "office.sqlite3", "keys", "files", "snapshots", "verified.json")
+# The folders are copies of each other, so the compressor must look far back.
+FILTERS = [{"id": lzma.FILTER_LZMA2, "preset": 6, "dict_size": 64 << 20}]
 
 
 def demo(data):
@@ -113,39 +120,82 @@ def province(folder):
         assert served.act("quota", "tan-phu", quota_mb=777) == []
         assert served.act("suspend", "uu-loc") == []
         assert served.act("move_out", "phong-hai") == []
+    (tray := served.settings.exchange_dir / moved.record.organ_id).mkdir(exist_ok=True)
+    (tray / "1.edxml").write_bytes(b"<letter>on its way</letter>")
     (folder / "codes.json").write_text(json.dumps(codes))
     for record in records.read_all(folder / "councils"):
         release = f"/opt/nghitruong-releases/{record.version}"
         records.save(folder / "councils", replace(record, release=release))
+    records_backup.save(served.settings, list(records.read_all(folder / "councils")), served.code)
     for log in folder.glob("councils/*/log"):
         log.unlink()
 
 
-def anonymous(member):
-    member.uid, member.gid, member.uname, member.gname = 0, 0, "", ""
-    return member
+def backup(data, folder):
+    """A council's own backup of `data`, with its keys and the code of its recovery sheet."""
+    council = shutil.copytree(data, folder.with_name("backed-up"))
+    code = recovery.create_code(council / "keys")
+    recovery.mark_printed(council / "keys")
+    command = ["backup", "--data", council, "--make-folder", folder / "disk"]
+    subprocess.run([sys.executable, "-m", "nghitruong", *command], check=True)
+    (folder / "code.txt").write_text(f"{code}\n")
 
 
-def pack(data, archive):
-    verify = [sys.executable, "-m", "hub", "verify", "--json", "--data", data]
-    (data / "verified.json").write_bytes(subprocess.check_output(verify))
-    for file in data.glob("*.sqlite3"):
-        with closing(sqlite3.connect(file)) as database:
-            database.execute("PRAGMA wal_checkpoint(TRUNCATE)")
-    for name in KEPT:
-        if (data / name).exists():
-            archive.add(data / name, f"{data.name}/{name}", filter=anonymous)
+class Packer:
+    """Adds folders without their owners. A stored file that is already packed becomes a link."""
+
+    def __init__(self, archive, root):
+        self._archive, self._root, self._stored = archive, root, {}
+
+    def add(self, path):
+        self._archive.add(path, str(path.relative_to(self._root)), filter=self._member)
+
+    def add_council(self, data):
+        verify = [sys.executable, "-m", "hub", "verify", "--json", "--data", data]
+        try:
+            (data / "verified.json").write_bytes(subprocess.check_output(verify))
+        except subprocess.CalledProcessError:  # councils may hold such data too
+            print(f"{data.name} does not verify, and is packed as it is", file=sys.stderr)
+        for file in data.glob("*.sqlite3"):
+            with closing(sqlite3.connect(file)) as database:
+                database.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+        for name in KEPT:
+            if (data / name).exists():
+                self.add(data / name)
+
+    def _member(self, member):
+        member.uid, member.gid, member.uname, member.gname = 0, 0, "", ""
+        if member.isfile() and STORED_FILE.search(member.name):
+            first = self._stored.setdefault(Path(member.name).name, member.name)
+            if first != member.name:
+                member.type, member.linkname, member.size = tarfile.LNKTYPE, first, 0
+        return member
 
 
-def freeze(target):
-    with tempfile.TemporaryDirectory() as folder, tarfile.open(target, "x:xz") as archive:
-        for write in (secret, verifiable, demo):
-            (data := Path(folder, write.__name__)).mkdir()
-            write(data)
-            pack(data, archive)
-        province(Path(folder, "province"))
-        archive.add(Path(folder, "province"), "province", filter=anonymous)
+def write_all(root):
+    """Write every folder, and return those that are a council's data."""
+    councils = [root / write.__name__ for write in (secret, verifiable, demo)]
+    for write, data in zip((secret, verifiable, demo), councils, strict=True):
+        data.mkdir()
+        write(data)
+    province(root / "province")
+    councils += write_papers(root / "demo", root / "papers")
+    backup(root / "papers/partly_signed", root / "backup")
+    return councils
+
+
+def pack(root, councils, target):
+    with (
+        lzma.open(target, "xb", filters=FILTERS) as packed,
+        tarfile.open(fileobj=packed, mode="w") as archive,
+    ):
+        packer = Packer(archive, root)
+        for data in councils:
+            packer.add_council(data)
+        for name in ("papers/manifest.json", "backup", "province"):
+            packer.add(root / name)
 
 
 if __name__ == "__main__":
-    freeze(sys.argv[1])
+    with tempfile.TemporaryDirectory() as folder:
+        pack(Path(folder), write_all(Path(folder)), sys.argv[1])

@@ -33,8 +33,11 @@ FOLDERS = {
     "b858770": ("demo", "secret"),
     "80af6fd7": ("demo", "secret", "verifiable"),
     "0e26858e": ("demo", "secret", "verifiable"),
+    "f0fb27ca": ("demo", "secret", "verifiable"),
 }
-NOW = int(datetime.fromisoformat("2026-12-31T22:00+07:00").timestamp()) * SECOND  # just after all
+NOW = int(datetime.fromisoformat("2026-12-31T22:00+07:00").timestamp()) * SECOND
+# A time just after each release was frozen, where that is later than NOW.
+WRITTEN = {"f0fb27ca": int(datetime.fromisoformat("2027-01-02T22:00+07:00").timestamp()) * SECOND}
 REWRITTEN = ("sqlite_", "search_fts", "live_version", "office_migration")  # hold no council data
 
 SESSION_PAGES = {
@@ -55,6 +58,7 @@ OFFICE_PAGES = {
     "/office/opinions/2": "Nên họp Kỳ họp thứ 4 vào tuần nào?",
     "/office/search?q=cau+treo": "thôn 5 mục ván",
 }
+PAGES_OF_2027 = {"/office/outgoing": "Sổ văn bản đi năm 2027", "/office/outgoing/7": "487/HĐND-VP"}
 UNCHECKED_FILES = {"/office/publishing": "tài liệu cũ chờ kiểm tra"}
 PORTAL_PAGES = {
     "/sessions/1": "Biểu quyết thông qua Ban kiểm phiếu",
@@ -62,6 +66,7 @@ PORTAL_PAGES = {
     "/promises/1-271": "Báo cáo danh sách các chủ đầu tư giải ngân dưới",
     "/delegates": "85 đại biểu Hội đồng nhân dân",
 }
+PORTAL_OF_2027 = {path.replace("1-271", "1-273"): known for path, known in PORTAL_PAGES.items()}
 
 
 @cache
@@ -77,10 +82,10 @@ def unpack(release, folder, into):
 
 
 @contextmanager
-def opened(data):
+def opened(data, now=NOW):
     """Open and migrate a folder as a hub does, but start no timer or job that would change it."""
     with closing(Application(Settings(data_dir=data, tls=False, media="off"))) as house:
-        house.clock.set_to(NOW)
+        house.clock.set_to(now)
         house.load()
         house.site.office.connect().close()
         yield house
@@ -118,13 +123,21 @@ def assert_shown(client, pages):
 )
 def test_every_row_survives_and_verifies_as_it_did_then(release, folder, tmp_path, capsys):
     data = unpack(release, folder, tmp_path)
+    assert_rows_survive(data, WRITTEN.get(release, NOW))
+    assert_verifies_as_then(data, capsys)
+
+
+def assert_rows_survive(data, now):
     columns = {file: columns_of(file) for file in data.glob("*.sqlite3")}
     before = {file: rows_of(file, columns[file]) for file in columns}
     assert before[data / "live.sqlite3"]
-    with opened(data):
+    with opened(data, now):
         for file, rows in before.items():
             lost = rows - rows_of(file, columns[file])
             assert set(lost) == {it for it in rows if is_resolution_term(*it)}
+
+
+def assert_verifies_as_then(data, capsys):
     assert main(["verify", "--json", "--data", str(data)]) == 0
     assert json.loads(capsys.readouterr().out) == json.loads((data / "verified.json").read_bytes())
 
@@ -135,25 +148,28 @@ def test_every_row_survives_and_verifies_as_it_did_then(release, folder, tmp_pat
         ("b858770", SESSION_PAGES, {}),
         ("80af6fd7", SESSION_PAGES | OFFICE_PAGES | UNCHECKED_FILES, PORTAL_PAGES),
         ("0e26858e", SESSION_PAGES | OFFICE_PAGES, PORTAL_PAGES),
+        ("f0fb27ca", SESSION_PAGES | OFFICE_PAGES | PAGES_OF_2027, PORTAL_OF_2027),
     ],
     ids=FOLDERS,
 )
 def test_pages_show_what_was_stored(release, office_pages, portal_pages, tmp_path, bundled):
-    with opened(unpack(release, "demo", tmp_path)) as house:
+    now = WRITTEN.get(release, NOW)
+    with opened(unpack(release, "demo", tmp_path), now) as house:
         settings = house.settings
         with write(house.engine) as connection:
             clerk = sessions.create_session(
-                connection, settings, "VP01", Door.DESK, at("pc", Door.DESK), NOW
+                connection, settings, "VP01", Door.DESK, at("pc", Door.DESK), now
             )
         app, cookies = ASGIApplication(house, stop=lambda: None), {"nt-desk": clerk.token}
         with closing(TestClient(app, settings.public_origins[0], cookies=cookies)) as client:
             assert_shown(client, office_pages)
-        with portal_on(house.site.office, settings, NOW) as citizen:
+        with portal_on(house.site.office, settings, now) as citizen:
             assert_shown(citizen, portal_pages)
 
 
-def test_a_released_snapshot_leads_to_the_state_that_its_journal_gives(tmp_path):
-    data = unpack("0e26858e", "demo", tmp_path)
+@pytest.mark.parametrize("release", ["0e26858e", "f0fb27ca"])
+def test_a_released_snapshot_leads_to_the_state_that_its_journal_gives(release, tmp_path):
+    data = unpack(release, "demo", tmp_path)
     with opened(data) as house:
         with_snapshot = house.meetings[1].processor.meeting
     (data / "snapshots/session-1").unlink()

@@ -7,16 +7,19 @@ from contextlib import closing
 
 import pytest
 
+from hub.auth import recovery
 from nghitruong.__main__ import main
-from nghitruong.province import settings
+from nghitruong.province import records_backup, settings
 from nghitruong.province.council_tasks import prepare_council
 from nghitruong.province.province import Province
 from tests.releases.test_opening import unpack
 
 
-@pytest.fixture(scope="module")
-def folder(tmp_path_factory):
-    return unpack("0e26858e", "province", tmp_path_factory.mktemp("released"))
+@pytest.fixture(
+    scope="module", params=["0e26858e", pytest.param("f0fb27ca", marks=pytest.mark.slow)]
+)
+def folder(request, tmp_path_factory):
+    return unpack(request.param, "province", tmp_path_factory.mktemp("released"))
 
 
 def journal_of(data):
@@ -41,7 +44,7 @@ def test_every_council_keeps_its_state_and_opens(folder):
 @pytest.mark.parametrize(
     ("backup", "sheet", "sessions"),
     [
-        pytest.param("backups/tan-phu/nghitruong-20261231T210241", "province", 1, id="packed"),
+        pytest.param("backups/tan-phu/nghitruong-*[0-9]", "province", 1, id="packed"),
         pytest.param("backups/tan-phu", "province", 2, id="newest"),
         pytest.param("moves/phong-hai", "phong-hai", 0, id="moved"),
     ],
@@ -52,7 +55,7 @@ def test_a_backup_restores_with_its_recovery_code(
     code = json.loads((folder / "codes.json").read_bytes())[sheet]
     monkeypatch.setattr("sys.stdin", io.StringIO(f"{code}\n"))
     restored, original = tmp_path / "data", folder / "councils" / backup.split("/")[1] / "data"
-    assert main(["restore", str(folder / backup), "--keys", "--data", str(restored)]) == 0
+    assert main(["restore", str(min(folder.glob(backup))), "--keys", "--data", str(restored)]) == 0
     assert len({session for session, _ in journal_of(restored)}) == sessions
     assert journal_of(restored) == [row for row in journal_of(original) if row[0] <= sessions]
     key = "keys/installation.key"
@@ -81,3 +84,19 @@ def test_a_disk_without_the_provinces_records_is_restored(tmp_path, monkeypatch,
         ("Hội đồng nhân dân xã Tân Phú", "H99.01.001"),
     ]
     assert journal_of(councils["tan-phu"].data) == journal_of(lost / "councils/tan-phu/data")
+
+
+def test_the_provinces_own_backup_gives_back_its_settings_councils_and_trays(tmp_path):
+    lost = unpack("f0fb27ca", "province", tmp_path)
+    code = recovery.parse_code(json.loads((lost / "codes.json").read_bytes())["province"])
+    saved = records_backup.read(lost / "backups", code)
+    assert saved.settings == (lost / "province.toml").read_bytes()
+    assert [(it.name, it.state, it.quota_mb) for it in saved.councils] == [
+        ("huong-giang", "active", 5120),
+        ("tan-phu", "active", 777),
+        ("uu-loc", "suspended", 5120),
+        ("phong-hai", "moved", 5120),
+    ]
+    [package] = saved.packages
+    content = records_backup.read_package(lost / "backups", code, package)
+    assert (package.tray, content) == ("H99.01.003", b"<letter>on its way</letter>")

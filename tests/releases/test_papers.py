@@ -1,0 +1,153 @@
+"""Papers that a release left at any stage of signing open today, and can be finished."""
+
+import json
+import tarfile
+from functools import cache
+from io import BytesIO
+
+import pytest
+
+from hub.clock import machine_time
+from nghitruong.__main__ import main
+from office.kit.files.content import read_stored_file
+from office.outgoing.operations import State
+from office.signing.report import Verdict
+from office.signing.verification import check_pdf
+from tests.office.signing.bureau import shown
+from tests.releases.serving import CLERK, served
+from tests.releases.test_opening import (
+    archive_of,
+    assert_rows_survive,
+    assert_verifies_as_then,
+    opened,
+    unpack,
+)
+from tests.releases.writing import signing
+
+RELEASE = "f0fb27ca"
+SHOWN = (
+    "draft",
+    "submitted",
+    "partly_signed",
+    "signed",
+    "numbered",
+    "issued",
+    "taken_back",
+    "annulled",
+    "corrected",
+)
+WITHHELD = ("withheld", "withheld_unissued")
+# A page says one of these.
+STATE_WORDS = {
+    State.ENTERED: ("Chờ cấp số",),
+    State.SIGNING: ("Đang trình ký", "In bản PDF, lấy đủ chữ ký"),
+    State.SIGNED: ("Đã ký, chờ",),
+    State.NUMBERED: ("Đã cấp số, chờ bản quét",),
+    State.ISSUED: ("Đã ban hành",),
+    State.RETURNED: ("Cần sửa nơi nhận",),
+    State.ANNULLED: ("Ghi sai số liệu",),
+}
+# These drafts are on their subject's page, which lacks the title that the register will have.
+DRAFT_TITLES = {"bill": "Luật Đất đai (sửa đổi)", "voter-meeting": "Vào sổ văn bản đi"}
+
+
+@cache
+def manifest():
+    with tarfile.open(fileobj=BytesIO(archive_of(RELEASE))) as packed:
+        return json.load(packed.extractfile("papers/manifest.json"))
+
+
+def papers_at(stage):
+    papers = {paper["kind"]: paper for paper in manifest()["papers"] if paper["stage"] == stage}
+    assert papers
+    return papers
+
+
+def council_at(stage, folder, now=None):
+    return served(unpack(RELEASE, f"papers/{stage}", folder), now or manifest()["now"])
+
+
+@pytest.mark.slow
+@pytest.mark.no_cover
+@pytest.mark.parametrize("stage", [*SHOWN, *WITHHELD])
+def test_every_row_survives_at_each_stage(stage, tmp_path, capsys):
+    data = unpack(RELEASE, f"papers/{stage}", tmp_path)
+    assert_rows_survive(data, manifest()["now"])
+    if stage != "withheld_unissued":  # it did not verify then
+        assert_verifies_as_then(data, capsys)
+
+
+@pytest.mark.slow
+@pytest.mark.no_cover
+@pytest.mark.xfail(reason="withhold_paper logs a paper's return before it strikes its files")
+def test_a_council_that_withheld_an_unsigned_paper_verifies(tmp_path):
+    data = unpack(RELEASE, "papers/withheld_unissued", tmp_path)
+    with opened(data, manifest()["now"]):
+        pass
+    assert main(["verify", "--data", str(data)]) == 0
+
+
+def is_shown(office, paper):
+    page = office.read(paper["path"], paper["reader"])
+    if paper["number"]:
+        is_named = paper["number"] in page
+    else:
+        exception = paper["stage"] == "draft" and DRAFT_TITLES.get(paper["kind"])
+        is_named = (exception or paper["title"][-30:]).casefold() in page.casefold()
+    if paper["stage"] == "draft":
+        return is_named and not any(words in page for words in STATE_WORDS[State.SIGNING])
+    return is_named and any(words in page for words in STATE_WORDS[paper["state"]])
+
+
+@pytest.mark.slow
+@pytest.mark.no_cover
+@pytest.mark.timeout(120)
+@pytest.mark.parametrize("stage", SHOWN)
+def test_each_papers_page_shows_it_at_its_stage(stage, tmp_path, bundled):
+    with council_at(stage, tmp_path) as office:
+        papers = papers_at(stage).values()
+        assert [paper["kind"] for paper in papers if not is_shown(office, paper)] == []
+
+
+@pytest.mark.slow
+@pytest.mark.no_cover
+@pytest.mark.parametrize("stage", WITHHELD)
+def test_a_withheld_paper_stays_withheld(stage, tmp_path, bundled):
+    with council_at(stage, tmp_path) as office:
+
+        def status(paper):
+            return office.clerk.open(f"/office/signing/{paper['paper']}/pdf").status_code
+
+        assert status(papers_at("submitted")["topics_call"]) == 200
+        assert [kind for kind, paper in papers_at(stage).items() if status(paper) != 404] == []
+
+
+@pytest.mark.slow
+@pytest.mark.no_cover
+@pytest.mark.timeout(120)
+def test_minutes_with_one_of_two_signatures_are_signed_and_issued(tmp_path, bundled):
+    id = papers_at("partly_signed")["minutes"]["paper"]
+    # A test certificate is dated by the machine.
+    with council_at("partly_signed", tmp_path, machine_time()) as office:
+        before = read_stored_file(office.settings, office.paper(id).pdf)
+        [chair] = signing.missing_signers(office, id)
+        for person, step in ((chair.person, "sign"), (CLERK, "issue")):
+            visitor, path = office.visitor(person), f"/office/signing/{step}?paper={id}"
+            visitor.open(path)
+            answer = visitor.hand_in(path, "", b"", way="trial", paper=shown(visitor))
+            assert answer.is_redirect, visitor.text()
+        issued = office.paper(id)
+        assert (issued.state, issued.by_hand) == (State.ISSUED, False)
+        pdf = read_stored_file(office.settings, issued.pdf)
+        assert pdf.startswith(before)  # so the secretary's signature still holds
+        assert check_pdf(pdf, office.settings).verdict is Verdict.TEST
+
+
+@pytest.mark.slow
+@pytest.mark.no_cover
+@pytest.mark.timeout(120)
+def test_every_submitted_paper_can_be_issued_in_ink(tmp_path, bundled):
+    with council_at("submitted", tmp_path) as office:
+        for kind, paper in papers_at("submitted").items():
+            signing.issue(office, paper["paper"])
+            assert office.paper(paper["paper"]).state == State.ISSUED, kind

@@ -1,0 +1,1 @@
+"""Writes the folders that `tests.releases.freeze` packs."""

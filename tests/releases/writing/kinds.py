@@ -1,0 +1,162 @@
+"""Lists every kind of paper, with the page of its draft and the way in which it is submitted."""
+
+import re
+from collections.abc import Callable
+from functools import partial
+from typing import NamedTuple
+
+from office.letters import operations as letters
+from office.letters.rules import Act
+from office.paperwork.drafts import paper_path
+from office.personnel.queries import Business
+from office.record.resolutions.store import path_of
+from office.tasks.escalation.rules import Rung
+from tests.hub.web.guests import forms_of
+from tests.office.forms import filled
+from tests.office.registers import desk
+from tests.releases.serving import CLERK
+from tests.releases.writing import matters
+from tests.releases.writing.sessions import (
+    APPRAISAL_HELD,
+    COMING,
+    CURRENT,
+    FIRST,
+    HEARING,
+    HEARING_HELD,
+    SECOND_HELD,
+    SECRETARY,
+    STANDING_HELD,
+)
+
+TOPIC_PAPERS = ("topics_call", "topics_compile", "topics_reports", "topics_programme")
+REPORT = "/office/petitions/report/submit"
+ANNEXES = f"/office/sessions/{FIRST}/annexes"
+BODIES_PAPERS = {
+    "minutes": STANDING_HELD,
+    "conclusions": STANDING_HELD,
+    "hearing": HEARING_HELD,
+    "appraisal-1": APPRAISAL_HELD,
+}
+LETTERS = {
+    Act.TRANSFER: 9,
+    Act.GUIDE: 11,
+    Act.RETURN: 12,
+    Act.FILE: 10,
+    Act.URGE: 2,
+    Act.OBJECT: 4,
+    Act.TELL: 3,
+}
+
+
+class Kind(NamedTuple):
+    name: str
+    page: str  # of its draft, if it has one before it enters the register
+    submit: Callable[[], object]
+    reader: str = CLERK
+
+
+def list_kinds(office):
+    return [
+        *_worded(office),
+        *_submitted_by_modules(office),
+        *_of_sessions(office),
+        *_entered(office),
+    ]
+
+
+def _worded(office):
+    """Yield the papers of `office.paperwork`."""
+    year = matters.today_of(office).year
+    with office.office.connect() as connection:
+        [matter] = Business(connection, SECOND_HELD, office.meeting(SECOND_HELD)).matters
+    subjects = {
+        "appraisers": f"appraisers:{COMING}-1",
+        **{step: f"{step}:{COMING}" for step in TOPIC_PAPERS},
+        "question-letter": "question-letter:1",
+        "question-ruling": "question-ruling:4",
+        "programme/council": f"programme:{year + 1}-council-0",
+        "programme/standing": f"programme:{year + 1}-standing-0",
+        "programme/committee": f"programme:{year + 1}-{matters.COMMITTEE}-0",
+        "programme/change": f"programme:{year}-council-2",
+        "programme_plan": f"programme_plan:{year}-standing-0",
+        "programme_letter": f"programme_letter:{year + 1}-council-0",
+        "supervision_report/month": f"supervision_report:{year}-{matters.COMMITTEE}-1",
+        "supervision_report/year": f"supervision_report:{year}-standing-0",
+        "coordination": f"coordination:{year}-standing-0",
+        "legal-finding": "legal-finding:1",
+        "legal-submission": f"legal-submission:2-{COMING}",
+        "group-minutes": f"group-minutes:{CURRENT}:to1:i17",
+        "written_result": "written_result:1",
+        "written_resolution": "written_resolution:1",
+        "hearing-plan": f"hearing-plan:{HEARING}",
+        "survey": "survey:1",
+        "ratification": matter.requests[0].subject,
+    }
+    for name, subject in subjects.items():
+        page = paper_path(subject)
+        yield Kind(name, page, partial(matters.submit_worded, office, page))
+
+
+def _submitted_by_modules(office):
+    def by_form(name, page, step="/submit", **fields):
+        return Kind(name, page, partial(office.send, page, page + step, **fields))
+
+    for id, kind in ((5, "plan"), (5, "notice"), (2, "report"), (4, "conclusion")):
+        yield by_form(f"supervision/{kind}", f"/office/supervision/{id}/papers/{kind}")
+    for rung, task in zip(Rung, matters.LATE_TASKS, strict=True):
+        page = f"/office/tasks/{task}/escalate/steps/{rung}"
+        yield Kind(f"escalation/{rung}", page, partial(_escalate, office, page))
+    for kind, petition in (("transfer", 23), ("urging", 17)):
+        yield by_form(f"petitions/{kind}", f"/office/petitions/sending/new/{kind}/{petition}", "")
+    yield Kind("petitions/report", REPORT, partial(_submit_report, office))
+    yield by_form("periodic-report", "/office/centre/reports/1")
+    yield by_form("bill", "/office/bills/1")
+    for name, session in BODIES_PAPERS.items():
+        page = f"/office/meetings/{session}/papers/{name}"
+        yield by_form(f"proceedings/{name.partition('-')[0]}", page, confirmed="1")
+
+
+def _escalate(office, page):
+    office.clerk.open(page)
+    office.send(page, text=re.sub("…{2,}", "kỳ họp tới", filled(office.clerk.page, page)["text"]))
+
+
+def _submit_report(office):
+    office.clerk.open(REPORT)
+    [action] = (action for action in forms_of(office.clerk.page) if action.startswith(REPORT))
+    office.send(REPORT, action)
+    office.work("report.submitting")
+
+
+def _of_sessions(office):
+    page = f"/office/sessions/{SECOND_HELD}/minutes"
+    yield Kind("minutes", page, partial(matters.submit_minutes, office, SECOND_HELD))
+    for item, session in (("plain", FIRST), ("normative", SECOND_HELD), ("closed", FIRST)):
+        submit = partial(matters.submit_resolution, office, session, item)
+        reader = SECRETARY if item == "closed" else CLERK
+        yield Kind(f"resolution/{item}", path_of(session, item), submit, reader)
+    yield Kind("extract", ANNEXES, partial(_submit_extract, office))
+
+
+def _submit_extract(office):
+    office.send(ANNEXES)
+    office.work("annexes.submitting")
+
+
+def _entered(office):
+    """Yield the papers that are signed outside, and enter the register only for their number."""
+    page = f"/office/sessions/{COMING}/convening"
+    yield Kind("convening", page, partial(office.send, page, f"{page}/number"))
+    page = "/office/voter-meetings/40"
+    yield Kind("voter-meeting", page, partial(office.send, page, f"{page}/act", act="register"))
+    for act in LETTERS:
+        yield Kind(f"letter/{act}", "", partial(_take_step, office, act))
+    yield Kind("typed", "", partial(desk.enter, office.clerk, "Báo cáo công tác quý"))
+
+
+def _take_step(office, act):
+    signed = {"capacity": "TM. Thường trực HĐND", "signer": "Hồ Viết Lực"}
+    said = {"body": "Thanh tra tỉnh", "text": "Đề nghị xem xét."}
+    with office.change() as tx:
+        step = letters.Step(act=act, day=matters.today_of(office), **signed, **said)
+        letters.take(tx, LETTERS[act], step)
