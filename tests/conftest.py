@@ -35,6 +35,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Engine
 
 pytest_plugins = [
+    "tests.failures",
     "tests.machine",
     "tests.no_cover",
     "tests.page_loading",

@@ -2,6 +2,7 @@
 
 Write `@needs("mounts", "nginx")` on a test, or call `require("mounts")` in a fixture or helper.
 Where the machine lacks one of them, the test is skipped; where `CI` is set, it fails.
+A run of quick tests alone finds only the programs that `make test` can count on.
 
 PYTEST_DONT_REWRITE: helpers import this module before pytest loads it as a plugin.
 """
@@ -147,6 +148,12 @@ QUICK_NEEDS = {
     "chromium", "redis-server", "postgresql", "openssl", "noto fonts", "liberation fonts",
     "pdffonts", "pdfsig", "pdftoppm", "pdftotext", "terminal", "address",
 }  # fmt: skip
+# Of a minimal Debian with git and make, what the quick tests and Chromium's launcher call.
+BASIC_PROGRAMS = """
+awk basename bash cat chmod cp cut date dirname env false find getconf git grep head id ln ls make
+mkdir mktemp mv nice nproc prlimit ps readlink rm sed setpriv sh sha256sum sleep sort stat tail tar
+touch tr true uname wc
+"""
 _refused: set[str] = set()  # to the running test
 
 
@@ -176,15 +183,39 @@ def needs(*names: str) -> pytest.MarkDecorator:
     return pytest.mark.skipif(False, reason="decided at setup", needs=names)
 
 
-def pytest_configure() -> None:
+def pytest_configure(config: pytest.Config) -> None:
     os.environ["PATH"] = PATH
+    if all(f"not {mark}" in config.option.markexpr for mark in SLOWER_MARKS):
+        hide_other_programs(config)  # already from what the tests' modules look up on import
+
+
+def pytest_collection_finish(session: pytest.Session) -> None:
+    if os.environ["PATH"] == PATH and all(map(is_quick, session.items)):
+        hide_other_programs(session.config)
+
+
+def hide_other_programs(config: pytest.Config) -> None:
+    """Leave on `PATH` only what a minimal Debian has after `make test` has installed its packages.
+
+    This holds for a whole run, because tests share servers and what the product has looked up.
+    """
+    folder = Path(tempfile.mkdtemp(prefix="nt-programs-"))
+    config.add_cleanup(lambda: shutil.rmtree(folder))
+    for name in {*BASIC_PROGRAMS.split(), *QUICK_NEEDS.intersection(_PROGRAMS.split())}:
+        if program := shutil.which(name, path=PATH):
+            (folder / name).symlink_to(program)
+    os.environ["PATH"] = str(folder)
+
+
+def is_quick(item: pytest.Item) -> bool:
+    marks = {mark.name for mark in item.iter_markers()}
+    return item.nodeid.startswith("tests/") and not marks & SLOWER_MARKS
 
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_setup(item: pytest.Item) -> None:
     _refused.clear()
-    is_quick = not {mark.name for mark in item.iter_markers()} & SLOWER_MARKS
-    if is_quick and item.nodeid.startswith("tests/"):
+    if is_quick(item):
         _refused.update(name for name in NEEDS.keys() - QUICK_NEEDS if not NEEDS[name].optional)
     for mark in item.iter_markers("skipif"):
         require(*mark.kwargs.get("needs", ()))

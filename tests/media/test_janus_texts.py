@@ -9,6 +9,7 @@ import pytest
 from media.janus.program import NoProgram, Program
 from media.janus.servers import Servers
 from media.janus.texts import NOWHERE, grouped, taken
+from tests.machine import needs
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -44,6 +45,8 @@ def test_each_slot_is_of_its_own_stream() -> None:
         grouped(OFFER, ["stage0"])
 
 
+@pytest.mark.slow
+@needs("janus")
 def test_servers_are_started_or_found_where_others_keep_them() -> None:
     found = Servers(("janus", "ws://192.0.2.7:8188", "janus"), "word", ("192.0.2.2",), (4000, 4999))
     reached = list(found.prepare())

@@ -154,7 +154,9 @@ class Reader:
 
 
 @pytest.fixture
-def readers(tmp_path, bundled):
+def readers(tmp_path, bundled, monkeypatch):
+    # A page looks for unread scans only where Tesseract is installed.
+    monkeypatch.setattr("office.documents.pipeline.queue.missing_parts", list)
     single, double = unpack("0e26858e", "demo", tmp_path), tmp_path / "double"
     with opened(single) as house, write(house.site.office) as connection:
         add_rows(connection)

@@ -80,7 +80,8 @@ def command_for(parts: list[Part]) -> str:
 
 def _is_there(part: Part) -> bool:
     if part in _MODULES:
-        return (LIBRE_OFFICE / "share/.registry" / _MODULES[part]).exists()
+        module = LIBRE_OFFICE / "share/.registry" / _MODULES[part]
+        return bool(shutil.which("soffice")) and module.exists()
     if part == FONTS:
         return _has_fonts()
     if part == OCR:

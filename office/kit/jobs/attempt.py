@@ -164,7 +164,8 @@ class Attempt:
             if has_lease and row.owner and should_notify:
                 notify_owner(connection, row, state, self._settings.language, now)
         if has_lease and outcome and state != State.DONE:
-            log.warning("job %d (%s) is given up: %s", row.id, row.kind, outcome.key)
+            level = logging.ERROR if state == State.GIVEN_UP else logging.WARNING
+            log.log(level, "job %d (%s) is given up: %s", row.id, row.kind, outcome.key)
 
 
 def _error_outcome(error: Exception) -> Outcome:

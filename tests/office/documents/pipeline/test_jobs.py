@@ -16,7 +16,7 @@ from db.engine import LIVE_FILE, write
 from hub.meeting.base import UserError
 from office.documents.pipeline import children, render_again
 from office.documents.pipeline import jobs as pipeline_jobs
-from office.documents.pipeline.parts import JAIL, OCR, lacking
+from office.documents.pipeline.parts import JAIL, OCR, WRITER, lacking
 from office.documents.pipeline.queue import RENDER
 from office.documents.pipeline.tables import unfinished
 from office.kit.jobs import queue
@@ -92,7 +92,7 @@ def test_without_debians_parts_pdfs_work_and_scans_are_read_later(mill: Mill, mo
     assert (made.state, said(made)) == ("ready", ["unread"])
     assert [page.text is None for page in mill.pages(made.id)] == [False, True]
     assert said(word) == ["part_missing"]
-    assert word.remarks[0]["values"]["command"].endswith(" bubblewrap")
+    assert word.remarks[0]["values"]["command"] == f"{JAIL.command} && {WRITER.command}"
     first = mill.pages(made.id)[0]
     assert said(mill.again(made.id)) == ["scan"]
     assert mill.pages(made.id)[0] == first

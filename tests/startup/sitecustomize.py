@@ -1,0 +1,5 @@
+"""Python runs this at its start, because `tests/failures.py` puts this folder on `PYTHONPATH`."""
+
+import error_log
+
+error_log.install()

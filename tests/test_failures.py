@@ -1,0 +1,109 @@
+"""A test fails when something fails behind it, unless it expects that."""
+
+import os
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from tests.machine import needs
+
+pytestmark = pytest.mark.slow
+
+ROOT = Path(__file__).parents[1]
+SAMPLE = """
+import logging, subprocess, sys
+import pytest
+from starlette.routing import Route
+from office.kit.jobs.kinds import JobKind, Retry
+from office.kit.jobs.queue import enqueue
+from office.kit.jobs.worker import Worker
+from hub.settings import Settings
+from tests.failures import expects_error
+from tests.hub.forked import ForkedProcess
+from tests.hub.web.guests import House
+
+log = logging.getLogger("office")
+
+def run_job(office, folder, run):
+    kind = JobKind("sample", run, attempts=1)
+    with office.begin() as connection:
+        enqueue(connection, kind, {}, now=0)
+    assert Worker(office, Settings(data_dir=folder), [kind]).run_due() == 1
+
+def test_fails_job(office_db, tmp_path):
+    run_job(office_db, tmp_path, lambda job: job + 1)
+
+def test_fails_job_given_up(office_db, tmp_path):
+    def retry(job):
+        raise Retry("files.no_room")
+    run_job(office_db, tmp_path, retry)
+
+def test_fails_500(tmp_path):
+    house = House(tmp_path)
+    house.app.router.routes.insert(0, Route("/sign-in", lambda _: 1 / 0))
+    assert house.guest().open("/sign-in").status_code == 500
+    house.close()
+
+def test_fails_new_process():
+    subprocess.run([sys.executable, "-c", "import logging; logging.error('disk')"], check=True)
+
+def test_fails_forked_process():
+    import os
+    assert ForkedProcess(log.error, ("disk",), os.environ).wait() == 0
+
+def test_fails_bug_logged_as_outage():
+    try:
+        None + 1
+    except Exception as error:
+        log.warning("no answer: %s", type(error).__name__)
+
+def test_passes_outage():
+    try:
+        raise ConnectionError
+    except Exception as error:
+        log.warning("no answer: %s", type(error).__name__)
+
+@expects_error("office: disk")
+def test_passes_expected():
+    log.error("disk")
+
+@expects_error("office: disk")
+def test_fails_another_than_expected():
+    log.error("disk")
+    log.error("network")
+
+@expects_error("office: disk")
+def test_fails_expected_but_absent(): pass
+
+@expects_error("office: disk", always=False)
+def test_passes_possible_but_absent(): pass
+
+async def test_fails_page(browser):
+    page = await browser.new_page()
+    async with page.expect_event("pageerror"):
+        await page.set_content("<script>broken()</script>")
+"""
+
+
+@needs("chromium")
+@pytest.mark.parametrize("workers", ["1", "2"])
+def test_each_kind_of_failure_fails_its_own_test(tmp_path, workers):
+    (tmp_path / "test_sample.py").write_text(SAMPLE)
+    (tmp_path / "conftest.py").write_text("from tests.conftest import *")
+    command = [sys.executable, "-m", "pytest", "-c", ROOT / "pyproject.toml", "--rootdir", tmp_path]
+    command += ["-rA", "-m", "not repeat", "--workers", workers, tmp_path / "test_sample.py"]
+    env = {name: value for name, value in os.environ.items() if name != "RULE_COVERAGE"}
+    output = subprocess.run(
+        command, cwd=tmp_path, env=env | {"PYTHONPATH": str(ROOT)}, capture_output=True, text=True
+    ).stdout
+    outcomes = re.findall(r"^(PASSED|FAILED|ERROR) test_sample.py::(\w+)", output, re.MULTILINE)
+    tests = re.findall(r"def (test_\w+)", SAMPLE)
+    assert sorted(outcomes) == sorted(
+        ("PASSED" if name.startswith("test_passes") else "FAILED", name) for name in tests
+    ), output
+    assert output.count("\nFailed behind the test: ") >= 8
+    assert "office.kit.jobs.attempt: job 1 (sample) failed: TypeError" in output
+    assert "page: ReferenceError: broken is not defined" in output
