@@ -54,7 +54,7 @@ fix: ## format the code, apply the linters' fixes and rewrite the generated file
 	@scripts/install dev
 	@.venv/bin/ruff check --fix --quiet . ; .venv/bin/ruff format --quiet .
 	@.venv/bin/python -m scripts.templates
-	@.venv/bin/python -m tests.house --write
+	@.venv/bin/python -m scripts.conventions --write
 	@scripts/lint --fix
 
 clean: ## delete everything that was built or installed in this folder

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from fontTools.subset import parse_unicodes
 
-from tests.house.sources import tracked
+from scripts.conventions.sources import tracked
 
 ROOT = Path(__file__).parents[1]
 FONTS = (ROOT / "hub/client/fonts.css").read_text("utf-8")

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from tests.house.sources import tracked
+from scripts.conventions.sources import tracked
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

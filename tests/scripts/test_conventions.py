@@ -1,4 +1,4 @@
-"""The house's own checks find what they are for, and nothing else."""
+"""The checks of the project's conventions find what they are for, and nothing else."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.house import folders, generated, locks, nesting, words
-from tests.house.sources import tracked
+from scripts.conventions import folders, generated, locks, nesting, words
+from scripts.conventions.sources import tracked
 
 ROOT = Path(__file__).resolve().parents[2]
 DIGEST = " \\\n    --hash=sha256:00\n"
@@ -157,7 +157,7 @@ def test_a_folder_without_a_place_is_named() -> None:
 
 
 def test_a_generated_file_is_stale_until_written(tmp_path: Path) -> None:
-    table = '[tool.nghitruong.generated]\n"docs/poem.txt" = "tests.house.poem:poem"\n'
+    table = '[tool.nghitruong.generated]\n"docs/poem.txt" = "tests.scripts.poem:poem"\n'
     written(tmp_path, "pyproject.toml", table)
     assert len(list(generated.problems(tmp_path))) == 1
     generated.write(tmp_path)

@@ -1,4 +1,4 @@
-"""The house's own rules, those no ready-made checker knows: run by `make check`."""
+"""Runs every check for `make check`; `--write` rewrites the generated files instead."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import sys
 from itertools import chain
 from pathlib import Path
 
-from tests.house import (
+from scripts.conventions import (
     contents,
     flags,
     folders,
@@ -18,7 +18,7 @@ from tests.house import (
     patience,
     words,
 )
-from tests.house.sources import tracked
+from scripts.conventions.sources import tracked
 
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -42,7 +42,7 @@ def main(arguments: list[str]) -> int:
             manual.problems(ROOT, sources),
         )
     )
-    print("\n".join(problems) or f"house: {len(sources)} files in order")
+    print("\n".join(problems) or f"conventions: {len(sources)} files in order")
     return 1 if problems else 0
 
 

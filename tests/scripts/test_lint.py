@@ -1,4 +1,4 @@
-"""The linter refuses faults in new TypeScript files and leaves the older ones alone."""
+"""The linter and the formatter check new TypeScript files and leave the older ones alone."""
 
 import shutil
 import subprocess
@@ -9,7 +9,7 @@ import pytest
 pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).resolve().parents[2]
-FAULTY = "let count: any = 1;\nconsole.log(count);\n"
+FAULTY = "let  count: any = 1;\nconsole.log(count);\n"
 
 
 @pytest.fixture
@@ -17,7 +17,8 @@ def project(tmp_path: Path) -> Path:
     """The linter and its settings in a repository without commits."""
     subprocess.run(["git", "init", "-q"], cwd=tmp_path, check=True)
     (tmp_path / "scripts").mkdir()
-    for name in (".oxlintrc.json", ".eslintignore", ".gitignore", "scripts/lint", "scripts/node"):
+    scripts = ("scripts/lint", "scripts/node", "scripts/typescript-older-than-linter.txt")
+    for name in (".oxlintrc.json", "package.json", ".gitignore", *scripts):
         shutil.copy(ROOT / name, tmp_path / name)
     for name in (".venv", "node_modules"):
         (tmp_path / name).mkdir()
@@ -47,3 +48,12 @@ def test_older_files_and_javascript_are_neither_refused_nor_fixed(project: Path)
     result = lint(project, skipped, "--fix")
     assert result.returncode == 0, result.stdout + result.stderr
     assert all((project / name).read_text() == FAULTY for name in skipped)
+
+
+def test_a_new_file_must_be_formatted_and_fix_formats_it(project: Path) -> None:
+    file = project / "new file.ts"
+    file.write_text("console.log( 'a' )")
+    refused = lint(project, [])
+    assert (refused.returncode, "new file.ts" in refused.stderr) == (1, True)
+    assert lint(project, [], "--fix").returncode == 0
+    assert file.read_text() == 'console.log("a");\n'

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from tests.house import flags
+from scripts.conventions import flags
 
 if TYPE_CHECKING:
     from pathlib import Path

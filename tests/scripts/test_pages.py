@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from tests.house import contents, links, manual
-from tests.house.test_house import written
+from scripts.conventions import contents, links, manual
+from tests.scripts.test_conventions import written
 
 if TYPE_CHECKING:
     from pathlib import Path

@@ -10,7 +10,7 @@ import unicodedata
 from typing import TYPE_CHECKING
 
 from hub.catalogue import choose_plurals
-from tests.house import plurals
+from scripts.conventions import plurals
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from tests.house import patience
+from scripts.conventions import patience
 
 if TYPE_CHECKING:
     from pathlib import Path
