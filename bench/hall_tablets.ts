@@ -13,9 +13,20 @@ import type { Vault } from "../delegate_ui/src/documents/offline/vault.ts";
 import type { ShelvedVersion } from "../hub/client/documents/shelf.ts";
 import type { Live, startLive } from "../hub/client/live.ts";
 
-interface Client { computed: typeof computed; effect: typeof effect; signal: typeof signal; fetchMissing: typeof fetchMissing; startLive: typeof startLive }
+interface Client {
+  computed: typeof computed;
+  effect: typeof effect;
+  signal: typeof signal;
+  fetchMissing: typeof fetchMissing;
+  startLive: typeof startLive;
+}
 /** Two hosts, because Node would open the socket on an idle HTTP connection, which no browser does. */
-interface Seat { person: string; cookie: string; pages: string; socket: string }
+interface Seat {
+  person: string;
+  cookie: string;
+  pages: string;
+  socket: string;
+}
 type Order = { do: "join"; seat: Seat } | { do: "press"; person: string } | { do: "fetch"; version: ShelvedVersion };
 
 const contents = `
@@ -24,7 +35,13 @@ const contents = `
   export { startLive } from "./hub/client/live.ts";`;
 // All share one thread, so they share the decompressor, which has no state, and compile it once.
 const stdin = { contents, resolveDir: process.argv[2] ?? "." };
-const [bundle] = buildSync({ stdin, external: ["fflate"], bundle: true, write: false, globalName: "client" }).outputFiles;
+const [bundle] = buildSync({
+  stdin,
+  external: ["fflate"],
+  bundle: true,
+  write: false,
+  globalName: "client",
+}).outputFiles;
 const tablets = new Map<string, { client: Client; live: Live }>();
 
 function loadClient({ cookie, pages, socket }: Seat): Client {
@@ -43,19 +60,24 @@ function loadClient({ cookie, pages, socket }: Seat): Client {
       }
     },
   };
-  return compileFunction(`${bundle?.text ?? ""}; return client`, Object.keys(browser))(...Object.values(browser)) as Client;
+  return compileFunction(
+    `${bundle?.text ?? ""}; return client`,
+    Object.keys(browser),
+  )(...Object.values(browser)) as Client;
 }
 
 function join(seat: Seat): void {
   const client = loadClient(seat);
   const live = client.startLive({ screen: "tablet" });
   tablets.set(seat.person, { client, live });
-  const state = client.computed(() => JSON.stringify({
-    person: seat.person,
-    fresh: live.fresh(),
-    vote: live.parts.vote.value?.stage === "open" ? live.parts.vote.value.id : "",
-    recorded: live.ballot.value.phase === "recorded",
-  }));
+  const state = client.computed(() =>
+    JSON.stringify({
+      person: seat.person,
+      fresh: live.fresh(),
+      vote: live.parts.vote.value?.stage === "open" ? live.parts.vote.value.id : "",
+      recorded: live.ballot.value.phase === "recorded",
+    }),
+  );
   state.subscribe((line) => process.stdout.write(`${line}\n`));
 }
 

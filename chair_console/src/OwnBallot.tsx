@@ -13,22 +13,37 @@ export function OwnBallot({ desk, vote }: { desk: Desk; vote: VotePart }): JSX.E
   const { own, may, session } = desk.facts.value;
   if (desk.phase.value !== "open" || !own?.entitled) return null;
   if (session?.host && vote.form === "secret") {
-    return <div class="own-ballot"><a class="key" href={`/tablet?session=${desk.live.welcome.value?.session}`} target="_blank" rel="noopener">{say("laptop.own_secret")}</a></div>;
+    return (
+      <div class="own-ballot">
+        <a class="key" href={`/tablet?session=${desk.live.welcome.value?.session}`} target="_blank" rel="noopener">
+          {say("laptop.own_secret")}
+        </a>
+      </div>
+    );
   }
   // In a body's meeting the member who takes the notes has no other device either.
   const name = session?.host && !may("CastChairBallot") ? "CastBallot" : "CastChairBallot";
   if (vote.form !== "named" || !may(name)) return null;
   const mine = own.ballot?.vote === vote.id ? own.ballot : undefined;
   const cast = (choice: Choice): void => {
-    if (choice !== mine?.choice) desk.run({ command: { do: name, vote: vote.id, choice, replaces: mine?.number ?? 0 } });
+    if (choice !== mine?.choice)
+      desk.run({ command: { do: name, vote: vote.id, choice, replaces: mine?.number ?? 0 } });
   };
   return (
     <div class="own-ballot" role="group" aria-labelledby="own-ballot">
       <div>
         <b id="own-ballot">{say("desk.own_ballot", { name: own.name })}</b>
-        <div aria-live="polite">{mine?.choice ? say("words.ballot_recorded", { time: moment(mine.at / 1000), choice: say(`words.${mine.choice}`) }) : say("words.ballot_none")}</div>
+        <div aria-live="polite">
+          {mine?.choice
+            ? say("words.ballot_recorded", { time: moment(mine.at / 1000), choice: say(`words.${mine.choice}`) })
+            : say("words.ballot_none")}
+        </div>
       </div>
-      {CHOICES.map((choice) => <Key key={choice} pressed={mine?.choice === choice} {...offWhileStale(desk)} onPress={() => cast(choice)}>{say(`words.${choice}`)}</Key>)}
+      {CHOICES.map((choice) => (
+        <Key key={choice} pressed={mine?.choice === choice} {...offWhileStale(desk)} onPress={() => cast(choice)}>
+          {say(`words.${choice}`)}
+        </Key>
+      ))}
     </div>
   );
 }

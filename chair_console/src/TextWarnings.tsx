@@ -9,5 +9,14 @@ import { textWarnings } from "./text-warnings.ts";
 export function TextWarnings({ f, vote }: { f: Shown; vote: VotePart }): JSX.Element | null {
   const warnings = textWarnings(f, vote);
   if (warnings.length === 0) return null;
-  return <div class="text-warnings" role="alert" tabIndex={0}>{warnings.map((warning) => <p key={warning}><Icon name="danger" />{warning}</p>)}</div>;
+  return (
+    <div class="text-warnings" role="alert" tabIndex={0}>
+      {warnings.map((warning) => (
+        <p key={warning}>
+          <Icon name="danger" />
+          {warning}
+        </p>
+      ))}
+    </div>
+  );
 }

@@ -23,7 +23,9 @@ function countDevices(f: Facts): { count: number; present: number } {
 export function proposesHands(f: Facts): boolean {
   const { count, present } = countDevices(f);
   if (count === present) return false;
-  const results = (f.votes?.order ?? []).flatMap((id) => f.votes?.votes[id] ?? []).filter(({ stage, form }) => stage === "declared" && (form === "hands" || form === "named"));
+  const results = (f.votes?.order ?? [])
+    .flatMap((id) => f.votes?.votes[id] ?? [])
+    .filter(({ stage, form }) => stage === "declared" && (form === "hands" || form === "named"));
   if (f.session?.host !== undefined || results.at(-1)?.form === "hands") return true;
   return 2 * count <= (f.attendance?.total ?? 0) || present - count > present * MAX_WITHOUT_DEVICE;
 }
@@ -36,13 +38,22 @@ export function deviceWarning(f: Facts, vote: VotePart): Phrase | undefined {
 }
 
 function repeatCommand({ id, title, item, rule }: VotePart): PrepareVote {
-  return { do: "PrepareVote", title, form: "hands", rule: rule.id, repeats: id, ...(item === undefined ? {} : { item }) };
+  return {
+    do: "PrepareVote",
+    title,
+    form: "hands",
+    rule: rule.id,
+    repeats: id,
+    ...(item === undefined ? {} : { item }),
+  };
 }
 
 /** Adapts a vote whose form nobody has chosen. The hub's rules do not know which devices are connected. */
 export function withProposedForm(f: Facts, command: Command): Command {
-  if (command.do === "PrepareVote" && (command.form ?? "named") === "named" && proposesHands(f)) return { ...command, form: "hands" };
-  if (command.do === "RepeatVote" && command.vote === f.vote?.id && deviceWarning(f, f.vote) !== undefined) return repeatCommand(f.vote);
+  if (command.do === "PrepareVote" && (command.form ?? "named") === "named" && proposesHands(f))
+    return { ...command, form: "hands" };
+  if (command.do === "RepeatVote" && command.vote === f.vote?.id && deviceWarning(f, f.vote) !== undefined)
+    return repeatCommand(f.vote);
   return command;
 }
 
@@ -55,14 +66,25 @@ export function repeatByHands(f: Facts, vote: VotePart): NextAct | undefined {
   // Opening asks a question of its own if it replaces a result or may reveal a closed matter.
   const opens = vote.replaces === undefined && f.wall === undefined;
   const does = asks({
-    title: ["desk.ask_repeat_by_hands"], consequence: ["desk.ask_repeat_by_hands_then", { title: vote.title, reason }], danger: ["desk.repeat_by_hands"],
+    title: ["desk.ask_repeat_by_hands"],
+    consequence: ["desk.ask_repeat_by_hands_then", { title: vote.title, reason }],
+    danger: ["desk.repeat_by_hands"],
     run: () => ({ do: "AnnulVote", vote: vote.id, reason }),
-    after: [repeatCommand(vote), ...(opens ? [(recorded: number): Command => ({ do: "OpenVote", vote: String(recorded) })] : [])],
+    after: [
+      repeatCommand(vote),
+      ...(opens ? [(recorded: number): Command => ({ do: "OpenVote", vote: String(recorded) })] : []),
+    ],
   });
   return { mode: "now", act, icon: "hand", label: ["desk.repeat_by_hands"], small: DUE, bold: warning, does };
 }
 
 /** A first count of one room is typed in the middle of the desk. Remote places and recounts need the dialog. */
 export function countsInline(f: Facts, vote: VotePart): boolean {
-  return vote.form === "hands" && vote.afar === undefined && vote.entry === undefined && !takesFigures(vote) && f.may("EnterHands");
+  return (
+    vote.form === "hands" &&
+    vote.afar === undefined &&
+    vote.entry === undefined &&
+    !takesFigures(vote) &&
+    f.may("EnterHands")
+  );
 }

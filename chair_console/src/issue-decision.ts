@@ -32,7 +32,9 @@ export function voteOnIssues(f: Facts, item: string): PastVoteShape | undefined 
 /** After a vote, the groups that it named. */
 export function usualDecision(f: Facts, item: string): IssueDecision {
   const vote = voteOnIssues(f, item);
-  const groups = groupsFor(f, item).filter((group) => vote === undefined || vote.title.includes(`“${shortTitle(group)}”`));
+  const groups = groupsFor(f, item).filter(
+    (group) => vote === undefined || vote.title.includes(`“${shortTitle(group)}”`),
+  );
   return { groups: groups.map(({ id }) => id), how: vote?.id ?? VOTE_NOW, decision: "" };
 }
 
@@ -40,11 +42,16 @@ export function decisionCommands(f: Facts, item: string, { groups, how, decision
   const chosen = groupsFor(f, item).filter(({ id }) => groups.includes(id));
   const proposed = chosen.filter(({ stage }) => stage === "proposed").map(({ id }) => id);
   if (proposed.length > 0 && how === VOTE_NOW) {
-    const title = forRecord(() => say("desk.issues_title", { groups: chosen.map((group) => `“${shortTitle(group)}”`).join("; ") }));
-    return [{ do: "PrepareVote", title: title.slice(0, LONGEST_TITLE), item, about: { kind: "procedure", part: "issues" } }];
+    const title = forRecord(() =>
+      say("desk.issues_title", { groups: chosen.map((group) => `“${shortTitle(group)}”`).join("; ") }),
+    );
+    return [
+      { do: "PrepareVote", title: title.slice(0, LONGEST_TITLE), item, about: { kind: "procedure", part: "issues" } },
+    ];
   }
   const reason = forRecord(() => say("desk.issues_placed"));
-  const placing = chosen.filter((group) => group.item === undefined)
+  const placing = chosen
+    .filter((group) => group.item === undefined)
     .map(({ id, title, respondents }): Command => ({ do: "ChangeGroup", group: id, title, respondents, item, reason }));
   if (proposed.length === 0) return placing;
   return [...placing, { do: "AdoptGroups", groups: proposed, ...(how === OTHERWISE ? { decision } : { vote: how }) }];

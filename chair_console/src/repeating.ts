@@ -9,11 +9,21 @@ import { type Facts, itemOf } from "./facts.ts";
 import { say, told } from "./words.ts";
 
 function earlierResults(f: Facts, vote: VotePart): string[] {
-  return (vote.replaces ?? []).flatMap((id) => f.votes?.votes[id] ?? []).map(({ id, at, result, tally, title }) => {
-    const outcome = result && tally ? `${say(result.passed ? "desk.adopted" : "desk.rejected")} ${tally.in_favour}/${result.base}` : title;
-    const drafts = vote.standing?.[id]?.items?.map((item) => `“${bareTitle(itemOf(f, item)?.title ?? title)}”`).join(", ") ?? "";
-    return say(drafts ? "desk.earlier_result_of" : "desk.earlier_result", { drafts, outcome, time: dated(at / 1000) });
-  });
+  return (vote.replaces ?? [])
+    .flatMap((id) => f.votes?.votes[id] ?? [])
+    .map(({ id, at, result, tally, title }) => {
+      const outcome =
+        result && tally
+          ? `${say(result.passed ? "desk.adopted" : "desk.rejected")} ${tally.in_favour}/${result.base}`
+          : title;
+      const drafts =
+        vote.standing?.[id]?.items?.map((item) => `“${bareTitle(itemOf(f, item)?.title ?? title)}”`).join(", ") ?? "";
+      return say(drafts ? "desk.earlier_result_of" : "desk.earlier_result", {
+        drafts,
+        outcome,
+        time: dated(at / 1000),
+      });
+    });
 }
 
 /** Any warning that the key already had becomes part of the same question. */
@@ -23,8 +33,15 @@ export function withRepeatReason(f: Facts, act: NextAct): NextAct {
   const asked = "open" in does && does.open.is === "ask" ? does.open.asking : undefined;
   const command = "command" in does ? does.command : asked?.run("");
   if (command?.do !== "OpenVote") return act;
-  const warnings = [...(asked ? [told(asked.consequence)] : []), ...("warned" in does ? [say("desk.makes_public_then")] : [])];
+  const warnings = [
+    ...(asked ? [told(asked.consequence)] : []),
+    ...("warned" in does ? [say("desk.makes_public_then")] : []),
+  ];
   const consequence = [...earlierResults(f, f.vote), say("desk.ask_repeat_then"), ...warnings].join(" ");
   const run = (reason: string): Command => ({ ...command, repeat_reason: reason });
-  return { ...act, bold: ["desk.has_result"], does: asks({ title: ["desk.ask_repeat"], consequence, reason: "required", danger: ["words.open_vote"], run }) };
+  return {
+    ...act,
+    bold: ["desk.has_result"],
+    does: asks({ title: ["desk.ask_repeat"], consequence, reason: "required", danger: ["words.open_vote"], run }),
+  };
 }

@@ -26,5 +26,7 @@ export function textWarnings(f: Shown, vote: VotePart): string[] {
     }
   }
   const listed = vote.about?.kind === "consent";
-  return [...items].map(([warning, numbers]) => (listed ? `${say("words.item", { number: [...numbers].join(", ") })} · ${warning}` : warning));
+  return [...items].map(([warning, numbers]) =>
+    listed ? `${say("words.item", { number: [...numbers].join(", ") })} · ${warning}` : warning,
+  );
 }

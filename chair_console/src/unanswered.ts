@@ -15,7 +15,9 @@ export function unanswered(f: Facts): readonly QuestionShape[] {
 /** Those of all items, and the question forms that nobody has answered. */
 export function owedAtClosing(f: Facts): number {
   const all = Object.values(f.questions?.questions ?? {});
-  return all.filter(({ stage, text }) => OPEN.has(stage) || (text !== "" && ["submitted", "registered", "skipped"].includes(stage))).length;
+  return all.filter(
+    ({ stage, text }) => OPEN.has(stage) || (text !== "" && ["submitted", "registered", "skipped"].includes(stage)),
+  ).length;
 }
 
 /** Sends a command that ends the item under way, after a warning if it leaves questions open. */
@@ -25,6 +27,7 @@ export function endingItem(f: Facts, command: Command): Doing {
   return asks({
     title: ["desk.unanswered_count", { count: left.length }],
     consequence: ["desk.unanswered_then", { names: left.map(({ person }) => nameOf(f, person)).join(", ") }],
-    danger: ["desk.finish_item"], run: () => command,
+    danger: ["desk.finish_item"],
+    run: () => command,
   });
 }

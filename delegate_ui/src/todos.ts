@@ -4,7 +4,10 @@ import { effect, signal } from "@preact/signals";
 import { fetched } from "../../hub/client/documents/shelf.ts";
 import type { Tablet } from "./tablet.ts";
 
-interface Todo { readonly title: string; readonly path: string }
+interface Todo {
+  readonly title: string;
+  readonly path: string;
+}
 
 const REFRESH_MS = 120_000;
 

@@ -6,7 +6,11 @@ import type { AmendmentShape, ProceedingsPart, VotePart } from "./protocol.ts";
 export type Adopted = AmendmentShape & { readonly private?: boolean };
 
 /** Those to all of the vote's drafts, or to the draft of one item. */
-export function adoptedIn(proceedings: ProceedingsPart | undefined, vote: Pick<VotePart, "amendments">, item?: string): readonly Adopted[] {
+export function adoptedIn(
+  proceedings: ProceedingsPart | undefined,
+  vote: Pick<VotePart, "amendments">,
+  item?: string,
+): readonly Adopted[] {
   return (vote.amendments ?? []).flatMap((adopted) => {
     const amendment = proceedings?.amendments[adopted.id];
     return amendment && (item === undefined || amendment.item === item) ? [{ ...amendment, ...adopted }] : [];
@@ -15,7 +19,9 @@ export function adoptedIn(proceedings: ProceedingsPart | undefined, vote: Pick<V
 
 /** A public vote must not tell the hall what was adopted in a closed sitting. */
 export function withPublicAmendments(vote: VotePart): VotePart {
-  return vote.private || vote.amendments === undefined ? vote : { ...vote, amendments: vote.amendments.filter((adopted) => !adopted.private) };
+  return vote.private || vote.amendments === undefined
+    ? vote
+    : { ...vote, amendments: vote.amendments.filter((adopted) => !adopted.private) };
 }
 
 /** "Kèm 2 sửa đổi đã thông qua"; empty without any. */

@@ -4,7 +4,11 @@ import { oclock } from "./format.ts";
 import type { AttendanceShape, SessionPart, SittingShape } from "./protocol.ts";
 
 /** The day on which check-in opens, as `28/01/2027`, while it lies ahead. `now` is the hub's time (µs). */
-export function checkInDay(session: SessionPart | undefined, sitting: SittingShape | undefined, now: number): string | undefined {
+export function checkInDay(
+  session: SessionPart | undefined,
+  sitting: SittingShape | undefined,
+  now: number,
+): string | undefined {
   const played = session?.mark === "rehearsal" || (session?.demonstration && session.sitting !== undefined);
   if (played || sitting?.stage !== "planned") return undefined;
   const day = sitting.starts.slice(0, 10);

@@ -32,16 +32,26 @@ export function repeatReason({ repeat_reason: reason }: VotePart | PastVoteShape
 
 /** The drafts and versions that a standing result is on; empty where that goes without saying. */
 function standingSubject(agenda: AgendaPart | undefined, { title, items, texts }: StandingShape): string {
-  return items?.map((item) => {
-    const [name, version] = [text("words.item", { number: numberOf(agenda, item) ?? "…" }), textNamesOfItem(texts, item)];
-    return version ? `${name} (${version})` : name;
-  }).join(", ") ?? (title === undefined ? textNames(texts) : `“${title}”`);
+  return (
+    items
+      ?.map((item) => {
+        const [name, version] = [
+          text("words.item", { number: numberOf(agenda, item) ?? "…" }),
+          textNamesOfItem(texts, item),
+        ];
+        return version ? `${name} (${version})` : name;
+      })
+      .join(", ") ?? (title === undefined ? textNames(texts) : `“${title}”`)
+  );
 }
 
 /** "được thông qua (57/85 tán thành)"; empty without figures. No line may break after the "không". */
 function standingOutcome({ passed, in_favour: count, base }: StandingShape): string {
   if (count === undefined || base === undefined) return "";
-  return text(passed ? "words.standing_adopted" : "words.standing_rejected", { count: of(count, base) }).replace(/ (?!\()/gu, "\u00A0");
+  return text(passed ? "words.standing_adopted" : "words.standing_rejected", { count: of(count, base) }).replace(
+    / (?!\()/gu,
+    "\u00A0",
+  );
 }
 
 /** After an annulment: one sentence for each result that counts instead. */

@@ -8,7 +8,12 @@ import type { Form } from "../../hub/client/protocol.ts";
 import { NINE, moment as anyMoment, vote } from "./moments.ts";
 
 function tablets(...people: string[]): Facts["screens"] {
-  return Object.fromEntries(["A1", ...people].map((person) => [person, { person, kind: person === "A1" ? "desk" : "tablet", link: "good", since: NINE }]));
+  return Object.fromEntries(
+    ["A1", ...people].map((person) => [
+      person,
+      { person, kind: person === "A1" ? "desk" : "tablet", link: "good", since: NINE },
+    ]),
+  );
 }
 
 function moment(more: Partial<Facts>): Facts {
@@ -18,7 +23,12 @@ function moment(more: Partial<Facts>): Facts {
 const screens = tablets("A2", "A3");
 
 function after(...forms: Form[]): Facts["votes"] {
-  return { order: forms, votes: Object.fromEntries(forms.map((form) => [form, { id: form, title: "Phí", form, stage: "declared", at: NINE }])) };
+  return {
+    order: forms,
+    votes: Object.fromEntries(
+      forms.map((form) => [form, { id: form, title: "Phí", form, stage: "declared", at: NINE }]),
+    ),
+  };
 }
 
 test("only the devices of those present count, also sleeping ones", () => {
@@ -35,7 +45,14 @@ test("a show of hands is remembered while somebody has no device", () => {
 
 test("a named vote is repeated by hands, and a secret one never", () => {
   const repeat = { do: "RepeatVote", vote: "v1" } as const;
-  const byHands = { do: "PrepareVote", title: "Nghị quyết", form: "hands", rule: "majority_of_total", repeats: "v1", item: "2" };
+  const byHands = {
+    do: "PrepareVote",
+    title: "Nghị quyết",
+    form: "hands",
+    rule: "majority_of_total",
+    repeats: "v1",
+    item: "2",
+  };
   assert.deepEqual(withProposedForm(moment({ vote: vote("annulled") }), repeat), byHands);
   assert.deepEqual(withProposedForm(moment({ vote: vote("annulled", { form: "secret" }) }), repeat), repeat);
 });
@@ -48,7 +65,12 @@ test("the desk warns before a vote that its devices cannot pass", () => {
 test("a result is declared if enough could vote, if devices are unknown, or if the chair insists", () => {
   const closed = moment({ vote: vote("closed", { pressed: 1 }) });
   assert.equal(nextAct(closed)?.act, "step:hands:v1");
-  for (const change of [{ screens }, { screens: {} }, { vote: vote("closed", { pressed: 3 }) }, { passedOver: new Set(["step:hands:v1"]) }]) {
+  for (const change of [
+    { screens },
+    { screens: {} },
+    { vote: vote("closed", { pressed: 3 }) },
+    { passedOver: new Set(["step:hands:v1"]) },
+  ]) {
     assert.equal(nextAct({ ...closed, ...change })?.act, "declare:v1");
   }
 });

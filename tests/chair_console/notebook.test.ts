@@ -12,13 +12,21 @@ import { rewordingFor } from "../../hub/client/wording.ts";
 function desk(outcome: Outcome, typing = false) {
   const sent: WriteNote[] = [];
   const kept = new Map<string, string | undefined>();
-  const parts = { session: signal({ sittings: { B1: { closed: false } } }), agenda: signal({ under_way: "1" }), floor: signal({ speech: { person: "A2" } }), notes: signal({ notes: { 7: { id: "7", version: 9 } } }) };
+  const parts = {
+    session: signal({ sittings: { B1: { closed: false } } }),
+    agenda: signal({ under_way: "1" }),
+    floor: signal({ speech: { person: "A2" } }),
+    notes: signal({ notes: { 7: { id: "7", version: 9 } } }),
+  };
   const ask = async (command: WriteNote): Promise<Outcome> => {
     sent.push(command);
     return outcome;
   };
   const live = { parts, ask, fresh: () => true, welcome: signal({ session: 2, person: "A1" }) } as unknown as Live;
-  const notebook = createNotebook(live, () => typing, { get: (key) => kept.get(key) ?? null, set: (key, value) => void kept.set(key, value) });
+  const notebook = createNotebook(live, () => typing, {
+    get: (key) => kept.get(key) ?? null,
+    set: (key, value) => void kept.set(key, value),
+  });
   return { notebook, parts, sent, kept };
 }
 
@@ -29,7 +37,10 @@ test("a note keeps its speaker when the next is called in mid-sentence, and leav
   notebook.change({ text: "Đề nghị làm rõ" });
   notebook.save();
   await answered();
-  assert.deepEqual(sent.map(({ speaker, text }) => [speaker, text]), [["A2", "Đề nghị làm rõ"]]);
+  assert.deepEqual(
+    sent.map(({ speaker, text }) => [speaker, text]),
+    [["A2", "Đề nghị làm rõ"]],
+  );
   assert.equal(notebook.draft.value.speaker, "A3");
   assert.deepEqual([...kept.values()], [undefined]);
 });
@@ -60,7 +71,13 @@ test("terms change with the body, but placeholders and citations do not", () => 
   const standing = rewordingFor({ bodies: [{ kind: "standing", unit: 1, name: "" }] });
   const other = rewordingFor({});
   assert.equal(standing("vi", "", "Bế mạc kỳ họp"), "Kết thúc phiên họp");
-  assert.equal(other("vi", "", "Chủ tọa mời đại biểu. Tổ đại biểu dự kỳ họp"), "Chủ trì mời thành viên. Tổ đại biểu dự cuộc họp");
-  assert.equal(other("en", "", "{count:delegate|delegates} shall leave the sitting {sitting}"), "{count:member|members} shall leave the meeting {sitting}");
+  assert.equal(
+    other("vi", "", "Chủ tọa mời đại biểu. Tổ đại biểu dự kỳ họp"),
+    "Chủ trì mời thành viên. Tổ đại biểu dự cuộc họp",
+  );
+  assert.equal(
+    other("en", "", "{count:delegate|delegates} shall leave the sitting {sitting}"),
+    "{count:member|members} shall leave the meeting {sitting}",
+  );
   assert.equal(other("vi", "words.citation.undo", "Nội quy kỳ họp"), "Nội quy kỳ họp");
 });

@@ -5,7 +5,11 @@ import { nextAct } from "../../chair_console/src/next-act.ts";
 import { DESK, ahead, moment, session, vote } from "./moments.ts";
 
 const { rule } = vote("prepared");
-const desk = { ...DESK, preparing: { ...DESK.preparing, rules: { [rule.id]: rule } }, ahead: ahead({ opening_vote: "3" }) };
+const desk = {
+  ...DESK,
+  preparing: { ...DESK.preparing, rules: { [rule.id]: rule } },
+  ahead: ahead({ opening_vote: "3" }),
+};
 const planned = moment({ session: session("planned"), desk });
 
 test("after a question, it opens the very vote that it has prepared", () => {
@@ -13,7 +17,10 @@ test("after a question, it opens the very vote that it has prepared", () => {
   assert.ok(does && "open" in does && does.open.is === "ask");
   const { run, after = [] } = does.open.asking;
   const commands = [run(""), ...after.map((next) => (typeof next === "function" ? next(17) : next))];
-  assert.deepEqual(commands.map((command) => command.do), ["OpenSitting", "StartItem", "PrepareVote", "OpenVote"]);
+  assert.deepEqual(
+    commands.map((command) => command.do),
+    ["OpenSitting", "StartItem", "PrepareVote", "OpenVote"],
+  );
   assert.deepEqual(commands[3], { do: "OpenVote", vote: "17" });
 });
 

@@ -22,12 +22,32 @@ export function NotesPanel({ desk }: { desk: Desk }): JSX.Element {
   if (f.session?.stage === "planned") {
     return (
       <section class="pn notes" aria-label={say("laptop.how")}>
-        <div class="ph"><h2>{say("laptop.how")}</h2></div>
-        {f.own?.for_chair && <p class="empty"><b>{say("laptop.for_chair", { name: nameOf(f, presidingOf(f)) })}</b></p>}
-        {f.may("OpenSitting")
-          ? <ol class="how">{STEPS.map((step) => <li key={step}>{say(`laptop.how_${step}`)}</li>)}</ol>
-          : <p class="empty"><b>{say("laptop.chair_opens", { name: nameOf(f, presidingOf(f)) })}</b></p>}
-        <p class="empty">{say("laptop.address")}<br /><b>{document.body.dataset.origin ?? location.origin}/meetings/{desk.live.welcome.value?.session}</b></p>
+        <div class="ph">
+          <h2>{say("laptop.how")}</h2>
+        </div>
+        {f.own?.for_chair && (
+          <p class="empty">
+            <b>{say("laptop.for_chair", { name: nameOf(f, presidingOf(f)) })}</b>
+          </p>
+        )}
+        {f.may("OpenSitting") ? (
+          <ol class="how">
+            {STEPS.map((step) => (
+              <li key={step}>{say(`laptop.how_${step}`)}</li>
+            ))}
+          </ol>
+        ) : (
+          <p class="empty">
+            <b>{say("laptop.chair_opens", { name: nameOf(f, presidingOf(f)) })}</b>
+          </p>
+        )}
+        <p class="empty">
+          {say("laptop.address")}
+          <br />
+          <b>
+            {document.body.dataset.origin ?? location.origin}/meetings/{desk.live.welcome.value?.session}
+          </b>
+        </p>
       </section>
     );
   }
@@ -67,14 +87,33 @@ function Recorded({ desk }: { desk: Desk }): JSX.Element {
       <ol>
         {notes.map((note) => (
           <li key={note.id} data-kind={note.kind}>
-            <div><NoteText f={f} note={note} /></div>
-            {f.may("WriteNote") && <Key look="bare" icon="pen" label={say("laptop.edit", { text: note.text.slice(0, 60) })} onPress={() => desk.notebook.edit(note)} />}
+            <div>
+              <NoteText f={f} note={note} />
+            </div>
+            {f.may("WriteNote") && (
+              <Key
+                look="bare"
+                icon="pen"
+                label={say("laptop.edit", { text: note.text.slice(0, 60) })}
+                onPress={() => desk.notebook.edit(note)}
+              />
+            )}
           </li>
         ))}
         {unsent.map((entry) => (
           <li key={entry.id} class="unsent">
-            <div><NoteText f={f} note={entry.draft} /><p class="loss">{entry.refusal ?? say("laptop.unsent")}</p></div>
-            {entry.refusal && <Key look="bare" icon="pen" label={say("laptop.edit", { text: entry.draft.text.slice(0, 60) })} onPress={() => desk.notebook.correct(entry)} />}
+            <div>
+              <NoteText f={f} note={entry.draft} />
+              <p class="loss">{entry.refusal ?? say("laptop.unsent")}</p>
+            </div>
+            {entry.refusal && (
+              <Key
+                look="bare"
+                icon="pen"
+                label={say("laptop.edit", { text: entry.draft.text.slice(0, 60) })}
+                onPress={() => desk.notebook.correct(entry)}
+              />
+            )}
           </li>
         ))}
       </ol>
@@ -84,45 +123,95 @@ function Recorded({ desk }: { desk: Desk }): JSX.Element {
 
 function remove(desk: Desk, { note, version, text }: Draft): void {
   desk.notebook.discard();
-  desk.run(asks({ title: ["laptop.ask_remove"], consequence: text.slice(0, 300), danger: ["laptop.remove"], run: () => ({ do: "RemoveNote", note, version }) }));
+  desk.run(
+    asks({
+      title: ["laptop.ask_remove"],
+      consequence: text.slice(0, 300),
+      danger: ["laptop.remove"],
+      run: () => ({ do: "RemoveNote", note, version }),
+    }),
+  );
 }
 
 function NoteForm({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
   const { notebook } = desk;
   const draft = notebook.draft.value;
-  const kinds: readonly NoteKind[] = f.session?.host?.purpose === "hearing" ? ["note", "promise", "conclusion"] : ["note", "conclusion"];
-  const speakers = (f.people?.order ?? []).filter((id) => f.people?.people[id]?.mandate || f.notes?.guests.includes(id) || id === draft.speaker);
+  const kinds: readonly NoteKind[] =
+    f.session?.host?.purpose === "hearing" ? ["note", "promise", "conclusion"] : ["note", "conclusion"];
+  const speakers = (f.people?.order ?? []).filter(
+    (id) => f.people?.people[id]?.mandate || f.notes?.guests.includes(id) || id === draft.speaker,
+  );
   return (
     <form
-      id="note-form" onSubmit={(event) => { event.preventDefault(); notebook.save(); }}
-      onKeyDown={(event) => event.key === "Enter" && (event.ctrlKey || event.metaKey) && event.currentTarget.reportValidity() && notebook.save()}
+      id="note-form"
+      onSubmit={(event) => {
+        event.preventDefault();
+        notebook.save();
+      }}
+      onKeyDown={(event) =>
+        event.key === "Enter" &&
+        (event.ctrlKey || event.metaKey) &&
+        event.currentTarget.reportValidity() &&
+        notebook.save()
+      }
     >
       <div class="seg" role="group" aria-label={say("laptop.kind")}>
-        {kinds.map((kind) => <Key key={kind} pressed={kind === draft.kind} onPress={() => notebook.change({ kind })}>{say(`laptop.kind_${kind}`)}</Key>)}
+        {kinds.map((kind) => (
+          <Key key={kind} pressed={kind === draft.kind} onPress={() => notebook.change({ kind })}>
+            {say(`laptop.kind_${kind}`)}
+          </Key>
+        ))}
       </div>
       <div class="pair inp">
         {draft.kind !== "conclusion" && (
-          <select aria-label={say("laptop.speaker")} value={draft.speaker} onChange={(event) => notebook.change({ speaker: event.currentTarget.value })}>
+          <select
+            aria-label={say("laptop.speaker")}
+            value={draft.speaker}
+            onChange={(event) => notebook.change({ speaker: event.currentTarget.value })}
+          >
             <option value="">{say("laptop.no_speaker")}</option>
-            {speakers.map((id) => <option key={id} value={id}>{nameOf(f, id)}</option>)}
+            {speakers.map((id) => (
+              <option key={id} value={id}>
+                {nameOf(f, id)}
+              </option>
+            ))}
           </select>
         )}
-        <select aria-label={say("laptop.item")} value={draft.item} onChange={(event) => notebook.change({ item: event.currentTarget.value })}>
-          {["", ...f.agenda?.order ?? []].map((id) => <option key={id} value={id}>{joined([itemName(f, id), itemOf(f, id)?.title.slice(0, 80) ?? ""])}</option>)}
+        <select
+          aria-label={say("laptop.item")}
+          value={draft.item}
+          onChange={(event) => notebook.change({ item: event.currentTarget.value })}
+        >
+          {["", ...(f.agenda?.order ?? [])].map((id) => (
+            <option key={id} value={id}>
+              {joined([itemName(f, id), itemOf(f, id)?.title.slice(0, 80) ?? ""])}
+            </option>
+          ))}
         </select>
       </div>
       <div class="inp">
         <textarea
-          rows={3} required data-chars={MAX_LENGTH} aria-label={say(`laptop.text_${draft.kind}`)} placeholder={say(`laptop.text_${draft.kind}`)}
-          value={draft.text} onInput={(event) => notebook.change({ text: event.currentTarget.value })}
+          rows={3}
+          required
+          data-chars={MAX_LENGTH}
+          aria-label={say(`laptop.text_${draft.kind}`)}
+          placeholder={say(`laptop.text_${draft.kind}`)}
+          value={draft.text}
+          onInput={(event) => notebook.change({ text: event.currentTarget.value })}
         />
       </div>
       {draft.kind !== "note" && <Assignment desk={desk} draft={draft} />}
       <div class="seg">
-        {draft.note && <Key danger onPress={() => remove(desk, draft)}>{say("laptop.remove")}</Key>}
+        {draft.note && (
+          <Key danger onPress={() => remove(desk, draft)}>
+            {say("laptop.remove")}
+          </Key>
+        )}
         {draft.note && <Key onPress={notebook.discard}>{say("desk.leave")}</Key>}
-        <button type="submit" class="key" aria-keyshortcuts="Control+Enter">{say("laptop.save")}</button>
+        <button type="submit" class="key" aria-keyshortcuts="Control+Enter">
+          {say("laptop.save")}
+        </button>
       </div>
     </form>
   );
@@ -132,19 +221,28 @@ function NoteForm({ desk }: { desk: Desk }): JSX.Element {
 function Assignment({ desk, draft }: { desk: Desk; draft: Draft }): JSX.Element {
   const path = `/meetings/${desk.live.welcome.value?.session}/assignees`;
   const units = useLoaded<string[]>(path, async () => (await fetched(path)).json()).value ?? [];
-  const names = new Set([...desk.facts.value.session?.host?.invited ?? [], ...units]);
+  const names = new Set([...(desk.facts.value.session?.host?.invited ?? []), ...units]);
   return (
     <>
       <div class="pair">
-        <label class="inp"><span>{say("laptop.assignee")}</span>
+        <label class="inp">
+          <span>{say("laptop.assignee")}</span>
           <input
-            list="assignees" data-chars={200} autocomplete="off" required={draft.due !== "" || draft.kind === "promise"}
-            value={draft.assignee} onInput={(event) => desk.notebook.change({ assignee: event.currentTarget.value })}
+            list="assignees"
+            data-chars={200}
+            autocomplete="off"
+            required={draft.due !== "" || draft.kind === "promise"}
+            value={draft.assignee}
+            onInput={(event) => desk.notebook.change({ assignee: event.currentTarget.value })}
           />
         </label>
         <DayField word={say("laptop.due")} value={draft.due} onDay={(due) => desk.notebook.change({ due })} />
       </div>
-      <datalist id="assignees">{[...names].map((name) => <option key={name} value={name} />)}</datalist>
+      <datalist id="assignees">
+        {[...names].map((name) => (
+          <option key={name} value={name} />
+        ))}
+      </datalist>
       <small>{say("laptop.followed_up")}</small>
     </>
   );

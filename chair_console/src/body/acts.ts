@@ -12,12 +12,36 @@ export function bodyAct(f: Facts, phase: Phase): NextAct | undefined {
   if (f.session?.host === undefined || URGENT.has(phase)) return undefined;
   const over = phase === "session_closed";
   if (f.typed && (over || f.typed !== "note")) {
-    return { mode: "now", act: "save_note", icon: "pen", label: [`laptop.save_${f.typed}`], small: DUE, bold: ["laptop.save_why"], does: { open: { is: "saveNote" } } };
+    return {
+      mode: "now",
+      act: "save_note",
+      icon: "pen",
+      label: [`laptop.save_${f.typed}`],
+      small: DUE,
+      bold: ["laptop.save_why"],
+      does: { open: { is: "saveNote" } },
+    };
   }
   if (!over) return undefined;
-  if (f.unsentNotes) return { mode: "locked", act: "unsent_notes", label: ["laptop.papers"], small: NOT_DUE, bold: ["laptop.unsent_count", { count: f.unsentNotes }] };
+  if (f.unsentNotes)
+    return {
+      mode: "locked",
+      act: "unsent_notes",
+      label: ["laptop.papers"],
+      small: NOT_DUE,
+      bold: ["laptop.unsent_count", { count: f.unsentNotes }],
+    };
   if (!f.session.host.bodies?.length) return undefined;
-  return { mode: "now", act: "papers", icon: "page", reason: ["desk.next_step"], label: ["laptop.papers"], small: DUE, bold: ["laptop.papers_why"], does: { open: { is: "papers" } } };
+  return {
+    mode: "now",
+    act: "papers",
+    icon: "page",
+    reason: ["desk.next_step"],
+    label: ["laptop.papers"],
+    small: DUE,
+    bold: ["laptop.papers_why"],
+    does: { open: { is: "papers" } },
+  };
 }
 
 export function isPresent(f: Facts, id: string): boolean {
@@ -34,7 +58,12 @@ export function toggleAttendance(f: Facts, person: PersonShape): Command {
   const absent = sitting?.stage === "planned" ? "absent_unexcused" : "left_early";
   const remote = f.session?.rooms[person.room]?.kind === "remote" && hasDevice(f, person.id);
   const present = person.represents ? "behalf" : remote ? "online" : "present";
-  return { do: "RecordAttendance", sitting: sitting?.id ?? "", people: [person.id], kind: isPresent(f, person.id) ? absent : present };
+  return {
+    do: "RecordAttendance",
+    sitting: sitting?.id ?? "",
+    people: [person.id],
+    kind: isPresent(f, person.id) ? absent : present,
+  };
 }
 
 function hasDevice(f: Facts, person: string): boolean {

@@ -39,7 +39,14 @@ export interface Notebook {
 
 const EMPTY: Stored = { draft: {}, closed: false, unsent: [] };
 const BLANK: Draft = { text: "", kind: "note", item: "", speaker: "", assignee: "", due: "", note: "", version: 0 };
-const TEMPORARY: ReadonlySet<string> = new Set(["stale", "busy", "record_unreachable", "copy_missing", "disk_full", "disk_unwritable"]);
+const TEMPORARY: ReadonlySet<string> = new Set([
+  "stale",
+  "busy",
+  "record_unreachable",
+  "copy_missing",
+  "disk_full",
+  "disk_unwritable",
+]);
 const RETRY_MS = 2000;
 export const MAX_UNSENT = 500;
 
@@ -56,11 +63,17 @@ function commandOf(draft: Draft): WriteNote {
   return { do: "WriteNote", ...draft, ...unused[draft.kind] };
 }
 
-export function createNotebook(live: Pick<Live, "parts" | "welcome" | "ask" | "fresh">, isTyping: () => boolean, memory = lasting): Notebook {
+export function createNotebook(
+  live: Pick<Live, "parts" | "welcome" | "ask" | "fresh">,
+  isTyping: () => boolean,
+  memory = lasting,
+): Notebook {
   const key = computed(() => `nghitruong.notes.${live.welcome.value?.session}.${live.welcome.value?.person}`);
   const item = computed(() => live.parts.agenda.value?.under_way ?? "");
   const speaker = computed(() => live.parts.floor.value?.speech?.person ?? "");
-  const closed = computed(() => Object.values(live.parts.session.value?.sittings ?? {}).some((sitting) => sitting.closed));
+  const closed = computed(() =>
+    Object.values(live.parts.session.value?.sittings ?? {}).some((sitting) => sitting.closed),
+  );
   const stored = signal(EMPTY);
   const sending = signal(false);
   const draft = computed(() => ({ ...BLANK, item: item.value, speaker: speaker.value, ...stored.value.draft }));
@@ -73,11 +86,14 @@ export function createNotebook(live: Pick<Live, "parts" | "welcome" | "ask" | "f
     stored.value = next;
   };
   const saveAndStart = (next: Partial<Draft>, waiting = unsent.peek()): void => {
-    const typed = draft.peek().text.trim() === "" ? [] : [{ id: newId(), draft: draft.peek(), closed: stored.peek().closed }];
-    if (waiting.length + typed.length <= MAX_UNSENT) store({ draft: next, closed: false, unsent: [...waiting, ...typed] });
+    const typed =
+      draft.peek().text.trim() === "" ? [] : [{ id: newId(), draft: draft.peek(), closed: stored.peek().closed }];
+    if (waiting.length + typed.length <= MAX_UNSENT)
+      store({ draft: next, closed: false, unsent: [...waiting, ...typed] });
   };
   const without = (id: string): readonly Unsent[] => unsent.peek().filter((other) => other.id !== id);
-  const hold = (entry: Unsent, refusal: string | undefined): void => store({ unsent: [...without(entry.id), { ...entry, refusal }] });
+  const hold = (entry: Unsent, refusal: string | undefined): void =>
+    store({ unsent: [...without(entry.id), { ...entry, refusal }] });
   const send = async (entry: Unsent): Promise<void> => {
     if (entry.closed && !closed.peek()) return hold(entry, say("laptop.typed_in_private"));
     sending.value = true;
@@ -88,7 +104,9 @@ export function createNotebook(live: Pick<Live, "parts" | "welcome" | "ask" | "f
     sending.value = false;
   };
 
-  key.subscribe((name) => { stored.value = load(memory, name); });
+  key.subscribe((name) => {
+    stored.value = load(memory, name);
+  });
   // Two tabs share one notebook. Otherwise each would overwrite the other's unsent notes.
   globalThis.addEventListener?.("storage", (event) => {
     if (event.key === key.peek()) stored.value = load(memory, event.key);
@@ -106,7 +124,8 @@ export function createNotebook(live: Pick<Live, "parts" | "welcome" | "ask" | "f
   });
 
   return {
-    draft, unsent,
+    draft,
+    unsent,
     change: (changes) => store({ draft: { ...(changes.text ? draft.peek() : stored.peek().draft), ...changes } }),
     save: () => saveAndStart({ kind: draft.peek().kind }),
     discard: () => store({ draft: {} }),

@@ -15,14 +15,26 @@ export function Grid({ call }: { call: Call }): JSX.Element {
   const [sharer = ""] = callers.find(([, caller]) => caller.sharing) ?? [];
   const screen = call.streamOf(sharer, "screen");
   const label = say("call.screen_of", { name: call.nameOf(sharer) });
-  const columns = { "--wide": String(Math.ceil(Math.sqrt(callers.length))), "--narrow": String(Math.min(3, Math.ceil(Math.sqrt(callers.length / 2)))) };
+  const columns = {
+    "--wide": String(Math.ceil(Math.sqrt(callers.length))),
+    "--narrow": String(Math.min(3, Math.ceil(Math.sqrt(callers.length / 2)))),
+  };
   return (
     <div class="call-stage">
-      {screen && <figure class="call-tile call-screen" key={sharer}><Film stream={screen} label={label} muted /><figcaption>{label}</figcaption></figure>}
+      {screen && (
+        <figure class="call-tile call-screen" key={sharer}>
+          <Film stream={screen} label={label} muted />
+          <figcaption>{label}</figcaption>
+        </figure>
+      )}
       <section class="call-grid" style={columns} tabIndex={0} aria-label={say("call.title")}>
-        {callers.map(([person, caller]) => <Tile key={person} call={call} person={person} caller={caller} />)}
+        {callers.map(([person, caller]) => (
+          <Tile key={person} call={call} person={person} caller={caller} />
+        ))}
       </section>
-      {call.receiver.incoming.value.voices.map((stream, slot) => call.live.media.slots.value?.voices[slot] && <Voice key={slot} stream={stream} />)}
+      {call.receiver.incoming.value.voices.map(
+        (stream, slot) => call.live.media.slots.value?.voices[slot] && <Voice key={slot} stream={stream} />,
+      )}
     </div>
   );
 }
@@ -39,9 +51,18 @@ function Tile({ call, person, caller }: { call: Call; person: string; caller: Ca
     <figure class={speaks ? "call-tile speaks" : "call-tile"}>
       <div class="call-blank">{connected ? <Icon name="camera_off" /> : say("call.away")}</div>
       {stream && caller.camera && <Film stream={stream} label={caller.name} own={own} muted />}
-      {hand > 0 && <b class="call-hand" aria-hidden="true"><Icon name="hand" />{hand}</b>}
+      {hand > 0 && (
+        <b class="call-hand" aria-hidden="true">
+          <Icon name="hand" />
+          {hand}
+        </b>
+      )}
       <figcaption>
-        {caller.muted && <span role="img" aria-label={say("call.muted")}><Icon name="mute" /></span>}
+        {caller.muted && (
+          <span role="img" aria-label={say("call.muted")}>
+            <Icon name="mute" />
+          </span>
+        )}
         {call.nameOf(person)}
       </figcaption>
     </figure>

@@ -19,8 +19,23 @@ import { Grid } from "./Grid.tsx";
 import { Panel, ScreenLink, Waiting } from "./Panel.tsx";
 import { say } from "./words.ts";
 
-export function Message({ title, text, children }: { title: string; text: string; children?: ComponentChildren }): JSX.Element {
-  return <main class="call-message"><Logo /><h1 class="serif">{title}</h1><p role="status">{text}</p>{children}</main>;
+export function Message({
+  title,
+  text,
+  children,
+}: {
+  title: string;
+  text: string;
+  children?: ComponentChildren;
+}): JSX.Element {
+  return (
+    <main class="call-message">
+      <Logo />
+      <h1 class="serif">{title}</h1>
+      <p role="status">{text}</p>
+      {children}
+    </main>
+  );
 }
 
 export function Room({ call }: { call: Call }): JSX.Element {
@@ -28,7 +43,15 @@ export function Room({ call }: { call: Call }): JSX.Element {
   const stage = call.stage.value;
   const title = call.part.value?.name ?? say("call.title");
   if (stage !== "inside" && stage !== "outside") {
-    return <Message title={title} text={say(`call.${stage}`)}>{stage !== "connecting" && <a class="key" href="/">{say("call.home")}</a>}</Message>;
+    return (
+      <Message title={title} text={say(`call.${stage}`)}>
+        {stage !== "connecting" && (
+          <a class="key" href="/">
+            {say("call.home")}
+          </a>
+        )}
+      </Message>
+    );
   }
   const panel = chosen ?? (call.live.allowed("AnswerGuest") && innerWidth > 800);
   return (
@@ -46,7 +69,11 @@ export function Room({ call }: { call: Call }): JSX.Element {
           {panel && <Panel call={call} />}
         </div>
       </main>
-      <Keys call={call}><Key icon="people" pressed={panel} onPress={() => choose(!panel)}>{say("call.more")}</Key></Keys>
+      <Keys call={call}>
+        <Key icon="people" pressed={panel} onPress={() => choose(!panel)}>
+          {say("call.more")}
+        </Key>
+      </Keys>
     </div>
   );
 }
@@ -83,11 +110,24 @@ function Notices({ call }: { call: Call }): JSX.Element {
   const failing = live.allowed("RecordCall") && !["on", "starting"].includes(live.media.link.value?.recording ?? "");
   return (
     <div class="call-notices">
-      <div role="alert">{faults.map((line) => <p key={line}>{line}</p>)}</div>
+      <div role="alert">
+        {faults.map((line) => (
+          <p key={line}>{line}</p>
+        ))}
+      </div>
       <DeviceNotice devices={call.devices} />
       <div aria-live="polite">
-        {call.part.value?.recording && <p>{say("call.recording")} {failing && say("call.not_recording")}</p>}
-        {live.parts.vote.value?.stage === "open" && live.allowed("CastBallot") && <p><b>{say("call.vote")}</b><ScreenLink call={call} screen="tablet" /></p>}
+        {call.part.value?.recording && (
+          <p>
+            {say("call.recording")} {failing && say("call.not_recording")}
+          </p>
+        )}
+        {live.parts.vote.value?.stage === "open" && live.allowed("CastBallot") && (
+          <p>
+            <b>{say("call.vote")}</b>
+            <ScreenLink call={call} screen="tablet" />
+          </p>
+        )}
         {call.sender.shared.value && <p>{say("call.you_share")}</p>}
         {hands.length > 0 && <p>{say("call.hands", { names: hands.join(", ") })}</p>}
         <Waiting call={call} />
@@ -102,12 +142,32 @@ function Keys({ call, children }: { call: Call; children: ComponentChildren }): 
   const seen = call.seen.value;
   return (
     <footer class="lacq">
-      <Key icon={muted ? "mute" : "microphone"} danger={muted} onPress={() => call.toggleMicrophone()}>{say(muted ? "call.unmute" : "call.mute")}</Key>
-      <Key icon={seen ? "camera" : "camera_off"} danger={!seen} onPress={() => call.toggleCamera()}>{say(seen ? "call.camera_off" : "call.camera_on")}</Key>
-      {me && <Key icon="hand" onPress={() => void call.ask({ do: "ChangeCaller", hand: !me.hand })}>{say(me.hand ? "call.lower" : "call.raise")}</Key>}
-      {me && canShare() && <Key icon="screen" onPress={() => void call.toggleScreen()}>{say(call.sender.shared.value ? "call.unshare" : "call.share")}</Key>}
+      <Key icon={muted ? "mute" : "microphone"} danger={muted} onPress={() => call.toggleMicrophone()}>
+        {say(muted ? "call.unmute" : "call.mute")}
+      </Key>
+      <Key icon={seen ? "camera" : "camera_off"} danger={!seen} onPress={() => call.toggleCamera()}>
+        {say(seen ? "call.camera_off" : "call.camera_on")}
+      </Key>
+      {me && (
+        <Key icon="hand" onPress={() => void call.ask({ do: "ChangeCaller", hand: !me.hand })}>
+          {say(me.hand ? "call.lower" : "call.raise")}
+        </Key>
+      )}
+      {me && canShare() && (
+        <Key icon="screen" onPress={() => void call.toggleScreen()}>
+          {say(call.sender.shared.value ? "call.unshare" : "call.share")}
+        </Key>
+      )}
       {children}
-      {me ? <Key icon="leave" danger onPress={() => call.leave()}>{say("call.leave")}</Key> : <Key icon="door" class="gold" onPress={() => void call.join()}>{say("call.join")}</Key>}
+      {me ? (
+        <Key icon="leave" danger onPress={() => call.leave()}>
+          {say("call.leave")}
+        </Key>
+      ) : (
+        <Key icon="door" class="gold" onPress={() => void call.join()}>
+          {say("call.join")}
+        </Key>
+      )}
     </footer>
   );
 }

@@ -46,8 +46,15 @@ export class Call {
   /** Switching off takes effect here at once, even while the hub is out of reach. */
   readonly muted = computed(() => this.microphone.value === "off" || this.me.value?.muted === true);
   readonly seen = computed(() => this.camera.value === "on" && this.me.value?.camera !== false);
-  readonly callers = computed(() => Object.entries(this.part.value?.callers ?? {}).sort(([, a], [, b]) => a.seat - b.seat));
-  readonly hands = computed(() => this.callers.value.filter(([, one]) => one.hand).sort(([, a], [, b]) => (a.hand ?? 0) - (b.hand ?? 0)).map(([id]) => id));
+  readonly callers = computed(() =>
+    Object.entries(this.part.value?.callers ?? {}).sort(([, a], [, b]) => a.seat - b.seat),
+  );
+  readonly hands = computed(() =>
+    this.callers.value
+      .filter(([, one]) => one.hand)
+      .sort(([, a], [, b]) => (a.hand ?? 0) - (b.hand ?? 0))
+      .map(([id]) => id),
+  );
   readonly guests = computed(() => Object.entries(this.part.value?.guests ?? {}));
   readonly waiting = computed(() => this.guests.value.filter(([, guest]) => guest.stage === "waiting"));
 
@@ -72,7 +79,12 @@ export class Call {
   }
 
   async join(): Promise<void> {
-    this.joined.value = await this.ask({ do: "JoinCall", muted: this.muted.value, camera: this.seen.value, attend: this.attend });
+    this.joined.value = await this.ask({
+      do: "JoinCall",
+      muted: this.muted.value,
+      camera: this.seen.value,
+      attend: this.attend,
+    });
   }
 
   leave(): void {

@@ -22,7 +22,9 @@ const root = document.getElementById("screen") ?? document.body;
 
 /** A waiting guest has no socket, and learns only that the wait is over. */
 async function poll(): Promise<void> {
-  const now = await fetchPatiently("?state").then((answer) => (answer.ok ? answer.text() : state)).catch(() => state);
+  const now = await fetchPatiently("?state")
+    .then((answer) => (answer.ok ? answer.text() : state))
+    .catch(() => state);
   if (now === state) setTimeout(() => void poll(), POLL_MS);
   else location.reload();
 }

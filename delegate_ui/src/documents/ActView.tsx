@@ -32,42 +32,87 @@ export function ActView({ reader, place, corner, children }: ReaderViewProps & {
   return (
     <>
       <header class="top rd-bar">
-        <Key look="plain" icon="back" class="rd-back" onPress={() => leave(reader)}>{say("reader.back")}</Key>
-        <div class="who"><b>{say("reader.library")}</b></div>
+        <Key look="plain" icon="back" class="rd-back" onPress={() => leave(reader)}>
+          {say("reader.back")}
+        </Key>
+        <div class="who">
+          <b>{say("reader.library")}</b>
+        </div>
         {corner}
       </header>
       {children}
-      <main class="rd"><h1 class="vh">{say("reader.library")}</h1><ActText reader={reader} place={place} /></main>
+      <main class="rd">
+        <h1 class="vh">{say("reader.library")}</h1>
+        <ActText reader={reader} place={place} />
+      </main>
     </>
   );
 }
 
 /** A preview fetches only its own section: a law may have a megabyte of text. */
-export function ActText({ reader, place, preview }: { reader: Reader; place: ActPlace; preview?: boolean }): JSX.Element {
+export function ActText({
+  reader,
+  place,
+  preview,
+}: {
+  reader: Reader;
+  place: ActPlace;
+  preview?: boolean;
+}): JSX.Element {
   const path = `/shelf/acts/${place.key}?door=seat&language=${document.documentElement.lang}${preview ? `&section=${place.anchor}` : ""}`;
   // An item that becomes a state secret takes its resolution off the screen.
-  const { value: act, failed } = useLoaded<Act>(`${path} ${reader.shelf.value?.onPaper ?? ""}`, async () => (await fetched(path)).json());
+  const { value: act, failed } = useLoaded<Act>(`${path} ${reader.shelf.value?.onPaper ?? ""}`, async () =>
+    (await fetched(path)).json(),
+  );
   const body = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     if (!preview) body.current?.querySelector("[aria-current]")?.scrollIntoView();
     body.current?.querySelector("mark")?.scrollIntoView({ block: "nearest" });
     if (!preview) body.current?.focus();
   }, [act, place]);
-  if (!act) return <div class="rd rd-empty"><p role="status">{say(!reader.online.value ? "reader.library_offline" : failed ? "reader.act_failed" : "reader.loading")}</p></div>;
-  const current = act.sections.find(({ anchor, article }) => (place.anchor ? anchor === place.anchor : article === place.article));
+  if (!act)
+    return (
+      <div class="rd rd-empty">
+        <p role="status">
+          {say(!reader.online.value ? "reader.library_offline" : failed ? "reader.act_failed" : "reader.loading")}
+        </p>
+      </div>
+    );
+  const current = act.sections.find(({ anchor, article }) =>
+    place.anchor ? anchor === place.anchor : article === place.article,
+  );
   const quoted = current?.paragraphs.findIndex((text) => place.paragraph && text.startsWith(place.paragraph));
   return (
     <div class="rd-middle">
-      <p class="rd-strip"><span><b>{act.name}</b></span><b class="tag rd-status">{act.status}</b></p>
+      <p class="rd-strip">
+        <span>
+          <b>{act.name}</b>
+        </span>
+        <b class="tag rd-status">{act.status}</b>
+      </p>
       <article ref={body} class="rd-act" tabIndex={0} aria-label={act.name}>
         <h2 lang="vi">{act.title}</h2>
         <div>{act.issuer}</div>
-        {act.changes.length > 0 && <div>{act.changes.map(({ key, label }) => <Key onPress={() => { reader.act.value = { key }; }}>{label}</Key>)}</div>}
+        {act.changes.length > 0 && (
+          <div>
+            {act.changes.map(({ key, label }) => (
+              <Key
+                onPress={() => {
+                  reader.act.value = { key };
+                }}
+              >
+                {label}
+              </Key>
+            ))}
+          </div>
+        )}
         {act.sections.length === 0 && <p>{say("reader.no_act_text")}</p>}
         {act.sections.map((section) => (
           <section key={section.anchor} aria-current={section === current || undefined}>
             {section.status && <b class="tag rd-status">{section.status}</b>}
-            {section.paragraphs.map((text, index) => <Paragraph text={text} quoted={section === current && index === quoted} />)}
+            {section.paragraphs.map((text, index) => (
+              <Paragraph text={text} quoted={section === current && index === quoted} />
+            ))}
           </section>
         ))}
       </article>
@@ -79,5 +124,9 @@ export function ActText({ reader, place, preview }: { reader: Reader; place: Act
 function Paragraph({ text, quoted }: { text: string; quoted: boolean }): JSX.Element {
   const isRow = text.startsWith("|");
   const parts = isRow ? text.replace(/^\||\|$/gu, "").split("|") : [text];
-  return <p lang="vi" class={isRow ? "rd-cells" : undefined}>{parts.map((part) => (quoted ? <mark>{part}</mark> : <span>{part}</span>))}</p>;
+  return (
+    <p lang="vi" class={isRow ? "rd-cells" : undefined}>
+      {parts.map((part) => (quoted ? <mark>{part}</mark> : <span>{part}</span>))}
+    </p>
+  );
 }

@@ -16,14 +16,24 @@ import { ticking } from "../vote-clock.ts";
 import { ballotFace } from "../voting-face.ts";
 import { backToBallot, readText, readableTexts } from "./ballot-reading.ts";
 
-interface Props { tablet: Tablet; vote: VotePart }
+interface Props {
+  tablet: Tablet;
+  vote: VotePart;
+}
 
 export function ReadTextKey({ tablet, vote }: Props): JSX.Element | null {
   const texts = readableTexts(tablet, vote);
   const [first] = texts;
   if (first === undefined) return null;
-  const label = texts.length > 1 ? say("reader.read_texts", { count: texts.length }) : say("reader.read_text", { name: textName(first).toLowerCase() });
-  return <Key icon="page" class="rd-read" onPress={() => readText(tablet, vote, first)}>{label}</Key>;
+  const label =
+    texts.length > 1
+      ? say("reader.read_texts", { count: texts.length })
+      : say("reader.read_text", { name: textName(first).toLowerCase() });
+  return (
+    <Key icon="page" class="rd-read" onPress={() => readText(tablet, vote, first)}>
+      {label}
+    </Key>
+  );
 }
 
 /** The pages are those that were issued, so what the council has changed since stands above them. */
@@ -31,7 +41,9 @@ export function AdoptedAmendments({ tablet }: { tablet: Tablet }): JSX.Element |
   const { vote, proceedings } = tablet.live.parts;
   const document = tablet.reader.document.value;
   if (vote.value === undefined || vote.value.stage === "annulled") return null;
-  const open = readableTexts(tablet, vote.value).find(({ version }) => document?.versions.some(({ id }) => id === version));
+  const open = readableTexts(tablet, vote.value).find(({ version }) =>
+    document?.versions.some(({ id }) => id === version),
+  );
   const adopted = open ? adoptedIn(proceedings.value, vote.value, open.item) : [];
   return adopted.length === 0 ? null : (
     <section class="asked rd-amended" tabIndex={0} aria-label={amendedNote(adopted)}>
@@ -46,14 +58,28 @@ export function BallotEdge({ tablet, vote }: Props): JSX.Element {
   const at = texts.findIndex(({ version }) => version === tablet.reader.place.value?.version);
   const [open, next] = [texts[at], texts[(at + 1) % texts.length]];
   const face = ballotFace(tablet.live.ballot.value, vote, tablet.fresh.value);
-  const nextKey = next && next !== open && <Key onPress={() => readText(tablet, vote, next)}>{say("reader.next_text", { at: at + 1, count: texts.length })}</Key>;
+  const nextKey = next && next !== open && (
+    <Key onPress={() => readText(tablet, vote, next)}>
+      {say("reader.next_text", { at: at + 1, count: texts.length })}
+    </Key>
+  );
   return (
     <DeskEdge
-      stateFirst alarm={ballotAlarm(face)} bold={ballotSentence(face)}
+      stateFirst
+      alarm={ballotAlarm(face)}
+      bold={ballotSentence(face)}
       lead={vote.seconds > 0 && <DrumClock times="vote" size={4} figure={1.5} {...ticking(tablet, vote)} />}
       small={open ? say("reader.text_voted_on", { name: textName(open) }) : say("reader.text_not_voted_on")}
       acts={open ? nextKey : <ReadTextKey tablet={tablet} vote={vote} />}
-      gold={<GoldKey mode="now" act="ballot" icon="vote" label={say("reader.back_to_ballot")} onAct={() => backToBallot(tablet)} />}
+      gold={
+        <GoldKey
+          mode="now"
+          act="ballot"
+          icon="vote"
+          label={say("reader.back_to_ballot")}
+          onAct={() => backToBallot(tablet)}
+        />
+      }
     />
   );
 }

@@ -23,7 +23,9 @@ export interface Changes {
 
 export function useChanges(reader: Reader, version: Version): Changes {
   const { count = 0, against = 0 } = reader.document.value?.versions.find(({ id }) => id === version.id)?.changes ?? {};
-  const all = useLoaded(`${version.id}/${count > 0}`, async () => (count > 0 ? reader.source.changes(version.id) : [])).value ?? [];
+  const all =
+    useLoaded(`${version.id}/${count > 0}`, async () => (count > 0 ? reader.source.changes(version.id) : [])).value ??
+    [];
   const [at, setAt] = useState(-1);
   const go = (to: number): void => {
     const [page = 1, , y = 0] = all[to]?.boxes[0] ?? [];
@@ -31,7 +33,9 @@ export function useChanges(reader: Reader, version: Version): Changes {
     reader.turn(page, Math.max(0, y - ABOVE));
   };
   // Opened for its changes, and not moved since.
-  useEffect(() => { if (all.length > 0 && reader.seeksChanges.peek() === version.id) go(0); }, [all.length]);
+  useEffect(() => {
+    if (all.length > 0 && reader.seeksChanges.peek() === version.id) go(0);
+  }, [all.length]);
   return { all, against, at, step: (way) => go(way > 0 ? (at + 1) % all.length : (at > 0 ? at : all.length) - 1) };
 }
 
@@ -56,7 +60,16 @@ export function ChangeStrip({ reader, changes }: { reader: Reader; changes: Chan
     <div class="rd-strip rd-changes">
       <span aria-live="polite">
         <b>{say("reader.changes", { count: all.length, number: against })}</b>
-        {change && <span>{at + 1}/{all.length} · {say(`reader.change_${change.fate}`)}{gone && <>: <del>{gone}</del></>}</span>}
+        {change && (
+          <span>
+            {at + 1}/{all.length} · {say(`reader.change_${change.fate}`)}
+            {gone && (
+              <>
+                : <del>{gone}</del>
+              </>
+            )}
+          </span>
+        )}
       </span>
       <Key onPress={() => step(-1)}>{say("reader.previous_change")}</Key>
       <Key onPress={() => step(1)}>{say("reader.next_change")}</Key>
@@ -65,8 +78,16 @@ export function ChangeStrip({ reader, changes }: { reader: Reader; changes: Chan
 }
 
 export function ChangeMarks({ changes, page }: { changes: Changes; page: number }): JSX.Element {
-  const marks = changes.all.flatMap(({ boxes }, at) => boxes.filter(([on]) => on === page).map(([, ...box]) => (
-    <i key={`${at}/${box}`} class={`rd-change${box[2] === 0 ? " removal" : ""}${at === changes.at ? " current" : ""}`} style={placed(box)} />
-  )));
+  const marks = changes.all.flatMap(({ boxes }, at) =>
+    boxes
+      .filter(([on]) => on === page)
+      .map(([, ...box]) => (
+        <i
+          key={`${at}/${box}`}
+          class={`rd-change${box[2] === 0 ? " removal" : ""}${at === changes.at ? " current" : ""}`}
+          style={placed(box)}
+        />
+      )),
+  );
   return <>{marks}</>;
 }

@@ -35,15 +35,31 @@ let scrollTop = 0;
 export function plugDraftCheck(reader: Reader): void {
   const { panel, version } = reader;
   const draft = computed(() => (version.value?.document.kind === "draft_resolution" ? version.value.id : undefined));
-  const close = (): void => { if (panel.peek() === PANEL) panel.value = undefined; };
+  const close = (): void => {
+    if (panel.peek() === PANEL) panel.value = undefined;
+  };
   effect(() => {
     void draft.value;
     scrollTop = 0;
     close();
   });
-  reader.onHand((did) => { if (did === "open" || did === "turn") close(); });
+  reader.onHand((did) => {
+    if (did === "open" || did === "turn") close();
+  });
   reader.plug({
-    tool: () => draft.value && <Key look="plain" icon="page" pressed={panel.value === PANEL} onPress={() => { panel.value = panel.value === PANEL ? undefined : PANEL; }}>{say("reader.check")}</Key>,
+    tool: () =>
+      draft.value && (
+        <Key
+          look="plain"
+          icon="page"
+          pressed={panel.value === PANEL}
+          onPress={() => {
+            panel.value = panel.value === PANEL ? undefined : PANEL;
+          }}
+        >
+          {say("reader.check")}
+        </Key>
+      ),
     view: () => panel.value === PANEL && draft.value && <DraftCheck reader={reader} version={draft.value} />,
     putAway: close,
   });
@@ -51,17 +67,37 @@ export function plugDraftCheck(reader: Reader): void {
 
 function DraftCheck({ reader, version }: { reader: Reader; version: number }): JSX.Element {
   const path = `/shelf/versions/${version}/check?door=seat&language=${document.documentElement.lang}`;
-  const { value: report, failed } = useLoaded<Report>(`${path} ${reader.shelf.value?.onPaper ?? ""}`, async () => (await fetched(path)).json());
+  const { value: report, failed } = useLoaded<Report>(`${path} ${reader.shelf.value?.onPaper ?? ""}`, async () =>
+    (await fetched(path)).json(),
+  );
   const list = useRef<HTMLElement>(null);
   useLayoutEffect(() => list.current?.scrollTo(0, scrollTop), [report]);
-  if (!report) return <main class="rd rd-empty"><p role="status">{say(!reader.online.value ? "reader.library_offline" : failed ? "reader.failed" : "reader.loading")}</p></main>;
+  if (!report)
+    return (
+      <main class="rd rd-empty">
+        <p role="status">
+          {say(!reader.online.value ? "reader.library_offline" : failed ? "reader.failed" : "reader.loading")}
+        </p>
+      </main>
+    );
   return (
-    <main ref={list} class="rd-check" tabIndex={0} onScroll={(event) => { scrollTop = event.currentTarget.scrollTop; }}>
+    <main
+      ref={list}
+      class="rd-check"
+      tabIndex={0}
+      onScroll={(event) => {
+        scrollTop = event.currentTarget.scrollTop;
+      }}
+    >
       <h1>{report.summary}</h1>
       {report.groups.map(({ name, title, entries }) => (
         <details key={name} open>
-          <summary><h2>{title}</h2></summary>
-          {entries.map((entry) => <CheckEntry reader={reader} entry={entry} />)}
+          <summary>
+            <h2>{title}</h2>
+          </summary>
+          {entries.map((entry) => (
+            <CheckEntry reader={reader} entry={entry} />
+          ))}
         </details>
       ))}
       <p>{report.note}</p>
@@ -73,11 +109,31 @@ function CheckEntry({ reader, entry }: { reader: Reader; entry: Entry }): JSX.El
   const { title, note, act, anchor, quotes, sides } = entry;
   return (
     <section>
-      <h3>{act ? <button type="button" onClick={() => { reader.act.value = { key: act, anchor }; }}>{title}</button> : title}</h3>
+      <h3>
+        {act ? (
+          <button
+            type="button"
+            onClick={() => {
+              reader.act.value = { key: act, anchor };
+            }}
+          >
+            {title}
+          </button>
+        ) : (
+          title
+        )}
+      </h3>
       {note && <p>{note}</p>}
-      {quotes.map((quote) => <blockquote lang="vi">{marked(quote, "b")}</blockquote>)}
+      {quotes.map((quote) => (
+        <blockquote lang="vi">{marked(quote, "b")}</blockquote>
+      ))}
       <div class="rd-sides">
-        {sides.map(([label, text], index) => <div><h4>{label}</h4><p lang="vi">{marked(text, index ? "ins" : "del")}</p></div>)}
+        {sides.map(([label, text], index) => (
+          <div>
+            <h4>{label}</h4>
+            <p lang="vi">{marked(text, index ? "ins" : "del")}</p>
+          </div>
+        ))}
       </div>
     </section>
   );

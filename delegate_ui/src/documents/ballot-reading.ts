@@ -10,7 +10,10 @@ import type { Place } from "./reader.ts";
 import { isReading, toReader } from "./showing.ts";
 
 /** The vote whose text is being read, and where the reader was before. */
-export interface BallotReading { readonly vote: string; readonly from: Place | undefined }
+export interface BallotReading {
+  readonly vote: string;
+  readonly from: Place | undefined;
+}
 
 export function showsBallot({ live, ballotReading }: Tablet): boolean {
   const vote = live.parts.vote.value;
@@ -19,7 +22,9 @@ export function showsBallot({ live, ballotReading }: Tablet): boolean {
 
 export function readableTexts({ live, reader }: Tablet, vote: VotePart): readonly TextShape[] {
   const onPaper = [reader.closedItem.value, ...(reader.shelf.value?.onPaper ?? [])];
-  return (withOwnTexts(vote, live.parts.own.value).texts ?? []).filter(({ item, withdrawn }) => !withdrawn && !onPaper.includes(item));
+  return (withOwnTexts(vote, live.parts.own.value).texts ?? []).filter(
+    ({ item, withdrawn }) => !withdrawn && !onPaper.includes(item),
+  );
 }
 
 export function readText(tablet: Tablet, vote: VotePart, { version }: TextShape): void {
@@ -45,7 +50,12 @@ export function backToBallot({ reader, ballotReading }: Tablet): void {
 export function watchBallotReading(tablet: Tablet): void {
   const { live, ballotReading } = tablet;
   const { vote, own } = live.parts;
-  const left = computed(() => ballotReading.value !== undefined && !(isReading(tablet) && covers(vote.value, own.value)));
+  const left = computed(
+    () => ballotReading.value !== undefined && !(isReading(tablet) && covers(vote.value, own.value)),
+  );
   const late = computed(() => vote.value !== undefined && hurry(live.ballot.value, vote.value, live.now.value));
-  for (const reason of [left, late]) reason.subscribe((is) => { if (is) ballotReading.value = undefined; });
+  for (const reason of [left, late])
+    reason.subscribe((is) => {
+      if (is) ballotReading.value = undefined;
+    });
 }

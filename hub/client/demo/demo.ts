@@ -6,7 +6,12 @@ const POLL_MS = 500;
 const TIMEOUT_MS = 15_000;
 /** Each screen's least width and height, and its least width on a phone. A smaller frame scales it down. */
 const SIZES = { tablet: [960, 600, 320], desk: [1366, 720, 640], display: [960, 540, 960] } as const;
-const SCREEN_AT_STEP: Readonly<Record<string, string>> = { vote: "tablet", declare: "desk", own_vote: "desk", result: "display" };
+const SCREEN_AT_STEP: Readonly<Record<string, string>> = {
+  vote: "tablet",
+  declare: "desk",
+  own_vote: "desk",
+  result: "display",
+};
 const CAN_START_AGAIN = ["result", "missed", "idle", "signed_out"];
 const stacked = matchMedia("(max-width: 56rem)");
 
@@ -15,7 +20,9 @@ function scaleScreens(): void {
     const frame = document.querySelector<HTMLElement>(`#${name} .frame`);
     if (frame === null) continue;
     new ResizeObserver(() => {
-      const scale = stacked.matches ? frame.clientWidth / phoneWidth : Math.min(frame.clientWidth / width, frame.clientHeight / height);
+      const scale = stacked.matches
+        ? frame.clientWidth / phoneWidth
+        : Math.min(frame.clientWidth / width, frame.clientHeight / height);
       frame.style.setProperty("--scale", String(Math.min(1, scale)));
     }).observe(frame);
   }
@@ -50,11 +57,14 @@ function guideVote(guide: HTMLElement, form: HTMLFormElement): void {
   };
   show(guide.dataset.step ?? "idle");
   const body = new URLSearchParams([...form.querySelectorAll("input")].map(({ name, value }) => [name, value]));
-  poll(async (signal) => {
-    const answer = await fetch("/demo/vote/step", { method: "POST", body, signal });
-    show(answer.ok ? ((await answer.json()) as string) : "offline");
-    return true;
-  }, () => show("offline"));
+  poll(
+    async (signal) => {
+      const answer = await fetch("/demo/vote/step", { method: "POST", body, signal });
+      show(answer.ok ? ((await answer.json()) as string) : "offline");
+      return true;
+    },
+    () => show("offline"),
+  );
 }
 
 function waitForTask(progress: HTMLProgressElement): void {

@@ -8,18 +8,29 @@ import type { Source, TileGrid } from "./shelf.ts";
 /** Below this width of a tile, the page's own picture will do, and too many tiles would be in sight. */
 const LEAST_TILE_PX = 320;
 
-interface PageProps { source: Source; version: number; page: number }
-interface TileProps extends PageProps { name: string }
+interface PageProps {
+  source: Source;
+  version: number;
+  page: number;
+}
+interface TileProps extends PageProps {
+  name: string;
+}
 
 export function Tiles({ grid: { columns, rows }, ...page }: PageProps & { grid: TileGrid }): JSX.Element {
   const layer = useRef<HTMLDivElement>(null);
   const [enlarged, setEnlarged] = useState(false);
   useEffect(() => {
-    const watcher = new ResizeObserver(([entry]) => setEnlarged((entry?.contentRect.width ?? 0) >= columns * LEAST_TILE_PX));
+    const watcher = new ResizeObserver(([entry]) =>
+      setEnlarged((entry?.contentRect.width ?? 0) >= columns * LEAST_TILE_PX),
+    );
     if (layer.current) watcher.observe(layer.current);
     return () => watcher.disconnect();
   }, [columns]);
-  const names = Array.from({ length: columns * rows }, (_, at) => `${(at % columns) + 1}-${Math.floor(at / columns) + 1}`);
+  const names = Array.from(
+    { length: columns * rows },
+    (_, at) => `${(at % columns) + 1}-${Math.floor(at / columns) + 1}`,
+  );
   return (
     <div ref={layer} class="leaf-tiles" style={{ gridTemplate: `repeat(${rows}, 1fr) / repeat(${columns}, 1fr)` }}>
       {enlarged && names.map((name) => <Cell key={name} name={name} {...page} />)}
@@ -35,7 +46,11 @@ function Cell(tile: TileProps): JSX.Element {
     if (cell.current) watcher.observe(cell.current);
     return () => watcher.disconnect();
   }, []);
-  return <div ref={cell} data-tile={tile.name}>{inSight && <Tile {...tile} />}</div>;
+  return (
+    <div ref={cell} data-tile={tile.name}>
+      {inSight && <Tile {...tile} />}
+    </div>
+  );
 }
 
 function Tile({ source, version, page, name }: TileProps): JSX.Element | null {

@@ -39,7 +39,9 @@ function check(field: Field): boolean {
   }
   const words = document.documentElement.lang === "en" ? en : vi;
   const values: Record<string, number> = { count, limit, over: count - limit };
-  const text = words[over ? "limits.over" : "limits.count"].replace(/\{(\w+)\}/gu, (_, name: string) => String(values[name]));
+  const text = words[over ? "limits.over" : "limits.count"].replace(/\{(\w+)\}/gu, (_, name: string) =>
+    String(values[name]),
+  );
   if (note.textContent !== text) note.textContent = text;
   // Office, portal and screens share no style sheet but the colours.
   note.style.cssText = `display:block;margin-top:.5rem;${over ? "color:var(--red);font-weight:700" : ""}`;
@@ -59,16 +61,29 @@ export function watchLimits(): void {
     if (notes.size > 0) redraws.observe(document.body, { childList: true, subtree: true });
     return over;
   };
-  addEventListener("input", ({ target }) => { isTooLong(target); }, true);
-  addEventListener("submit", (event) => {
-    if (!(event.target instanceof HTMLFormElement) || event.submitter?.hasAttribute("formnovalidate") === true) return;
-    // Like `maxlength`, it does not object to a value that the server itself put there.
-    const field = Array.from(event.target.elements).find((one): one is Field =>
-      isField(one) && one.value !== one.defaultValue && one.offsetParent !== null && isTooLong(one));
-    if (field === undefined) return;
-    event.preventDefault();
-    event.stopImmediatePropagation();
-    field.focus();
-    notes.get(field)?.scrollIntoView({ block: "center" });
-  }, true);
+  addEventListener(
+    "input",
+    ({ target }) => {
+      isTooLong(target);
+    },
+    true,
+  );
+  addEventListener(
+    "submit",
+    (event) => {
+      if (!(event.target instanceof HTMLFormElement) || event.submitter?.hasAttribute("formnovalidate") === true)
+        return;
+      // Like `maxlength`, it does not object to a value that the server itself put there.
+      const field = Array.from(event.target.elements).find(
+        (one): one is Field =>
+          isField(one) && one.value !== one.defaultValue && one.offsetParent !== null && isTooLong(one),
+      );
+      if (field === undefined) return;
+      event.preventDefault();
+      event.stopImmediatePropagation();
+      field.focus();
+      notes.get(field)?.scrollIntoView({ block: "center" });
+    },
+    true,
+  );
 }

@@ -24,7 +24,9 @@ function isTick(control: Control): control is HTMLInputElement {
 }
 
 function controls(form: HTMLFormElement): Control[] {
-  return Array.from(form.elements).filter((one): one is Control => one.matches("input[name], textarea[name], select[name]"));
+  return Array.from(form.elements).filter((one): one is Control =>
+    one.matches("input[name], textarea[name], select[name]"),
+  );
 }
 
 function hiddenFields(form: HTMLFormElement): Control[] {
@@ -33,7 +35,9 @@ function hiddenFields(form: HTMLFormElement): Control[] {
 
 /** All fields of a form with `data-edits`. Elsewhere only ticks, since a text may be a suggestion, such as the time. */
 export function comparedFields(form: HTMLFormElement): Control[] {
-  const fields = controls(form).filter((one) => !one.disabled && !/^(?:hidden|file|password|submit|select-multiple)$/u.test(one.type));
+  const fields = controls(form).filter(
+    (one) => !one.disabled && !/^(?:hidden|file|password|submit|select-multiple)$/u.test(one.type),
+  );
   if (form.hasAttribute("data-edits")) return fields;
   // With a version of the whole form or of one field, the handler checks it.
   const hidden = new Set(hiddenFields(form).map((one) => one.name));
@@ -44,7 +48,11 @@ export function comparedFields(form: HTMLFormElement): Control[] {
 /** Forms with one action differ in their hidden fields, such as an item's id. */
 function identity(form: HTMLFormElement): string {
   const ids = hiddenFields(form).filter((one) => !VERSION.test(one.name));
-  return JSON.stringify([form.getAttribute("action"), form.getAttribute("id"), ids.map((one) => [one.name, one.value])]);
+  return JSON.stringify([
+    form.getAttribute("action"),
+    form.getAttribute("id"),
+    ids.map((one) => [one.name, one.value]),
+  ]);
 }
 
 function keyOf(control: Control): string {
@@ -81,7 +89,8 @@ function take({ mine, theirs }: Change, keepMine: boolean): void {
   const value = keepMine ? current(mine) : initial(theirs);
   if (mine instanceof HTMLSelectElement) {
     const saved = theirs.querySelector("option[selected]");
-    if (saved !== null && !Array.from(mine.options).some((one) => one.value === initial(theirs))) mine.append(saved.cloneNode(true));
+    if (saved !== null && !Array.from(mine.options).some((one) => one.value === initial(theirs)))
+      mine.append(saved.cloneNode(true));
     for (const option of mine.options) option.defaultSelected = option.value === initial(theirs);
     mine.value = value;
   } else if (isTick(mine)) {
@@ -91,7 +100,8 @@ function take({ mine, theirs }: Change, keepMine: boolean): void {
     mine.defaultValue = initial(theirs);
     mine.value = value;
   }
-  if (!keepMine && (mine.type !== "radio" || value === "true")) mine.dispatchEvent(new Event("change", { bubbles: true }));
+  if (!keepMine && (mine.type !== "radio" || value === "true"))
+    mine.dispatchEvent(new Event("change", { bubbles: true }));
 }
 
 function labelOf(control: Control): string {
@@ -99,7 +109,10 @@ function labelOf(control: Control): string {
   const labels = ids?.map((id) => document.querySelector(`#${CSS.escape(id)}`)) ?? Array.from(control.labels ?? []);
   const texts = labels.map((label) => {
     const parts = Array.from(label?.childNodes ?? []).filter((node) => !node.contains(control));
-    return parts.map((node) => node.textContent).join(" ").trim();
+    return parts
+      .map((node) => node.textContent)
+      .join(" ")
+      .trim();
   });
   return control.getAttribute("aria-label") ?? texts.join(", ");
 }
@@ -113,7 +126,11 @@ function lineFor(change: Change, words: typeof vi): HTMLElement {
   const label = Object.assign(document.createElement("b"), { textContent: labelOf(mine) });
   line.append(label, `: ${saved === undefined || saved === "" ? "–" : saved}`);
   if (clashes) {
-    const button = Object.assign(document.createElement("button"), { type: "button", className: "key", textContent: words["unsent.use_saved"] });
+    const button = Object.assign(document.createElement("button"), {
+      type: "button",
+      className: "key",
+      textContent: words["unsent.use_saved"],
+    });
     const offer = Object.assign(document.createElement("p"), { textContent: `${words["unsent.mine_kept"]} ` });
     button.addEventListener("click", () => {
       take(change, false);

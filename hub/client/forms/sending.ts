@@ -19,8 +19,12 @@ export function textFields(form: HTMLFormElement): Field[] {
 /** Resolves to the answer, or to nothing if the server is away. */
 export async function fetchInTime(url: string, options: RequestInit = {}): Promise<Response | undefined> {
   const abort = new AbortController();
-  setTimeout(() => { abort.abort(); }, TIMEOUT_MS);
-  const answer = await fetch(url, { ...options, cache: "no-store", redirect: "manual", signal: abort.signal }).catch(() => null);
+  setTimeout(() => {
+    abort.abort();
+  }, TIMEOUT_MS);
+  const answer = await fetch(url, { ...options, cache: "no-store", redirect: "manual", signal: abort.signal }).catch(
+    () => null,
+  );
   return answer !== null && answer.status < 500 ? answer : undefined;
 }
 
@@ -52,7 +56,11 @@ export function showNote(form: HTMLFormElement, ...content: (Node | string)[]): 
 
 function explain(form: HTMLFormElement, obstacle: "offline" | "refused" | "too_large"): void {
   const words = document.documentElement.lang === "en" ? en : vi;
-  const signIn = Object.assign(document.createElement("a"), { href: location.href, target: "_blank", textContent: words["unsent.sign_in"] });
+  const signIn = Object.assign(document.createElement("a"), {
+    href: location.href,
+    target: "_blank",
+    textContent: words["unsent.sign_in"],
+  });
   showNote(form, words[`unsent.${obstacle}`], ...(obstacle === "refused" ? [" ", signIn] : []));
 }
 
@@ -70,7 +78,12 @@ export function guardSending(check: Check, prepare?: (form: HTMLFormElement) => 
     checking = true;
     const obstacle = await check(form, button?.getAttribute("formaction") ?? form.getAttribute("action") ?? "");
     checking = false;
-    setTimeout(() => { form.removeAttribute("aria-busy"); }, obstacle === undefined ? LEAVING_MS : 0);
+    setTimeout(
+      () => {
+        form.removeAttribute("aria-busy");
+      },
+      obstacle === undefined ? LEAVING_MS : 0,
+    );
     if (obstacle !== undefined) {
       if (obstacle !== "explained") explain(form, obstacle);
     } else if (button?.isConnected !== false) {
@@ -85,7 +98,13 @@ export function guardSending(check: Check, prepare?: (form: HTMLFormElement) => 
 
   // The page's scripts have already seen this press.
   for (const type of ["click", "submit"]) {
-    addEventListener(type, (event) => { if (resuming) event.stopImmediatePropagation(); }, true);
+    addEventListener(
+      type,
+      (event) => {
+        if (resuming) event.stopImmediatePropagation();
+      },
+      true,
+    );
   }
   // This runs last, so it leaves alone the forms that a script sends itself.
   addEventListener("submit", (event) => {

@@ -11,5 +11,10 @@ export function CallLink({ live }: { live: Live }): JSX.Element | null {
   const session = live.welcome.value?.session;
   const count = Object.values(call.guests ?? {}).filter(({ stage }) => stage === "waiting").length;
   const label = count > 0 ? text("words.call_waiting", { count }) : text("words.call");
-  return <a class="key call-link" href={`/call/${session}`} target={`call-${session}`} aria-label={label} title={label}><Icon name={count > 0 ? "bell" : "camera"} /><span>{label}</span></a>;
+  return (
+    <a class="key call-link" href={`/call/${session}`} target={`call-${session}`} aria-label={label} title={label}>
+      <Icon name={count > 0 ? "bell" : "camera"} />
+      <span>{label}</span>
+    </a>
+  );
 }

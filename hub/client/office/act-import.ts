@@ -23,11 +23,17 @@ document.getElementById("ask-removal")?.addEventListener("click", () => {
 
 // Loading the page would lose typing and stop uploads. The link is then left for the user to follow.
 new MutationObserver(() => {
-  const inUse = edited || document.querySelector("#progress [data-busy], .upload [data-rows] .job, dialog[open]") !== null;
+  const inUse =
+    edited || document.querySelector("#progress [data-busy], .upload [data-rows] .job, dialog[open]") !== null;
   if (!inUse) document.getElementById("show-new")?.click();
 }).observe(progress, { childList: true });
 
 // While the progress is polled anyway, a thousand uploads need not fetch it a thousand times.
-addEventListener("uploaded", (event) => {
-  if (progress.querySelector("[data-busy]") !== null && document.querySelector(".upload progress") !== null) event.stopPropagation();
-}, true);
+addEventListener(
+  "uploaded",
+  (event) => {
+    if (progress.querySelector("[data-busy]") !== null && document.querySelector(".upload progress") !== null)
+      event.stopPropagation();
+  },
+  true,
+);

@@ -50,7 +50,10 @@ function askDeclaration(files: ChosenFile[]): void {
   find("#intake-nothing", HTMLElement).hidden = chosen.length > 0;
   if (chosen.length === 0) return;
   showCount(find("h2", HTMLElement, declaration), chosen.length);
-  find("[data-names]", HTMLElement, declaration).textContent = chosen.slice(0, NAMES_SHOWN).map(({ file }) => file.name).join(", ");
+  find("[data-names]", HTMLElement, declaration).textContent = chosen
+    .slice(0, NAMES_SHOWN)
+    .map(({ file }) => file.name)
+    .join(", ");
   if (!declaration.open) declaration.showModal();
 }
 
@@ -85,9 +88,18 @@ document.addEventListener("click", ({ target }) => {
 for (const selector of ["#pick-files", "#pick-folder"]) {
   const input = find(selector, HTMLInputElement);
   input.addEventListener("change", () => {
-    askDeclaration(Array.from(input.files ?? [], (file) => ({ file, path: file.webkitRelativePath === "" ? file.name : file.webkitRelativePath })));
+    askDeclaration(
+      Array.from(input.files ?? [], (file) => ({
+        file,
+        path: file.webkitRelativePath === "" ? file.name : file.webkitRelativePath,
+      })),
+    );
     input.value = "";
   });
 }
-for (const name of ["dragover", "dragleave", "drop"] as const) document.addEventListener(name, (event) => void onDrag(event));
-new MutationObserver(showRemaining).observe(find("[data-rows]", HTMLElement, widget), { childList: true, subtree: true });
+for (const name of ["dragover", "dragleave", "drop"] as const)
+  document.addEventListener(name, (event) => void onDrag(event));
+new MutationObserver(showRemaining).observe(find("[data-rows]", HTMLElement, widget), {
+  childList: true,
+  subtree: true,
+});

@@ -70,7 +70,9 @@ function upload(number: string, next: string): void {
   widget.dataset["action"] = `/office/sessions/${number}/documents/intake/uploads`;
   widget.dataset["token"] = find("[name=token]", HTMLInputElement, form).value; // it may have been renewed
   for (const file of files) {
-    widget.dispatchEvent(new CustomEvent("send", { detail: { file, fields: { declared: "yes", send: "yes", path: file.name } } }));
+    widget.dispatchEvent(
+      new CustomEvent("send", { detail: { file, fields: { declared: "yes", send: "yes", path: file.name } } }),
+    );
   }
   fields.hidden = true;
   chooser.hidden = true;

@@ -54,8 +54,19 @@ function showState(state: EditorState): void {
 
 function createView(): EditorView {
   const view = new EditorView(editor, {
-    state: EditorState.create({ schema, doc: fromHtml(field.value), plugins: [history(), keymap(KEYS), gapCursor(), tableEditing()] }),
-    attributes: { class: "article", role: "textbox", lang: "vi", "aria-multiline": "true", "aria-label": words("label"), "aria-describedby": "wrong-body" },
+    state: EditorState.create({
+      schema,
+      doc: fromHtml(field.value),
+      plugins: [history(), keymap(KEYS), gapCursor(), tableEditing()],
+    }),
+    attributes: {
+      class: "article",
+      role: "textbox",
+      lang: "vi",
+      "aria-multiline": "true",
+      "aria-label": words("label"),
+      "aria-describedby": "wrong-body",
+    },
     handleDOMEvents: { paste: (self, event) => receive(self, event, event.clipboardData), drop },
     // The toolbar and the strip of the next step cover the window's edges.
     scrollThreshold: COVERED,
@@ -118,7 +129,8 @@ function start(): void {
   // After the back key, the browser may restore the field later than this script runs.
   addEventListener("pageshow", () => {
     const doc = fromHtml(field.value);
-    if (field.value !== field.defaultValue && !doc.eq(view.state.doc)) view.updateState(EditorState.create({ doc, plugins: view.state.plugins }));
+    if (field.value !== field.defaultValue && !doc.eq(view.state.doc))
+      view.updateState(EditorState.create({ doc, plugins: view.state.plugins }));
   });
   // The office's shortcuts, such as Enter and Esc, must not fire while somebody writes.
   for (const element of [editor, ...Array.from(document.querySelectorAll(".editor-dialog"))]) {

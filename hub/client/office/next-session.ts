@@ -17,7 +17,8 @@ function follow(name: string, page: Document): void {
   const proposed = control(page, `was:${name}`)?.value ?? "";
   if (field === null || fresh === null || proposal === null) return;
   const value = field.value === proposal.value ? proposed : field.value;
-  if (field instanceof HTMLSelectElement && field.innerHTML !== fresh.innerHTML) field.replaceChildren(...Array.from(fresh.children));
+  if (field instanceof HTMLSelectElement && field.innerHTML !== fresh.innerHTML)
+    field.replaceChildren(...Array.from(fresh.children));
   if (field.value !== value) field.value = value;
   // Somebody who is not in the new term's list must be chosen again.
   if (field instanceof HTMLSelectElement && field.selectedIndex < 0) field.selectedIndex = 0;
@@ -43,5 +44,7 @@ document.querySelector("#form")?.addEventListener("input", ({ currentTarget: for
   latest += 1;
   clearTimeout(timer);
   // Sending the form reports a lost connection.
-  timer = setTimeout(() => { refresh(form).catch(() => null); }, TYPING_PAUSE_MS);
+  timer = setTimeout(() => {
+    refresh(form).catch(() => null);
+  }, TYPING_PAUSE_MS);
 });

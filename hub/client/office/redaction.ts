@@ -68,7 +68,8 @@ function percent(part: number, whole: number): number {
 
 function scrollerOf(element: Element): Element {
   const parent = element.parentElement;
-  const scrolls = element.scrollHeight > element.clientHeight && /auto|scroll/.test(getComputedStyle(element).overflowY);
+  const scrolls =
+    element.scrollHeight > element.clientHeight && /auto|scroll/.test(getComputedStyle(element).overflowY);
   return scrolls || !parent ? element : scrollerOf(parent);
 }
 

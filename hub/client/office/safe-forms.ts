@@ -29,16 +29,27 @@ async function check(form: HTMLFormElement, action: string): Promise<Obstacle> {
 
 /** Adds `_sending` for this submission only. */
 function describe(form: HTMLFormElement): void {
-  const isTyped = (field: Field) => (answersPost() || field.value !== field.defaultValue) && field.autocomplete !== "one-time-code";
-  const typed = textFields(form).filter((field) => isTyped(field)).map((field) => field.name);
+  const isTyped = (field: Field) =>
+    (answersPost() || field.value !== field.defaultValue) && field.autocomplete !== "one-time-code";
+  const typed = textFields(form)
+    .filter((field) => isTyped(field))
+    .map((field) => field.name);
   const input = Object.assign(document.createElement("input"), { type: "hidden", name: "_sending" });
   input.value = JSON.stringify({ id, opened, typed, page: location.pathname + location.search });
   form.append(input);
   sent.add(form);
-  setTimeout(() => { input.remove(); });
+  setTimeout(() => {
+    input.remove();
+  });
 }
 
 watchLimits();
-guardSending(check, describe, (form) => hasTypedText(form) || comparedFields(form).length > 0 || (answersPost() && textFields(form).length > 0));
+guardSending(
+  check,
+  describe,
+  (form) => hasTypedText(form) || comparedFields(form).length > 0 || (answersPost() && textFields(form).length > 0),
+);
 // A press after coming back to the page is a new request.
-addEventListener("pagehide", () => { id = newId(); });
+addEventListener("pagehide", () => {
+  id = newId();
+});

@@ -59,10 +59,12 @@ async function prompting<T>(words: string, work: Promise<T>): Promise<T> {
 
 async function askHub(path: string, fields: Record<string, string>): Promise<unknown> {
   const body = new URLSearchParams({ token: fieldValue("[name=token]"), way, ...fields });
-  for (const input of document.querySelectorAll<HTMLInputElement>("#act [name^=last-]")) body.set(input.name, input.value);
+  for (const input of document.querySelectorAll<HTMLInputElement>("#act [name^=last-]"))
+    body.set(input.name, input.value);
   const response = await fetch(path, { method: "POST", body, signal: AbortSignal.timeout(SECONDS.hub * 1000) });
   const answer: unknown = await response.json();
-  if (textAt(answer, "refused") !== "") throw new Refusal(textAt(answer, "refused"), textAt(answer, "scope") === "paper");
+  if (textAt(answer, "refused") !== "")
+    throw new Refusal(textAt(answer, "refused"), textAt(answer, "scope") === "paper");
   if (!response.ok) throw new Error(response.statusText);
   return answer;
 }
@@ -92,7 +94,10 @@ async function askAgent(path: "certificate" | "sign", fields = {}): Promise<unkn
 async function findToken(): Promise<string> {
   try {
     const found = await askAgent("certificate");
-    write("[data-agent]", data(agentLine, "found").replaceAll(/\{(name|until)\}/gu, (_, part: string) => textAt(found, part)));
+    write(
+      "[data-agent]",
+      data(agentLine, "found").replaceAll(/\{(name|until)\}/gu, (_, part: string) => textAt(found, part)),
+    );
     return textAt(found, "chain");
   } catch (error) {
     write("[data-agent]", error instanceof Refusal ? error.message : data(agentLine, "away"));
@@ -115,7 +120,10 @@ async function tokenSigner(boxes: HTMLInputElement[]): Promise<Signer> {
   const count = boxes.length * Number(data(form, "each"));
   let grant = "";
   return digestSigner(await findToken(), async (digest) => {
-    const signed = await prompting(grant === "" ? data(form, "pin") : working, askAgent("sign", { digest, titles, count, grant }));
+    const signed = await prompting(
+      grant === "" ? data(form, "pin") : working,
+      askAgent("sign", { digest, titles, count, grant }),
+    );
     grant = textAt(signed, "grant");
     return textAt(signed, "signature");
   });

@@ -110,7 +110,9 @@ function edit(word: HTMLElement): void {
 }
 
 function storedText(passage: Element | null): string {
-  return all(WORD, passage).map((word) => word.textContent).join(" ");
+  return all(WORD, passage)
+    .map((word) => word.textContent)
+    .join(" ");
 }
 
 function wordInField(field: HTMLTextAreaElement): HTMLElement | undefined {
@@ -172,7 +174,9 @@ position?.form?.addEventListener("submit", ({ submitter }) => {
   if (word) position.value = String(timeOf(word));
   saving = Boolean(word);
 });
-position?.form?.addEventListener("unsent", () => { saving = false; });
+position?.form?.addEventListener("unsent", () => {
+  saving = false;
+});
 doubtLinks.forEach((link, index) => {
   link.addEventListener("click", (event) => {
     event.preventDefault();

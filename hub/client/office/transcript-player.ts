@@ -28,7 +28,9 @@ function draw(root: HTMLElement, audio: HTMLAudioElement): void {
   const now = audio.currentTime;
   const button = root.querySelector<HTMLElement>('[data-do="play"]');
   if (button) button.textContent = button.dataset[audio.paused ? "play" : "pause"] ?? "";
-  root.querySelector("[data-now]")?.replaceChildren(`${Math.floor(now / 60)}:${String(Math.floor(now % 60)).padStart(2, "0")}`);
+  root
+    .querySelector("[data-now]")
+    ?.replaceChildren(`${Math.floor(now / 60)}:${String(Math.floor(now % 60)).padStart(2, "0")}`);
   root.querySelector("#heard rect")?.setAttribute("width", `${(100 * now) / Number(root.dataset["length"])}%`);
   const video = root.querySelector("video");
   if (video) syncVideo(video, audio);
@@ -45,7 +47,9 @@ function setUpControls(root: HTMLElement, audio: HTMLAudioElement, player: Playe
     slow.setAttribute("aria-pressed", String(audio.playbackRate !== 1));
   });
   const outline = root.querySelector<SVGElement>(".outline");
-  outline?.addEventListener("click", ({ offsetX }) => player.playFrom((Number(root.dataset["length"]) * offsetX) / outline.clientWidth));
+  outline?.addEventListener("click", ({ offsetX }) =>
+    player.playFrom((Number(root.dataset["length"]) * offsetX) / outline.clientWidth),
+  );
   audio.addEventListener("error", () => root.querySelector("[data-unplayable]")?.removeAttribute("hidden"));
   for (const type of ["timeupdate", "playing", "pause"]) audio.addEventListener(type, () => draw(root, audio));
 }

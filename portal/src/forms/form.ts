@@ -34,7 +34,11 @@ async function addProof(form: HTMLFormElement, key: string): Promise<void> {
 }
 
 /** Send the form and show the page that answers. After a refusal the form stays, with its files. */
-async function sendWithFiles(form: HTMLFormElement, chooser: HTMLInputElement, progress: HTMLProgressElement): Promise<void> {
+async function sendWithFiles(
+  form: HTMLFormElement,
+  chooser: HTMLInputElement,
+  progress: HTMLProgressElement,
+): Promise<void> {
   const body = new FormData(form);
   body.delete(chooser.name);
   let bytes = 0;

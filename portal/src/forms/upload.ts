@@ -2,7 +2,11 @@
 const STALLED_MS = 90_000;
 
 /** Resolve to the finished request, or to null if the network fails or stalls. */
-export async function upload(url: string, body: FormData, progress: HTMLProgressElement): Promise<XMLHttpRequest | null> {
+export async function upload(
+  url: string,
+  body: FormData,
+  progress: HTMLProgressElement,
+): Promise<XMLHttpRequest | null> {
   const request = new XMLHttpRequest();
   const watch = () =>
     setTimeout(() => {

@@ -31,13 +31,29 @@ function connected(t: TestContext) {
   class Socket {
     onmessage: ((message: { data: unknown }) => void) | null = null;
     closed = false;
-    constructor() { sockets.push(this); }
-    close() { this.closed = true; }
+    constructor() {
+      sockets.push(this);
+    }
+    close() {
+      this.closed = true;
+    }
   }
   const nothing = () => undefined;
-  stubGlobals(t, { WebSocket: Socket, document: new EventTarget(), addEventListener: nothing, removeEventListener: nothing, fetch: async () => new Response("") });
+  stubGlobals(t, {
+    WebSocket: Socket,
+    document: new EventTarget(),
+    addEventListener: nothing,
+    removeEventListener: nothing,
+    fetch: async () => new Response(""),
+  });
   const frames: unknown[] = [];
-  const connection = new Connection({ url: "", healthUrl: "", hubNow: () => 0, lost: nothing, heard: (frame) => frames.push(frame) });
+  const connection = new Connection({
+    url: "",
+    healthUrl: "",
+    hubNow: () => 0,
+    lost: nothing,
+    heard: (frame) => frames.push(frame),
+  });
   return { connection, sockets, frames };
 }
 
@@ -58,18 +74,25 @@ test("an attempt that stalls is given up, and the next is given longer", async (
   const pass = scriptedTime(t);
   const { connection, sockets } = connected(t);
   await pass(13_000);
-  assert.deepEqual(sockets.map(({ closed }) => closed), [true, false]);
+  assert.deepEqual(
+    sockets.map(({ closed }) => closed),
+    [true, false],
+  );
   connection.stop();
 });
 
-for (const [name, delays, within] of [["slow", [9000], 9200], ["lost", [1e6, 100], 2800]] as const) {
+for (const [name, delays, within] of [
+  ["slow", [9000], 9200],
+  ["lost", [1e6, 100], 2800],
+] as const) {
   test(`the hub is found although the first probe is ${name}`, async (t) => {
     const pass = scriptedTime(t);
     let count = 0;
-    const fetch = (_: string, { signal }: RequestInit) => new Promise((resolve, reject) => {
-      setTimeout(() => resolve(new Response("")), delays[count++] ?? 9000);
-      signal?.addEventListener("abort", reject);
-    });
+    const fetch = (_: string, { signal }: RequestInit) =>
+      new Promise((resolve, reject) => {
+        setTimeout(() => resolve(new Response("")), delays[count++] ?? 9000);
+        signal?.addEventListener("abort", reject);
+      });
     stubGlobals(t, { fetch });
     const ready = isReady("");
     await pass(within);
@@ -97,9 +120,14 @@ test("a download ends when it stalls, and not while it trickles", async (t) => {
 
 test("a secret ballot has the same length whatever its choice", () => {
   const choices = ["for", "against", "abstain"] as const;
-  const texts = choices.map((choice) => encodeFrame({ say: "ask", id: "1", command: { do: "DropSecretBallot", vote: "7", choice } }));
+  const texts = choices.map((choice) =>
+    encodeFrame({ say: "ask", id: "1", command: { do: "DropSecretBallot", vote: "7", choice } }),
+  );
   assert.equal(new Set(texts.map(({ length }) => length)).size, 1);
-  assert.deepEqual(texts.map((text) => JSON.parse(text).command.choice), choices);
+  assert.deepEqual(
+    texts.map((text) => JSON.parse(text).command.choice),
+    choices,
+  );
 });
 
 test("video rests from when a ballot is overdue until it is recorded", () => {

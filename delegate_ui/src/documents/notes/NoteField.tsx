@@ -24,8 +24,15 @@ export function NoteField({ id, limit, saved, save, placeholder, fieldRef }: Pro
   return (
     <>
       <textarea
-        ref={fieldRef ?? null} id={id} class="field" data-chars={limit} placeholder={placeholder} value={unsaved ?? saved}
-        onInput={(event) => { type(event.currentTarget.value); }}
+        ref={fieldRef ?? null}
+        id={id}
+        class="field"
+        data-chars={limit}
+        placeholder={placeholder}
+        value={unsaved ?? saved}
+        onInput={(event) => {
+          type(event.currentTarget.value);
+        }}
       />
       {unsaved !== null && <p role="alert">{say("notebook.longest")}</p>}
     </>

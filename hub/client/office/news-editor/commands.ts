@@ -5,7 +5,15 @@ import { redo, undo } from "prosemirror-history";
 import type { MarkType, Node, NodeType } from "prosemirror-model";
 import { liftListItem, sinkListItem, splitListItem, wrapInList } from "prosemirror-schema-list";
 import { type Command, type EditorState, TextSelection, type Transaction } from "prosemirror-state";
-import { addColumnAfter, addRowAfter, deleteColumn, deleteRow, deleteTable, goToNextCell, toggleHeader } from "prosemirror-tables";
+import {
+  addColumnAfter,
+  addRowAfter,
+  deleteColumn,
+  deleteRow,
+  deleteTable,
+  goToNextCell,
+  toggleHeader,
+} from "prosemirror-tables";
 import { schema } from "./schema.ts";
 
 export interface Tool {
@@ -23,7 +31,9 @@ function isInside(state: EditorState, type: NodeType): boolean {
 function markTool(type: MarkType): Tool {
   const isOn = (state: EditorState): boolean => {
     const { empty, from, to, $from } = state.selection;
-    return empty ? type.isInSet(state.storedMarks ?? $from.marks()) !== undefined : state.doc.rangeHasMark(from, to, type);
+    return empty
+      ? type.isInSet(state.storedMarks ?? $from.marks()) !== undefined
+      : state.doc.rangeHasMark(from, to, type);
   };
   return { run: toggleMark(type), isOn };
 }

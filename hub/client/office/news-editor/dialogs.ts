@@ -99,7 +99,9 @@ function selectedPhoto({ selection }: EditorState): { node: Node; from: number; 
   if (selection instanceof NodeSelection && selection.node.type === schema.nodes.figure) {
     return { node: selection.node, from: selection.from, to: selection.to };
   }
-  return $from.parent.type === schema.nodes.figure ? { node: $from.parent, from: $from.before(), to: $from.after() } : null;
+  return $from.parent.type === schema.nodes.figure
+    ? { node: $from.parent, from: $from.before(), to: $from.after() }
+    : null;
 }
 
 /** A photo has no height until it has loaded, so scrolling to it must wait for that. */
@@ -126,7 +128,10 @@ export function editPhoto(view: EditorView, pasted: FileList | null = null): voi
     const { result, message } = chosen === undefined ? kept : await post("/office/news/photos", "file", chosen);
     if (result === null || file.closest("dialog[open]") === null) return message;
     const text = caption.value.trim();
-    const node = schema.nodes.figure.create({ src: result, alt: alt.value.trim() }, text === "" ? null : schema.text(text));
+    const node = schema.nodes.figure.create(
+      { src: result, alt: alt.value.trim() },
+      text === "" ? null : schema.text(text),
+    );
     view.dispatch(old === null ? insertBlock(view.state, node) : view.state.tr.replaceWith(old.from, old.to, node));
     reveal(view, node);
     return "";

@@ -7,7 +7,11 @@ export interface Reply {
 
 const TIMEOUT_MS = 120_000;
 
-export function find<Found extends Element>(selector: string, type: new () => Found, root: ParentNode = document): Found {
+export function find<Found extends Element>(
+  selector: string,
+  type: new () => Found,
+  root: ParentNode = document,
+): Found {
   const element = root.querySelector(selector);
   if (!(element instanceof type)) throw new Error(`The page has no ${selector}`);
   return element;

@@ -1,6 +1,13 @@
 /** What an article may hold. The server keeps the same tags, in office/news/markup.py. */
 
-import { DOMParser as SchemaParser, DOMSerializer, type MarkSpec, type Node, type NodeSpec, Schema } from "prosemirror-model";
+import {
+  DOMParser as SchemaParser,
+  DOMSerializer,
+  type MarkSpec,
+  type Node,
+  type NodeSpec,
+  Schema,
+} from "prosemirror-model";
 import { bulletList, listItem, orderedList } from "prosemirror-schema-list";
 import { tableNodes } from "prosemirror-tables";
 

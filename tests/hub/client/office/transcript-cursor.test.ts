@@ -7,7 +7,10 @@ const STORED = "xã ký, “xã” xác nhận xã.";
 test("the cursor finds its word before, inside and after an edit", () => {
   const typed = "xã đã ký tên, “xã” xác nhận xã.";
   const cursors = [1, 4, typed.indexOf("xác") + 1, typed.length];
-  assert.deepEqual(cursors.map((cursor) => wordAtCursor(STORED, typed, cursor)), [0, 1, 3, 5]);
+  assert.deepEqual(
+    cursors.map((cursor) => wordAtCursor(STORED, typed, cursor)),
+    [0, 1, 3, 5],
+  );
 });
 
 test("a word is selected without its punctuation, also after an edit", () => {
