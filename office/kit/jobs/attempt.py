@@ -15,10 +15,7 @@ from db.engine import write
 from hub.meeting.base import SECOND, UserError
 from office.kit.council.profile import call_with_profile
 from office.kit.council.store import load_profile
-from office.kit.council.workspace import (
-    COUNCIL_WORK,
-    call_in_workspace,
-)
+from office.kit.council.workspace import call_in_workspace
 from office.kit.jobs import queue
 from office.kit.jobs.display import notify_owner
 from office.kit.jobs.kinds import Interrupted, Job, Outcome, Retry
@@ -112,13 +109,12 @@ class Attempt:
         self.renew(state=State.WAITING, lease=None, due_at=due_at, outcome=to_builtins(reason))
 
     def _run_job(self) -> Outcome | None:
-        job = self._job()
-        return call_in_workspace(job.args.get("workspace", COUNCIL_WORK), self._kind.run, job)
+        return call_in_workspace(queue.workspace_of(self._row), self._kind.run, self._job())
 
     def _job(self) -> Job:
         return Job(
             id=self._row.id,
-            args=self._row.args,
+            args=queue.args_of(self._row),
             owner=self._row.owner,
             done=self._row.done,
             now=self._row.updated_at,
@@ -160,7 +156,7 @@ class Attempt:
                 connection, row, now, outcome=to_builtins(outcome), **values
             )
             if has_lease and state != State.DONE and self._kind.stopped:
-                self._kind.stopped(connection, row.args, outcome)
+                self._kind.stopped(connection, queue.args_of(row), outcome)
             if has_lease and row.owner and should_notify:
                 notify_owner(connection, row, state, self._settings.language, now)
         if has_lease and outcome and state != State.DONE:

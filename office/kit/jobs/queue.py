@@ -15,6 +15,7 @@ from db.engine import write
 from hub.clock import localtime, machine_time
 from hub.meeting.base import SECOND, UserError
 from office.kit.council.workspace import (
+    COUNCIL_WORK,
     DELEGATION_WORK,
     for_delegation,
 )
@@ -33,6 +34,7 @@ if TYPE_CHECKING:
 LEASE = 30 * SECOND
 CLOCK_JUMP = timedelta(days=30)  # a job this overdue suggests a wrong clock
 MAX_WAITING = 10_000  # of one kind
+_WORKSPACE = "workspace"  # is stored among a job's arguments, but is none of them
 _SCHEDULE = text(
     "INSERT INTO job (kind, periodic, args, state, due_at, updated_at, attempts, done, total) "
     "VALUES (:kind, :kind, '{}', 'waiting', :due_at, :now, 0, 0, 0) ON CONFLICT DO NOTHING"
@@ -63,11 +65,21 @@ def enqueue(
     if connection.execute(count_query).scalar_one() >= MAX_WAITING:
         raise UserError("jobs.queue_full")
     if for_delegation():
-        args = {**(args or {}), "workspace": DELEGATION_WORK}
+        args = {**(args or {}), _WORKSPACE: DELEGATION_WORK}
     new = jobs.insert().values(
         kind=kind.name, args=dict(args or {}), owner=owner, state=State.WAITING, due_at=at
     )
     return int(connection.execute(new.returning(jobs.c.id)).scalar_one())
+
+
+def args_of(job: JobRow) -> dict[str, Any]:
+    """Return the arguments that were passed to `enqueue`."""
+    return {name: value for name, value in job.args.items() if name != _WORKSPACE}
+
+
+def workspace_of(job: JobRow) -> str:
+    """Return the workspace in which a job was queued."""
+    return str(job.args.get(_WORKSPACE, COUNCIL_WORK))
 
 
 def schedule(connection: Connection, kinds: Iterable[JobKind], now: int) -> None:
@@ -156,7 +168,7 @@ def cancel(connection: Connection, kind: JobKind, job: JobRow) -> None:
     active = jobs.update().where(jobs.c.id == job.id, jobs.c.state.in_(ACTIVE))
     cancelled = active.values(final_values(kind, job, State.CANCELLED, queue_time(connection)))
     if connection.execute(cancelled).rowcount and kind.stopped:
-        kind.stopped(connection, job.args, None)
+        kind.stopped(connection, args_of(job), None)
 
 
 def give_way(job: Job, kinds: Iterable[str]) -> None:

@@ -18,6 +18,7 @@ from db.engine import write
 from hub.auth import certificates
 from hub.meeting.base import SECOND, UserError
 from hub.settings import Settings
+from office.kit.council.workspace import DELEGATION_WORK, call_in_workspace
 from office.kit.jobs import Retry, queue
 from office.kit.jobs.tables import jobs
 from office.kit.jobs.worker import Worker
@@ -110,6 +111,12 @@ def test_one_digest_a_day_and_at_once_what_is_due_today(office_db, smtp, work) -
     ]
     with office_db.connect() as connection:  # with a job a notice, two workers would both send
         assert len(connection.execute(select(jobs)).all()) == 2
+
+
+def test_a_digest_that_the_delegation_began_carries_the_councils_notices_too(office_db, smtp, work):
+    call_in_workspace(DELEGATION_WORK, tell, office_db, "01 06:00", "của Đoàn")
+    tell(office_db, "01 06:30", "của Hội đồng")
+    assert work("01 07:00") == ["2 thông báo chưa đọc"]
 
 
 def test_only_who_has_the_office_is_led_to_its_settings(office_db, smtp, work) -> None:
