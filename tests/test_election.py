@@ -55,9 +55,7 @@ SECOND = ("yx",) * 49 + ("xy",) * 30
 async def hall(hub: Hub, browser: Browser) -> AsyncIterator[Electing]:
     ARTEFACTS.mkdir(parents=True, exist_ok=True)
     async with AsyncExitStack() as closing:
-        made = Electing(hub, browser, closing)
-        yield made
-    assert made.complaints == []
+        yield Electing(hub, browser, closing)
 
 
 async def marked(tablet: Tablet, *agreed_to: bool) -> None:

@@ -14,7 +14,7 @@ pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[1]
 SAMPLE = """
-import logging, subprocess, sys
+import logging, os, subprocess, sys
 import pytest
 from starlette.routing import Route
 from office.kit.jobs.kinds import JobKind, Retry
@@ -30,7 +30,7 @@ log = logging.getLogger("office")
 def run_job(office, folder, run):
     kind = JobKind("sample", run, attempts=1)
     with office.begin() as connection:
-        enqueue(connection, kind, {}, now=0)
+        enqueue(connection, kind)
     assert Worker(office, Settings(data_dir=folder), [kind]).run_due() == 1
 
 def test_fails_job(office_db, tmp_path):
@@ -48,11 +48,10 @@ def test_fails_500(tmp_path):
     house.close()
 
 def test_fails_new_process():
-    subprocess.run([sys.executable, "-c", "import logging; logging.error('disk')"], check=True)
+    subprocess.run([sys.executable, "-c", "import logging; logging.error('new')"], check=True)
 
 def test_fails_forked_process():
-    import os
-    assert ForkedProcess(log.error, ("disk",), os.environ).wait() == 0
+    assert ForkedProcess(log.error, ("forked",), os.environ).wait() == 0
 
 def test_fails_bug_logged_as_outage():
     try:
@@ -86,15 +85,24 @@ async def test_fails_page(browser):
     async with page.expect_event("pageerror"):
         await page.set_content("<script>broken()</script>")
 """
+CAUSES = (
+    "office.kit.jobs.attempt: job 1 (sample) failed: TypeError",
+    "office.kit.jobs.attempt: job 1 (sample) is given up: files.no_room",
+    "tests.hub.web.guests: GET /sign-in: ZeroDivisionError",
+    "root: new",
+    "office: forked",
+    "office: no answer: TypeError",
+    "office: network",
+    "page: ReferenceError: broken is not defined",
+)
 
 
 @needs("chromium")
-@pytest.mark.parametrize("workers", ["1", "2"])
-def test_each_kind_of_failure_fails_its_own_test(tmp_path, workers):
+def test_each_kind_of_failure_fails_its_own_test(tmp_path):
     (tmp_path / "test_sample.py").write_text(SAMPLE)
     (tmp_path / "conftest.py").write_text("from tests.conftest import *")
     command = [sys.executable, "-m", "pytest", "-c", ROOT / "pyproject.toml", "--rootdir", tmp_path]
-    command += ["-rA", "-m", "not repeat", "--workers", workers, tmp_path / "test_sample.py"]
+    command += ["-rA", "-m", "not repeat", "--workers", "2", tmp_path / "test_sample.py"]
     env = {name: value for name, value in os.environ.items() if name != "RULE_COVERAGE"}
     output = subprocess.run(
         command, cwd=tmp_path, env=env | {"PYTHONPATH": str(ROOT)}, capture_output=True, text=True
@@ -104,6 +112,6 @@ def test_each_kind_of_failure_fails_its_own_test(tmp_path, workers):
     assert sorted(outcomes) == sorted(
         ("PASSED" if name.startswith("test_passes") else "FAILED", name) for name in tests
     ), output
-    assert output.count("\nFailed behind the test: ") >= 8
-    assert "office.kit.jobs.attempt: job 1 (sample) failed: TypeError" in output
-    assert "page: ReferenceError: broken is not defined" in output
+    for cause in CAUSES:
+        assert f"Failed behind the test: {cause}" in output
+    assert "No error matches 'office: disk'." in output

@@ -40,12 +40,11 @@ def present(*people: str) -> tuple[str, Command]:
 
 
 class Chamber:
-    """The hub, screens without a picture, and desks in a browser; its complaints are kept."""
+    """The hub, screens without a picture, and desks in a browser."""
 
     def __init__(self, hub: Hub, browser: Browser, closing: AsyncExitStack) -> None:
         self.hub = hub
         self.browser = browser
-        self.complaints: list[str] = []
         self.wire: Wire
         self._closing = closing
         self._screens: dict[tuple[str, str], SocketScreen] = {}
@@ -96,7 +95,6 @@ class Chamber:
         await context.add_init_script(chosen + f"localStorage['nghitruong.language']='{language}'")
         page = await context.new_page()
         page.set_default_timeout(PATIENCE_MS)
-        page.on("pageerror", lambda error: self.complaints.append(str(error)))
         await page.goto(f"{self.wire.url}/desk")
         await page.wait_for_selector(".desk .edge")
         return page

@@ -61,7 +61,6 @@ class Hall:
     def __init__(self, hub: Hub, browser: Browser, closing: AsyncExitStack) -> None:
         self.hub = hub
         self.browser = browser
-        self.complaints: list[str] = []
         self._closing = closing
         self._desks: dict[str, SocketScreen] = {}
         self.wire: Wire
@@ -142,7 +141,6 @@ class Hall:
         """Return one more tab of a browser."""
         page = await context.new_page()
         page.set_default_timeout(PATIENCE_MS)
-        page.on("pageerror", lambda error: self.complaints.append(str(error)))
         await page.goto(f"{self.wire.url}/tablet")
         tablet = Tablet(page)
         await tablet.page.wait_for_selector(
@@ -201,6 +199,4 @@ class Tablet:
 @pytest_asyncio.fixture(loop_scope="session")
 async def hall(hub: Hub, browser: Browser) -> AsyncIterator[Hall]:
     async with AsyncExitStack() as closing:
-        made = Hall(hub, browser, closing)
-        yield made
-    assert made.complaints == []
+        yield Hall(hub, browser, closing)

@@ -54,7 +54,6 @@ async def switched_on(
             await context.add_cookies([cookie | {"url": url, "secure": secure}])
         page = context.pages[0]
         page.set_default_timeout(PATIENCE_MS)
-        page.on("pageerror", lambda error: hall.complaints.append(str(error)))
         await page.goto(url + path)
         yield Tablet(page)
     finally:

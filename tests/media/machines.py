@@ -32,7 +32,6 @@ class Machine:
 
     def __init__(self, browser: Browser, card: SoundCard) -> None:
         self.browser, self.card = browser, card
-        self.complaints: list[str] = []
 
     async def open(
         self, hall: Hall, path: str, person: str, door: Door, size: tuple[int, int] = (1366, 768)
@@ -44,7 +43,6 @@ class Machine:
             [{"name": name, "value": value, "url": hall.hub.url} for name, value in cookies.items()]
         )
         page.set_default_timeout(PATIENCE_MS)
-        page.on("pageerror", lambda error: self.complaints.append(str(error)))
         await page.goto(f"{hall.hub.url}{path}")
         return page
 
@@ -84,4 +82,3 @@ async def a_machine(*, camera: bool = False, browser: Path = CHROMIUM) -> AsyncI
             machine = Machine(first.browser, card)
             yield machine
             await first.close()
-        assert machine.complaints == []

@@ -86,7 +86,6 @@ class Screens:
 
     def __init__(self, hall: Hall, browser: Browser, script: str = "") -> None:
         self.hall, self.browser, self.script = hall, browser, script
-        self.complaints: list[str] = []
 
     async def open(self, path: str, person: str, door: Door, size: tuple[int, int]) -> Page:
         context = await self.browser.new_context(
@@ -100,7 +99,6 @@ class Screens:
         await context.add_init_script(self.script)
         page = await context.new_page()
         page.set_default_timeout(PATIENCE_MS)
-        page.on("pageerror", lambda error: self.complaints.append(str(error)))
         await page.goto(f"{url}{path}")
         if door is Door.WALL:
             await touch(page)
@@ -109,7 +107,6 @@ class Screens:
     async def close(self) -> None:
         for context in self.browser.contexts:
             await context.close()
-        assert self.complaints == []
 
 
 @pytest_asyncio.fixture(loop_scope="session")

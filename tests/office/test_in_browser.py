@@ -76,7 +76,6 @@ def context(chromium: Browser, office: Secretariat) -> Iterator[BrowserContext]:
     made = chromium.new_context(base_url=office.hub.url, accept_downloads=True)
     made.set_default_timeout(PATIENCE_MS)
     complaints: list[str] = []
-    made.on("weberror", lambda fault: complaints.append(str(fault.error)))
     made.on("console", lambda said: complaints.append(said.text) if wrong(said) else None)
     yield made
     made.close()

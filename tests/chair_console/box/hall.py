@@ -67,4 +67,3 @@ async def a_hall(sitting, browser, theme="light"):
         wall = await walls.wall(query="?theme=light" if theme == "dark" else "")
         room = await closing.enter_async_context(a_room(sitting))
         yield Hall(room, desk, wall, desks.wire.url)
-    assert desks.complaints + walls.complaints == []

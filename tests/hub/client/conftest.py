@@ -93,7 +93,6 @@ class Wall:
         self.page = page
         self.address = address
         self.complaints: list[str] = []
-        page.on("pageerror", lambda error: self.complaints.append(str(error)))
         page.on(
             "console",
             lambda said: self.complaints.append(said.text) if said.type == "error" else None,

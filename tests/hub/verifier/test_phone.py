@@ -26,10 +26,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.asyncio(loop_s
 async def phone(browser, hub):
     page = await browser.new_page(base_url=hub.url, viewport={"width": 390, "height": 844})
     page.set_default_timeout(PATIENCE * 1000)
-    errors = []
-    page.on("pageerror", lambda error: errors.append(error))
     yield page
-    assert errors == []
 
 
 @pytest.fixture

@@ -56,7 +56,6 @@ def visitor(chromium: Browser, house: House) -> Iterator[BrowserContext]:
     context = chromium.new_context(base_url=house.origin)
     context.set_default_timeout(PATIENCE_MS)
     complaints: list[str] = []
-    context.on("weberror", lambda wrong: complaints.append(str(wrong.error)))
     context.on("console", lambda said: complaints.append(said.text) if _bad(said) else None)
     yield context
     context.close()

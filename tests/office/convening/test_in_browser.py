@@ -25,8 +25,7 @@ def test_a_notice_and_a_form_are_answered_on_a_phone(office, chromium):
     with chromium.new_context(base_url=url, viewport={"width": 390, "height": 844}) as context:
         context.set_default_timeout(PATIENCE_MS)
         context.add_cookies([{"name": n, "value": v, "url": url} for n, v in cookies.items()])
-        page, errors = context.new_page(), []
-        page.on("pageerror", lambda error: errors.append(error))
+        page = context.new_page()
         page.goto("/tablet")
         page.get_by_role("link", name="Trả lời giấy triệu tập").click()
         page.get_by_role("button", name="Sẽ dự").click()
@@ -40,4 +39,3 @@ def test_a_notice_and_a_form_are_answered_on_a_phone(office, chromium):
         assert not faults(page)
         page.get_by_role("button", name="Gửi ý kiến").click()
         page.get_by_text("Đã nhận ý kiến").wait_for()
-        assert not errors

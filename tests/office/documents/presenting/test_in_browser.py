@@ -51,7 +51,6 @@ class Hall:
 
     def __init__(self, office: Secretariat, browser: Browser, closing: AsyncExitStack) -> None:
         self.hub, self._browser, self._closing = office.hub, browser, closing
-        self.complaints: list[str] = []
 
     async def screen(self, person: str, kind: str = "tablet") -> Page:
         path, width, height = SCREENS[kind]
@@ -65,7 +64,6 @@ class Hall:
         )
         page = await context.new_page()
         page.set_default_timeout(PATIENCE_MS)
-        page.on("pageerror", lambda error: self.complaints.append(str(error)))
         await page.goto(self.hub.url + path)
         return page
 
@@ -75,8 +73,7 @@ async def hall(office: Secretariat, papers: Papers, browser: Browser) -> AsyncIt
     papers.add(DRAFT, item="2", title="Dự thảo nghị quyết")
     await asyncio.to_thread(office.opens, None, *UNDER_WAY)
     async with AsyncExitStack() as closing:
-        yield (made := Hall(office, browser, closing))
-    assert made.complaints == []
+        yield Hall(office, browser, closing)
 
 
 def key(page: Page, name: str) -> Locator:

@@ -34,7 +34,6 @@ class Room:
     ) -> None:
         self.council = council
         self.wire = wire
-        self.errors: list[str] = []
         self._browser = browser
         self._stack = stack
 
@@ -52,7 +51,6 @@ class Room:
         await context.add_cookies([{"name": k, "value": v, "url": url} for k, v in cookies])
         page = await context.new_page()
         page.set_default_timeout(PATIENCE_MS)
-        page.on("pageerror", lambda error: self.errors.append(str(error)))
         await page.goto(f"{url}/meetings/{number}")
         await page.locator(".edge").wait_for()
         return page
@@ -65,9 +63,7 @@ class Room:
 @pytest_asyncio.fixture(loop_scope="session")
 async def room(office: Secretariat, browser: Browser) -> AsyncIterator[Room]:
     async with Wire(office.hub.port) as wire, AsyncExitStack() as stack:
-        made = Room(Council(office), browser, wire, stack)
-        yield made
-    assert made.errors == []
+        yield Room(Council(office), browser, wire, stack)
 
 
 async def check(page: Page, name: str) -> None:

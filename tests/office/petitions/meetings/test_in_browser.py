@@ -52,10 +52,9 @@ def sign_in(context, hub):
     context.add_cookies([{"name": n, "value": v, "url": hub.url} for n, v in cookies.items()])
 
 
-def opened(context, hub, errors):
+def opened(context, hub):
     context.set_default_timeout(PATIENCE_MS)
     page = context.new_page()
-    page.on("pageerror", lambda error: errors.append(error))
     page.add_init_script(STOPWATCH)
     page.goto(hub.url + TYPING)
     page.get_by_text("kiến nghị tiếp theo").wait_for()
@@ -102,15 +101,14 @@ def go_on_until_signed_in_again(page, hub):
 
 @needs("chromium")
 def test_thirty_petitions_outlast_the_network_a_restart_and_the_sign_in(office, hub, tmp_path):
-    errors = []
     with sync_playwright() as playwright:
         with playwright.chromium.launch_persistent_context(tmp_path / "laptop", **QUICK) as laptop:
             sign_in(laptop, hub)
-            page = opened(laptop, hub, errors)
+            page = opened(laptop, hub)
             took = lose_the_hub_and_reload(page, hub)
         with playwright.chromium.launch_persistent_context(tmp_path / "laptop", **QUICK) as laptop:
             laptop.clear_cookies()
-            page = opened(laptop, hub, errors)
+            page = opened(laptop, hub)
             took += go_on_until_signed_in_again(page, hub)
             assert page.evaluate(STORED) == []
             assert "mương" not in (copy := page.evaluate(CACHED))
@@ -120,7 +118,6 @@ def test_thirty_petitions_outlast_the_network_a_restart_and_the_sign_in(office, 
             page.wait_for_url(f"**{ONE}?done=*")
             assert page.evaluate(STORED) == page.evaluate(LEFT) == []
     assert saved(office) == SAID
-    assert not errors
     print(f"\nA line adds {statistics.median(took):.0f} ms, at most {max(took):.0f} ms")
 
 
@@ -140,11 +137,10 @@ def remove_restore_and_merge(page):
 
 
 def test_hints_removing_and_a_browser_without_a_service_worker(office, hub, chromium):
-    errors = []
     with chromium.new_context() as context:
         context.add_init_script("delete Navigator.prototype.serviceWorker")  # as on plain HTTP
         sign_in(context, hub)
-        page = opened(context, hub, errors)
+        page = opened(context, hub)
         page.get_by_text("Trình duyệt không cho giữ trang này").wait_for()
         remove_restore_and_merge(page)
         context.set_offline(True)
@@ -160,4 +156,3 @@ def test_hints_removing_and_a_browser_without_a_service_worker(office, hub, chro
     assert saved(office) == [BRIDGE, "Thừa", BRIDGE, "Khi mất mạng"]
     assert saved(office, "merged_into") == [None, None, 1, None]
     assert saved(office, "field") == ["", "", "", "Giao thông, xây dựng"]
-    assert not errors

@@ -30,7 +30,6 @@ def page(chromium: Browser) -> Iterator[Page]:
     wrong = []
     with chromium.new_context(offline=True, viewport={"width": 1366, "height": 768}) as context:
         made = context.new_page()
-        made.on("pageerror", lambda error: wrong.append(error))
         made.on("console", lambda said: said.type == "error" and wrong.append(said.text))
         made.on("request", lambda asked: asked.url.startswith("file:") or wrong.append(asked.url))
         yield made

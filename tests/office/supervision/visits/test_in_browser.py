@@ -37,13 +37,12 @@ window.fetch = async (address, how) => { const answer = await real(address, how)
   lost = true; throw new TypeError("lost"); };"""
 
 
-def opened(phone, hub, errors):
+def opened(phone, hub):
     phone.set_default_timeout(PATIENCE_MS)
     cookies = hub.cookies("A5", Door.SEAT)
     phone.add_cookies([{"name": n, "value": v, "url": hub.url} for n, v in cookies.items()])
     phone.add_init_script(LOSSY)
     page = phone.new_page()
-    page.on("pageerror", lambda error: errors.append(error))
     page.goto(hub.url + OWN)
     page.get_by_text("Trang này đã sẵn trên máy").wait_for()
     return page
@@ -94,7 +93,7 @@ def finish_with_a_full_device(page, hub):
 
 @needs("chromium")
 def test_notes_and_photos_outlast_the_network_and_the_browser_and_arrive_once(office, tmp_path):
-    hub, errors = office.hub, []
+    hub = office.hub
     hub.environment["NGHITRUONG_LANGUAGE"] = "vi"
     office.opens()
     with office.tables() as tables:
@@ -103,9 +102,8 @@ def test_notes_and_photos_outlast_the_network_and_the_browser_and_arrive_once(of
     with sync_playwright() as playwright:
         for play in (note_without_a_network, finish_with_a_full_device):
             with playwright.chromium.launch_persistent_context(tmp_path / "p", **PHONE) as phone:
-                play(opened(phone, hub, errors), hub)
+                play(opened(phone, hub), hub)
     with office.tables() as tables, tables.connect() as connection:
         saved = list(connection.scalars(select(entries.c.text).order_by(entries.c.id)))
     assert saved == ["Còn mạng", "Mái dột", "Cổng trạm", "Gõ dở", "Máy hết chỗ"]
     assert "Đã gửi hết<" in office.visitor("C1").open(ONE).text
-    assert not errors

@@ -35,8 +35,6 @@ def test_a_mistake_is_heard_and_corrected_everywhere(
     first, _ = write_speeches(office)
     office.hub.start()
     context, page = page_in(chromium, office, "desktop", "light", "vi")
-    errors: list[str] = []
-    page.on("pageerror", lambda error: errors.append(error.message))
     page.goto(f"{PAGE}/{first}")
     audio = page.locator("audio")
     until(lambda: audio.evaluate("audio => audio.readyState > 0"))
@@ -76,5 +74,4 @@ def test_a_mistake_is_heard_and_corrected_everywhere(
     with page.expect_navigation():
         page.get_by_role("link", name="Về lời phát biểu").click()
     expect(page.locator('[data-at="2.0"]')).to_be_focused(timeout=PATIENCE_MS)
-    assert errors == []
     context.close()
