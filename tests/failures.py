@@ -55,6 +55,8 @@ def watching_pages(init):
 
 def record_page_error(event):
     address, error = event.page.url if event.page else "a closed page", event.error
+    if error.name == "SecurityError" and "://" not in (error.stack or ""):
+        return  # a test's own init script, which also runs on blank pages that have no storage
     error_log.append(f"page: {error.name}: {error.message}", f"in {address}\n{error.stack}")
 
 

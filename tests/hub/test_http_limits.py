@@ -10,6 +10,7 @@ from starlette.responses import Response
 from uvicorn.server import ServerState
 
 from hub.app import connection_limits
+from tests.failures import expects_error
 from tests.pace import PATIENCE
 
 GET = b"GET / HTTP/1.1\r\nHost: h\r\n"
@@ -75,5 +76,6 @@ async def test_a_malformed_request_is_refused(sent):
     assert (await answer_to(sent)).startswith(b"HTTP/1.1 400 ")
 
 
+@expects_error("ASGI application: ClientDisconnect", always=False)
 async def test_a_body_that_stalls_ends_the_connection():
     assert await answer_to(POST + b"Content-Length: 9\r\n\r\nok", body_seconds=0.05) == b""

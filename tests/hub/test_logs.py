@@ -18,6 +18,7 @@ from hub.auth.service import Door
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
 from nghitruong.demo.screen import Refusal
+from tests.failures import expects_error
 from tests.hub.meeting.sentences import CHAIR, DELEGATES, SECRETARY
 from tests.hub.rude import Rude, text
 from tests.hub.served import DOORS, Hub
@@ -123,6 +124,7 @@ async def test_every_line_is_an_object_with_what_a_collector_needs(told: Told) -
     ] * 3
 
 
+@expects_error("CastBallot could not be decided")
 def test_an_exception_is_told_by_kind_and_place_only() -> None:
     stream = io.StringIO()
     with logs.configure_logging("json", "info", stream):
@@ -137,6 +139,7 @@ def test_an_exception_is_told_by_kind_and_place_only() -> None:
     assert PIN not in stream.getvalue()
 
 
+@expects_error("hub.app: failed")
 def test_where_something_failed_is_told() -> None:
     stream = io.StringIO()
     with logs.configure_logging("text", "info", stream):
@@ -150,6 +153,7 @@ def test_where_something_failed_is_told() -> None:
     assert PIN not in stream.getvalue()
 
 
+@expects_error("Task exception was never retrieved")
 def test_other_peoples_code_is_quoted_without_its_values() -> None:
     stream = io.StringIO()
     with logs.configure_logging("json", "debug", stream):

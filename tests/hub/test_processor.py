@@ -19,6 +19,7 @@ from hub.clock import Clock
 from hub.meeting.base import Command, CommandContext, Event, UserError
 from hub.meeting.sitting.session import OpenSitting, PlanSession
 from hub.processor import MeetingProcessor
+from tests.failures import expects_error
 from tests.hub.meeting.sentences import ADMIN, CHAIR, plan
 
 if TYPE_CHECKING:
@@ -118,6 +119,7 @@ async def test_what_waits_together_is_committed_together(engine: Engine) -> None
     assert commits <= 2
 
 
+@expects_error("Faulty could not be decided")
 async def test_a_fault_in_a_rule_stops_nobody_else(
     engine: Engine, caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -163,6 +165,7 @@ def cut_next_commit(engine: Engine, kept_by_the_disk: bool) -> list[int]:
 
 
 @pytest.mark.parametrize("kept_by_the_disk", [True, False])
+@expects_error("nothing was recorded")
 async def test_a_connection_cut_at_commit_is_settled_from_the_journal(
     engine: Engine, kept_by_the_disk: bool
 ) -> None:

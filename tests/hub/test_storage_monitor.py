@@ -10,6 +10,7 @@ import pytest
 
 from db.faults import StorageFault
 from hub.storage_monitor import StorageMonitor
+from tests.failures import expects_error
 
 
 class Disk:
@@ -52,6 +53,7 @@ def test_a_failure_is_looked_into_before_anybody_is_told(
     assert hindrance.refusal_reason(readable=False) == (why or "record_unreachable")
 
 
+@expects_error("the disk is full")
 async def test_it_holds_until_the_disk_has_room_to_spare() -> None:
     disk, told = Disk(StorageFault.FULL), asyncio.Event()
     hindrance = StorageMonitor(disk.look)
@@ -66,6 +68,7 @@ async def test_it_holds_until_the_disk_has_room_to_spare() -> None:
     looking.cancel()
 
 
+@expects_error("the disk is full")
 async def test_a_record_that_is_away_says_nothing_of_its_disk() -> None:
     disk = Disk(StorageFault.AWAY)
     hindrance = StorageMonitor(disk.look)

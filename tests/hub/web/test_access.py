@@ -15,6 +15,7 @@ from hub.meeting.people import Role
 from hub.web import access as web_access
 from hub.web.access import ANYBODY, FILES
 from office.accounts.slice import SLICE as ACCOUNTS
+from tests.failures import expects_error
 from tests.hub.auth.hall import HA
 from tests.hub.web.guests import PAGES, PLAIN, ROUTES, TABLE, House, every_path, with_x
 from tests.office import access
@@ -159,6 +160,7 @@ def test_what_is_not_in_the_table_does_not_exist(house: House) -> None:
         assert guest.browser.get(path).status_code == 404, path
 
 
+@expects_error("ZeroDivisionError")
 def test_the_test_server_logs_a_traceback_before_it_answers_500(house: House, caplog) -> None:
     house.app.router.routes.insert(0, Route("/sign-in", lambda _: 1 / 0))
     assert house.guest().open("/sign-in").status_code == 500

@@ -20,6 +20,7 @@ from nghitruong.province.province import Province
 from nghitruong.province.records import Report, State
 from nghitruong.province.status import province_status
 from office.kit.council.profile import CouncilLevel
+from tests.failures import expects_error
 from tests.office.members.council import Postbox
 
 
@@ -64,6 +65,7 @@ async def test_a_delivered_package_is_kept_until_its_recipient_is_backed_up(prov
     assert list(province.settings.backups_dir.glob("*/packages/*")) == []
 
 
+@expects_error("the backup disk is missing")
 async def test_a_missing_disk_is_one_problem_and_is_not_made_anew(province):
     province.settings.backups_dir.rmdir()
     assert not await province.find("tan-phu").back_up()
@@ -120,6 +122,7 @@ def test_a_move_goes_where_a_pc_looks_on_a_disk(province, tmp_path, monkeypatch,
     assert moving.folder_on_disk(province.find("tan-phu"), stick / given) == stick / written
 
 
+@expects_error("the technician's mail was not sent")
 def test_each_failure_is_mailed_once_and_several_together(province, monkeypatch):
     postbox = Postbox()
     for name, value in postbox.settings.items():

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from office.documents.pipeline.queue import RENDER
 from office.kit.files.tables import files
+from tests.failures import expects_error
 from tests.machine import require
 from tests.office.documents.pipeline.mill import Mill, said
 from tests.office.documents.pipeline.samples import pdf_of
@@ -47,6 +48,7 @@ def test_an_infected_file_is_deleted_and_a_clean_one_passes(mill: Mill, clamd: s
     assert said(mill.made(large)) == ["not_scanned"]
 
 
+@expects_error("is given up: pipeline.scanner_away")
 def test_a_scanner_that_is_silent_lets_nothing_pass(mill: Mill, tmp_path: Path):
     mill.settings = replace(mill.settings, clamd_socket=str(tmp_path / "none"))
     rendition = mill.start(pdf_of("một"))

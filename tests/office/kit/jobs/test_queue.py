@@ -14,6 +14,7 @@ from office.kit.jobs import JobKind, Outcome, Retry, attempt, enqueue, queue
 from office.kit.jobs.tables import jobs
 from office.kit.jobs.worker import Worker
 from office.kit.notices import unread
+from tests.failures import expects_error
 from tests.pace import PATIENCE
 
 
@@ -89,6 +90,7 @@ def test_four_workers_run_each_committed_job_once(office_db, monkeypatch):
     assert sorted(ran) == list(range(29))
 
 
+@expects_error("failed: ValueError|is given up: files.no_room")
 def test_a_failing_job_waits_longer_each_time_is_given_up_and_goes_on_from_there(q):
     def one_more(job):
         job.progress(job.done + 1, 4)
@@ -108,6 +110,7 @@ def test_a_failing_job_waits_longer_each_time_is_given_up_and_goes_on_from_there
     assert (q.run(), q.row.state, q.row.done) == (1, "done", 4)
 
 
+@expects_error("is given up: jobs.worker_died")
 def test_a_job_whose_workers_vanish_is_taken_over_and_at_last_given_up(q):
     q.add(lambda _: pytest.fail("it would end this worker too"), attempts=2)
     first = q.do(queue.claim, ["test"], q.now)
@@ -136,6 +139,7 @@ def test_a_long_job_keeps_its_lease_until_it_is_cancelled(q):
     assert seen == [(False, True)] * 6
 
 
+@expects_error("is given up: jobs.too_slow")
 def test_a_stuck_job_fails_and_ends_its_worker(q):
     sound = []
     q.add(lambda _: sound.append(q.worker.renew_leases()), timeout=timedelta(0), attempts=1)

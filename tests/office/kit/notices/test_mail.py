@@ -28,6 +28,7 @@ from office.kit.notices.mail import MAIL, TRIAL, enqueue_trial
 from office.kit.notices.mail_check import check_server, server_failure
 from office.kit.notices.sender import Enclosure, send_mail
 from office.kit.notices.tables import mailbox
+from tests.failures import expects_error
 from tests.ports import free_port
 
 ADDRESS = "lam@example.test"
@@ -141,6 +142,7 @@ def test_a_busy_server_is_tried_again_and_without_one_nothing_fails(office_db, s
         assert list(connection.scalars(select(jobs.c.state))) == ["done", "done"]
 
 
+@expects_error("is given up: notices.mail_refused")
 def test_mail_is_retried_every_ten_minutes_for_thirty_days(office_db, smtp, work) -> None:
     tell(office_db, "01 06:00", "một")
     smtp.answer = "451 later"
@@ -206,6 +208,7 @@ def test_a_server_that_is_down_or_cannot_encrypt_gets_nothing(smtp: MailServer) 
 
 @pytest.mark.filterwarnings("ignore:Session.login_data")  # aiosmtpd warns about its own use
 @pytest.mark.parametrize(("security", "option"), [("starttls", "tls"), ("tls", "ssl")])
+@expects_error("SMTP session exception", always=False)
 def test_the_password_goes_to_a_trusted_server_only(
     smtp: MailServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, security: str, option: str
 ) -> None:
