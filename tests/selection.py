@@ -60,11 +60,12 @@ def pytest_configure(config):
 
 @pytest.hookimpl(wrapper=True)
 def pytest_collection_modifyitems(config, items):
-    quick_tests = sum(map(is_quick, items))  # before `-m` drops them
+    collected = list(items)  # before `-m` drops the quick ones
     result = yield
     if config.option.choose:
         seconds = estimate_files(items)
-        choice = choose_for_ci(config.rootpath, seconds, CI_SECONDS - quick_tests * QUICK_SECONDS)
+        budget = CI_SECONDS - sum(map(is_quick, collected)) * QUICK_SECONDS
+        choice = choose_for_ci(config.rootpath, seconds, budget)
         config.stash[REPORT] = list(describe(choice, seconds))
         keep_files(config, items, {*choice.always, *choice.affected, *choice.rotating})
     elif config.option.shard:

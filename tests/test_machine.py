@@ -28,6 +28,13 @@ def test_calling(): require("absent")
 @needs("present")
 def test_running(): pass
 """
+LOOKING = """
+import pytest
+from shutil import which
+
+{mark}
+def test_looking(): print(f"git {{bool(which('git'))}}, nginx {{bool(which('nginx'))}}")
+"""
 
 
 @pytest.mark.slow
@@ -68,6 +75,18 @@ def test_a_probe_runs_once_and_not_at_collection(monkeypatch):
 def test_a_quick_test_may_not_need_what_make_test_does_not_install():
     with pytest.raises(pytest.fail.Exception, match="mark the test slow"):
         machine.require("tesseract")
+
+
+@pytest.mark.slow
+@machine.needs("nginx")
+@pytest.mark.parametrize(("mark", "found"), [("", False), ("@pytest.mark.slow", True)])
+def test_a_run_of_quick_tests_finds_no_other_program(tmp_path, mark, found):
+    (tmp_path / "tests").mkdir()
+    (tmp_path / "tests/test_sample.py").write_text(LOOKING.format(mark=mark))
+    command = [sys.executable, "-m", "pytest", "-p", "tests.machine", "-s", "--rootdir", tmp_path]
+    env = {"PATH": os.defpath, "PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
+    output = subprocess.check_output(command, cwd=tmp_path, env=env, text=True)
+    assert f"git True, nginx {found}" in output
 
 
 def test_a_misspelt_need_is_an_error():
