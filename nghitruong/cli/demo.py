@@ -21,6 +21,7 @@ from nghitruong.app.application import Application
 from nghitruong.app.portal_process import reserve_any_port
 from nghitruong.cli import CommandError, command_parser, terminal_language
 from nghitruong.cli.clock import print_clock_problem
+from nghitruong.cli.progress import show_progress
 from nghitruong.cli.serve import check_data_folder, serve
 from nghitruong.cli.serve_command import add_address, settings_of
 from nghitruong.demo.axis import FOLDER as AXIS
@@ -82,7 +83,8 @@ def _run(settings: Settings, portal: list[socket], arguments: Namespace) -> int:
     brief = not (arguments.json or arguments.links)
     if brief and sys.stdout.isatty():
         print(text(terminal_language(), "demo.starting"), flush=True)
-    app = open_demonstration(settings)
+    with show_progress(terminal_only=True):
+        app = open_demonstration(settings)
     current = app.current()
     if current is None or not current.processor.meeting.demonstration:
         raise CommandError("cli.no_demonstration", data=arguments.data)

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+from hub import progress
 from hub.web.users import Site
 from nghitruong.demo.office import (
     calendars,
@@ -159,7 +160,8 @@ HOOKS = DemoHooks(
 
 def add_demo_data(site: Site) -> None:
     """Fill a new demonstration, in the order of `office/slices.py`."""
-    for package, slice_ in zip(SLICES, slices(), strict=True):
+    modules = zip(SLICES, slices(), strict=True)
+    for package, slice_ in progress.track("progress.demo_examples", modules, len(SLICES)):
         for add_data in (DATA.get(package), slice_.demo):
             if add_data:
                 add_data(site)
