@@ -16,6 +16,7 @@ cluster: ## run three hubs, PostgreSQL, Redis and nginx on this machine; ARGS="-
 
 package: ## build the Debian package in dist/
 	@scripts/install
+	@[ -e .venv/bin/pip3 ] || .venv/bin/python -m ensurepip >/dev/null
 	@.venv/bin/python -m scripts.package $(ARGS)
 
 test: ## run the quick tests, with real servers and a real browser; ARGS=office/guests runs one part, with its slow and long tests

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import subprocess
 import sys
@@ -18,7 +19,7 @@ MADE = (
     "portal/kit/static/bundle/form.js",
     "portal/mapping/static/bundle/licences.txt",
 )
-QUIET_NPM = ("--no-audit", "--no-fund", "--no-update-notifier", "--loglevel=error")
+QUIET_NPM = ("--no-audit", "--no-fund", "--no-update-notifier", "--no-progress", "--loglevel=error")
 SINGLE_SOURCES = (
     "package.json",
     "package-lock.json",
@@ -47,10 +48,26 @@ def bundle_when_stale(root: Path) -> bool:
     """Bundle the screens unless the bundles are newer than all their sources; tell which."""
     if not stale(root):
         return False
-    if _date(root / "node_modules/.package-lock.json") < _date(root / "package-lock.json"):
-        _node(root, _npm(), "ci", "--ignore-scripts", *QUIET_NPM)
+    if _packages_outdated(root):
+        install_packages(root, dev=True)
+    print("Bundling the screens …", file=sys.stderr)
     _node(root, "scripts/bundle.ts")
     return True
+
+
+def install_packages(root: Path, *, dev: bool) -> None:
+    """Install npm's locked packages unless they are there; with `dev`, those for checks too."""
+    project = json.loads((root / "package.json").read_text(encoding="utf-8"))
+    tools = project.get("devDependencies", {}) if dev else {}
+    missing = [name for name in tools if not (root / "node_modules" / name).exists()]
+    if missing or _packages_outdated(root):
+        print("Installing the screens' packages of package-lock.json …", file=sys.stderr)
+        selection = "--include=dev" if dev else "--omit=dev"
+        _node(root, _npm(), "ci", "--ignore-scripts", selection, *QUIET_NPM)
+
+
+def _packages_outdated(root: Path) -> bool:
+    return _date(root / "node_modules/.package-lock.json") < _date(root / "package-lock.json")
 
 
 def stale(root: Path) -> bool:
@@ -94,4 +111,6 @@ def _node(root: Path, *arguments: str) -> None:
 
 
 if __name__ == "__main__":
-    bundle_when_stale(Path(__file__).resolve().parent)
+    here = Path(__file__).resolve().parent
+    install_packages(here, dev=sys.argv[1:] != ["run"])
+    bundle_when_stale(here)

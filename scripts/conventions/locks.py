@@ -31,13 +31,17 @@ PINNED = re.compile(r"^(?P<name>[A-Za-z0-9._-]+)==(?P<version>[^\s;\\]+)")
 
 
 def problems(root: Path) -> Iterator[str]:
-    project = tomllib.loads((root / "pyproject.toml").read_text(encoding="utf-8"))["project"]
+    settings = tomllib.loads((root / "pyproject.toml").read_text(encoding="utf-8"))
+    project = settings["project"]
     for name, extras in LOCKS.items():
         wanted = list(project["dependencies"])
         for extra in extras:
             wanted += project["optional-dependencies"][extra]
         text = (root / "requirements" / name).read_text(encoding="utf-8")
         yield from lock_problems(f"requirements/{name}", text, wanted)
+    for group, wanted in settings["dependency-groups"].items():
+        path = f"requirements/{group}.txt"
+        yield from lock_problems(path, (root / path).read_text(encoding="utf-8"), wanted)
     for name in tracked(root):
         if name.endswith("package-lock.json"):
             yield from npm_problems(name, (root / name).read_text(encoding="utf-8"))

@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from hatch_build import bundle_when_stale
+from hatch_build import bundle_when_stale, install_packages
 from tests.browsing import ROOT
 
 if TYPE_CHECKING:
@@ -78,3 +78,19 @@ def test_what_the_lock_lacks_is_not_resolved(
     with pytest.raises(subprocess.CalledProcessError):
         built_with(tmp_path / "project", "^1.1.0", locked)
     assert "inner@1.0.0 does not satisfy inner@1.1.0" in capfd.readouterr().err
+
+
+def test_packages_for_checks_come_only_when_asked_for_and_then_stay(
+    tmp_path: Path, locked: dict[str, str]
+) -> None:
+    root = tmp_path / "project"
+    root.mkdir()
+    project = {"devDependencies": {"inner": "1.0.0"}}
+    packages = {"": project, "node_modules/inner": locked | {"dev": True}}
+    (root / "package.json").write_text(json.dumps(project))
+    (root / "package-lock.json").write_text(
+        json.dumps({"lockfileVersion": 3, "packages": packages})
+    )
+    for dev, expected in ((False, False), (True, True), (False, True)):
+        install_packages(root, dev=dev)
+        assert (root / "node_modules/inner").exists() == expected
