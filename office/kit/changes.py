@@ -28,7 +28,7 @@ from office.kit.registry import slices
 from office.kit.search.index import index, index_new
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Sequence
+    from collections.abc import Callable, Collection, Iterator, Sequence
 
     from sqlalchemy import ColumnElement, Connection, Engine, RowMapping, Table
 
@@ -144,6 +144,14 @@ class Change:
             raise Stale("data.changed_since") from conflict
         self._undoes = change_id
         return undone
+
+    def rewrite_lines(
+        self, table: Table, ids: Collection[str], rewrite: Callable[[str | None], str | None]
+    ) -> None:
+        """Rewrite what this change will log about some rows. Only a redaction may do that."""
+        for at, (change_id, position, name, id, before, after) in enumerate(self._rows):
+            if name == table.name and id in ids:
+                self._rows[at] = (change_id, position, name, id, rewrite(before), rewrite(after))
 
     def _check_conflict(self, table: Table, id: Id, stored: str, values: Values) -> None:
         if (edit := editing.get()) is None:

@@ -29,7 +29,7 @@ def redact_rows(
 ) -> set[int]:
     """Overwrite columns in the rows whose `column` ever held one of `values`. Return their ids.
 
-    This includes deleted rows. Call it before the change writes to the same rows.
+    This includes deleted rows, and what the running change has written to those rows so far.
     """
     table = column.table
     connection = tx.connection
@@ -47,6 +47,7 @@ def redact_rows(
     }
     affected = (revision for revision in revisions if revision.row_id in ids)
     _redact_revisions(tx, affected, lambda _: replacements)
+    tx.rewrite_lines(table, ids, lambda line: _redact_line(line, lambda _: replacements))
     for id in map(int, ids):
         _overwrite(connection, table, id, replacements)
     return set(map(int, ids))
@@ -69,6 +70,7 @@ def redact_texts(
     connection = tx.connection
     revisions = select(changed_rows).filter_by(table_name=table.name, row_id=str(id))
     _redact_revisions(tx, connection.execute(revisions).all(), replacements_for)
+    tx.rewrite_lines(table, [str(id)], lambda line: _redact_line(line, replacements_for))
     current = connection.execute(select(table).where(primary_key_of(table) == id)).one()
     if replacements := replacements_for(current._asdict()):
         _overwrite(connection, table, id, replacements)

@@ -79,7 +79,7 @@ def test_every_row_survives_at_each_stage(stage, tmp_path, capsys):
 
 @pytest.mark.slow
 @pytest.mark.no_cover
-@pytest.mark.xfail(reason="withhold_paper logs a paper's return before it strikes its files")
+@pytest.mark.xfail(reason="no migration repairs the log entry that 0.3.0 left unredacted")
 def test_a_council_that_withheld_an_unsigned_paper_verifies(tmp_path):
     data = unpack(RELEASE, "papers/withheld_unissued", tmp_path)
     with opened(data, manifest()["now"]):

@@ -17,9 +17,11 @@ from office.documents.tables import documents, renditions, versions
 from office.draft_board.follow import follow_session
 from office.draft_board.hooks import agenda_start, merged
 from office.draft_board.rules import bare_title, file_kinds
+from office.kit.changes import history
 from office.kit.database.tables import changed_rows
 from office.kit.files.content import save_file
 from office.kit.files.tables import attachments
+from office.outgoing.tables import outgoing
 from office.record.life.tables import drafts, entered
 from tests.hub.auth.hall import CLERK, SON
 from tests.office.draft_board.council import BUDGET, LEGAL, NEW
@@ -226,6 +228,8 @@ def test_a_notice_that_names_a_secret_is_withheld(council, hand_in):
     if hand_in is submit_paper:
         edition = last_edition(council.house, "appraisers:1-1")
         assert (edition.state, edition.pdf) == ("returned", None)
+        with council.house.office.connect() as connection:
+            assert history(connection, outgoing, edition.id)[-1].after["pdf"] is None
     else:
         assert council.clerk.open(f"{page}/file").is_client_error
         assert council.official().open(f"/office/work/{other.id}/paper").status_code == 404

@@ -10,7 +10,7 @@ from office.kit.changes import change, history
 from office.kit.database.rows import change_digest
 from office.kit.database.tables import changed_rows, changes, redactions
 from office.kit.database.verify import verify_tables
-from office.kit.redaction import redact_rows
+from office.kit.redaction import redact_rows, redact_texts
 
 pytestmark = pytest.mark.slow
 
@@ -39,6 +39,25 @@ def test_each_strike_leaves_a_log_that_verifies(office_db, letters, two, tmp_pat
     assert [(one["title"], one["tags"]) for one in kept] == [("…", []), ("Đê", None)]
     verified = verify_tables(office_db, tmp_path)
     assert (verified.digests[:1], verified.redacted) == (head, (1,))
+
+
+@pytest.mark.parametrize(
+    "strike",
+    [
+        lambda tx, table, id: redact_rows(tx, table.c.id, [id], title="…"),
+        lambda tx, table, id: redact_texts(tx, table, id, ["title"], lambda _: "…"),
+    ],
+    ids=["rows", "texts"],
+)
+def test_a_row_may_be_struck_by_the_change_that_wrote_it(office_db, letters, two, tmp_path, strike):
+    with change(office_db, HOA, 2) as tx:
+        for one in two:
+            tx.update(letters, one, tags=["mật"])
+        strike(tx, letters, two[0])
+    with office_db.connect() as connection:
+        struck, other = (history(connection, letters, one)[1] for one in two)
+    assert (struck.before["title"], struck.after["title"], other.after["title"]) == ("…", "…", "Đê")
+    assert verify_tables(office_db, tmp_path).redacted == (1,)
 
 
 def test_the_rest_of_a_struck_change_is_still_guarded(office_db, letters, two, tmp_path):
