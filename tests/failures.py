@@ -19,6 +19,7 @@ from playwright._impl.browser_context import BrowserContext
 from tests.startup import error_log
 
 SHOWN = 5
+INIT_SCRIPT = re.compile(r"at <anonymous>:\d+:7\Z")  # where Playwright's wrapper calls the script
 SEEN = pytest.StashKey[list[str]]()
 FOLDER = pytest.StashKey[Path]()
 
@@ -55,8 +56,8 @@ def watching_pages(init):
 
 def record_page_error(event):
     address, error = event.page.url if event.page else "a closed page", event.error
-    if error.name == "SecurityError" and "://" not in (error.stack or ""):
-        return  # a test's own init script, which also runs on blank pages that have no storage
+    if INIT_SCRIPT.search(error.stack or ""):
+        return  # the test's own, which also runs on blank pages without storage or devices
     error_log.append(f"page: {error.name}: {error.message}", f"in {address}\n{error.stack}")
 
 

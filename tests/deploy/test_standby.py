@@ -22,6 +22,7 @@ from nghitruong.demo.screen import Refusal, Unanswered
 from office.kit.database.backup import verify_office
 from office.kit.files.store import open_store
 from tests.cluster import a_cluster
+from tests.failures import expects_error
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN
@@ -38,7 +39,12 @@ if TYPE_CHECKING:
     from nghitruong.demo.screen import SocketScreen
     from tests.hub.served import Hub
 
-pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(240)]
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.no_cover,
+    pytest.mark.timeout(240),
+    expects_error("nothing was recorded", always=False),
+]
 
 NOTICED_SECONDS = 15.0
 WAITING = "FROM pg_stat_activity WHERE wait_event = 'SyncRep'"

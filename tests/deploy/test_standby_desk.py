@@ -11,6 +11,7 @@ from hub.auth.service import Door
 from tests.browsing import ROOT, grave, pictured
 from tests.cluster import a_cluster
 from tests.deploy.test_standby import machines
+from tests.failures import expects_error
 from tests.hub.crowd import prepare_vote
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN
@@ -24,7 +25,11 @@ if TYPE_CHECKING:
     from tests.hub.served import Hub
 
 __all__ = ["machines"]
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(180)]
+pytestmark = [
+    pytest.mark.no_cover,
+    pytest.mark.timeout(180),
+    expects_error("nothing was recorded", always=False),
+]
 
 ARTEFACTS = ROOT / "artefacts/standby"
 REASON = "Máy dự phòng hỏng nguồn, đồng chí Chủ tịch đã đồng ý"

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
+from tests.failures import expects_error
 from tests.faults.clocks import OF_CLOCKS
 from tests.faults.play import HEALED_SECONDS, Act, chosen, play
 from tests.machine import require
@@ -20,7 +21,7 @@ if TYPE_CHECKING:
 
     from tests.pace import Pace
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, expects_error("nothing was recorded", always=False)]
 
 SHORT = (
     "hub killed",

@@ -18,6 +18,7 @@ from hub.meeting.kinds import SceneKind
 from hub.meeting.sitting.hall import ShowScene
 from nghitruong.demo.screen import Refusal
 from tests.cluster import a_cluster
+from tests.failures import expects_error
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import ADMIN, CHAIR
 from tests.hub.served import a_hub
@@ -39,6 +40,7 @@ pytestmark = [
     pytest.mark.no_cover,
     pytest.mark.timeout(120),
     needs("mounts"),
+    expects_error("the disk is full|nothing was recorded", always=False),
 ]
 
 MEGABYTES, FILES = 24, 64

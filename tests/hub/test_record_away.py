@@ -16,6 +16,7 @@ from hub.meeting.votes.ballots import CastBallot
 from nghitruong.app.server import END_SECONDS
 from nghitruong.demo.screen import Refusal
 from tests.cluster import a_cluster
+from tests.failures import expects_error
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
@@ -30,7 +31,12 @@ if TYPE_CHECKING:
     from tests.hub.served import Hub
     from tests.pace import Pace
 
-pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.no_cover,
+    pytest.mark.timeout(120),
+    expects_error("nothing was recorded", always=False),
+]
 
 NOTICED_SECONDS = 5.0
 BACK_SECONDS = 5.0
@@ -127,6 +133,7 @@ def test_a_page_says_that_the_record_is_away(hub: Hub, postgres: Postgres, pace:
     assert httpx.get(page, cookies=cookies, timeout=PATIENCE).status_code == 200
 
 
+@expects_error("ended while something was still waiting", always=False)
 async def test_a_hub_told_to_stop_ends_though_its_record_never_answers(
     hub: Hub, postgres: Postgres, pace: Pace
 ) -> None:

@@ -13,6 +13,7 @@ from hub.auth.backups import record_backup
 from hub.auth.service import Door
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
+from tests.failures import expects_error
 from tests.browsing import ROOT, grave, looks, pictured
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN
 from tests.hub.web.test_in_browser import SMALL
@@ -204,6 +205,7 @@ async def test_at_every_size_for_every_eye(
         await pictured(page, ARTEFACTS / f"{name}-{theme}-{language}-old.png")
 
 
+@expects_error("bị hư hỏng hoặc bị cắt cụt")
 async def test_damage_found_while_serving_is_told_with_its_cure(browser: Browser, hub: Hub) -> None:
     hub.prepare()
     hub.engine.dispose()

@@ -14,6 +14,7 @@ import pytest
 from hub.addresses import lan_addresses
 from hub.auth.service import Door
 from media.udp import is_taken
+from tests.failures import expects_error
 from tests.hub.meeting.media.test_gates import without_operator
 from tests.hub.meeting.sentences import ADMIN, CHAIR
 from tests.media.through_hub import a_hall, media_process, reached
@@ -25,6 +26,7 @@ if TYPE_CHECKING:
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(90)]
 
 
+@expects_error("another program uses UDP port")
 async def test_it_is_told_and_begins_once_the_port_is_free(tmp_path: Path) -> None:
     async with a_hall(tmp_path) as hall:
         with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as other:

@@ -12,6 +12,7 @@ from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
 from media import recorder_writer
 from media.orders import LEASE
+from tests.failures import expects_error
 from tests.media import recorded
 from tests.media.devices import Grey, Tone, until
 from tests.media.taping import EACH, Pips, Taped, taped
@@ -232,6 +233,7 @@ async def test_a_used_up_quota_is_told_like_a_full_disk(loopback: None, tmp_path
 
 
 @pytest.mark.slow
+@expects_error("recording can't be written")
 async def test_a_folder_that_can_not_be_written_is_told_and_tried_again(
     loopback: None, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -14,6 +14,7 @@ from psycopg.errors import DiskFull, OutOfMemory
 from db.engine import LIVE_FILE
 from hub.record.failures import ReadFailure, classify_failure
 from nghitruong.app.storage import CHECKED_AT_ONCE
+from tests.failures import expects_error
 from tests.nghitruong.cli.running import running, status_of
 from tests.nghitruong.cli.typed import asked, done, stopped, typed
 from tests.pace import PATIENCE
@@ -80,6 +81,7 @@ def test_no_hub_starts_on_it_and_the_cure_works(folder: Path, stick: Path, cut: 
 @pytest.mark.slow
 @pytest.mark.parametrize("place", [TIDIED, "never_read"])
 @pytest.mark.no_cover
+@expects_error("is damaged or cut short")
 def test_a_large_one_is_found_out_while_it_is_served(folder: Path, place: str) -> None:
     enlarge(folder)
     overwrite(folder, place)

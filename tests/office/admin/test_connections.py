@@ -25,6 +25,7 @@ from office.kit.jobs import JobKind, enqueue
 from office.kit.jobs.worker import Worker
 from office.kit.notices.sender import deliver_mail
 from office.kit.stored_settings.allowed import GROUPS, SECRETS, SERVICE_URLS
+from tests.failures import expects_error
 from tests.office.admin.test_settings import SERVER, administrator, effective
 from tests.office.kit.notices.test_mail import ADDRESS, MailServer
 from tests.pace import PATIENCE
@@ -184,6 +185,7 @@ def test_a_lasting_failure_is_a_health_problem(backoffice):
     assert finding(**AXIS).status == "warning"
 
 
+@expects_error("is given up: notices.mail_unreachable")
 def test_real_mail_sets_the_status_but_a_refused_message_does_not(backoffice):
     kind = JobKind("notices.trial", lambda job: deliver_mail(job, ADDRESS, "A", "B"), attempts=1)
 

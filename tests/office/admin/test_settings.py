@@ -28,6 +28,7 @@ from office.kit.stored_settings import store
 from office.kit.stored_settings.allowed import fixed_names
 from office.kit.stored_settings.tables import stored_setting
 from portal.broadcast.storage import Shelf
+from tests.failures import expects_error
 from tests.hub.auth.hall import ADMIN, PASSWORD
 from tests.office.kit.notices.test_mail import ADDRESS, MailServer
 from tests.pace import PATIENCE
@@ -192,6 +193,7 @@ def test_values_that_cannot_be_stored(name, value):
 
 
 @pytest.mark.slow
+@expects_error("SMTP session exception", always=False)
 def test_a_test_message_names_each_cause_and_the_worker_then_sends(backoffice, tmp_path):
     def authenticate(_server, _session, _envelope, _mechanism, given):
         return AuthResult(success=given.password == SECRET.encode(), handled=False)

@@ -17,6 +17,7 @@ from office.kit.search.sources import ListSearch
 from office.kit.slice import Area, Entry, Page, Slice
 from office.routes import build_routes, office_routes, page_table
 from office.slices import SECRECY_SLICES, SLICES
+from tests.failures import expects_error
 from tests.hub.auth.hall import ADMIN
 from tests.hub.web.guests import House
 
@@ -62,6 +63,7 @@ def test_a_method_that_a_page_lacks_does_not_reach_the_next_that_fits(house: Hou
 
 
 @pytest.mark.slow
+@expects_error("a count of the office could not be read")
 def test_a_slice_that_cannot_read_its_tables_takes_no_other_with_it(
     house: House, bundled: None, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -22,6 +22,7 @@ from office.documents.pipeline.tables import unfinished
 from office.kit.jobs import queue
 from office.kit.jobs.tables import jobs
 from office.kit.notices.tables import notice
+from tests.failures import expects_error
 from tests.machine import needs
 from tests.office.documents.pipeline.mill import Mill, said
 from tests.office.documents.pipeline.samples import PROSE, docx_of, pdf_of, saved, scan, stamped
@@ -145,6 +146,7 @@ def test_a_long_file_lets_others_go_first(mill: Mill, monkeypatch):
 
 
 @pytest.mark.slow
+@expects_error("is given up: jobs.worker_died")
 def test_a_job_that_is_stopped_or_given_up_leaves_no_rendition_working(mill: Mill):
     rendition = mill.start(pdf_of("một"))
     with write(mill.office) as connection:
