@@ -4,8 +4,8 @@
 import { fetchPatiently } from "./bundle/fetching.js";
 import { mergeSaved } from "./bundle/merging.js";
 
-const form = document.querySelector("form[data-checked]");
-const address = form.getAttribute("action");
+const form = document.querySelector("form[data-checked]"); // a page may show it only at some stages
+const address = form?.getAttribute("action");
 const RETRY_MS = 3000;
 const warn = (event) => event.preventDefault();
 let cleared = false;
@@ -78,9 +78,9 @@ async function send(key) {
   if (why === "offline") retry = setTimeout(() => send(key), RETRY_MS);
 }
 
-form.addEventListener("input", () => addEventListener("beforeunload", warn));
-form.addEventListener("change", ({ target }) => { checkField(target).catch(() => {}); });
-form.addEventListener("submit", (event) => {
+form?.addEventListener("input", () => addEventListener("beforeunload", warn));
+form?.addEventListener("change", ({ target }) => { checkField(target).catch(() => {}); });
+form?.addEventListener("submit", (event) => {
   if (cleared) return;
   event.preventDefault();
   const key = event.submitter;
