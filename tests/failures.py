@@ -19,6 +19,7 @@ from playwright._impl.browser_context import BrowserContext
 from tests.startup import error_log
 
 SHOWN = 5
+CUT_OFF = "timeout graceful shutdown exceeded"  # a server was stopped while a client was connected
 INIT_SCRIPT = re.compile(r"at <anonymous>:\d+:7\Z")  # where Playwright's wrapper calls the script
 SEEN = pytest.StashKey[list[str]]()
 FOLDER = pytest.StashKey[Path]()
@@ -73,7 +74,7 @@ def pytest_runtest_makereport(item, call):
     report = yield
     if call.when == "setup" and report.passed:
         return report
-    errors = error_log.take(log_of(item))
+    errors = [error for error in error_log.take(log_of(item)) if CUT_OFF not in "".join(error)]
     seen = item.stash.setdefault(SEEN, [])
     seen += [error.summary for error in errors]
     marks = list(item.iter_markers("expects_error"))

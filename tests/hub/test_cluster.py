@@ -28,8 +28,8 @@ from hub.meeting.votes.vote_start import LEAST_SECONDS, PrepareVote
 from hub.settings import Settings
 from office.documents.rules import Kind
 from office.kit.database.engine import open_office
-from tests.failures import expects_error
 from tests.cluster import a_cluster
+from tests.failures import expects_error
 from tests.hub.crowd import all_ask, all_see, council, open_vote, prepare_vote, screens
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, CLERK

@@ -13,8 +13,8 @@ from hub.auth.backups import record_backup
 from hub.auth.service import Door
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
-from tests.failures import expects_error
 from tests.browsing import ROOT, grave, looks, pictured
+from tests.failures import expects_error
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN
 from tests.hub.web.test_in_browser import SMALL
 from tests.nghitruong.cli.test_damage import enlarge, overwrite

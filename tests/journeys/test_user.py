@@ -2,11 +2,14 @@
 
 import pytest
 
+from tests.failures import expects_error
+
 PAGE = """<link rel="stylesheet" href="/static/office/missing.css">
 <script src="/cut-off.js"></script><script nonce="n">broken()</script><p style="color: red">"""
 
 
 @pytest.mark.slow
+@expects_error("page: .*(CSP|not loaded|broken is not defined)")
 async def test_each_kind_of_fault_is_noticed(backoffice, user):
     policy = {"content-security-policy": "default-src 'self' 'nonce-n'"}
     await user.page.route("**/cut-off.js", lambda route: route.abort())

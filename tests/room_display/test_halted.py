@@ -9,6 +9,7 @@ import pytest
 
 from hub.auth.service import Door
 from tests.browsing import ROOT, grave, pictured
+from tests.failures import expects_error
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
@@ -29,6 +30,7 @@ TWO_SECONDS = "() => new Promise((passed) => setTimeout(passed, 2000))"
 
 
 @pytest.mark.usefixtures("bundled")
+@expects_error("the disk is full")
 async def test_a_vote_does_not_seem_to_run_out(
     tmp_path: Path, disk: Disk, browser: Browser
 ) -> None:

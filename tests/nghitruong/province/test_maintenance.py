@@ -19,6 +19,7 @@ from office.exchange.edxml.messages import Organ
 from office.exchange.edxml.writer import serialize_message
 from office.exchange.ends.axis import AxisEnd
 from office.exchange.ends.port import Away, Rejected
+from tests.failures import expects_error
 from tests.hub.meeting.sentences import CLERK, plan
 from tests.office.exchange.edxml.samples import DOCUMENT
 
@@ -56,6 +57,7 @@ def with_session(province, council):
     return cookies
 
 
+@expects_error("tan-phu: upgrade failed")
 def test_one_failed_upgrade_is_rolled_back_and_stops_no_other(provinces, tmp_path):
     install_release(tmp_path / "releases/new", "99.0.0")
     with provinces(releases_at=str(tmp_path / "releases")) as province:

@@ -24,6 +24,7 @@ from office.kit.files.content import read_stored_file
 from office.kit.jobs import queue
 from office.kit.text import format_timestamp
 from office.outgoing.tables import deliveries
+from tests.failures import expects_error
 from tests.office.exchange.councils import OPAQUE, rounds, two_councils
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import read
@@ -156,6 +157,7 @@ def kill_the_worker(council, line: Line) -> None:
         pytest.param("/updateStatus", "call", marks=pytest.mark.long),  # we have it, and so has it
     ],
 )
+@expects_error("is given up: jobs.worker_died", always=False)
 def test_a_killed_worker_loses_and_doubles_nothing(
     tmp_path, office_db, bundled, monkeypatch, operation, point
 ):
