@@ -1,5 +1,6 @@
 """The life of a version, and what a closed sitting holds back."""
 
+from datetime import date
 from itertools import product
 
 import pytest
@@ -7,8 +8,8 @@ from msgspec.structs import replace
 
 from hub.meeting.base import UserError
 from hub.meeting.kinds import Stage
-from hub.meeting.state.meeting import HALL, Meeting, Room, Sitting
-from office.documents.rules import State, check_step, item_behind_closed_doors
+from hub.meeting.state.meeting import HALL, Meeting, Room, Session, Sitting
+from office.documents.rules import State, check_step, item_behind_closed_doors, opening_day
 
 STEPS = {
     ("draft", "submitted"),
@@ -50,3 +51,8 @@ def test_a_closed_sitting_holds_back_its_item(stage: Stage, closed: bool, held: 
     assert (
         item_behind_closed_doors(replace(meeting, sittings={"B1": sitting}, sitting="B1")) == held
     )
+
+
+def test_documents_are_needed_on_the_day_that_a_session_starts():
+    assert opening_day(Session(starts="2026-12-08T23:30+07:00")) == date(2026, 12, 8)
+    assert opening_day(Session()) is None

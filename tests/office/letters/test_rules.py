@@ -12,7 +12,9 @@ from office.letters.rules import (
     Kind,
     State,
     after,
+    first_eligibility,
     limit_of,
+    open_steps,
     starts_limit,
     suggest_next_action,
 )
@@ -40,6 +42,7 @@ WRITER = Writer(
         ({"relation": "repeat"}, Act.URGE),
         ({"state": "monitoring"}, Act.ANSWER),
         ({"state": "monitoring", "due": date(2026, 11, 29)}, Act.URGE),
+        ({"state": "monitoring", "due": None}, Act.RESUME),
         ({"state": "evaluated"}, Act.TELL),
         ({"state": "evaluated", "eligibility": "anonymous"}, Act.CLOSE),
         ({"eligibility": "unsigned", "source": "online", "due": date.max}, None),
@@ -114,3 +117,18 @@ def test_masking_ends_for_a_name_of_one_repeated_word(word):
     """A pattern that can match a word in two ways needs 2^60 steps here."""
     text = f"{word} " * 60 + "c"
     assert mask_writer(Writer(name=f"x {f'{word} ' * 60}b"), f"x {text}") == f"x {text}"
+
+
+@pytest.mark.parametrize(
+    ("source", "name", "eligibility"),
+    [("online", "", "anonymous"), ("online", "Hòa", "unsigned"), ("post", "Hòa", "eligible")],
+)
+def test_a_letter_from_another_register_starts_as_its_sender_left_it(source, name, eligibility):
+    assert first_eligibility(source, name) == eligibility
+
+
+def test_a_suspended_letter_is_resumed_and_not_urged():
+    running = LETTER | {"state": "monitoring"}
+    steps = {Act.URGE, Act.SUSPEND, Act.RESUME}
+    assert steps & open_steps(running).keys() == {Act.URGE, Act.SUSPEND}
+    assert steps & open_steps(running | {"due": None}).keys() == {Act.RESUME}

@@ -1,5 +1,7 @@
 """Changes by hand keep their place and say when the journal disagrees; Word loses nothing."""
 
+from types import SimpleNamespace
+
 import pytest
 from msgspec.structs import replace
 
@@ -15,7 +17,9 @@ from office.record.minutes.rules import (
     Entry,
     ManualEdit,
     lines_of,
+    mark_of_all,
     normalize_paragraph,
+    of_closed_sittings,
     tidy,
     with_hands,
 )
@@ -163,3 +167,20 @@ def test_the_journal_of_a_line_is_in_plain_words(office_db, account):
         if one.own
     ]
     assert own == ["Bắt đầu phiên họp"]
+
+
+def test_approval_covers_every_line_but_the_journals_count():
+    def mark(**texts):
+        lines = [DraftLine(key=key, text=text, events=()) for key, text in texts.items()]
+        return mark_of_all(Entry(line, line.text) for line in lines)
+
+    assert mark(a="Đạt.", journal="7") == mark(a="Đạt.", journal="8") != mark(a="Không đạt.")
+
+
+def test_closed_minutes_leave_out_the_sittings_that_were_open_throughout():
+    sittings = [SimpleNamespace(id="B1", private=()), SimpleNamespace(id="B2", private=("kín",))]
+    closed = SimpleNamespace(export=SimpleNamespace(sittings=sittings))
+    keys = ["head", "sitting:B1", "a", "sitting:B2", "b", "part:end"]
+    lines = [DraftLine(key=key, text=key, events=()) for key in keys]
+    kept = [line.key for line in of_closed_sittings(closed, lines)]
+    assert kept == ["head", "sitting:B2", "b", "part:end"]
