@@ -5,7 +5,7 @@ from datetime import date, datetime
 import pytest
 from msgspec.structs import replace
 
-from office.members.rules import Delegate, owner_of, reminder_due, roster_of
+from office.members.rules import Delegate, is_heading, owner_of, reminder_due, roster_of
 from tests.hub.meeting.sentences import Sitting85
 from tests.office.members.council import council
 
@@ -54,3 +54,8 @@ def test_a_pasted_line_belongs_to_one_delegate_or_to_none(line, owner):
     names = {"1": "Trần Ba", "2": "Lê Thị Hòa", "HG7": "Võ An", "HG8": "Võ An"}
     found = owner_of(line, [Delegate(id=id, name=name, listed=name) for id, name in names.items()])
     assert (found and found.id) == owner
+
+
+def test_a_pasted_line_that_names_the_columns_is_a_heading():
+    lines = ["Họ tên\tEmail", "Lê Thị Hoa\temail@example.test", "Lê Thị Hoa\t"]
+    assert [is_heading(line) for line in lines] == [True, False, False]
