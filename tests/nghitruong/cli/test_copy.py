@@ -7,7 +7,12 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
+from hub.auth.audit import ActingUser
 from hub.meeting.kinds import Form
+from office.guests.tables import guests
+from office.kit.changes import change
+from office.kit.database.engine import open_office
+from office.kit.derived_columns import empty_text_values
 from tests.hub.crowd import prepare_vote
 from tests.hub.forked import ForkedHub, run_command
 from tests.hub.served import a_hub, closed_port
@@ -82,6 +87,16 @@ def test_refused_and_nothing_changed(folder: Path, postgres: Postgres, tmp_path:
             told = nghitruong("copy", source, target)
             assert told.returncode == 2
             assert said in told.stderr
+
+
+def test_a_target_with_office_work_but_no_session_is_refused(folder: Path, tmp_path: Path) -> None:
+    (target := tmp_path / "there").mkdir()
+    office = open_office(target, "")
+    with change(office, ActingUser("VP01", ""), 1) as tx:
+        tx.insert(guests, **empty_text_values(guests) | {"name": "Lê Thị Hoa"})
+    office.dispose()
+    told = nghitruong("copy", folder, target)
+    assert (told.returncode, "or office work" in told.stderr) == (2, True)
 
 
 def test_a_record_that_is_served_is_left_alone(folder: Path, postgres: Postgres) -> None:

@@ -53,6 +53,15 @@ def test_a_moved_sitting_stays_the_same_event(public) -> None:
     assert [it.dtstart.value for it in events(public, "/feeds/sittings.ics")] == [date(2026, 12, 8)]
 
 
+def test_the_calendar_names_a_closed_sitting_only_as_closed(public) -> None:
+    session = published(public.street.house)
+    first = replace(session.sittings[0], title="Phiên khai mạc", closed=False)
+    closed = replace(first, id="B9", title="Kho đạn", closed=True)
+    publish(public, SESSIONS, "1", replace(session, sittings=(first, closed)))
+    titles = " ".join(event.summary.value for event in events(public, "/feeds/sittings.ics"))
+    assert [it in titles for it in ("Phiên khai mạc", "Họp kín", "Kho đạn")] == [True, True, False]
+
+
 @pytest.mark.both_databases
 def test_a_merged_commune_hears_of_its_successor_and_of_a_cancellation(public) -> None:
     street, new = public.street, commune(public, name="Phúc Lĩnh")
