@@ -19,9 +19,11 @@ from playwright._impl.browser_context import BrowserContext
 from tests.startup import error_log
 
 SHOWN = 5
+ADVICE = "If the test causes this on purpose, declare it with `tests.failures.expects_error`."
 CUT_OFF = "timeout graceful shutdown exceeded"  # a server was stopped while a client was connected
 INIT_SCRIPT = re.compile(r"at <anonymous>:\d+:7\Z")  # where Playwright's wrapper calls the script
 SEEN = pytest.StashKey[list[str]]()
+PASSED = pytest.StashKey[bool]()
 FOLDER = pytest.StashKey[Path]()
 
 
@@ -30,6 +32,7 @@ def expects_error(pattern: str, *, always: bool = True) -> pytest.MarkDecorator:
 
     The test fails if there is none. Pass `always=False` where that depends on a race.
     """
+    re.compile(pattern)  # a mistake stops this file's collection, and not the whole run
     return pytest.mark.expects_error(pattern, always=always)
 
 
@@ -83,10 +86,13 @@ def pytest_runtest_makereport(item, call):
         for error in errors
         if not any(re.search(mark.args[0], error.summary) for mark in marks)
     ]
-    if call.when == "call" and report.passed:
-        problems += [f"No error matches {pattern!r}." for pattern in unmet(marks, seen)]
     if problems:
-        fail(report, list(dict.fromkeys(problems))[:SHOWN])
+        fail(report, [*list(dict.fromkeys(problems))[:SHOWN], ADVICE])
+    if call.when == "call":
+        item.stash[PASSED] = report.passed
+    # Only now have the servers stopped, and one logs a 500 after it has answered.
+    elif item.stash.get(PASSED, False) and (missing := unmet(marks, seen)):
+        fail(report, [f"No error matches {pattern!r}." for pattern in missing])
     return report
 
 

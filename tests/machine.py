@@ -21,7 +21,7 @@ from typing import TYPE_CHECKING, NamedTuple
 import pytest
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Generator
 
 # Debian keeps nginx and others out of an ordinary user's PATH. Read once, since tests change it.
 PATH = f"{os.environ.get('PATH', os.defpath)}:/usr/sbin:/sbin"
@@ -219,6 +219,15 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
         _refused.update(name for name in NEEDS.keys() - QUICK_NEEDS if not NEEDS[name].optional)
     for mark in item.iter_markers("skipif"):
         require(*mark.kwargs.get("needs", ()))
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport() -> Generator[None, pytest.TestReport, pytest.TestReport]:
+    report = yield
+    if report.failed and "FileNotFoundError" in report.longreprtext and os.environ["PATH"] != PATH:
+        advice = "Quick tests find few programs. If this one needs another, mark it slow."
+        report.sections.append(("PATH", advice))
+    return report
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:

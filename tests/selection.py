@@ -163,7 +163,7 @@ def describe(choice, seconds):
         "Run, because recent commits affect them",
         "Run, as this commit's share of the others",
         "Left out, though recent commits affect them from further away",
-        "Left out",
+        "Left out, and not affected",
     )
     for title, files in zip(titles, choice, strict=True):
         minutes = sum(seconds[file] for file in files) / WORKERS / 60

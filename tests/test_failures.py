@@ -77,6 +77,14 @@ def test_fails_another_than_expected():
 @expects_error("office: disk")
 def test_fails_expected_but_absent(): pass
 
+@pytest.fixture
+def late():
+    yield
+    log.error("disk")
+
+@expects_error("office: disk")
+def test_passes_expected_after_the_answer(late): pass
+
 @expects_error("office: disk", always=False)
 def test_passes_possible_but_absent(): pass
 
@@ -86,7 +94,7 @@ async def test_fails_page(browser):
         await page.set_content("<script>broken()</script>")
 """
 CAUSES = (
-    "office.kit.jobs.attempt: job 1 (sample) failed: TypeError",
+    "office.kit.jobs.attempt: job 1 (sample) failed: TypeError: unsupported operand",
     "office.kit.jobs.attempt: job 1 (sample) is given up: files.no_room",
     "tests.hub.web.guests: GET /sign-in: ZeroDivisionError",
     "root: new",
@@ -109,9 +117,9 @@ def test_each_kind_of_failure_fails_its_own_test(tmp_path):
     ).stdout
     outcomes = re.findall(r"^(PASSED|FAILED|ERROR) test_sample.py::(\w+)", output, re.MULTILINE)
     tests = re.findall(r"def (test_\w+)", SAMPLE)
-    assert sorted(outcomes) == sorted(
-        ("PASSED" if name.startswith("test_passes") else "FAILED", name) for name in tests
-    ), output
+    assert {name for _, name in outcomes} == set(tests), output
+    failed = {name for outcome, name in outcomes if outcome != "PASSED"}
+    assert failed == {name for name in tests if name.startswith("test_fails")}, output
     for cause in CAUSES:
         assert f"Failed behind the test: {cause}" in output
     assert "No error matches 'office: disk'." in output

@@ -9,7 +9,10 @@ PAGE = """<link rel="stylesheet" href="/static/office/missing.css">
 
 
 @pytest.mark.slow
-@expects_error("page: .*(CSP|not loaded|broken is not defined)")
+@expects_error("CSP style-src")
+@expects_error("missing.css not loaded")
+@expects_error("cut-off.js not loaded")
+@expects_error("broken is not defined")
 async def test_each_kind_of_fault_is_noticed(backoffice, user):
     policy = {"content-security-policy": "default-src 'self' 'nonce-n'"}
     await user.page.route("**/cut-off.js", lambda route: route.abort())
@@ -19,6 +22,5 @@ async def test_each_kind_of_fault_is_noticed(backoffice, user):
     async with user.page.expect_event("pageerror", lambda error: "CSP style-src" in error.message):
         with pytest.raises(AssertionError):
             await user.open(backoffice.guest(), "/page")
-    for fault in ("missing.css not loaded", "cut-off.js: net::", "broken is not defined", "CSP"):
-        assert fault in " ".join(user.faults)
+    assert "cut-off.js: net::" in " ".join(user.faults)
     user.faults.clear()

@@ -24,12 +24,11 @@ BE_PATIENT = f"""{{
 
 
 class User:
-    """Fails on a script error, a CSP violation, a missing asset or a server error."""
+    """Fails on a missing asset or a server error, and makes a CSP violation an exception."""
 
     def __init__(self, page: Page) -> None:
         self.page = page
         self.faults: list[str] = []
-        page.on("pageerror", lambda error: self.faults.append(f"{page.url}: {error}"))
         page.on("response", self._on_response)
         page.on("requestfailed", self._on_failure)
 

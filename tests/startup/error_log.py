@@ -45,7 +45,7 @@ def check(record):
         append(summary, f"at {record.pathname}:{record.lineno}")
     else:
         stack = "".join(traceback.format_exception(exception))
-        append(f"{summary}: {type(exception).__name__}", stack)
+        append(f"{summary}: {type(exception).__name__}: {exception}".partition("\n")[0], stack)
 
 
 def append(summary, details):
