@@ -21,7 +21,10 @@ if TYPE_CHECKING:
 
     from tests.pace import Pace
 
-pytestmark = [pytest.mark.slow, expects_error("nothing was recorded", always=False)]
+pytestmark = [
+    pytest.mark.slow,
+    expects_error("nothing was recorded|the journal is not what it was", always=False),
+]
 
 SHORT = (
     "hub killed",

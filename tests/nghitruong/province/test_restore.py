@@ -13,6 +13,7 @@ from hub.record import backups
 from nghitruong.__main__ import main
 from nghitruong.province import records, settings
 from nghitruong.province.records import State
+from tests.failures import expects_error
 from tests.machine import require
 from tests.nghitruong.province.served import a_province
 from tests.nghitruong.province.test_maintenance import end_of, events_in, with_session
@@ -91,6 +92,7 @@ def test_a_server_that_was_set_up_again_gets_the_lost_province(tmp_path, bundled
 
 
 @pytest.mark.long
+@expects_error("phong-hai: restore failed")
 def test_a_restore_is_resumed_and_names_a_bad_council(tmp_path, bundled, restore):
     require("nginx")
     disk = tmp_path / "disk"
@@ -134,6 +136,7 @@ def test_a_restore_is_resumed_and_names_a_bad_council(tmp_path, bundled, restore
 
 
 @pytest.mark.long
+@expects_error("tan-phu: backup failed")
 def test_moving_in_takes_the_real_backup_while_the_empty_council_is_awake(tmp_path, bundled):
     require("nginx")
     (disk := tmp_path / "disk").mkdir()

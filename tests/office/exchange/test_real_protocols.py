@@ -20,6 +20,7 @@ from office.exchange.tables import PATH, copies, inbox, link, outbox
 from office.incoming.tables import incoming
 from office.kit.jobs import queue
 from office.outgoing.tables import deliveries
+from tests.failures import expects_error
 from tests.office.exchange.councils import rounds, two_councils
 from tests.office.exchange.test_outages import HOUR, check_arrived_once, let_pass
 from tests.office.exchange.test_post import LETTER
@@ -346,6 +347,7 @@ def test_a_worker_that_stops_after_sending_does_not_send_again(both, axis, monke
 
 @on_sqlite
 @pytest.mark.long
+@expects_error("is given up: jobs.worker_died")
 def test_a_worker_that_is_overtaken_sends_nothing_more(both, axis, monkeypatch):
     us, them = both
     us.send(us.issue("một"))
