@@ -25,7 +25,7 @@ def write(root: Path) -> None:
 
 
 def made(root: Path) -> Iterator[tuple[str, str]]:
-    """Each generated file with its text, from `package.module:function` in pyproject.toml."""
+    """Yield each generated file and its text, from `package.module:function` in pyproject.toml."""
     settings = tomllib.loads((root / "pyproject.toml").read_text(encoding="utf-8"))["tool"]
     for path, maker in settings["nghitruong"]["generated"].items():
         module, _, function = maker.partition(":")
