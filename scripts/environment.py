@@ -5,13 +5,13 @@ The machine's own Python runs this, so it imports only the standard library.
 
 from __future__ import annotations
 
-import ast
 import os
 import re
 import subprocess
 import sys
 import tomllib
 from concurrent.futures import ThreadPoolExecutor
+from configparser import RawConfigParser
 from importlib.util import find_spec
 from pathlib import Path
 
@@ -27,8 +27,10 @@ UV_INSTALL = (
     # Like pip, look in every index. The lock's hashes decide which file is right.
     "--index-strategy=unsafe-first-match",
 )
-# A later section of pip's configuration overrides an earlier one.
-PIP_SECTIONS = ("global", "install", ":env:")
+# In pip's configuration, a later place overrides an earlier one, and so does a later section.
+PIP_PLACES = ("global", "user", "site", "env")
+PIP_SECTIONS = ("global", "install")
+PIP_FILE = re.compile(r"^  (\S.*), exists: True$", re.MULTILINE)
 # Each setting of pip, and the variable in which uv reads it.
 UV_VARIABLES = (
     ("index-url", "UV_DEFAULT_INDEX"),
@@ -60,18 +62,27 @@ def find_pip() -> list[str]:
     return [PYTHON, "-m", "pip"]
 
 
+def find_pip_files(pip: list[str]) -> list[str]:
+    """Return pip's configuration files. A later one overrides an earlier one."""
+    if os.environ.get("PIP_CONFIG_FILE") == os.devnull:
+        return []
+    audible = os.environ | {"PIP_QUIET": "0"}  # a pip that is set to be quiet prints nothing
+    command = [*pip, "config", "debug"]
+    report = subprocess.check_output(command, env=audible, text=True, timeout=SECONDS)
+    places = dict(re.findall(r"^(\w+):\n((?: .*\n)*)", report, re.MULTILINE))
+    return [file for place in PIP_PLACES for file in PIP_FILE.findall(places.get(place, ""))]
+
+
 def read_pip_settings(pip: list[str]) -> dict[str, str]:
-    """Return what `pip install` would take from its files and variables."""
-    audible = os.environ | {"PIP_QUIET": "0"}  # a pip that is set to be quiet lists nothing
-    command = [*pip, "config", "list"]
-    listed = subprocess.check_output(command, env=audible, text=True, timeout=SECONDS)
-    settings = {}
-    for section in PIP_SECTIONS:
-        for line in listed.splitlines():
-            key, _, value = line.partition("=")
-            if key.startswith(f"{section}.") and (text := ast.literal_eval(value)):
-                settings[key.removeprefix(f"{section}.")] = text
-    return settings
+    """Return what `pip install` would take from its files and variables.
+
+    `pip config list` cannot tell: newer versions list overridden values too, by the file's name.
+    """
+    files = RawConfigParser()
+    files.read(find_pip_files(pip))
+    items = [item for name in PIP_SECTIONS if name in files for item in files.items(name)]
+    items += [(name[4:], value) for name, value in os.environ.items() if name.startswith("PIP_")]
+    return {name.lower().replace("_", "-"): value for name, value in items if value}
 
 
 def uv_options(settings: dict[str, str]) -> list[str]:

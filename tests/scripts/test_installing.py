@@ -214,3 +214,17 @@ def test_uv_is_told_of_the_proxy_and_the_further_indexes_of_pip(tmp_path: Path) 
         "SSL_CERT_DIR": str(tmp_path),
         "UV_HTTP_TIMEOUT": "90",
     }
+
+
+@pytest.mark.parametrize("own", ["a.conf", "z.conf"])
+def test_the_file_that_wins_for_pip_wins_for_uv(tmp_path: Path, monkeypatch, own: str) -> None:
+    (tmp_path / "pip").mkdir()
+    (tmp_path / "pip/pip.conf").write_text("[global]\ncert = /machine\n[install]\ntimeout = 5\n")
+    (tmp_path / own).write_text("[global]\ncert = /own\ntimeout = 9\nproxy = file\n")
+    for name in ("PIP_CERT", "PIP_TIMEOUT"):
+        monkeypatch.delenv(name, raising=False)
+    monkeypatch.setenv("XDG_CONFIG_DIRS", str(tmp_path))
+    monkeypatch.setenv("PIP_CONFIG_FILE", str(tmp_path / own))
+    monkeypatch.setenv("PIP_PROXY", "variable")
+    settings = environment.read_pip_settings([sys.executable, "-m", "pip"])
+    assert [settings[name] for name in ("cert", "timeout", "proxy")] == ["/own", "5", "variable"]
