@@ -69,10 +69,15 @@ def sweep(office: Engine) -> None:
         for row, at in zip(rows, where, strict=True)
     ]
     results = list(_pairs(petition_texts, new))
-    seen = [
-        {"petition": row.id, "text": row.text, "place": row.place} for row in rows if row.id in new
-    ]
     with write(office) as connection:
+        # Skip what was changed meanwhile, or an erased text would come back.
+        present = select(*petitions.c["id", "text", "place"]).where(petitions.c.id.in_(new))
+        read = {(row.id, row.text, row.place) for row in rows}
+        seen = [
+            {"petition": id, "text": text, "place": place}
+            for id, text, place in connection.execute(present)
+            if (id, text, place) in read
+        ]
         connection.execute(pairs.delete().where(pairs.c.petition.in_(new) | pairs.c.other.in_(new)))
         connection.execute(
             compared.delete().where(compared.c.petition.not_in(select(petitions.c.id)))

@@ -14,6 +14,7 @@ from office.petitions import store
 from office.petitions.likeness.jobs import OPEN_PAIRS, count_new, sweep
 from office.petitions.likeness.lineage import merge
 from office.petitions.likeness.search import NEAR, similar
+from office.petitions.likeness.tables import compared
 from office.petitions.tables import petitions
 from office.places.tables import communes
 from tests.hub.auth.hall import THE_HUB
@@ -105,3 +106,17 @@ def test_the_flagged_pairs_of_the_shared_set_are_found(office_db):
         named = {frozenset(rows[one].reference for one in pair) for pair in pairs}
         assert len(named & wanted) >= 0.9 * len(wanted), wanted - named
         assert len(named & wanted) >= 0.8 * len(named), named - wanted
+
+
+def test_a_text_that_is_erased_during_the_sweep_does_not_come_back(office_db, monkeypatch):
+    erased, kept = raised(office_db, BRIDGE), raised(office_db, "Đề nghị sửa loa truyền thanh.")
+
+    def erase_meanwhile(*_):
+        with change(office_db, THE_HUB, 0) as tx:
+            store.amend(tx, erased, text="Đã xóa.")
+        return []
+
+    monkeypatch.setattr("office.petitions.likeness.jobs._pairs", erase_meanwhile)
+    sweep(office_db)
+    with office_db.connect() as connection:
+        assert connection.scalars(select(compared.c.petition)).all() == [kept]
