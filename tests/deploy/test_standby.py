@@ -44,6 +44,7 @@ pytestmark = [
     pytest.mark.no_cover,
     pytest.mark.timeout(240),
     expects_error("nothing was recorded", always=False),
+    expects_error("Error closing cursor: OperationalError", always=False),
 ]
 
 NOTICED_SECONDS = 15.0

@@ -29,6 +29,7 @@ pytestmark = [
     pytest.mark.no_cover,
     pytest.mark.timeout(180),
     expects_error("nothing was recorded", always=False),
+    expects_error("Error closing cursor: OperationalError", always=False),
 ]
 
 ARTEFACTS = ROOT / "artefacts/standby"

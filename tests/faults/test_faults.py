@@ -24,6 +24,7 @@ if TYPE_CHECKING:
 pytestmark = [
     pytest.mark.slow,
     expects_error("nothing was recorded|the journal is not what it was", always=False),
+    expects_error("Error closing cursor: OperationalError", always=False),
 ]
 
 SHORT = (

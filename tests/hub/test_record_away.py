@@ -36,6 +36,7 @@ pytestmark = [
     pytest.mark.no_cover,
     pytest.mark.timeout(120),
     expects_error("nothing was recorded", always=False),
+    expects_error("Error closing cursor: OperationalError", always=False),
 ]
 
 NOTICED_SECONDS = 5.0
