@@ -95,11 +95,12 @@ def with_tasks(connection: Connection, results: list[Thread]) -> list[Thread]:
 
 
 def _families(connection: Connection, heads: Collection[int]) -> dict[int, list[Row[Any]]]:
+    """Return each head with the petitions merged into it, unless the head has left the register."""
     result = defaultdict(list)
     own = petitions.c.id.in_(heads) | petitions.c.merged_into.in_(heads)
     for row in connection.execute(_PETITIONS.where(own)):
         result[row.merged_into or row.id].append(row)
-    return result
+    return {head: rows for head, rows in result.items() if head in {row.id for row in rows}}
 
 
 def _add_petitions(connection: Connection, result: dict[str, Thread]) -> None:

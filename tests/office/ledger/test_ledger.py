@@ -141,3 +141,12 @@ def a_member_reads_and_cannot_act(member, bridge):
         sent = {"data": forged | {"token": token}, "headers": {"origin": member.origin}}
         answer = member.browser.post(LEDGER, **sent)
         assert (answer.status_code, "Cầu treo" in answer.text) == (status, True)
+
+
+def test_a_petition_merged_into_one_that_became_a_letter_has_no_thread(backoffice):
+    head, merged = (raised(backoffice.office, "Địa chính vòi tiền.") for _ in range(2))
+    with change(backoffice.office, THE_HUB, 0) as tx:
+        lineage.merge(tx, merged, head)
+        store.amend(tx, head, state=State.MOVED)
+    assert asked(backoffice, petition=merged) == []
+    assert backoffice.clerk.open(f"{LEDGER}/thread?petition={merged}").status_code == 200
