@@ -15,6 +15,7 @@ from office.documents.operations import move
 from office.documents.rules import State
 from office.documents.tables import documents, renditions, versions
 from office.kit.jobs import enqueue
+from office.kit.jobs.args import FilesArgs
 from office.record.resolutions.secrecy import ERASE
 from office.record.resolutions.sources import KEPT
 from office.submissions.retention import erase_content
@@ -48,7 +49,7 @@ def _forget_where(tx: Change, condition: ColumnElement[bool]) -> None:
         tx.connection.execute(answers.delete().filter_by(consultation=id))
         tx.connection.execute(texts.delete().filter_by(id=id))
         _withdraw_summaries(tx, row.summary)
-        enqueue(tx.connection, ERASE, {"files": [docx] if docx else []})
+        enqueue(tx.connection, ERASE, FilesArgs((docx,) if docx else ()))
 
 
 def _withdraw_summaries(tx: Change, summary: int | None) -> None:

@@ -44,6 +44,10 @@ FILE_NAME = "ban-tong-hop-y-kien"
 _say = partial(text, "vi")  # an official paper is always in Vietnamese
 
 
+class IssueArgs(Struct, frozen=True):
+    consultation: int
+
+
 class Summary(Struct, frozen=True):
     """The summary as it would read now, and how many comments it still waits for."""
 
@@ -160,15 +164,15 @@ def publish(tx: Change, summary: Summary, pdf: str, docx: str) -> None:
     tx.update(consultations, it.id, summary=version, summary_at=tx.now)
     own = texts.update().filter_by(id=it.id)
     tx.connection.execute(own.values(summary_docx=docx, summary_mark=summary.fingerprint))
-    enqueue(tx.connection, ISSUE, {"consultation": it.id}, at=queue_time(tx.connection))
+    enqueue(tx.connection, ISSUE, IssueArgs(it.id), at=queue_time(tx.connection))
 
 
-def _issue(job: Job) -> None:
+def _issue(job: Job[IssueArgs]) -> None:
     """Issue the summary to the dossier's readers once it has its pages."""
     with change(job.office, HUB, job.now) as tx:
         connection = tx.connection
         job.require_lease(connection)
-        consultation = queries.get(connection, job.args["consultation"], queries.SHOWN)
+        consultation = queries.get(connection, job.args.consultation, queries.SHOWN)
         version = queries.summary_of(connection, consultation) if consultation else None
         if version and version.rendition_state == "working":
             enqueue(connection, ISSUE, job.args, at=queue_time(connection) + 2 * SECOND)
@@ -176,4 +180,4 @@ def _issue(job: Job) -> None:
             documents.issue(tx, version.id)
 
 
-ISSUE = JobKind("consultations.issuing", _issue, quiet=True)
+ISSUE = JobKind("consultations.issuing", _issue, args=IssueArgs, quiet=True)

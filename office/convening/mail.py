@@ -6,7 +6,7 @@ import secrets
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
-from msgspec import convert, to_builtins
+from msgspec import Struct, to_builtins
 from msgspec.structs import asdict, replace
 from sqlalchemy import select
 
@@ -36,6 +36,18 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 CALENDAR_NAME = "lich-ky-hop.ics"
+
+
+class CancelArgs(Struct, frozen=True):
+    issue: Issue
+    person: str
+
+
+class TrialArgs(Struct, frozen=True):
+    session: int
+    summons: Summons
+    address: str
+    language: str
 
 
 def keep_details(tx: Change, session: int, details: Mapping[str, object]) -> None:
@@ -84,7 +96,7 @@ def cancel(tx: Change, session: int) -> None:
     summons = replace(issue.summons, lines=())
     last = replace(issue, sequence=issue.sequence + 1, sent_at=tx.now, summons=summons, roster=())
     for person in mailing(issue).recipients(tx.connection):
-        enqueue(tx.connection, CANCEL, {"issue": to_builtins(last), "person": person})
+        enqueue(tx.connection, CANCEL, CancelArgs(last, person))
 
 
 def mailing(issue: Issue) -> Mailing:
@@ -113,16 +125,16 @@ def remind_when_due(job: Job) -> None:
                 letters.send(connection, job.settings, reminder_of(today), to, today)
 
 
-def send_trial(job: Job) -> Outcome:
+def send_trial(job: Job[TrialArgs]) -> Outcome:
     """Send the clerk the letter as it would go, with a calendar event of its own."""
-    summons, language = convert(job.args["summons"], Summons), job.args["language"]
-    session = job.args["session"]
+    summons, language = job.args.summons, job.args.language
+    session = job.args.session
     issue = Issue(
         session=session, uid=f"trial{session}", sequence=0, sent_at=job.now, summons=summons
     )
-    letter = _notice(job, issue, None, language, job.args["address"])
+    letter = _notice(job, issue, None, language, job.args.address)
     subject = text(language, "convening.trial_subject", subject=letter.subject)
-    mail(job, job.args["address"], letter._replace(subject=subject))
+    mail(job, job.args.address, letter._replace(subject=subject))
     return Outcome("notices.trial_sent", link=f"/office/sessions/{session}/convening")
 
 
@@ -143,8 +155,8 @@ def _compose(job: Job, row: Row[Any], language: str) -> Letter | None:
     return None
 
 
-def _send_cancellation(job: Job, person: str) -> None:
-    issue = convert(job.args["issue"], Issue)
+def _send_cancellation(job: Job[CancelArgs], person: str) -> None:
+    issue = job.args.issue
     with job.office.connect() as connection:
         box = receiving_mailbox(connection, person)
     if box is None or issue.summons.last_day < localtime(job.now).date():
@@ -201,7 +213,9 @@ def _worded(
 
 LETTERS = letter_job("convening.sending", _compose)
 CANCEL = mail_job(
-    "convening.cancelling", lambda job: send_all(job, [job.args["person"]], _send_cancellation)
+    "convening.cancelling",
+    lambda job: send_all(job, [job.args.person], _send_cancellation),
+    args=CancelArgs,
 )
-TRIAL = JobKind("convening.trying", send_trial, attempts=1)
+TRIAL = JobKind("convening.trying", send_trial, args=TrialArgs, attempts=1)
 REMIND = JobKind("convening.reminding", remind_when_due, every=timedelta(hours=1))

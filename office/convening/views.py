@@ -6,8 +6,6 @@ from datetime import date, timedelta
 from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from msgspec import to_builtins
-
 from db.engine import write
 from hub.meeting.base import UserError
 from hub.meeting.conditions import has_begun
@@ -124,9 +122,9 @@ def trial(request: PageRequest) -> Response:
     if address is None:
         return index(request, UserError("convening.own_address"))
     with write(request.site.office) as connection:
-        summons = to_builtins(_required(connection, request, context))
-        args = {"session": context.number, "summons": summons, "address": address}
-        enqueue(connection, mail.TRIAL, args | {"language": request.user.language}, owner=person)
+        summons = _required(connection, request, context)
+        args = mail.TrialArgs(context.number, summons, address, request.user.language)
+        enqueue(connection, mail.TRIAL, args, owner=person)
     return request.redirect("/office/jobs")
 
 

@@ -54,7 +54,7 @@ def deliver(tx: Change, submission_id: int, delegate_key: str) -> None:
     if queries.count(connection, *waiting) >= MAX_WAITING:
         raise UserError("delegate_messages.full")
     assign(tx, submission_id, delegate_key, name)
-    enqueue(connection, NOTIFY, {})
+    enqueue(connection, NOTIFY)
 
 
 def assign(tx: Change, submission: int, delegate_key: str, name: str) -> None:

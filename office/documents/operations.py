@@ -10,7 +10,7 @@ from sqlalchemy import func, select
 
 from hub.meeting.agenda.agenda_tree import with_parts
 from hub.meeting.base import UserError
-from office.documents.compare.summary import COUNT_CHANGES
+from office.documents.compare.summary import COUNT_CHANGES, CountArgs
 from office.documents.rules import Kind, State, check_step
 from office.documents.tables import documents, paper_items, recipients, renditions, versions
 from office.kit.jobs import enqueue
@@ -64,7 +64,7 @@ def move(tx: Change, version: int, state: State, reason: str = "") -> None:
         raise UserError("documents.not_ready")
     tx.update(versions, version, state=state, **_noted(state, tx.now, reason))
     if state is State.ISSUED and number > 1:
-        enqueue(tx.connection, COUNT_CHANGES, {"version": version})
+        enqueue(tx.connection, COUNT_CHANGES, CountArgs(version))
 
 
 def _noted(state: State, now: int, reason: str) -> dict[str, object]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 from typing import TYPE_CHECKING, Any
 
+from msgspec import Struct
 from sqlalchemy import select
 
 from office.documents.access import select_versions
@@ -35,6 +36,14 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 ARCHIVES = ("zip", "rar", "7z")
+
+
+class UnpackArgs(Struct, frozen=True):
+    session: int
+    item: str
+    owner: str
+    report: int
+    attachment: int
 
 
 def file_accepted(tx: Change, draft: Draft) -> bool:
@@ -74,8 +83,8 @@ def _file_report(tx: Change, draft: Draft, duty: Duty, report: Row[Any]) -> Iter
     earlier = [entry for entry in same_kind if duty is Duty.FILE or entry.body == report.body]
     files = [file for file in Evidence(reports).of(tx.connection, [report.id]) if not file.erased]
     for file in (file for file in files if file.type in ARCHIVES):
-        place = {"session": row.session, "item": row.item, "owner": report.judged_by}
-        enqueue(tx.connection, UNPACK, {**place, "attachment": file.id, "report": report.id})
+        args = UnpackArgs(row.session, row.item, report.judged_by, report.id, file.id)
+        enqueue(tx.connection, UNPACK, args)
     files = [file for file in files if file.type not in ARCHIVES]
     headings = [read_heading([], file.name) for file in files]
     kinds = file_kinds([heading.kind.value for heading in headings], main)
@@ -125,15 +134,15 @@ def copy_dossier(tx: Change, row: Row[Any]) -> None:
     tx.update(drafts, row.id, former_session=None, former_item="")
 
 
-def _unpack(job: Job) -> None:
+def _unpack(job: Job[UnpackArgs]) -> None:
     """An archive goes the way of a clerk's upload, which reads each of its files."""
     with job.office.connect() as connection:
-        files = Evidence(reports).of(connection, [job.args["report"]])
-    delivery = Delivery(**{name: job.args[name] for name in ("session", "item", "owner")})
-    for file in (file for file in files if file.id == job.args["attachment"]):
+        files = Evidence(reports).of(connection, [job.args.report])
+    delivery = Delivery(session=job.args.session, item=job.args.item, owner=job.args.owner)
+    for file in (file for file in files if file.id == job.args.attachment):
         content = io.BytesIO(read_stored_file(job.settings, file.file))
         whole = Piece(f"attachment/{file.id}", file.name, file.size, content)
         take(job.office, job.settings, delivery, whole)
 
 
-UNPACK = JobKind("draft_board.unpacking", _unpack, quiet=True)
+UNPACK = JobKind("draft_board.unpacking", _unpack, args=UnpackArgs, quiet=True)

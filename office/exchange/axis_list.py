@@ -5,6 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
+from msgspec import Struct
 from sqlalchemy import func, select
 
 from db.engine import chunked, write
@@ -34,6 +35,10 @@ LONGEST_NAME = 200
 LONGEST_PHONE = 30
 _OURS = organs.alias()
 NEW = listed.c.code.not_in(select(_OURS.c.code).union(select(_OURS.c.former_code)))
+
+
+class FetchArgs(Struct, frozen=True):
+    back: str = ""  # the page that its outcome links to
 
 
 def search(connection: Connection, asked: str, limit: int) -> tuple[Sequence[Row[Any]], int]:
@@ -174,18 +179,18 @@ def _store(job: Job, rows: Mapping[str, dict[str, str]]) -> None:
             connection.execute(listed.insert(), list(changed.values()))
 
 
-def _fetch(job: Job) -> Outcome:
+def _fetch(job: Job[FetchArgs]) -> Outcome:
     from office.exchange.ends.factory import open_end
 
     if (end := open_end(job.settings)) is None:
         raise UserError("exchange.not_set_up")
-    return Outcome("exchange.list_fetched", {"count": refresh(job, end)}, job.args.get("back", ""))
+    return Outcome("exchange.list_fetched", {"count": refresh(job, end)}, job.args.back)
 
 
-def _fetch_quietly(job: Job) -> None:
+def _fetch_quietly(job: Job[FetchArgs]) -> None:
     with suppress(UserError):  # the list's page shows the cause
         _fetch(job)
 
 
-FETCH = JobKind("exchange.list_fetch", _fetch, attempts=1, quiet=True)
-REFRESH = JobKind("exchange.list_refresh", _fetch_quietly, module="exchange")
+FETCH = JobKind("exchange.list_fetch", _fetch, args=FetchArgs, attempts=1, quiet=True)
+REFRESH = JobKind("exchange.list_refresh", _fetch_quietly, args=FetchArgs, module="exchange")

@@ -13,7 +13,7 @@ from sqlalchemy import func, select
 from hub.catalogue import LANGUAGES
 from hub.clock import localtime
 from hub.meeting.base import UserError
-from office.exchange.axis_list import FETCH, LONGEST_NAME, NEW, search
+from office.exchange.axis_list import FETCH, LONGEST_NAME, NEW, FetchArgs, search
 from office.exchange.levels import ALL_COMMUNES
 from office.exchange.operations import hindrance
 from office.exchange.organs.directory import Directory
@@ -111,7 +111,7 @@ def _act(tx: Change, request: PageRequest) -> bool:
     elif "adopt" in request.form:
         _adopt(tx, request)
     else:
-        enqueue(tx.connection, FETCH, {"back": _back(request)}, owner=tx.by.actor)
+        enqueue(tx.connection, FETCH, FetchArgs(_back(request)), owner=tx.by.actor)
     return True
 
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.meeting.base import UserError
-from office.documents.pipeline.erasure import FINISH_ERASING
+from office.documents.pipeline.erasure import FINISH_ERASING, ErasedFiles
 from office.exchange.outbox import QUEUED, fault_of
 from office.exchange.receipts import restore_revoked
 from office.exchange.tables import State, copies, enclosures, inbox, outbox
@@ -34,7 +34,7 @@ def erase_package(tx: Change, package: Row[Any]) -> None:
     digests = {*tx.connection.scalars(gone.returning(enclosures.c.file))}
     blank = inbox.update().where(same).values(raw=None, fault=fault_of(UserError(SECRET)), **WORDS)
     digests |= {*tx.connection.scalars(blank.returning(inbox.c.digest))}
-    enqueue(tx.connection, FINISH_ERASING, {"whole": sorted(digests), "pictures": []})
+    enqueue(tx.connection, FINISH_ERASING, ErasedFiles(tuple(sorted(digests))))
 
 
 def erase_papers(tx: Change, subjects: Collection[str]) -> None:

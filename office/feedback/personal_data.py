@@ -12,6 +12,7 @@ from office.feedback.screening.erasure import FINISH
 from office.feedback.screening.tables import moved_to_petitions
 from office.feedback.tables import TYPED, photos, reporters
 from office.kit.jobs import enqueue
+from office.kit.jobs.args import FilesArgs
 from office.kit.zalo.consent import stop
 from office.letters.earlier_petitions import has_words
 from office.letters.personal_data import erase_statement
@@ -54,4 +55,4 @@ def _erase_photos(tx: Change, reporter: RowMapping) -> None:
     taken = photos.delete().filter_by(feedback=case, answer=None).where(theirs)
     rows = tx.connection.execute(taken.returning(photos.c.file, photos.c.covered))
     files = {digest for row in rows for digest in row if digest}
-    enqueue(tx.connection, FINISH, {"files": sorted(files)})
+    enqueue(tx.connection, FINISH, FilesArgs(tuple(sorted(files))))

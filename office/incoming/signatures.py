@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from msgspec import convert, to_builtins
+from msgspec import Struct, convert, to_builtins
 from sqlalchemy import select
 
 from db.engine import write
@@ -31,6 +31,10 @@ if TYPE_CHECKING:
     from office.kit.jobs import Outcome
 
 
+class CheckArgs(Struct, frozen=True):
+    digest: str
+
+
 def checked(request: PageRequest, files: Sequence[Row[Any]]) -> list[tuple[str, Report | None]]:
     """Return the name of each PDF with its report, or none while it waits for one."""
     pdfs = [file for file in files if file.type == "pdf"]
@@ -42,7 +46,7 @@ def checked(request: PageRequest, files: Sequence[Row[Any]]) -> list[tuple[str, 
 
 def check_anew(connection: Connection, digest: str, owner: str) -> None:
     connection.execute(checks.delete().filter_by(digest=digest))
-    enqueue(connection, CHECK, {"digest": digest}, owner=owner)
+    enqueue(connection, CHECK, CheckArgs(digest), owner=owner)
 
 
 def _keep(tx: Change, file: ReceivedFile) -> Outcome:
@@ -67,11 +71,11 @@ def keep_report(connection: Connection, digest: str, report: object) -> None:
     connection.execute(checks.insert().values(digest=digest, report=to_builtins(report)))
 
 
-def _check(job: Job) -> None:
-    report = report_on(job.settings, job.args["digest"])
+def _check(job: Job[CheckArgs]) -> None:
+    report = report_on(job.settings, job.args.digest)
     with write(job.office) as connection:
-        keep_report(connection, job.args["digest"], report)
+        keep_report(connection, job.args.digest, report)
 
 
-CHECK = JobKind("incoming.checking", _check, quiet=True)
+CHECK = JobKind("incoming.checking", _check, args=CheckArgs, quiet=True)
 RECEIVE = upload_job("incoming.attach", _keep, refuse_stamped)

@@ -13,6 +13,7 @@ from office.kit.changes import change
 from office.kit.formats import parse_id
 from office.kit.hooks import Origin, Passage
 from office.kit.jobs import Job, JobKind, Retry, enqueue
+from office.kit.jobs.args import SessionArgs
 from office.kit.tables.cells import format_value
 from office.ledger.sync import follow, forget_session
 from office.ledger.tables import promises, watched
@@ -122,12 +123,12 @@ def made_secret(tx: Change, session: int, items: Collection[str]) -> None:
     """Drop the ledger's copy of a session, and queue the erasure of its secret promises' tasks."""
     forget_session(tx, session)
     if subjects_with_prefix(tx.connection, f"promise:{session}:"):
-        enqueue(tx.connection, FORGET, {"session": session})
+        enqueue(tx.connection, FORGET, SessionArgs(session))
 
 
-def _forget_promises(job: Job) -> None:
+def _forget_promises(job: Job[SessionArgs]) -> None:
     """Only the journal knows which promises belong to the item: those that the ledger now lacks."""
-    session = job.args["session"]
+    session = job.args.session
     if session not in follow(job.office, job.settings):
         return
     with change(job.office, HUB, job.now) as tx:
@@ -137,4 +138,4 @@ def _forget_promises(job: Job) -> None:
         forget(tx, subjects.difference(_promise_subjects(tx.connection, session)))
 
 
-FORGET = JobKind("giving.forgetting", _forget_promises, attempts=30)
+FORGET = JobKind("giving.forgetting", _forget_promises, args=SessionArgs, attempts=30)

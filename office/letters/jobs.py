@@ -57,7 +57,7 @@ def _mask_names(job: Job) -> None:
         job.progress(done, len(ids))
     if redacted:
         with write(job.office) as connection:
-            enqueue(connection, OVERWRITE, {})
+            enqueue(connection, OVERWRITE)
 
 
 MASK_NAMES = JobKind("letters.masking", _protect_stored, every=timedelta(seconds=30))

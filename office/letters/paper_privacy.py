@@ -38,4 +38,4 @@ def _mask(settings: Settings, id: int, tx: Change) -> None:
     if (writer := identities.begin_masking(id)) and (typed := mask_stored_texts(tx, id, writer)):
         identities.keep_originals(id, typed)
         identities.scrub(tx, id, "\n".join(typed))  # which logs that the name was typed
-        enqueue(tx.connection, OVERWRITE, {})
+        enqueue(tx.connection, OVERWRITE)

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
-from office.documents.pipeline.erasure import FINISH_ERASING
+from office.documents.pipeline.erasure import FINISH_ERASING, ErasedFiles
 from office.kit.jobs import enqueue
 from office.kit.redaction import redact_rows
 from office.letters import store
@@ -62,7 +62,7 @@ def erase_files(tx: Change, settings: Settings, letter: RowMapping, prefix: str)
 def _erase_scans(tx: Change, files: Sequence[Row[Any]]) -> None:
     for file in files:
         tx.delete(scans, file.id)
-    enqueue(tx.connection, FINISH_ERASING, {"whole": [file.file for file in files], "pictures": []})
+    enqueue(tx.connection, FINISH_ERASING, ErasedFiles(tuple(file.file for file in files)))
 
 
 def _is_record(letter: RowMapping) -> bool:

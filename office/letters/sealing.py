@@ -72,7 +72,7 @@ def seal(tx: Change, settings: Settings, letter: int) -> None:
         if queued.upgraded:
             mask_again(connection, row["writer"])
         if texts:
-            enqueue(connection, OVERWRITE, {})
+            enqueue(connection, OVERWRITE)
     for office_slice in secrecy_slices():
         if office_slice.letter_entered:
             office_slice.letter_entered(tx, settings, letter)
@@ -83,7 +83,7 @@ def seal_notes(tx: Change, settings: Settings, writer: int) -> None:
     identities = Identities(tx.connection, settings)
     if identities.one(writer).protected and (notes := seal_visits(tx, writer)):
         identities.keep_originals(writer, notes)
-        enqueue(tx.connection, OVERWRITE, {})
+        enqueue(tx.connection, OVERWRITE)
 
 
 def _was_ordinary(tx: Change, letter: int) -> bool:

@@ -10,6 +10,7 @@ from hub.meeting.base import UserError
 from hub.web.download import safe_name
 from office.kit.files.upload_jobs import ReceivedFile, upload_job
 from office.kit.jobs import Job, JobKind, Outcome
+from office.kit.jobs.args import UploadArgs
 from office.maps.geojson import Rings, read_outlines
 from office.maps.islands import archipelago_at
 from office.maps.queries import OUTLINES, TILES, source_of
@@ -89,9 +90,9 @@ def _rows(result: dict[int, Rings]) -> list[dict[str, Any]]:
     return rows
 
 
-def _take_in(job: Job) -> Outcome | None:
+def _take_in(job: Job[UploadArgs]) -> Outcome | None:
     arrival = Arrival()
     return upload_job(TAKE_IN.name, arrival.receive, arrival.screen).run(job)
 
 
-TAKE_IN = JobKind("maps.taking_in", _take_in)
+TAKE_IN = JobKind("maps.taking_in", _take_in, args=UploadArgs)

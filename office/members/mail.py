@@ -39,6 +39,10 @@ if TYPE_CHECKING:
 REMINDER = "reminder"
 
 
+class BatchArgs(Struct, frozen=True):
+    batch: str
+
+
 class State(StrEnum):
     WAITING = auto()
     SENT = auto()
@@ -69,7 +73,7 @@ class Delivery(Struct):
 class Mailing(Struct, frozen=True):
     """All letters about one notice or form."""
 
-    kind: JobKind
+    kind: JobKind[BatchArgs]
     matter: int
     path: str = "/my"  # the delegates' page about it
 
@@ -86,7 +90,7 @@ class Mailing(Struct, frozen=True):
             kind=self.kind.name, matter=self.matter, occasion=occasion, day=day, batch=batch
         )
         connection.execute(new, [{"person": person, "state": State.WAITING} for person in people])
-        enqueue(connection, self.kind, {"batch": batch})
+        enqueue(connection, self.kind, BatchArgs(batch))
 
     def send(
         self,
@@ -162,10 +166,15 @@ def addresses(connection: Connection) -> dict[str, str]:
     return {row.person: row.address for row in connection.execute(query)}
 
 
-def letter_job(name: str, compose: Compose) -> JobKind:
+def letter_job(name: str, compose: Compose) -> JobKind[BatchArgs]:
     """Return the job kind that composes and sends one sort of letter."""
     send = partial(_send, compose)
-    return mail_job(name, lambda job: send_all(job, _batch(job), send, _record_failure), _give_up)
+    return mail_job(
+        name,
+        lambda job: send_all(job, _batch(job), send, _record_failure),
+        _give_up,
+        args=BatchArgs,
+    )
 
 
 def mail(job: Job, address: str, letter: Letter) -> None:
@@ -178,7 +187,7 @@ def way_in(settings: Settings, language: str, path: str) -> str:
     return f"{text(language, 'members.way_in')}\n{settings.public_origins[0]}{path}"
 
 
-def _batch(job: Job) -> Iterator[Row[Any]]:
+def _batch(job: Job[BatchArgs]) -> Iterator[Row[Any]]:
     with job.office.connect() as connection:
         waiting = select(letters).where(_waiting(job.args)).order_by(letters.c.id)
         rows = connection.execute(waiting).all()
@@ -200,7 +209,7 @@ def _send(compose: Compose, job: Job, row: Row[Any]) -> None:
     _mark(job, letters.c.id == row.id, State.SENT if letter else State.NEEDLESS)
 
 
-def _record_failure(job: Job, row: Row[Any], error: UserError) -> None:
+def _record_failure(job: Job[BatchArgs], row: Row[Any], error: UserError) -> None:
     affected = _waiting(job.args) if error.reason in OUTAGES else letters.c.id == row.id
     _mark(job, affected, State.WAITING if isinstance(error, Retry) else State.FAILED, error)
 
@@ -213,11 +222,11 @@ def _mark(
         connection.execute(letters.update().where(which).values(state=state, trouble=trouble))
 
 
-def _give_up(connection: Connection, args: dict[str, Any], outcome: Outcome | None) -> None:
+def _give_up(connection: Connection, args: BatchArgs, outcome: Outcome | None) -> None:
     trouble = to_builtins(outcome or Outcome(UNREACHABLE))
     left = letters.update().where(_waiting(args))
     connection.execute(left.values(state=State.FAILED, trouble=trouble))
 
 
-def _waiting(args: dict[str, Any]) -> ColumnElement[bool]:
-    return (letters.c.batch == str(args["batch"])) & (letters.c.state == State.WAITING)
+def _waiting(args: BatchArgs) -> ColumnElement[bool]:
+    return (letters.c.batch == args.batch) & (letters.c.state == State.WAITING)

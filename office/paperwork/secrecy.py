@@ -4,7 +4,7 @@ from typing import Any
 
 from sqlalchemy import Connection, Row, select
 
-from office.documents.pipeline.erasure import FINISH_ERASING
+from office.documents.pipeline.erasure import FINISH_ERASING, ErasedFiles
 from office.kit.changes import Change, history
 from office.kit.jobs import enqueue
 from office.kit.redaction import redact_rows
@@ -35,4 +35,4 @@ def withhold_paper(tx: Change, subject: str) -> None:
         rows = [revision.after or {} for revision in history(connection, outgoing, edition.id)]
         files = {str(row[kind]) for row in rows for kind in ("pdf", "docx") if row[kind]}
         redact_rows(tx, outgoing.c.id, [edition.id], pdf=None, docx=None)
-        enqueue(connection, FINISH_ERASING, {"whole": sorted(files), "pictures": []})
+        enqueue(connection, FINISH_ERASING, ErasedFiles(tuple(sorted(files))))

@@ -3,6 +3,7 @@
 import io
 from collections.abc import Collection, Sequence
 
+from msgspec import Struct
 from sqlalchemy import select
 
 from hub.web.requests import PageRequest
@@ -27,6 +28,10 @@ from office.personnel.tables import filings
 from office.record.resolutions.secrecy import forget_papers
 
 RATIFIERS = ("council", "executive", "other")
+
+
+class EraseArgs(Struct, frozen=True):
+    renditions: tuple[int, ...]
 
 
 def file_resolution(
@@ -80,13 +85,13 @@ def made_secret(tx: Change, session: int, items: Collection[str]) -> None:
     secret = (filings.c.session == session) & filings.c.source.in_(items)
     elsewhere = select(filings.c.rendition).where(secret, filings.c.item.not_in(items))
     if renditions := tx.connection.scalars(elsewhere).all():
-        enqueue(tx.connection, ERASE, {"renditions": list(renditions)})
+        enqueue(tx.connection, ERASE, EraseArgs(tuple(renditions)))
     tx.connection.execute(filings.delete().where(secret))
 
 
-def _erase_drafts(job: Job) -> None:
-    for rendition in job.args["renditions"]:
+def _erase_drafts(job: Job[EraseArgs]) -> None:
+    for rendition in job.args.renditions:
         erase(job.office, job.settings, rendition)
 
 
-ERASE = JobKind("personnel.erasing", _erase_drafts, attempts=30)
+ERASE = JobKind("personnel.erasing", _erase_drafts, args=EraseArgs, attempts=30)

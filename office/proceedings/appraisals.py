@@ -14,6 +14,7 @@ from office.documents.pipeline.queue import start_rendition
 from office.documents.tables import documents
 from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, enqueue
+from office.kit.jobs.args import PaperArgs
 from office.kit.jobs.queue import queue_time
 from office.official.texts import dated
 from office.outgoing.operations import State
@@ -132,7 +133,7 @@ def set_target(tx: Change, paper: Paper, target: Target | None) -> None:
         tx.insert(targets, **own, plenary=target.plenary, draft=target.draft)
     if edition := latest(editions_of(tx.connection, paper), State.ISSUED):
         withdraw_copy(tx, edition.id)
-        enqueue(tx.connection, FILE_APPRAISAL, {"paper": edition.id})
+        enqueue(tx.connection, FILE_APPRAISAL, PaperArgs(edition.id))
 
 
 def withdraw_copy(tx: Change, paper: int, reason: str = "withdrawn") -> None:
@@ -144,9 +145,9 @@ def withdraw_copy(tx: Change, paper: int, reason: str = "withdrawn") -> None:
     tx.connection.execute(editions.update().filter_by(paper=paper).values(document=None))
 
 
-def _file(job: Job) -> None:
+def _file(job: Job[PaperArgs]) -> None:
     """File the signed PDF. Once it has its pages, issue it to the dossier's readers."""
-    query = EDITIONS.where(outgoing.c.id == job.args["paper"], IS_IN_FORCE)
+    query = EDITIONS.where(outgoing.c.id == job.args.paper, IS_IN_FORCE)
     with change(job.office, HUB, job.now) as tx:
         connection = tx.connection
         job.require_lease(connection)
@@ -178,4 +179,4 @@ def _add_document(tx: Change, paper: Row[Any], target: Row[Any]) -> int:
     return document
 
 
-FILE_APPRAISAL = JobKind("proceedings.filing", _file, quiet=True)
+FILE_APPRAISAL = JobKind("proceedings.filing", _file, args=PaperArgs, quiet=True)

@@ -11,6 +11,7 @@ from hub.web.requests import PageRequest
 from office.kit.changes import Change
 from office.kit.hooks import Dependent, Origin, Passage
 from office.kit.jobs import enqueue
+from office.kit.jobs.args import PaperArgs
 from office.kit.rights import Actor
 from office.kit.rights.bodies import Body
 from office.ledger.tables import promises
@@ -85,7 +86,7 @@ def follow_edition(tx: Change, paper: Row[Any]) -> None:
         for edition in history:
             if edition.state == State.ISSUED and edition is not current:
                 withdraw_copy(tx, edition.id, "corrected")
-        enqueue(tx.connection, FILE_APPRAISAL, {"paper": current.id})
+        enqueue(tx.connection, FILE_APPRAISAL, PaperArgs(current.id))
     _enforce(tx, current)
 
 

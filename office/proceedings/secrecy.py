@@ -6,11 +6,12 @@ from typing import Any
 from sqlalchemy import Row, select
 
 from hub.catalogue import text
-from office.documents.pipeline.erasure import FINISH_ERASING, erase
+from office.documents.pipeline.erasure import FINISH_ERASING, ErasedFiles, erase
 from office.documents.pipeline.traces import NO_NAME
 from office.documents.tables import documents, renditions, versions
 from office.kit.changes import Change, history
 from office.kit.jobs import Job, JobKind, enqueue
+from office.kit.jobs.args import RenditionArgs
 from office.kit.redaction import redact_rows
 from office.outgoing.operations import State, give_back
 from office.outgoing.tables import outgoing
@@ -60,19 +61,19 @@ def _withhold(tx: Change, paper: Row[Any]) -> None:
     redact_rows(tx, outgoing.c.id, [paper.id], pdf=None, docx=None)
     if paper.state != State.RETURNED:
         give_back(tx, paper.id, text("vi", "minutes.recalled"))
-    enqueue(connection, FINISH_ERASING, {"whole": sorted(files), "pictures": []})
+    enqueue(connection, FINISH_ERASING, ErasedFiles(tuple(sorted(files))))
 
 
 def _erase_copies(tx: Change, paper: Row[Any]) -> None:
     copies = select(versions).join(renditions).where(renditions.c.source == (paper.pdf or ""))
     for version in tx.connection.execute(copies).all():
         redact_rows(tx, documents.c.id, [version.document], title=NO_NAME)
-        enqueue(tx.connection, ERASE, {"rendition": version.rendition})
+        enqueue(tx.connection, ERASE, RenditionArgs(version.rendition))
     withdraw_copy(tx, paper.id)
 
 
-def _erase(job: Job) -> None:
-    erase(job.office, job.settings, job.args["rendition"])
+def _erase(job: Job[RenditionArgs]) -> None:
+    erase(job.office, job.settings, job.args.rendition)
 
 
-ERASE = JobKind("proceedings.erasing", _erase, attempts=30)
+ERASE = JobKind("proceedings.erasing", _erase, args=RenditionArgs, attempts=30)

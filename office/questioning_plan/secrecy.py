@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from msgspec import Struct
 from sqlalchemy import select
 
 from db import journal
@@ -35,6 +36,12 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 
+class EraseArgs(Struct, frozen=True):
+    session: int
+    items: tuple[str, ...]
+    renditions: tuple[int, ...]
+
+
 def made_secret(tx: Change, session: int, items: Collection[str]) -> None:
     filed = (
         select(versions.c.document, versions.c.number, filings.c.quoted)
@@ -50,7 +57,7 @@ def made_secret(tx: Change, session: int, items: Collection[str]) -> None:
             renditions.update(tx.connection.scalars(select(versions.c.rendition).where(later)))
     planned = tx.connection.scalar(select(plans.c.id).filter_by(id=session))
     if renditions or planned or last_editions(tx.connection, _papers(session)):
-        args = {"session": session, "items": sorted(items), "renditions": sorted(renditions)}
+        args = EraseArgs(session, tuple(sorted(items)), tuple(sorted(renditions)))
         enqueue(tx.connection, ERASE, args)
 
 
@@ -58,11 +65,11 @@ def _papers(session: int) -> list[str]:
     return [paper_subject(step, session) for step in (Step.REPORTS, Step.PROGRAMME)]
 
 
-def _erase(job: Job) -> None:
-    session = job.args["session"]
-    for rendition in job.args["renditions"]:
+def _erase(job: Job[EraseArgs]) -> None:
+    session = job.args.session
+    for rendition in job.args.renditions:
         erase(job.office, job.settings, rendition)
-    if job.args["renditions"] or _had_topics(job, session, job.args["items"]):
+    if job.args.renditions or _had_topics(job, session, job.args.items):
         with change(job.office, HUB, job.now) as tx:
             erase_texts(tx, [assessment_subject(session)])
             _erase_topics(tx, session)
@@ -101,4 +108,4 @@ def _erase_topics(tx: Change, session: int) -> None:
             tx.update(forms, id, withdrawn_at=tx.now)
 
 
-ERASE = JobKind("questioning_plan.erasing", _erase, attempts=30)
+ERASE = JobKind("questioning_plan.erasing", _erase, args=EraseArgs, attempts=30)

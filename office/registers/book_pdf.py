@@ -13,6 +13,7 @@ if TYPE_CHECKING:
 
     from office.kit.export import Export, Value
     from office.kit.jobs import Job
+    from office.kit.lists.exporter import ExportArgs
 
 LEFT, WIDE, TOP, BOTTOM = 15, 270, 15, 195  # millimetres
 LINE, PAD, SIZE = 4.2, 1.2, 8.5
@@ -21,8 +22,8 @@ TOLD_EVERY = 50  # rows
 Cells = list[list[str]]  # the lines of each cell of a row
 
 
-def as_pdf(book: Export, shares: Sequence[int], job: Job) -> bytes:
-    sheets = _Sheets(book, shares, job.args["language"], job.now)
+def as_pdf(book: Export, shares: Sequence[int], job: Job[ExportArgs]) -> bytes:
+    sheets = _Sheets(book, shares, job.args.language, job.now)
     for number, row in enumerate(book.rows):
         if number % TOLD_EVERY == 0:
             job.progress(number, len(book.rows))

@@ -14,14 +14,15 @@ from hub.meeting.base import UserError
 from office.documents.pipeline import parts
 from office.documents.pipeline.children import start_parser
 from office.documents.pipeline.converter import OFFICE, PHOTOS, Bench, convert
-from office.documents.pipeline.erasure import FINISH_ERASING
+from office.documents.pipeline.erasure import FINISH_ERASING, ErasedFiles
 from office.documents.pipeline.traces import NO_NAME, forget_name
 from office.documents.rendering.messages import RenderedPage
 from office.kit.files.store import open_store, store_errors
 from office.kit.files.tables import attachments, uploads
 from office.kit.files.uploads import part_key
 from office.kit.jobs import enqueue
-from office.kit.jobs.tables import jobs
+from office.kit.jobs.args import UploadArgs
+from office.kit.jobs.queue import replace_args
 from office.kit.redaction import redact_rows
 
 if TYPE_CHECKING:
@@ -52,8 +53,7 @@ def refuse_stamped(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> 
             open_store(job.settings).delete(part_key(upload.id, part))
     with write(job.office) as connection:
         connection.execute(uploads.update().filter_by(id=upload.id).values(name=NO_NAME, parts=[]))
-        nameless = {"upload": upload.id, "name": NO_NAME}
-        connection.execute(jobs.update().filter_by(id=job.id).values(args=nameless))
+        replace_args(connection, job, UploadArgs(upload.id, NO_NAME))
     raise UserError("registers.stamped")
 
 
@@ -86,5 +86,5 @@ def erase_entry(tx: Change, table: Table, id: int, /, **blank: object) -> list[s
         forget_name(tx.connection, row.name, row.file)
         tx.delete(attachments, row.id)
     digests = sorted({entry.file for entry in rows})
-    enqueue(tx.connection, FINISH_ERASING, {"whole": digests, "pictures": []})
+    enqueue(tx.connection, FINISH_ERASING, ErasedFiles(tuple(digests)))
     return digests

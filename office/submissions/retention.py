@@ -12,6 +12,7 @@ from hub.auth.service import DAY
 from office.documents.pipeline.erasure import discard
 from office.documents.pipeline.traces import overwrite_deleted
 from office.kit.jobs import Job, JobKind, enqueue
+from office.kit.jobs.args import FilesArgs
 from office.letters.identity import release_writers
 from office.submissions.tables import submission_files, submission_mails, submissions
 from office.submissions.tracks import Track, tracks
@@ -39,11 +40,11 @@ def erase_content(connection: Connection, ids: Sequence[int], now: int) -> None:
     connection.execute(submission_mails.delete().where(submission_mails.c.link.in_(ids)))
     attached = submission_files.delete().where(submission_files.c.submission.in_(ids))
     digests = connection.scalars(attached.returning(submission_files.c.file)).all()
-    enqueue(connection, FINISH, {"files": sorted(digests)})
+    enqueue(connection, FINISH, FilesArgs(tuple(sorted(digests))))
 
 
-def _finish(job: Job) -> None:
-    discard(job.office, job.settings, job.args["files"])
+def _finish(job: Job[FilesArgs]) -> None:
+    discard(job.office, job.settings, job.args.files)
     overwrite_deleted(job.office)
 
 
@@ -63,5 +64,5 @@ def _expire_batch(job: Job, track: Track) -> bool:
     return bool(ids)
 
 
-FINISH = JobKind("submissions.erasing", _finish, attempts=30, quiet=True)
+FINISH = JobKind("submissions.erasing", _finish, args=FilesArgs, attempts=30, quiet=True)
 EXPIRE = JobKind("submissions.expiring", _expire, every=timedelta(days=1), deletes=True)

@@ -2,19 +2,22 @@
 
 import json
 import re
+import sqlite3
 from contextlib import closing
 from datetime import datetime
 
 import pytest
+from msgspec import Struct
 from msgspec.structs import replace
 from sqlalchemy import func, select
 from starlette.testclient import TestClient
 
 from db.accounts import account
-from db.engine import live_engine, write
+from db.engine import OFFICE_FILE, live_engine, write
 from hub.auth.service import MINUTE, SECOND
 from nghitruong.__main__ import main
 from nghitruong.app.asgi import ASGIApplication
+from nghitruong.demo.office.registry import HOOKS
 from office.documents.tables import pages
 from office.guests.tables import guests
 from office.kit.jobs import queue
@@ -87,3 +90,17 @@ def test_an_account_closed_before_the_upgrade_gets_no_queued_mail(tmp_path, monk
         kinds = [job_kinds()[name] for name in ("notices.mail", "convening.sending")]
         Worker(app.site.office, settings, kinds).run_due()
         assert postbox.take().keys() == {"A2"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("release", "folder"),
+    [("80af6fd7-queued", "queued"), ("0e26858e", "demo"), ("f0fb27ca", "papers/issued")],
+)
+def test_stored_arguments_fit_their_kinds_records(release, folder, tmp_path):
+    with closing(sqlite3.connect(unpack(release, folder, tmp_path) / OFFICE_FILE)) as database:
+        stored = database.execute("SELECT kind, args FROM job WHERE args != '{}'").fetchall()
+    kinds = job_kinds() | {kind.name: kind for kind in HOOKS.jobs}
+    assert stored
+    for name, args in stored:
+        assert isinstance(kinds[name].load_args(json.loads(args)), Struct), name

@@ -5,8 +5,10 @@ from __future__ import annotations
 import io
 import random
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
+from msgspec import Struct
+from msgspec.structs import replace
 from sqlalchemy import select
 
 from db.engine import write
@@ -34,18 +36,25 @@ CLERK = ActingUser("VP01", "")
 PAUSE = 4 * SECOND  # the hub, its screens and the simulated delegates start first
 
 
+class SampleArgs(Struct, frozen=True):
+    session: int
+    opens: date
+    delegates: tuple[str, ...]
+    next: int = 0  # among the samples
+
+
 def add_demo_documents(site: Site) -> None:
     """Queue the first of them."""
     meeting, session = site.at_hand(), site.sessions.current() or 1
-    delegates = [person.id for person in meeting.people.values() if person.mandate]
-    args = {"session": session, "opens": meeting.session.starts[:10], "delegates": delegates}
+    delegates = tuple(person.id for person in meeting.people.values() if person.mandate)
+    args = SampleArgs(session, date.fromisoformat(meeting.session.starts[:10]), delegates)
     leave_agenda(site.office, session, points_of(meeting))
     with write(site.office) as connection:
-        enqueue(connection, MAKE, args | {"next": 0}, at=queue_time(connection) + PAUSE)
+        enqueue(connection, MAKE, args, at=queue_time(connection) + PAUSE)
 
 
-def _make(job: Job) -> None:
-    sample = next(iter(samples()[job.args["next"] :]), None)
+def _make(job: Job[SampleArgs]) -> None:
+    sample = next(iter(samples()[job.args.next :]), None)
     digest = _typeset(job, sample) if sample else ""
     with change(job.office, CLERK, job.now) as tx:
         job.require_lease(tx.connection)
@@ -55,20 +64,20 @@ def _make(job: Job) -> None:
             _hand_in(tx, job.args, sample, digest)
         if _issue_ready(tx, job.args) or sample:
             at = queue_time(tx.connection) + (0 if sample else SECOND)
-            enqueue(tx.connection, MAKE, job.args | {"next": job.args["next"] + 1}, at=at)
+            enqueue(tx.connection, MAKE, replace(job.args, next=job.args.next + 1), at=at)
 
 
-def _typeset(job: Job, sample: Sample) -> str:
+def _typeset(job: Job[SampleArgs], sample: Sample) -> str:
     from nghitruong.demo.office.document_layout import typeset
 
-    content = typeset(sample, date.fromisoformat(job.args["opens"]), job.now)
+    content = typeset(sample, job.args.opens, job.now)
     return save_file(job.office, job.settings, io.BytesIO(content), job.now)
 
 
-def _hand_in(tx: Change, args: dict[str, Any], sample: Sample, digest: str) -> None:
+def _hand_in(tx: Change, args: SampleArgs, sample: Sample, digest: str) -> None:
     size = tx.connection.scalar(select(files.c.size).filter_by(digest=digest))
-    piece = Piece(f"demo/{args['next']}", sample.name, size or 0, io.BytesIO())
-    admit(tx.connection, Delivery(session=args["session"]), piece, digest)
+    piece = Piece(f"demo/{args.next}", sample.name, size or 0, io.BytesIO())
+    admit(tx.connection, Delivery(session=args.session), piece, digest)
     if sample.waits:
         return
     filed = arrivals.update().filter_by(origin=piece.place).values(stage=Stage.FILED)
@@ -78,22 +87,22 @@ def _hand_in(tx: Change, args: dict[str, Any], sample: Sample, digest: str) -> N
         add_version(tx, earlier.document, rendition, sample.reason)
         return
     said = {name: getattr(sample, name) for name in ("item", "kind", "number", "title", "body")}
-    day = sample.day(date.fromisoformat(args["opens"]))
-    add_document(tx, Facts(session=args["session"], day=day, **said), rendition)
+    day = sample.day(args.opens)
+    add_document(tx, Facts(session=args.session, day=day, **said), rendition)
 
 
-def _issue_ready(tx: Change, args: dict[str, Any]) -> bool:
+def _issue_ready(tx: Change, args: SampleArgs) -> bool:
     """Issue what has its pages by now; say whether more is to come."""
     wanted = {sample.name: sample for sample in samples() if sample.issued and not sample.waits}
-    drafts = (versions.c.state == State.DRAFT) & (documents.c.session == args["session"])
+    drafts = (versions.c.state == State.DRAFT) & (documents.c.session == args.session)
     result = tx.connection.execute(select_versions(drafts & renditions.c.name.in_(wanted))).all()
     for version in (row for row in result if row.rendition_state == "ready"):
         issue(tx, version.id)
         chance, share = random.Random(version.name), wanted[version.name].opened
-        readers = [entry for entry in args["delegates"] if chance.randrange(100) < share]
+        readers = [entry for entry in args.delegates if chance.randrange(100) < share]
         rows = [{"version": version.id, "person": reader} for reader in readers]
         tx.connection.execute(openings.insert(), rows)
     return any(row.rendition_state == "working" for row in result)
 
 
-MAKE = JobKind("intake.demo", _make)
+MAKE = JobKind("intake.demo", _make, args=SampleArgs)

@@ -8,6 +8,7 @@ from db.engine import write
 from hub.auth.audit import ActingUser
 from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, enqueue
+from office.kit.jobs.args import SessionArgs
 from office.official.document import Paragraph
 from office.record.loader import account_in
 from office.record.minutes import operations, paper
@@ -26,11 +27,11 @@ ADDED = (
 
 def add_demo_edits(site: Site) -> None:
     with write(site.office) as connection:
-        enqueue(connection, EDIT, {"session": site.sessions.current()})
+        enqueue(connection, EDIT, SessionArgs(site.sessions.current() or 1))
 
 
-def _edit(job: Job) -> None:
-    account = account_in(job.settings, job.office, job.args["session"])
+def _edit(job: Job[SessionArgs]) -> None:
+    account = account_in(job.settings, job.office, job.args.session)
     secretary = next((person.id for person in paper.candidates(account)["secretary"]), "")
     with change(job.office, ActingUser(secretary, ""), job.now) as tx:
         minutes = minutes_of(tx.connection, account, job.settings.language)
@@ -43,4 +44,4 @@ def _edit(job: Job) -> None:
                 operations.keep(tx, minutes, [wish], reason)
 
 
-EDIT = JobKind("minutes.demo_edits", _edit, quiet=True)
+EDIT = JobKind("minutes.demo_edits", _edit, args=SessionArgs, quiet=True)

@@ -22,6 +22,7 @@ from nghitruong.demo.office.outcomes_additions import (
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, enqueue
+from office.kit.jobs.args import SessionArgs
 from office.kit.jobs.queue import queue_time
 from office.kit.jobs.tables import ACTIVE, jobs
 from office.kit.rights.bodies import Body
@@ -74,16 +75,16 @@ def add_demo_outcomes(site: Site) -> None:
 
 
 def _later(connection: Connection, session: int) -> None:
-    enqueue(connection, MAKE, {"session": session}, at=queue_time(connection) + giving.PAUSE)
+    enqueue(connection, MAKE, SessionArgs(session), at=queue_time(connection) + giving.PAUSE)
 
 
-def _make(job: Job) -> None:
+def _make(job: Job[SessionArgs]) -> None:
     first = select(jobs.c.id).where(jobs.c.kind == giving.MAKE.name, jobs.c.state.in_(ACTIVE))
     with write(job.office) as connection:
         if connection.scalar(first):
-            _later(connection, job.args["session"])
+            _later(connection, job.args.session)
             return
-    _issue(job, job.args["session"])
+    _issue(job, job.args.session)
     files = {
         start: files_for(job, subject, REPORTS[start][1], photo=photo)
         for start, (subject, photo) in PROVEN.items()
@@ -134,4 +135,4 @@ def _issue(job: Job, session: int) -> None:
         operations.issue_scan(tx, paper.id, scan)
 
 
-MAKE = JobKind("outcomes.demo", _make)
+MAKE = JobKind("outcomes.demo", _make, args=SessionArgs)

@@ -4,6 +4,7 @@ from datetime import timedelta
 from functools import partial
 from io import BytesIO
 
+from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.auth.audit import ActingUser
@@ -28,6 +29,13 @@ BY = ActingUser(CLERK, "")
 WRONG_VENUE = "Địa điểm: Phòng họp số 2."
 
 
+class IssueArgs(Struct, frozen=True):
+    session: int
+    kind: Kind
+    item: str
+    about: str
+
+
 def add_demo_papers(site: Site) -> None:
     committee = demo_meeting(site, BodyKind.COMMITTEE, MeetingPurpose.APPRAISAL)
     appraisal = Paper(committee, Kind.APPRAISAL, "1")
@@ -45,7 +53,7 @@ def add_demo_papers(site: Site) -> None:
             set_target(tx, appraisal, Target(site.sessions.current() or 0, draft.id, "", ""))
             papers[appraisal] = draft.title
         for paper, about in papers.items():
-            enqueue(tx.connection, ISSUE, {**paper._asdict(), "about": about})
+            enqueue(tx.connection, ISSUE, IssueArgs(*paper, about))
         tx.insert(
             surveys,
             session=demo_meeting(site, BodyKind.STANDING, MeetingPurpose.HEARING, held=False),
@@ -56,11 +64,11 @@ def add_demo_papers(site: Site) -> None:
         )
 
 
-def _issue(job: Job) -> None:
+def _issue(job: Job[IssueArgs]) -> None:
     """The hearing's conclusions first name the wrong room, and a correction follows."""
-    paper = Paper(job.args["session"], Kind(job.args["kind"]), job.args["item"])
+    paper = Paper(job.args.session, job.args.kind, job.args.item)
     account = strictly_open_account(job.settings, job.office, paper.session)
-    load = partial(load_draft, paper=paper, account=account, about=job.args["about"])
+    load = partial(load_draft, paper=paper, account=account, about=job.args.about)
     for correct in (False, True) if paper.kind is Kind.HEARING else (False,):
         with change(job.office, BY, job.now) as tx:
             draft = load(tx.connection, correct=correct)
@@ -88,4 +96,4 @@ def _issue_in_ink(job: Job, draft: Draft) -> None:
         issue_scan(tx, id, files["pdf"])
 
 
-ISSUE = JobKind("proceedings.demo_paper", _issue, quiet=True)
+ISSUE = JobKind("proceedings.demo_paper", _issue, args=IssueArgs, quiet=True)

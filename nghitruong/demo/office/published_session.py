@@ -6,6 +6,7 @@ import tomllib
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from msgspec import Struct
 from sqlalchemy import select
 
 from db.engine import write
@@ -31,18 +32,23 @@ if TYPE_CHECKING:
 PAUSE = 3 * SECOND  # the hub and its screens start first
 
 
+class PublishArgs(Struct, frozen=True):
+    session: int
+    again: bool
+
+
 def publish_demo_session(site: Site) -> None:
     with write(site.office) as connection:
         _soon(connection, site.sessions.current() or 1, again=False)
 
 
 def _soon(connection: Connection, session: int, *, again: bool) -> None:
-    args = {"session": session, "again": again}
+    args = PublishArgs(session, again)
     enqueue(connection, PUBLISH, args, at=queue_time(connection) + PAUSE)
 
 
-def _publish(job: Job) -> None:
-    session, again = job.args["session"], job.args["again"]
+def _publish(job: Job[PublishArgs]) -> None:
+    session, again = job.args.session, job.args.again
     coming = select(jobs.c.id).filter_by(kind=MAKE.name).where(jobs.c.state.in_(ACTIVE))
     with write(job.office) as connection:
         if again and list(versions(connection, SESSIONS, str(session), job.now)) != [1]:
@@ -77,4 +83,4 @@ def _make_up_words(job: Job, session: int) -> None:
                 add_made_up_text(connection, speech, text)
 
 
-PUBLISH = JobKind("publishing.demo", _publish, quiet=True)
+PUBLISH = JobKind("publishing.demo", _publish, args=PublishArgs, quiet=True)

@@ -68,6 +68,7 @@ from nghitruong.demo.office import (
 )
 from office.kit.demo_hooks import DemoHooks
 from office.kit.download import make_file
+from office.kit.jobs import JobKind
 from office.kit.registry import slices
 from office.slices import SLICES
 
@@ -136,7 +137,7 @@ DATA: dict[str, Callable[[Site], None]] = {
     "office.news": news.add_demo_data,
     "office.subscriptions": subscriptions.add_demo_data,
 }
-JOBS = {
+JOBS: dict[str, JobKind] = {
     "office.documents.intake": documents.MAKE,
     "office.exchange": exchange.DEMO_POST,
     "office.record.minutes": minutes.EDIT,

@@ -13,6 +13,7 @@ from hub.meeting.people import Role
 from nghitruong.demo.texts import read_text
 from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, enqueue
+from office.kit.jobs.args import SessionArgs
 from office.kit.jobs.queue import queue_time
 from office.outgoing.operations import State, give_back
 from office.record.resolutions.store import get_or_create_row, keep_typed, rows_in, store_text
@@ -31,12 +32,12 @@ PAUSE = 3 * SECOND  # the hub and its screens start first
 
 def add_demo_resolutions(site: Site) -> None:
     with write(site.office) as connection:
-        args = {"session": site.sessions.current() or 1}
+        args = SessionArgs(site.sessions.current() or 1)
         enqueue(connection, MAKE, args, at=queue_time(connection) + PAUSE)
 
 
-def _make(job: Job) -> None:
-    account = account_of(job)
+def _make(job: Job[SessionArgs]) -> None:
+    account = account_of(job, job.args.session)
     follow(job.office, job.settings, account, job.now)
     payload = tomllib.loads(read_text("office/resolutions.toml"))
     acting_user = ActingUser(
@@ -75,4 +76,4 @@ def _write(tx: Change, session: int, sample: dict[str, Any], reason: str) -> Non
         tx.insert(relations, resolution=row.id, **relation)
 
 
-MAKE = JobKind("resolutions.demo", _make)
+MAKE = JobKind("resolutions.demo", _make, args=SessionArgs)

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from msgspec import Struct
+
 from hub.auth.audit import ActingUser
 from hub.meeting.base import HALL
 from office.kit.changes import change
@@ -35,19 +37,32 @@ TEXT = (
 )
 
 
+class NoticeArgs(Struct, frozen=True):
+    session: int
+    council: str
+    name: str  # the chair's
+    person: str
+    mark: str
+
+
 def add_demo_notice(site: Site) -> None:
     meeting = site.at_hand()
     chair = meeting.people[meeting.rooms[HALL].presiding or ""]
-    about = {"session": site.sessions.current(), "council": meeting.session.council}
-    about |= {"name": chair.name, "person": chair.id, "mark": paper_mark(meeting, "vi")}
+    about = NoticeArgs(
+        site.sessions.current() or 1,
+        meeting.session.council,
+        chair.name,
+        chair.id,
+        paper_mark(meeting, "vi"),
+    )
     with change(site.office, BY, site.now()) as tx:
         enqueue(tx.connection, DEMO_NOTICE, about)
 
 
-def _submit(job: Job) -> None:
+def _submit(job: Job[NoticeArgs]) -> None:
     council, chair = (
-        job.args["council"],
-        Signer("chair", CAPACITY, job.args["name"], job.args["person"]),
+        job.args.council,
+        Signer("chair", CAPACITY, job.args.name, job.args.person),
     )
     notice = Official(
         kind="THÔNG BÁO",
@@ -56,13 +71,13 @@ def _submit(job: Job) -> None:
         blocks=tuple(map(Paragraph, TEXT)),
         signers=(chair,),
         recipients=RECIPIENTS,
-        mark=job.args["mark"],
+        mark=job.args.mark,
         made_at=job.now,
     )
     pdf = Signing(job.office, job.settings, BY, job.now).keep(official_pdf(notice))
     with change(job.office, BY, job.now) as tx:
         if not active_edition(tx.connection, SUBJECT):
-            submit(tx, _submission(notice, pdf, job.args["session"]), BY.actor)
+            submit(tx, _submission(notice, pdf, job.args.session), BY.actor)
 
 
 def _submission(notice: Official, pdf: str, session: int) -> Submission:
@@ -79,4 +94,4 @@ def _submission(notice: Official, pdf: str, session: int) -> Submission:
     )
 
 
-DEMO_NOTICE = JobKind("signing.demo_paper", _submit, quiet=True)
+DEMO_NOTICE = JobKind("signing.demo_paper", _submit, args=NoticeArgs, quiet=True)

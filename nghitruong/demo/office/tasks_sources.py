@@ -13,6 +13,7 @@ from nghitruong.demo.office import resolutions
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, enqueue
+from office.kit.jobs.args import SessionArgs
 from office.kit.jobs.queue import queue_time
 from office.kit.jobs.tables import ACTIVE, jobs
 from office.ledger.sync import FOLLOW
@@ -43,12 +44,12 @@ def add_demo_giving(site: Site) -> None:
 
 
 def _later(connection: Connection, session: int) -> None:
-    enqueue(connection, MAKE, {"session": session}, at=queue_time(connection) + PAUSE)
+    enqueue(connection, MAKE, SessionArgs(session), at=queue_time(connection) + PAUSE)
 
 
-def _make(job: Job) -> None:
+def _make(job: Job[SessionArgs]) -> None:
     """It waits for the jobs that make the resolutions and copy the promises, which must end."""
-    session, today = job.args["session"], localtime(job.now).date()
+    session, today = job.args.session, localtime(job.now).date()
     first = select(jobs.c.id).where(jobs.c.kind.in_((resolutions.MAKE.name, FOLLOW.name)))
     with change(job.office, CLERK, job.now) as tx:
         if tx.connection.scalar(first.where(jobs.c.state.in_(ACTIVE))):
@@ -78,4 +79,4 @@ def _subjects(connection: Connection, session: int) -> Iterator[str]:
             yield from (f"{kind}:{id}" for id in result)
 
 
-MAKE = JobKind("giving.demo", _make)
+MAKE = JobKind("giving.demo", _make, args=SessionArgs)

@@ -8,6 +8,7 @@ from db.engine import write
 from hub.web.users import Site
 from nghitruong.demo.office.speech_sound import file_for, sound_named
 from office.kit.jobs import Job, JobKind, enqueue
+from office.kit.jobs.args import SessionArgs
 from office.record.loader import account_in
 from office.record.transcripts import storage
 from office.record.transcripts.queries import Word
@@ -37,11 +38,11 @@ TEXTS = (
 
 def add_demo_texts(site: Site) -> None:
     with write(site.office) as connection:
-        enqueue(connection, MAKE_UP, {"session": site.sessions.current()})
+        enqueue(connection, MAKE_UP, SessionArgs(site.sessions.current() or 1))
 
 
-def _make_up(job: Job) -> None:
-    speeches = speeches_of(account_in(job.settings, job.office, job.args["session"])).values()
+def _make_up(job: Job[SessionArgs]) -> None:
+    speeches = speeches_of(account_in(job.settings, job.office, job.args.session)).values()
     with write(job.office) as connection:
         for speech, text in zip(speeches, TEXTS, strict=False):
             add_made_up_text(connection, speech, text)
@@ -68,4 +69,4 @@ def _length(word: str) -> float:
     return syllables + {".": 1.5, "?": 1.5, ":": 1, ",": 0.8}.get(word[-1], 0)
 
 
-MAKE_UP = JobKind("transcripts.demo", _make_up)
+MAKE_UP = JobKind("transcripts.demo", _make_up, args=SessionArgs)

@@ -1,5 +1,6 @@
 """The jobs that install a model from Hugging Face or from an upload."""
 
+from msgspec import Struct
 from sqlalchemy import select
 
 from db.engine import write
@@ -8,6 +9,7 @@ from office.admin.models import install
 from office.kit.files.tables import uploads
 from office.kit.files.upload_jobs import delete_parts, open_upload
 from office.kit.jobs import Job, JobKind, Outcome, Retry
+from office.kit.jobs.args import UploadArgs
 from office.kit.jobs.queue import run_again
 from office.ml_models import store
 from office.ml_models.choices import choices_for
@@ -15,8 +17,14 @@ from office.ml_models.choices import choices_for
 BUSY_PAUSE = 2 * SECOND
 
 
-def download(job: Job) -> Outcome:
-    choice = choices_for(job.args["purpose"])[job.args["model"]]
+class DownloadArgs(Struct, frozen=True):
+    purpose: str
+    model: str
+    title: str  # for the job's title
+
+
+def download(job: Job[DownloadArgs]) -> Outcome:
+    choice = choices_for(job.args.purpose)[job.args.model]
     try:
         install.install_choice(job.settings, choice, job.progress)
     except store.Busy:
@@ -24,9 +32,9 @@ def download(job: Job) -> Outcome:
     return Outcome("models.ready")
 
 
-def receive(job: Job) -> Outcome | None:
+def receive(job: Job[UploadArgs]) -> Outcome | None:
     with job.office.connect() as connection:
-        upload = connection.execute(select(uploads).filter_by(id=job.args["upload"])).first()
+        upload = connection.execute(select(uploads).filter_by(id=job.args.upload)).first()
     if upload is None:
         raise UserError("files.upload_gone")
     if not upload.parts:  # an earlier attempt took the file but died before reporting success
@@ -50,5 +58,5 @@ def receive(job: Job) -> Outcome | None:
     return Outcome("models.ready") if is_installed else None
 
 
-DOWNLOAD = JobKind("models.download_job", download, heavy=True)
-RECEIVE = JobKind("models.upload_job", receive, heavy=True)
+DOWNLOAD = JobKind("models.download_job", download, args=DownloadArgs, heavy=True)
+RECEIVE = JobKind("models.upload_job", receive, args=UploadArgs, heavy=True)

@@ -12,7 +12,7 @@ from hub.meeting.base import UserError
 from hub.web.download import download, safe_name
 from office.accounts.reauthentication import is_confirmed
 from office.admin.log import log_action
-from office.admin.models.jobs import DOWNLOAD, RECEIVE
+from office.admin.models.jobs import DOWNLOAD, RECEIVE, DownloadArgs
 from office.admin.pages import MODELS_PATH, is_open_demonstration, refuse_on_province_server
 from office.kit.files.attachments import pending_uploads
 from office.kit.files.uploads import error_response, start_upload
@@ -82,7 +82,7 @@ def _start_download(request: PageRequest, purpose: str) -> None:
     with write(request.site.office) as connection:
         if connection.execute(_last_download(purpose).where(jobs.c.state.in_(ACTIVE))).first():
             raise UserError("ml_models.busy")
-        args = {"purpose": purpose, "model": choice.name, "title": choice.title}
+        args = DownloadArgs(purpose, choice.name, choice.title)
         enqueue(connection, DOWNLOAD, args, owner=request.session.person)
     log_action(request, "models.log_download", choice.repository)
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
+from msgspec import Struct
 from sqlalchemy import select
 
 from db.engine import write
@@ -33,6 +34,11 @@ if TYPE_CHECKING:
 
 KINDS = {"month": MONTH, "quarter": QUARTER, "year": YEAR}
 BY_ITSELF = ActingUser("hub", "")
+
+
+class SendArgs(Struct, frozen=True):
+    mail: int
+    address: str  # for the job's title
 
 
 def plan_of(connection: Connection) -> RowMapping | None:
@@ -86,12 +92,12 @@ def _post(job: Job, plan: RowMapping, period: Period) -> None:
         )
         for address in plan["addresses"].split():
             added = mails.insert().values(report=report, address=address).returning(mails.c.id)
-            args: dict[str, Any] = {"mail": tx.connection.scalar(added), "address": address}
+            args = SendArgs(tx.connection.execute(added).scalar_one(), address)
             enqueue(tx.connection, SEND, args, owner=plan["owner"])
 
 
-def _send_waiting(job: Job) -> None:
-    query = select(mails, reports.c.frozen).join(reports).where(mails.c.id == job.args["mail"])
+def _send_waiting(job: Job[SendArgs]) -> None:
+    query = select(mails, reports.c.frozen).join(reports).where(mails.c.id == job.args.mail)
     with job.office.connect() as connection:
         unsent = connection.execute(query.where(mails.c.sent_at.is_(None))).all()
     send_all(job, unsent, _send)
@@ -113,4 +119,4 @@ def _send(job: Job, mail: Row[Any]) -> None:
 
 
 WATCH = JobKind("periodic.watching", _watch, every=timedelta(minutes=30), module="centre")
-SEND = mail_job("periodic.sending", _send_waiting)
+SEND = mail_job("periodic.sending", _send_waiting, args=SendArgs)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 import msgspec
+from msgspec import Struct
 from sqlalchemy import select
 
 from db.engine import write
@@ -24,6 +25,10 @@ if TYPE_CHECKING:
 
     from hub.settings import Settings
     from office.documents.compare.words import VersionText
+
+
+class CountArgs(Struct, frozen=True):
+    version: int
 
 
 class Source(NamedTuple):
@@ -51,7 +56,7 @@ def stored_places(office: Engine, version: int) -> object:
         unasked = version_changes.update().where(version_changes.c.places.is_(None))
         with write(office) as connection:
             if connection.execute(unasked.filter_by(id=version).values(places=[])).rowcount:
-                enqueue(connection, COUNT_CHANGES, {"version": version})
+                enqueue(connection, COUNT_CHANGES, CountArgs(version))
     if not row["places"]:
         raise Retry("documents.not_ready")
     return row["places"]
@@ -97,9 +102,9 @@ def _read(old: Source, new: Source) -> tuple[VersionText, VersionText, bool]:
     return *reflow(old.pages, new.pages), True
 
 
-def _count(job: Job) -> None:
+def _count(job: Job[CountArgs]) -> None:
     with job.office.connect() as connection:
-        new = connection.execute(select(versions).filter_by(id=job.args["version"])).one()
+        new = connection.execute(select(versions).filter_by(id=job.args.version)).one()
         if (old := _issued_before(connection, new)) is None:
             return
     sides = [load_source(job.office, job.settings, side.rendition) for side in (old, new)]
@@ -121,4 +126,4 @@ def _issued_before(connection: Connection, new: Row[Any]) -> Row[Any] | None:
     return connection.execute(issued.order_by(versions.c.number.desc()).limit(1)).first()
 
 
-COUNT_CHANGES = JobKind("compare.counting", _count, heavy=True)
+COUNT_CHANGES = JobKind("compare.counting", _count, args=CountArgs, heavy=True)

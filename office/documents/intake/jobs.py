@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import convert
 from sqlalchemy import select
@@ -17,7 +17,8 @@ from office.kit.files.tables import uploads
 from office.kit.files.upload_jobs import open_upload
 from office.kit.files.uploads import part_key
 from office.kit.jobs import Job, JobKind, Outcome
-from office.kit.jobs.tables import jobs
+from office.kit.jobs.args import UploadArgs
+from office.kit.jobs.queue import replace_args
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -27,10 +28,10 @@ if TYPE_CHECKING:
     from office.kit.files.uploads import UploadRow
 
 
-def receive_upload(keep: Callable[[Job, UploadRow, Piece], None], job: Job) -> None:
+def receive_upload(keep: Callable[[Job, UploadRow, Piece], None], job: Job[UploadArgs]) -> None:
     """Hand a finished upload to `keep`, and then delete its name and its parts."""
     with job.office.connect() as connection:
-        upload = connection.execute(select(uploads).filter_by(id=job.args["upload"])).first()
+        upload = connection.execute(select(uploads).filter_by(id=job.args.upload)).first()
     if upload is None:
         raise UserError("files.upload_gone")
     if upload.name:  # else an earlier attempt has taken all of it
@@ -38,8 +39,7 @@ def receive_upload(keep: Callable[[Job, UploadRow, Piece], None], job: Job) -> N
             keep(job, upload, Piece(upload.id, upload.name, upload.size, content))
         with write(job.office) as connection:
             connection.execute(uploads.update().filter_by(id=upload.id).values(name=""))
-            nameless = {"upload": upload.id}
-            connection.execute(jobs.update().filter_by(id=job.id).values(args=nameless))
+            replace_args(connection, job, UploadArgs(upload.id))
     with store_errors():  # at once: the parts may hold a secret
         for part in upload.parts:
             open_store(job.settings).delete(part_key(upload.id, part))
@@ -52,12 +52,14 @@ def _take(job: Job, upload: UploadRow, whole: Piece) -> None:
     take(job.office, job.settings, convert(upload.args, Delivery), whole, progress)
 
 
-def _stopped(connection: Connection, args: dict[str, Any], reason: Outcome | None) -> None:
-    upload = connection.execute(select(uploads).filter_by(id=args["upload"])).first()
+def _stopped(connection: Connection, args: UploadArgs, reason: Outcome | None) -> None:
+    upload = connection.execute(select(uploads).filter_by(id=args.upload)).first()
     if upload and upload.name:
         error = UserError(reason.key, **reason.values) if reason else UserError("intake.stopped")
         piece = Piece(f"{upload.id} stopped", upload.name, upload.size, error)
         admit(connection, convert(upload.args, Delivery), piece)
 
 
-RECEIVE = JobKind("intake.receive", partial(receive_upload, _take), quiet=True, stopped=_stopped)
+RECEIVE = JobKind(
+    "intake.receive", partial(receive_upload, _take), args=UploadArgs, quiet=True, stopped=_stopped
+)

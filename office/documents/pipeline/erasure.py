@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 from typing import TYPE_CHECKING, Any
 
-from msgspec import to_builtins
+from msgspec import Struct, to_builtins
 from sqlalchemy import select
 
 from db.engine import chunked, write
@@ -42,6 +42,13 @@ log = logging.getLogger(__name__)
 HUB = ActingUser("hub", "")
 
 
+class ErasedFiles(Struct, frozen=True):
+    """The digests of the files that an erasure has left to delete."""
+
+    whole: tuple[str, ...]  # deleted whoever else uses them
+    pictures: tuple[str, ...] = ()
+
+
 def erase(
     office: Engine,
     settings: Settings,
@@ -64,7 +71,7 @@ def erase(
         whole = {digest for row in rows for digest in _whole_files(tx.connection, row)}
         pictures = {digest for row in rows for digest in _erase_rows(tx, row, page)}
         _run_erased_hooks(tx)
-        left = {"whole": sorted(whole), "pictures": sorted(pictures)}
+        left = ErasedFiles(tuple(sorted(whole)), tuple(sorted(pictures)))
         job = enqueue(tx.connection, FINISH_ERASING, left, at=tx.now + MINUTE)
     log.warning("rendition %d is erased as a state secret", rendition)
     _finish(office, settings, job, left)
@@ -116,23 +123,23 @@ def _erase_rows(tx: Change, row: Row[Any], page: int | None) -> set[str]:
     )
 
 
-def _finish(office: Engine, settings: Settings, job: int, left: dict[str, Any]) -> None:
+def _finish(office: Engine, settings: Settings, job: int, left: ErasedFiles) -> None:
     drop_bundles(settings)
     with write(office) as connection:  # first, so that no backup takes the loss for damage
-        whole = files.update().where(files.c.digest.in_(left["whole"]))
+        whole = files.update().where(files.c.digest.in_(left.whole))
         connection.execute(whole.values(damaged=True, erased=True))
     # A picture may also be another document's blank page. The file itself goes whoever uses it.
     with store_errors():
-        for digest in left["whole"]:
+        for digest in left.whole:
             open_store(settings).delete(storage_key(digest))
-    discard(office, settings, [*left["whole"], *left["pictures"]])
+    discard(office, settings, [*left.whole, *left.pictures])
     overwrite_deleted(office)
     with write(office) as connection:
         connection.execute(jobs.delete().filter_by(id=job))
 
 
-def _finish_later(job: Job) -> None:
+def _finish_later(job: Job[ErasedFiles]) -> None:
     _finish(job.office, job.settings, job.id, job.args)
 
 
-FINISH_ERASING = JobKind("pipeline.finish_erasing", _finish_later, attempts=30)
+FINISH_ERASING = JobKind("pipeline.finish_erasing", _finish_later, args=ErasedFiles, attempts=30)

@@ -35,13 +35,14 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
 
     from office.kit.jobs import Job
+    from office.kit.jobs.args import RenditionArgs
 
 TURN_SECONDS = 20.0  # then other jobs go first: two long scans would hold up the whole office
 
 
-def make(job: Job) -> None:
+def make(job: Job[RenditionArgs]) -> None:
     """Bring a rendition to its end: ready, failed or erased."""
-    rendition = job.args["rendition"]
+    rendition = job.args.rendition
     with write(job.office) as connection:
         job.require_lease(connection)
         both = select(unfinished, renditions.c.source).join_from(unfinished, renditions)

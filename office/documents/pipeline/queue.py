@@ -15,6 +15,7 @@ from office.documents.pipeline.parts import OCR, missing_parts
 from office.documents.pipeline.tables import unfinished
 from office.documents.tables import pages, renditions
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
+from office.kit.jobs.args import RenditionArgs
 from office.kit.jobs.tables import ACTIVE, jobs
 
 if TYPE_CHECKING:
@@ -100,23 +101,24 @@ def fail(connection: Connection, rendition: int, reason: Remark) -> None:
 
 
 def _queue(connection: Connection, rendition: int, owner: str | None) -> int:
-    return enqueue(connection, RENDER, {"rendition": rendition}, owner=owner, at=AFTER_OTHERS)
+    return enqueue(connection, RENDER, RenditionArgs(rendition), owner=owner, at=AFTER_OTHERS)
 
 
-def _render(job: Job) -> None:
+def _render(job: Job[RenditionArgs]) -> None:
     from office.documents.pipeline.jobs import make  # a hub need not load it
 
     make(job)
 
 
-def _stopped(connection: Connection, args: dict[str, Any], reason: Outcome | None) -> None:
+def _stopped(connection: Connection, args: RenditionArgs, reason: Outcome | None) -> None:
     remark = Remark(reason.key, reason.values) if reason else Remark("pipeline.stopped")
-    fail(connection, args["rendition"], remark)
+    fail(connection, args.rendition, remark)
 
 
 RENDER = JobKind(
     "pipeline.render",
     _render,
+    args=RenditionArgs,
     timeout=timedelta(minutes=30),
     quiet=True,
     stopped=_stopped,

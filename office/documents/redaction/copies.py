@@ -16,6 +16,7 @@ from office.documents.redaction.bars import MOST_BARS, Bar
 from office.documents.redaction.tables import public_copies
 from office.documents.tables import renditions
 from office.kit.jobs import Job, JobKind, Retry
+from office.kit.jobs.args import RenditionArgs
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -80,5 +81,9 @@ def _black_out(job: Job, rendition: int, pdf: str, bars: list[Bar]) -> str:
 
 
 MAKE_COPY = JobKind(
-    "redaction.making", lambda job: make_copy(job, job.args["rendition"]), quiet=True, heavy=True
+    "redaction.making",
+    lambda job: make_copy(job, job.args.rendition),
+    args=RenditionArgs,
+    quiet=True,
+    heavy=True,
 )

@@ -24,6 +24,7 @@ from office.kit.changes import change
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.jobs import enqueue
+from office.kit.jobs.args import RenditionArgs
 from office.kit.jobs.display import describe
 from office.kit.jobs.queue import latest_job
 from office.kit.rendering import render
@@ -131,7 +132,7 @@ def _apply(
         set_bars(connection, rendition, kept)
     elif action == "make":
         set_bars(connection, rendition, bars)
-        enqueue(connection, MAKE_COPY, {"rendition": rendition}, owner=request.session.person)
+        enqueue(connection, MAKE_COPY, RenditionArgs(rendition), owner=request.session.person)
     elif action == "original" and _has_signed_original(version):
         if bars:
             raise UserError("redaction.original_has_no_bars")

@@ -16,6 +16,7 @@ from office.feedback.store import PATH, WORK
 from office.feedback.tables import TYPED, answers, cases, photos, reporters, steps
 from office.kit.changes import history, revisions
 from office.kit.jobs import Job, JobKind, enqueue
+from office.kit.jobs.args import FilesArgs
 from office.kit.notices.tables import notice
 from office.kit.redaction import redact_rows
 from office.kit.registry import erase_subjects
@@ -36,12 +37,12 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 
-def _finish(job: Job) -> None:
-    discard(job.office, job.settings, job.args["files"])
+def _finish(job: Job[FilesArgs]) -> None:
+    discard(job.office, job.settings, job.args.files)
     overwrite_deleted(job.office)
 
 
-FINISH = JobKind("screening.erasing", _finish, attempts=30, quiet=True)
+FINISH = JobKind("screening.erasing", _finish, args=FilesArgs, attempts=30, quiet=True)
 
 
 def erase_secret(tx: Change, case: RowMapping) -> None:
@@ -147,7 +148,7 @@ def _erase_words(tx: Change, case: int) -> None:
     tx.connection.execute(
         notice.delete().where(notice.c.link.in_([f"{value}/{case}" for value in (PATH, WORK)]))
     )
-    enqueue(tx.connection, FINISH, {"files": sorted(files)})
+    enqueue(tx.connection, FINISH, FilesArgs(tuple(sorted(files))))
 
 
 def _close(tx: Change, case: int, reason: Reason, message: str) -> None:

@@ -32,6 +32,7 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
+    from office.kit.jobs import JobKind
     from office.kit.rights import Actor
 
 
@@ -98,4 +99,4 @@ def _undo(tx: Change, actor: Actor, changes: list[int]) -> None:
 
 
 BULK = Bulk("screening.bulk", PATH, {"spam": _spam, "undo": _undo})
-JOBS = [EXPORTER.job, BULK.job]
+JOBS: list[JobKind] = [EXPORTER.job, BULK.job]

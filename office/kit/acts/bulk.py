@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 import msgspec
+from msgspec import Struct
 from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
@@ -31,6 +32,14 @@ PAUSE_SECONDS = 0.15
 Step = Callable[[Change, Actor, list[Any]], None]
 
 
+class BulkArgs(Struct, frozen=True):
+    act: str  # the key of the form's submission
+    step: str
+    actor: Actor
+    address: str
+    portions: int
+
+
 @dataclass(frozen=True)
 class Bulk:
     """A set of bulk actions. `name` names their job; `path` is the list that shows the result."""
@@ -40,8 +49,8 @@ class Bulk:
     steps: Mapping[str, Step]
 
     @property
-    def job(self) -> JobKind:
-        return JobKind(self.name, self._run)
+    def job(self) -> JobKind[BulkArgs]:
+        return JobKind(self.name, self._run, args=BulkArgs)
 
     def start(
         self,
@@ -59,38 +68,28 @@ class Bulk:
             for offset in range(0, len(items), size)
         ]
         record_batches(tx.connection, request, [{"pending": batch.decode()} for batch in batches])
-        actor = msgspec.to_builtins(actor_of(request))
-        args = {
-            "act": submission_key(request),
-            "step": step,
-            "actor": actor,
-            "address": request.user.address,
-        }
+        args = BulkArgs(
+            submission_key(request), step, actor_of(request), request.user.address, len(batches)
+        )
         if len(batches) == 1:
             self._run_batch(tx, args, 0)
         else:
-            enqueue(
-                tx.connection,
-                self.job,
-                args | {"portions": len(batches)},
-                owner=request.acting_user.actor,
-            )
+            enqueue(tx.connection, self.job, args, owner=request.acting_user.actor)
 
-    def _run_batch(self, tx: Change, args: Mapping[str, Any], number: int) -> None:
-        condition = (action_batches.c.act == args["act"]) & (action_batches.c.number == number)
+    def _run_batch(self, tx: Change, args: BulkArgs, number: int) -> None:
+        condition = (action_batches.c.act == args.act) & (action_batches.c.number == number)
         if pending := tx.connection.scalar(select(action_batches.c.pending).where(condition)):
-            actor = msgspec.convert(args["actor"], Actor)
-            self.steps[args["step"]](tx, actor, msgspec.json.decode(pending))
+            self.steps[args.step](tx, args.actor, msgspec.json.decode(pending))
             statement = (
                 action_batches.update().where(condition).values(pending=None, change=tx.logged_id)
             )
             tx.connection.execute(statement)
 
-    def _run(self, job: Job) -> Outcome:
-        acting_user = ActingUser(job.owner or "", job.args["address"])
+    def _run(self, job: Job[BulkArgs]) -> Outcome:
+        acting_user = ActingUser(job.owner or "", job.args.address)
         message_key = "parts.bulk_done"
-        for number in range(job.args["portions"]):
-            job.progress(number, job.args["portions"])
+        for number in range(job.args.portions):
+            job.progress(number, job.args.portions)
             if number:
                 time.sleep(PAUSE_SECONDS)
             try:
@@ -98,4 +97,4 @@ class Bulk:
                     self._run_batch(tx, job.args, number)
             except UserError:
                 message_key = "parts.bulk_partly"
-        return Outcome(message_key, link=f"{self.path}?done={job.args['act']}")
+        return Outcome(message_key, link=f"{self.path}?done={job.args.act}")

@@ -22,6 +22,7 @@ from office.kit.files.store import open_store, require_disk_space, store_errors
 from office.kit.files.tables import uploads
 from office.kit.files.uploads import part_key
 from office.kit.jobs import Job, JobKind, Outcome
+from office.kit.jobs.args import UploadArgs
 
 if TYPE_CHECKING:
     from office.kit.files.uploads import UploadRow
@@ -41,17 +42,21 @@ UploadHandler = Callable[[Change, ReceivedFile], Outcome | None]
 UploadValidator = Callable[[Job, "UploadRow", IO[bytes], str], None]  # the last is the file's type
 
 
-def upload_job(name: str, keep: UploadHandler, screen: UploadValidator | None = None) -> JobKind:
+def upload_job(
+    name: str, keep: UploadHandler, screen: UploadValidator | None = None
+) -> JobKind[UploadArgs]:
     """Return a job kind that calls `keep` once per upload, in a change made as the uploader.
 
     `screen` inspects the file before it is stored, and may raise UserError.
     """
-    return JobKind(name, partial(_receive, keep, screen))
+    return JobKind(name, partial(_receive, keep, screen), args=UploadArgs)
 
 
-def _receive(keep: UploadHandler, screen: UploadValidator | None, job: Job) -> Outcome | None:
+def _receive(
+    keep: UploadHandler, screen: UploadValidator | None, job: Job[UploadArgs]
+) -> Outcome | None:
     with job.office.connect() as connection:
-        upload = connection.execute(select(uploads).filter_by(id=job.args["upload"])).first()
+        upload = connection.execute(select(uploads).filter_by(id=job.args.upload)).first()
     if upload is None:
         raise UserError("files.upload_gone")
     if not upload.parts:  # an earlier attempt stored the file but died before reporting success

@@ -6,6 +6,7 @@ import secrets
 from io import BytesIO
 from typing import TYPE_CHECKING, Any
 
+from msgspec.structs import asdict
 from sqlalchemy import select
 from starlette.responses import JSONResponse, PlainTextResponse
 
@@ -18,6 +19,7 @@ from office.kit.files.quota import require_quota
 from office.kit.files.store import CHUNK_SIZE, PARTS, open_store, require_disk_space, store_errors
 from office.kit.files.tables import uploads
 from office.kit.jobs import enqueue
+from office.kit.jobs.args import UploadArgs
 from office.kit.registry import job_kinds
 
 if TYPE_CHECKING:
@@ -48,7 +50,11 @@ ERROR_STATUS = {
 
 
 def start_upload(
-    request: PageRequest, job_kind: JobKind, args: Mapping[str, object], *, limit_mb: int = 0
+    request: PageRequest,
+    job_kind: JobKind[UploadArgs],
+    args: Mapping[str, object],
+    *,
+    limit_mb: int = 0,
 ) -> Response:
     """Respond to the upload widget with the URL to send the file to, or with an error.
 
@@ -106,7 +112,8 @@ def append(request: PageRequest, offset: int, content: bytes) -> int:
         statement = uploads.update().filter_by(id=upload.id, received=upload.received)
         with write(request.site.office) as connection:
             if end == upload.size:
-                args = {"upload": upload.id, "name": upload.name}
+                # As a dictionary, because a module for release 0.3 has kinds without a record.
+                args = asdict(UploadArgs(upload.id, upload.name))
                 values["job"] = enqueue(
                     connection, job_kinds()[upload.kind], args, owner=upload.owner
                 )

@@ -109,12 +109,12 @@ class Attempt:
         self.renew(state=State.WAITING, lease=None, due_at=due_at, outcome=to_builtins(reason))
 
     def _run_job(self) -> Outcome | None:
-        return call_in_workspace(queue.workspace_of(self._row), self._kind.run, self._job())
+        return call_in_workspace(self._row.workspace, self._kind.run, self._job())
 
     def _job(self) -> Job:
         return Job(
             id=self._row.id,
-            args=queue.args_of(self._row),
+            args=self._kind.load_args(self._row.args),
             owner=self._row.owner,
             done=self._row.done,
             now=self._row.updated_at,
@@ -155,8 +155,8 @@ class Attempt:
             has_lease = queue.update_leased(
                 connection, row, now, outcome=to_builtins(outcome), **values
             )
-            if has_lease and state != State.DONE and self._kind.stopped:
-                self._kind.stopped(connection, queue.args_of(row), outcome)
+            if has_lease and state != State.DONE:
+                queue.call_stopped(connection, self._kind, row, outcome)
             if has_lease and row.owner and should_notify:
                 notify_owner(connection, row, state, self._settings.language, now)
         if has_lease and outcome and state != State.DONE:

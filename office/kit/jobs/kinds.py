@@ -4,38 +4,55 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from datetime import timedelta
-from typing import Any
+from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast
 
-from msgspec import Struct
+from msgspec import Struct, convert
 from sqlalchemy import Connection, Engine
 
 from hub.meeting.base import UserError
 from hub.settings import Settings
 from office.kit.jobs.tables import jobs
 
+if TYPE_CHECKING:  # Python 3.11 has no defaults. With this one, a plain `Job` cannot read `args`.
+    import typing_extensions
 
-class JobKind(Struct, frozen=True):
+    Args = typing_extensions.TypeVar("Args", default=Any)
+    Args_co = typing_extensions.TypeVar("Args_co", covariant=True, default=object)
+else:
+    Args = TypeVar("Args")
+    Args_co = TypeVar("Args_co", covariant=True)
+
+
+class JobKind(Struct, Generic[Args], frozen=True):
     """A kind of work; `name` is also the key of its title, which may quote the job's arguments.
 
     `run` may be called more than once for a job. Raising `UserError` gives up with that reason; any
     other exception is tried again later. With `every` it runs by itself, on one worker at a time.
+
+    `args` is the frozen record that `enqueue` takes and `job.args` returns. A kind without one gets
+    a dictionary, as modules for release 0.3 expect.
     """
 
     name: str
-    run: Callable[[Job], Outcome | None]
+    run: Callable[[Job[Args]], Outcome | None]
     every: timedelta | None = None
     deletes: bool = False  # deletes by age, so it is postponed after a clock jump
     attempts: int = 5
     timeout: timedelta = timedelta(minutes=10)  # without a call of `progress`
     quiet: bool = False  # its owner gets no notice on success
     # Called with the job's arguments, in the transaction that cancels it or gives it up.
-    stopped: Callable[[Connection, dict[str, Any], Outcome | None], None] | None = None
+    stopped: Callable[[Connection, Args, Outcome | None], None] | None = None
     max_retry_delay: timedelta = timedelta(hours=1)
     module: str = ""  # its runs do nothing while this module is switched off
     heavy: bool = False  # on a province's server it waits for one of the shared slots
     needs_mail: bool = False  # without a mail server, no sleeping council wakes for it
     # When a periodic job next has work that can't wait for a sleeping council's daily run.
     next_run: Callable[[Connection, Settings, int], int | None] | None = None
+    args: type[Args] | None = None
+
+    def load_args(self, stored: dict[str, Any]) -> Args:
+        """Return a job's stored arguments as this kind's record."""
+        return convert(stored, self.args) if self.args else cast("Args", stored)
 
 
 class Outcome(Struct, frozen=True):
@@ -55,7 +72,7 @@ class Interrupted(BaseException):
     """Raised by `Job.progress` when the job was cancelled or taken over by another worker."""
 
 
-class Job(Struct, frozen=True, kw_only=True):
+class Job(Struct, Generic[Args_co], frozen=True, kw_only=True):
     """One attempt at a job, started at `now`.
 
     `progress(done, total)` reports progress. `done` is the progress of earlier attempts.
@@ -65,7 +82,7 @@ class Job(Struct, frozen=True, kw_only=True):
     """
 
     id: int
-    args: dict[str, Any]
+    args: Args_co
     owner: str | None
     done: int
     now: int

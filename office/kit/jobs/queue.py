@@ -9,32 +9,28 @@ import secrets
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
+from msgspec import Struct, ValidationError, to_builtins
 from sqlalchemy import bindparam, case, func, select, text
 
 from db.engine import write
 from hub.clock import localtime, machine_time
 from hub.meeting.base import SECOND, UserError
-from office.kit.council.workspace import (
-    COUNCIL_WORK,
-    DELEGATION_WORK,
-    for_delegation,
-)
+from office.kit.council.workspace import current_workspace
 from office.kit.jobs.kinds import Interrupted
 from office.kit.jobs.tables import ACTIVE, STOPPED, State, jobs
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Iterable
 
     from sqlalchemy import Connection, Row
 
-    from office.kit.jobs.kinds import Job, JobKind
+    from office.kit.jobs.kinds import Args, Job, JobKind, Outcome
 
     JobRow = Row[*tuple[Any, ...]]
 
 LEASE = 30 * SECOND
 CLOCK_JUMP = timedelta(days=30)  # a job this overdue suggests a wrong clock
 MAX_WAITING = 10_000  # of one kind
-_WORKSPACE = "workspace"  # is stored among a job's arguments, but is none of them
 _SCHEDULE = text(
     "INSERT INTO job (kind, periodic, args, state, due_at, updated_at, attempts, done, total) "
     "VALUES (:kind, :kind, '{}', 'waiting', :due_at, :now, 0, 0, 0) ON CONFLICT DO NOTHING"
@@ -51,35 +47,52 @@ _NEXT_DUE = (
 
 def enqueue(
     connection: Connection,
-    kind: JobKind,
-    args: Mapping[str, object] | None = None,
+    kind: JobKind[Args],
+    args: Args | None = None,
     *,
     owner: str | None = None,
     at: int = 0,
 ) -> int:
     """Add a job within the caller's transaction, to be run not before `at`; return its id.
 
-    `args` are stored as JSON. The `owner` sees the job, can stop it, and is told how it ended.
+    `args` is the kind's record, and is stored as JSON. The job runs in the caller's workspace.
+    The `owner` sees the job, can stop it, and is told how it ended.
     """
     count_query = select(func.count()).where(jobs.c.due_at >= 0, jobs.c.kind == kind.name)
     if connection.execute(count_query).scalar_one() >= MAX_WAITING:
         raise UserError("jobs.queue_full")
-    if for_delegation():
-        args = {**(args or {}), _WORKSPACE: DELEGATION_WORK}
     new = jobs.insert().values(
-        kind=kind.name, args=dict(args or {}), owner=owner, state=State.WAITING, due_at=at
+        kind=kind.name,
+        args=_dump_args(kind, args),
+        workspace=current_workspace(),
+        owner=owner,
+        state=State.WAITING,
+        due_at=at,
     )
     return int(connection.execute(new.returning(jobs.c.id)).scalar_one())
 
 
-def args_of(job: JobRow) -> dict[str, Any]:
-    """Return the arguments that were passed to `enqueue`."""
-    return {name: value for name, value in job.args.items() if name != _WORKSPACE}
+def _dump_args(kind: JobKind, args: Any) -> dict[str, Any]:
+    """Return arguments as they are stored. Wrong ones fail here, and not later in the worker."""
+    if not isinstance(args, Struct):
+        stored = dict(args or {})
+    elif type(args) is kind.args:
+        stored = to_builtins(args)
+    else:
+        raise TypeError(f"{kind.name} does not take {type(args).__name__}")
+    kind.load_args(stored)
+    return stored
 
 
-def workspace_of(job: JobRow) -> str:
-    """Return the workspace in which a job was queued."""
-    return str(job.args.get(_WORKSPACE, COUNCIL_WORK))
+def active_args(connection: Connection, kind: JobKind[Args], **columns: object) -> list[Args]:
+    """Return the arguments of a kind's waiting and running jobs that have these column values."""
+    query = select(jobs.c.args).filter_by(kind=kind.name, **columns).where(jobs.c.state.in_(ACTIVE))
+    return [kind.load_args(stored) for stored in connection.scalars(query)]
+
+
+def replace_args(connection: Connection, job: Job[Args], args: Args) -> None:
+    """Overwrite a running job's stored arguments, to erase something in them."""
+    connection.execute(jobs.update().filter_by(id=job.id).values(args=to_builtins(args)))
 
 
 def schedule(connection: Connection, kinds: Iterable[JobKind], now: int) -> None:
@@ -167,8 +180,21 @@ def cancel(connection: Connection, kind: JobKind, job: JobRow) -> None:
     """Cancel a job. A running one stops when it next reports progress."""
     active = jobs.update().where(jobs.c.id == job.id, jobs.c.state.in_(ACTIVE))
     cancelled = active.values(final_values(kind, job, State.CANCELLED, queue_time(connection)))
-    if connection.execute(cancelled).rowcount and kind.stopped:
-        kind.stopped(connection, args_of(job), None)
+    if connection.execute(cancelled).rowcount:
+        call_stopped(connection, kind, job, None)
+
+
+def call_stopped(
+    connection: Connection, kind: JobKind, job: JobRow, reason: Outcome | None
+) -> None:
+    """Call a kind's `stopped`, if it has one."""
+    if kind.stopped is None:
+        return
+    try:
+        args = kind.load_args(job.args)
+    except ValidationError:  # a job with unreadable arguments must still be able to end
+        return
+    kind.stopped(connection, args, reason)
 
 
 def give_way(job: Job, kinds: Iterable[str]) -> None:

@@ -5,6 +5,7 @@ from enum import StrEnum
 from sqlalchemy import JSON, BigInteger, Column, Index, Integer, Table, Text
 
 from db.tables import office
+from office.kit.council.workspace import COUNCIL_WORK
 
 
 class State(StrEnum):
@@ -25,6 +26,7 @@ jobs = Table(
     Column("id", Integer, primary_key=True),
     Column("kind", Text, nullable=False),
     Column("args", JSON, nullable=False),
+    Column("workspace", Text, nullable=False, server_default=COUNCIL_WORK),  # where it was queued
     Column("owner", Text, index=True),
     Column("periodic", Text, unique=True),  # the kind again: it has one row, used for every run
     Column("state", Text, nullable=False),

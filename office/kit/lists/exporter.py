@@ -6,6 +6,7 @@ import io
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
+from msgspec import Struct
 from sqlalchemy import select
 
 from hub.catalogue import text
@@ -34,6 +35,16 @@ if TYPE_CHECKING:
 BATCH_SIZE = 500
 
 
+class ExportArgs(Struct, frozen=True):
+    ids: tuple[int, ...]
+    format: str
+    language: str
+    note: str
+    count: str = ""  # for the job's title
+    year: int = 0  # of a register
+    hidden: tuple[int, ...] = ()  # rows of a register that are printed without their words
+
+
 @dataclass(frozen=True)
 class Exporter:
     """Exports a list. A slice registers its `page` and `job`.
@@ -50,8 +61,8 @@ class Exporter:
     on_day: Callable[[Mapping[Any, Any], date], Mapping[Any, Any]] = lambda row, _: row
 
     @property
-    def job(self) -> JobKind:
-        return JobKind(self.name, self._make)
+    def job(self) -> JobKind[ExportArgs]:
+        return JobKind(self.name, self._make, args=ExportArgs)
 
     @property
     def page(self) -> Page:
@@ -66,13 +77,13 @@ class Exporter:
         visible = permitted(actor_of(request), self.read, self.listing.table)
         with request.site.office.connect() as connection:
             ids = chosen_ids(connection, request, self.listing, visible)
-        args = {
-            "ids": ids,
-            "count": format_number(language, len(ids)),
-            "format": "DOCX" if request.form.get("export") == "docx" else "XLSX",
-            "language": language,
-            "note": " · ".join(self._notes(request, selection)),
-        }
+        args = ExportArgs(
+            ids=tuple(ids),
+            count=format_number(language, len(ids)),
+            format="DOCX" if request.form.get("export") == "docx" else "XLSX",
+            language=language,
+            note=" · ".join(self._notes(request, selection)),
+        )
         run_idempotent(
             request, lambda tx: enqueue(tx.connection, self.job, args, owner=request.session.person)
         )
@@ -90,27 +101,27 @@ class Exporter:
             if column.name in selection.filters:
                 yield self.listing.describe(column, selection, request.user.language)
 
-    def _make(self, job: Job) -> Outcome:
+    def _make(self, job: Job[ExportArgs]) -> Outcome:
         from office.kit.export import Export, as_docx, as_xlsx  # the hub never loads these
 
-        language = job.args["language"]
-        kind = job.args["format"]
+        language = job.args.language
+        kind = job.args.format
         headings = [
             text(language, key)
             for key in ("parts.order", *(column.label for column in self.columns))
         ]
         rows = [[position, *row] for position, row in enumerate(self._rows(job), 1)]
-        export = Export(text(language, self.title), job.args["note"], headings, rows)
+        export = Export(text(language, self.title), job.args.note, headings, rows)
         content = as_docx(export) if kind == "DOCX" else as_xlsx(export)
         digest = save_file(job.office, job.settings, io.BytesIO(content), job.now)
         name = f"{export.title} {localtime(job.now):%d-%m-%Y}.{kind.lower()}"
         link = f"{self.page.path}?job={job.id}"
         return Outcome("parts.exported", {"name": name, "digest": digest}, link, is_file=True)
 
-    def _rows(self, job: Job) -> Iterator[list[Value]]:
+    def _rows(self, job: Job[ExportArgs]) -> Iterator[list[Value]]:
         table = self.listing.table
-        ids = job.args["ids"]
-        language = job.args["language"]
+        ids = job.args.ids
+        language = job.args.language
         today = localtime(job.now).date()
         for offset in range(0, len(ids), BATCH_SIZE):
             job.progress(offset, 2 * len(ids))  # writing the file is the other half

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from datetime import date
 from typing import Any
 
+from msgspec import Struct
 from sqlalchemy import ColumnElement, Connection, Row, func, select, update
 
 from db.engine import write
@@ -24,6 +25,16 @@ PATH = "/office/notices"
 TABLET_PATH = "/tablet"
 TRIALS_AN_HOUR = 5  # anybody's address can be typed in
 RECEIVES_MAIL = (mailbox.c.address != "") & account_is_open(mailbox.c.person)
+
+
+class DigestArgs(Struct, frozen=True):
+    person: str
+    at: int  # the `mail_at` of its notices
+
+
+class TrialArgs(Struct, frozen=True):
+    address: str
+    language: str
 
 
 def get_mailbox(connection: Connection, person: str) -> Row[Any] | None:
@@ -53,7 +64,7 @@ def schedule_mail(connection: Connection, person: str, now: int, due: date | Non
     at = sending_time(now, due)
     if connection.scalar(select(notice.c.id).where(_waiting(person, at)).limit(1)) is None:
         try:
-            enqueue(connection, MAIL, {"person": person, "at": at}, at=at)
+            enqueue(connection, MAIL, DigestArgs(person, at), at=at)
         except UserError:  # a full queue must not refuse the work that the notice is about
             return None
     return at
@@ -67,16 +78,16 @@ def enqueue_trial(
     earlier = select(func.count()).where(jobs.c.kind == TRIAL.name, jobs.c.owner == person, recent)
     if connection.execute(earlier).scalar_one() >= TRIALS_AN_HOUR:
         raise UserError("notices.many_trials", count=TRIALS_AN_HOUR)
-    enqueue(connection, TRIAL, {"address": address, "language": language}, owner=person)
+    enqueue(connection, TRIAL, TrialArgs(address, language), owner=person)
 
 
-def mail_notices(job: Job) -> None:
+def mail_notices(job: Job[DigestArgs]) -> None:
     """Send the unread notices in one mail, then any that were added meanwhile."""
     send_all(job, _digests(job), _send_digest)
 
 
-def _digests(job: Job) -> Iterator[Sequence[Row[Any]]]:
-    query = select(notice).where(_waiting(**job.args)).order_by(notice.c.id)
+def _digests(job: Job[DigestArgs]) -> Iterator[Sequence[Row[Any]]]:
+    query = select(notice).where(_waiting(job.args.person, job.args.at)).order_by(notice.c.id)
     while True:
         with job.office.connect() as connection:
             rows = connection.execute(query).all()
@@ -85,9 +96,9 @@ def _digests(job: Job) -> Iterator[Sequence[Row[Any]]]:
         yield rows
 
 
-def _send_digest(job: Job, rows: Sequence[Row[Any]]) -> None:
+def _send_digest(job: Job[DigestArgs], rows: Sequence[Row[Any]]) -> None:
     with job.office.connect() as connection:
-        box = receiving_mailbox(connection, job.args["person"])
+        box = receiving_mailbox(connection, job.args.person)
         current = [row for row in rows if not is_outdated(connection, row, job.now)]
     # Notices are also shown in the office, so they do not wait for a server to be configured.
     if box and job.settings.sends_mail:
@@ -104,12 +115,12 @@ def is_outdated(connection: Connection, row: Row[Any], now: int) -> bool:
     )
 
 
-def mail_trial(job: Job) -> Outcome:
+def mail_trial(job: Job[TrialArgs]) -> Outcome:
     """Send the test message."""
-    language = job.args["language"]
+    language = job.args.language
     subject = text(language, "notices.trial_subject")
     body = text(language, "notices.when_mailed")
-    _send(job, job.args["address"], subject, [body, _footer(job, language)])
+    _send(job, job.args.address, subject, [body, _footer(job, language)])
     return Outcome("notices.trial_sent")
 
 
@@ -142,5 +153,5 @@ def _send(job: Job, address: str, subject: str, paragraphs: list[str]) -> None:
     deliver_mail(job, address, subject, "\n\n".join(paragraphs))
 
 
-MAIL = mail_job("notices.mail", mail_notices)
-TRIAL = JobKind("notices.trial", mail_trial, attempts=1)
+MAIL = mail_job("notices.mail", mail_notices, args=DigestArgs)
+TRIAL = JobKind("notices.trial", mail_trial, args=TrialArgs, attempts=1)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 from operator import attrgetter
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
 from hub.auth.service import DAY, MINUTE
 from hub.meeting.base import UserError
@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from hub.settings import Settings
+    from office.kit.jobs.kinds import Args
 
 Mail = TypeVar("Mail")
 
@@ -79,10 +80,10 @@ def deliver_mail(
 
 
 def send_all(
-    job: Job,
+    job: Job[Args],
     mails: Iterable[Mail],
-    send: Callable[[Job, Mail], None],
-    record_failure: Callable[[Job, Mail, UserError], None] | None = None,
+    send: Callable[[Job[Args], Mail], None],
+    record_failure: Callable[[Job[Args], Mail, UserError], None] | None = None,
     *,
     is_set_up: Callable[[Settings], bool] = mail_is_set_up,
     halts: Container[str] = OUTAGES,
@@ -113,9 +114,11 @@ def send_all(
 
 def mail_job(
     name: str,
-    run: Callable[[Job], None],
-    stopped: Callable[[Connection, dict[str, Any], Outcome | None], None] | None = None,
-) -> JobKind:
+    run: Callable[[Job[Args]], None],
+    stopped: Callable[[Connection, Args, Outcome | None], None] | None = None,
+    *,
+    args: type[Args] | None = None,
+) -> JobKind[Args]:
     """Return a job kind that follows the retry rule, for a queue that stores no retry time."""
     return JobKind(
         name,
@@ -125,4 +128,5 @@ def mail_job(
         quiet=True,
         stopped=stopped,
         needs_mail=True,
+        args=args,
     )

@@ -22,6 +22,7 @@ from office.kit.download import make_file
 from office.kit.files.content import save_file
 from office.kit.fingerprints import fingerprint_of
 from office.kit.jobs import Job, JobKind, Retry, enqueue
+from office.kit.jobs.args import SessionArgs
 from office.kit.tables.words import normalize_text
 from office.ledger.followup.paper import build_paper, full_title, say
 from office.ledger.followup.queries import last_filing
@@ -128,12 +129,12 @@ def _in_ledger(connection: Connection) -> set[str]:
 
 def made_secret(tx: Change, session: int, items: Collection[str]) -> None:
     if tx.connection.scalar(select(filings.c.rendition).limit(1)):
-        enqueue(tx.connection, ERASE, {"session": session})
+        enqueue(tx.connection, ERASE, SessionArgs(session))
 
 
-def _erase_secret_copies(job: Job) -> None:
+def _erase_secret_copies(job: Job[SessionArgs]) -> None:
     """What has become secret is what the ledger lacks once it has read the journal again."""
-    session = job.args["session"]
+    session = job.args.session
     is_copied = session in follow(job.office, job.settings)
     with job.office.connect() as connection:
         if is_copied and not connection.scalar(select(watched.c.id).filter_by(id=session)):
@@ -145,4 +146,4 @@ def _erase_secret_copies(job: Job) -> None:
             erase(job.office, job.settings, row.rendition)
 
 
-ERASE = JobKind("followup.erasing", _erase_secret_copies, attempts=30)
+ERASE = JobKind("followup.erasing", _erase_secret_copies, args=SessionArgs, attempts=30)

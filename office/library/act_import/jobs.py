@@ -24,6 +24,7 @@ from office.kit.files.content import save_file, storage_key
 from office.kit.files.store import open_store, store_errors
 from office.kit.files.tables import uploads
 from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
+from office.kit.jobs.args import FilesArgs, UploadArgs
 from office.kit.jobs.queue import give_way, latest_job, run_again
 from office.kit.jobs.tables import jobs
 from office.kit.registry import job_kinds
@@ -106,10 +107,8 @@ def _unpack(job: Job, upload: UploadRow, whole: Piece) -> None:
             give_way(job, job_kinds().keys() - {READ.name, RECEIVE.name})
 
 
-def _unpacking_stopped(
-    connection: Connection, args: dict[str, Any], reason: Outcome | None
-) -> None:
-    upload = connection.execute(select(uploads).filter_by(id=args["upload"])).first()
+def _unpacking_stopped(connection: Connection, args: UploadArgs, reason: Outcome | None) -> None:
+    upload = connection.execute(select(uploads).filter_by(id=args.upload)).first()
     if upload and upload.name:
         error = UserError(reason.key, **reason.values) if reason else UserError("intake.stopped")
         piece = Piece(f"{upload.id} stopped", upload.name, upload.size, error)
@@ -190,13 +189,17 @@ def _reset_attempts(connection: Connection, *_: object) -> None:
     connection.execute(tried.values(attempts=0))
 
 
-def _discard(job: Job) -> None:
-    discard(job.office, job.settings, job.args["files"])
+def _discard(job: Job[FilesArgs]) -> None:
+    discard(job.office, job.settings, job.args.files)
 
 
 RECEIVE = JobKind(
-    "act_import.receive", partial(receive_upload, _unpack), quiet=True, stopped=_unpacking_stopped
+    "act_import.receive",
+    partial(receive_upload, _unpack),
+    args=UploadArgs,
+    quiet=True,
+    stopped=_unpacking_stopped,
 )
 READ = JobKind("act_import.read", _read_queue, heavy=True, stopped=_reset_attempts)
 # Files that were never read were never checked for stamps, so they do not wait for the clean-up.
-DISCARD = JobKind("act_import.discard", _discard)
+DISCARD = JobKind("act_import.discard", _discard, args=FilesArgs)

@@ -15,6 +15,7 @@ from office.documents.intake.archives import Piece, size_refusal
 from office.kit.files.uploads import error_response, start_upload
 from office.kit.formats import parse_id
 from office.kit.jobs import enqueue, queue
+from office.kit.jobs.args import FilesArgs
 from office.kit.jobs.tables import ACTIVE, jobs
 from office.library.act_import.jobs import DISCARD, READ, RECEIVE, add_to_queue, start_reading
 from office.library.act_import.review import CONFIRM
@@ -115,4 +116,4 @@ def _cancel(connection: Connection) -> None:
         queue.cancel(connection, RECEIVE, job)
     connection.execute(jobs.delete().filter_by(kind=READ.name))
     unread = queued_files.delete().filter_by(state=WAITING).returning(queued_files.c.file)
-    enqueue(connection, DISCARD, {"files": connection.scalars(unread).all()})
+    enqueue(connection, DISCARD, FilesArgs(tuple(filter(None, connection.scalars(unread)))))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from msgspec import Struct
 from sqlalchemy import func, select
 
 from hub.auth.audit import ActingUser
@@ -33,6 +34,11 @@ if TYPE_CHECKING:
 BATCH_SIZE = 100
 FIRST_LINES_LENGTH = 500
 _CLEAR = UNCHECKED & ~DOUBTFUL
+
+
+class ConfirmArgs(Struct, frozen=True):
+    newest: int
+    address: str
 
 
 class Pending(NamedTuple):
@@ -161,7 +167,7 @@ def confirm_clear(tx: Change, request: PageRequest) -> int:
     newest = parse_id(request.form.get("newest", ""))
     count = _confirm_batch(tx, newest)
     if count == BATCH_SIZE:
-        args = {"newest": newest, "address": request.acting_user.address}
+        args = ConfirmArgs(newest, request.acting_user.address)
         enqueue(tx.connection, CONFIRM, args, owner=request.session.person)
     return count
 
@@ -171,14 +177,14 @@ def _confirm_batch(tx: Change, newest: int) -> int:
     return review.confirm_acts(tx, tx.connection.scalars(query).all())
 
 
-def _confirm_rest(job: Job) -> None:
-    user = ActingUser(str(job.owner), job.args["address"])
+def _confirm_rest(job: Job[ConfirmArgs]) -> None:
+    user = ActingUser(str(job.owner), job.args.address)
     while True:
         job.progress(0, 0)
         with change(job.office, user, machine_time()) as tx:
-            if not _confirm_batch(tx, job.args["newest"]):
+            if not _confirm_batch(tx, job.args.newest):
                 return
         give_way(job, job_kinds())
 
 
-CONFIRM = JobKind("act_import.confirming", _confirm_rest, quiet=True)
+CONFIRM = JobKind("act_import.confirming", _confirm_rest, args=ConfirmArgs, quiet=True)

@@ -6,7 +6,7 @@ import io
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from msgspec import convert, to_builtins
+from msgspec import Struct
 from msgspec.structs import replace
 from sqlalchemy import func, select
 
@@ -49,6 +49,21 @@ if TYPE_CHECKING:
     from office.official.document import Official
 
 SERIES = "report"
+
+
+class Approval(Struct, frozen=True):
+    """The report as its approver saw it."""
+
+    round: str | None
+    council: str
+    seen: str
+    now: int
+
+
+class SubmitArgs(Struct, frozen=True):
+    paper: Approval
+    signer: Signer
+    mark: str
 
 
 def reword(request: PageRequest) -> Response:
@@ -97,11 +112,12 @@ def approve(request: PageRequest) -> Response:
     def work(tx: Change) -> str:
         round = get_round(tx.connection, request)
         signer = chosen_signer(request, signers_for(request))
-        args: dict[str, Any] = {"round": round, "council": request.site.council()}
-        args |= {"seen": request.form.get("seen", ""), "now": request.now}
-        _approved(tx.connection, **args)
-        more = {"signer": to_builtins(signer), "mark": paper_mark(meeting, OFFICIAL)}
-        job = enqueue(tx.connection, SUBMIT, {"paper": args, **more}, owner=request.session.person)
+        approval = Approval(
+            round, request.site.council(), request.form.get("seen", ""), request.now
+        )
+        _approved(tx.connection, approval)
+        args = SubmitArgs(approval, signer, paper_mark(meeting, OFFICIAL))
+        job = enqueue(tx.connection, SUBMIT, args, owner=request.session.person)
         return f"{PATH}/submit?{query_of(round)}&job={job}"
 
     try:
@@ -142,13 +158,11 @@ def _mark(official: Official) -> str:
     return fingerprint_of(replace(official, made_at=0))
 
 
-def _approved(
-    connection: Connection, now: int, round: str | None, council: str, seen: str
-) -> Official:
+def _approved(connection: Connection, approval: Approval) -> Official:
     """Return the paper, if its words and figures are still those that were read."""
-    _require_none_under_way(connection, round)
-    official = paper.official_of(connection, round, council, now)
-    if _mark(official) != seen:
+    _require_none_under_way(connection, approval.round)
+    official = paper.official_of(connection, approval.round, approval.council, approval.now)
+    if _mark(official) != approval.seen:
         raise UserError("report.changed_since")
     return official
 
@@ -158,13 +172,13 @@ def _require_none_under_way(connection: Connection, round: str | None) -> None:
         raise UserError("outgoing.already_submitted")
 
 
-def _submit(job: Job) -> Outcome:
-    round = job.args["paper"]["round"]
+def _submit(job: Job[SubmitArgs]) -> Outcome:
+    round = job.args.paper.round
     subject, link = f"{texts.subject_of(round)}{job.id}", f"{PATH}?{query_of(round)}"
     with job.office.connect() as connection:
         last = texts.last_paper(connection, round)
         done = last is not None and last.subject == subject  # by an earlier attempt
-        official = None if done else _approved(connection, **job.args["paper"])
+        official = None if done else _approved(connection, job.args.paper)
         official = official and paper.with_annexes(connection, round, official)
     if official:
         _lock(job, official, subject, link)
@@ -199,11 +213,9 @@ def as_submission(
     )
 
 
-def _lock(job: Job, official: Official, subject: str, link: str) -> None:
-    round, owner = job.args["paper"]["round"], job.owner or ""
-    official = replace(
-        official, signers=(convert(job.args["signer"], Signer),), mark=job.args["mark"]
-    )
+def _lock(job: Job[SubmitArgs], official: Official, subject: str, link: str) -> None:
+    round, owner = job.args.paper.round, job.owner or ""
+    official = replace(official, signers=(job.args.signer,), mark=job.args.mark)
     official = with_symbol(job.office, official, own_series(SERIES))
     files = {kind: io.BytesIO(make(official)) for kind, make in MAKERS.items()}
     pdf, docx = (
@@ -216,4 +228,4 @@ def _lock(job: Job, official: Official, subject: str, link: str) -> None:
         submit(tx, locked, owner)
 
 
-SUBMIT = JobKind("report.submitting", _submit, quiet=True)
+SUBMIT = JobKind("report.submitting", _submit, args=SubmitArgs, quiet=True)

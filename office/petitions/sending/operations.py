@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from msgspec import Struct, convert
+from msgspec import Struct
 from sqlalchemy import exists, func, select
 
 from hub.auth.audit import ActingUser
@@ -38,6 +38,12 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 SERIES = {Kind.TRANSFER: "transfer", Kind.URGING: LETTER}
+
+
+class SubmitArgs(Struct, frozen=True):
+    firsts: tuple[int, ...]  # the first petition of each letter
+    sender: Sender
+    address: str
 
 
 class Typeset(Struct, frozen=True):
@@ -150,10 +156,10 @@ def annulled(tx: Change, paper: Row[Any]) -> None:
         mail.post_annulment(tx.connection, paper.id, facts, tx.now)
 
 
-def _submit_all(job: Job) -> Outcome:
+def _submit_all(job: Job[SubmitArgs]) -> Outcome:
     """Make a letter for each body. What an earlier attempt has submitted no longer waits."""
-    sender, today = convert(job.args["sender"], Sender), localtime(job.now).date()
-    firsts = job.args["firsts"]
+    sender, today = job.args.sender, localtime(job.now).date()
+    firsts = job.args.firsts
     for done in range(job.done, len(firsts)):
         job.progress(done, len(firsts))
         with job.office.connect() as connection:
@@ -163,10 +169,10 @@ def _submit_all(job: Job) -> Outcome:
             official = official_of(connection, Kind.TRANSFER, rows, sender, job.now)
         official = with_symbol(job.office, official, own_series(SERIES[Kind.TRANSFER]))
         files = typeset(job.office, job.settings, official)
-        with change(job.office, ActingUser(job.owner or "", job.args["address"]), job.now) as tx:
+        with change(job.office, ActingUser(job.owner or "", job.args.address), job.now) as tx:
             job.require_lease(tx.connection)
             submit_letter(tx, Typeset(Kind.TRANSFER, rows, official, *files))
     return Outcome("sending.all_submitted", link=PATH)
 
 
-SUBMIT_ALL = JobKind("sending.submitting", _submit_all)
+SUBMIT_ALL = JobKind("sending.submitting", _submit_all, args=SubmitArgs)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from msgspec import to_builtins
 from sqlalchemy import Select, func, select
 
 from hub.catalogue import text
@@ -106,11 +105,9 @@ def _reach(connection: Connection, waiting: list[batches.Batch], now: int) -> di
 def submit_all(request: PageRequest) -> Response:
     def work(tx: Change) -> int:
         waiting = batches.batches(tx.connection, Kind.TRANSFER, localtime(tx.now).date())
-        args = {"firsts": [batch.first for batch in waiting], "address": request.user.address}
-        sender = to_builtins(sender_of(request, tx.connection))
-        return enqueue(
-            tx.connection, operations.SUBMIT_ALL, args | {"sender": sender}, owner=tx.by.actor
-        )
+        firsts, sender = tuple(batch.first for batch in waiting), sender_of(request, tx.connection)
+        args = operations.SubmitArgs(firsts, sender, request.user.address)
+        return enqueue(tx.connection, operations.SUBMIT_ALL, args, owner=tx.by.actor)
 
     run_idempotent(request, work)
     return request.redirect(PATH)

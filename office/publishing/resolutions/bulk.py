@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from msgspec import Struct
 from sqlalchemy import func, select
 
 from db.engine import write
@@ -36,6 +37,12 @@ LIST = f"/office/publishing?kind={RESOLUTIONS}"
 BATCH_SIZE = 25
 
 
+class ActsArgs(Struct, frozen=True):
+    acts: dict[str, str]  # the digest that was seen, by key
+    address: str
+    last_decision: int
+
+
 def load_panel(request: PageRequest, rows: list[PublicationStatus]) -> dict[str, Any] | None:
     choices = _choices(request, rows)
     with request.site.office.connect() as connection:
@@ -62,11 +69,8 @@ def start(request: PageRequest, rows: list[PublicationStatus]) -> str:
     with write(request.site.office) as connection:
         if (job := _last_job(connection)) and job.state in ACTIVE:
             raise UserError("publishing.acts_running")
-        args = {
-            "acts": choices[action],
-            "address": request.user.address,
-            "last_decision": connection.scalar(select(func.max(acts.c.id))) or 0,
-        }
+        last_decision = connection.scalar(select(func.max(acts.c.id))) or 0
+        args = ActsArgs(choices[action], request.user.address, last_decision)
         kind = PUBLISH_ACTS if action == "publish" else WITHDRAW_ACTS
         id = enqueue(connection, kind, args, owner=request.acting_user.actor)
     return f"{LIST}&done={id}"
@@ -92,22 +96,22 @@ def _last_job(connection: Connection) -> Row[Any] | None:
     return connection.execute(query.order_by(jobs.c.id.desc()).limit(1)).first()
 
 
-def _batches(job: Job) -> Iterator[set[str]]:
-    keys = sorted(job.args["acts"])
+def _batches(job: Job[ActsArgs]) -> Iterator[set[str]]:
+    keys = sorted(job.args.acts)
     for first in range(job.done, len(keys), BATCH_SIZE):
         job.progress(first, len(keys))
         yield set(keys[first : first + BATCH_SIZE])
 
 
-def _acting_user(job: Job) -> ActingUser:
-    return ActingUser(job.owner or "", job.args["address"])
+def _acting_user(job: Job[ActsArgs]) -> ActingUser:
+    return ActingUser(job.owner or "", job.args.address)
 
 
-def _publish(job: Job) -> Outcome:
+def _publish(job: Job[ActsArgs]) -> Outcome:
     """Leave out what may hold personal data, and what was changed or decided on meanwhile."""
-    seen, today = job.args["acts"], localtime(job.now).date()
+    seen, today = job.args.acts, localtime(job.now).date()
     decided = select(acts.c.key).filter_by(kind=RESOLUTIONS)
-    decided = decided.where(acts.c.id > job.args["last_decision"])
+    decided = decided.where(acts.c.id > job.args.last_decision)
     for keys in _batches(job):
         with job.office.connect() as connection:
             known = Register(connection, today, keys).open
@@ -130,17 +134,17 @@ def _publish(job: Job) -> Outcome:
     return Outcome(message, {"count": len(seen) - left, "left": left}, link=f"{link}&done={job.id}")
 
 
-def _withdraw(job: Job) -> Outcome:
+def _withdraw(job: Job[ActsArgs]) -> Outcome:
     for keys in _batches(job):
         with change(job.office, _acting_user(job), job.now) as tx:
             job.require_lease(tx.connection)
             for key in sorted(keys):
                 editions.withdraw(tx, RESOLUTIONS, key)
-    count = len(job.args["acts"])
+    count = len(job.args.acts)
     return Outcome(
         "publishing.acts_withdrawn", {"count": count}, link=f"{LIST}&state=withdrawn&done={job.id}"
     )
 
 
-PUBLISH_ACTS = JobKind("publishing.publishing_acts", _publish, heavy=True)
-WITHDRAW_ACTS = JobKind("publishing.withdrawing_acts", _withdraw)
+PUBLISH_ACTS = JobKind("publishing.publishing_acts", _publish, args=ActsArgs, heavy=True)
+WITHDRAW_ACTS = JobKind("publishing.withdrawing_acts", _withdraw, args=ActsArgs)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
-from msgspec import convert
+from msgspec import Struct
 from msgspec.structs import replace
 
 from db.engine import write
@@ -36,6 +36,11 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
 
     from office.record.account import Account
+
+
+class PrepareArgs(Struct, frozen=True):
+    session: int
+    choice: Choice
 
 
 def page_of(session: int | str) -> str:
@@ -168,9 +173,9 @@ def _with_sound(job: Job, session: Session) -> Iterator[Speech]:
         yield replace(speech, clip=digest, clip_size=clip.stat().st_size)
 
 
-def _prepare(job: Job) -> Outcome:
-    prepare_session(job, job.args["session"], convert(job.args["choice"], Choice))
-    return Outcome("publishing.prepared", link=f"{page_of(job.args['session'])}/preview")
+def _prepare(job: Job[PrepareArgs]) -> Outcome:
+    prepare_session(job, job.args.session, job.args.choice)
+    return Outcome("publishing.prepared", link=f"{page_of(job.args.session)}/preview")
 
 
-PREPARE = JobKind("publishing.preparing", _prepare)
+PREPARE = JobKind("publishing.preparing", _prepare, args=PrepareArgs)

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
+from msgspec import Struct
 from sqlalchemy import Connection, Row, select
 from starlette.responses import Response
 
@@ -24,6 +25,11 @@ from office.proceedings.papers import EDITIONS
 from office.proceedings.tables import editions
 from office.publishing.sessions.jobs import page_of
 from office.session.access import get_session
+
+
+class ShareArgs(Struct, frozen=True):
+    paper: int
+    version: int
 
 
 def issued_papers(connection: Connection, session: int) -> Sequence[Row[Any]]:
@@ -63,13 +69,13 @@ def _add_document(tx: Change, paper: Row[Any]) -> None:
     name = f"{paper.notation.replace('/', '-')}.pdf"
     rendition = start_rendition(tx.connection, paper.pdf, name, None)
     _, version = operations.add_document(tx, facts, rendition)
-    enqueue(tx.connection, SHARE_PAPER, {"paper": paper.id, "version": version})
+    enqueue(tx.connection, SHARE_PAPER, ShareArgs(paper.id, version))
 
 
-def _share(job: Job) -> None:
+def _share(job: Job[ShareArgs]) -> None:
     """Issue the document once it has its pages, unless its paper was annulled meanwhile."""
-    in_force = select(outgoing.c.id).filter_by(id=job.args["paper"], state=State.ISSUED)
-    draft = (versions.c.id == job.args["version"]) & (versions.c.state == rules.State.DRAFT)
+    in_force = select(outgoing.c.id).filter_by(id=job.args.paper, state=State.ISSUED)
+    draft = (versions.c.id == job.args.version) & (versions.c.state == rules.State.DRAFT)
     with change(job.office, HUB, job.now) as tx:
         connection = tx.connection
         job.require_lease(connection)
@@ -80,4 +86,4 @@ def _share(job: Job) -> None:
             operations.issue(tx, version.id)
 
 
-SHARE_PAPER = JobKind("publishing.sharing_paper", _share, quiet=True)
+SHARE_PAPER = JobKind("publishing.sharing_paper", _share, args=ShareArgs, quiet=True)

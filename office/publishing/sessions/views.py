@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from msgspec import to_builtins
 from msgspec.structs import replace
 from sqlalchemy import select
 
@@ -28,7 +27,7 @@ from office.publishing import editions
 from office.publishing.kinds import Kind, Offer
 from office.publishing.sessions.choices import Choice, on_offer, proposed_choice, signed_resolutions
 from office.publishing.sessions.file_notes import file_notes
-from office.publishing.sessions.jobs import PREPARE, page_of
+from office.publishing.sessions.jobs import PREPARE, PrepareArgs, page_of
 from office.publishing.sessions.meeting_papers import issued_papers
 from office.publishing.sessions.public import SESSIONS, Session, session
 from office.publishing.sessions.resolutions import (
@@ -97,7 +96,7 @@ def prepare(request: PageRequest) -> Response:
         if earlier and earlier.state in ACTIVE:  # it loses its lease, and so keeps nothing
             connection.execute(jobs.delete().filter_by(id=earlier.id))
         editions.remove(connection, editions.prepared(SESSIONS, str(context.number)))
-        args = {"session": context.number, "choice": to_builtins(choice)}
+        args = PrepareArgs(context.number, choice)
         enqueue(connection, PREPARE, args, owner=request.session.person)
     return request.redirect(f"{page_of(context.number)}/preview")
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 from typing import TYPE_CHECKING, Any
 
+from msgspec import Struct
 from msgspec.structs import replace
 from sqlalchemy import select
 
@@ -37,6 +38,12 @@ if TYPE_CHECKING:
     from office.record.annexes.extracts import Source
 
 
+class SubmitArgs(Struct, frozen=True):
+    session: int
+    subjects: tuple[str, ...]
+    link: str
+
+
 def of_session(session: int, item: str = "") -> ColumnElement[bool]:
     start = f"{SUBJECT}{session}:{item and f'{item}:'}"
     return outgoing.c.subject.startswith(start, autoescape=True)
@@ -66,8 +73,8 @@ def forget(tx: Change, session: int, items: Collection[str]) -> None:
             forget_papers(tx, of_session(session, item))
 
 
-def _submit_all(job: Job) -> Outcome:
-    session = job.args["session"]
+def _submit_all(job: Job[SubmitArgs]) -> Outcome:
+    session = job.args.session
     with job.office.connect() as connection:
         source = source_of(connection, session)
     if source.paper is None:
@@ -75,17 +82,17 @@ def _submit_all(job: Job) -> Outcome:
     account = account_in(job.settings, job.office, session)
     lines = final_lines(job.settings, job.office, session, account)
     wanted = [
-        entry for entry in account.decisions if subject_of(source, entry) in job.args["subjects"]
+        entry for entry in account.decisions if subject_of(source, entry) in job.args.subjects
     ]
     for done, decision in enumerate(wanted):
         job.progress(done, len(wanted))
         paper = extract_of(account, decision, lines, source, job.settings.language)
         _submit(job, source, decision, _submission(job, account, source, decision, paper))
-    return Outcome("annexes.submitted", {"count": len(wanted)}, link=job.args["link"])
+    return Outcome("annexes.submitted", {"count": len(wanted)}, link=job.args.link)
 
 
 def _submission(
-    job: Job, account: Account, source: Source, decision: Decision, paper: Official
+    job: Job[SubmitArgs], account: Account, source: Source, decision: Decision, paper: Official
 ) -> Submission:
     if not paper.signers[0].person:
         raise UserError("minutes.no_secretary")
@@ -98,7 +105,7 @@ def _submission(
         series=EXTRACT,
         title=text(paper.language, "annexes.extract_name", number=number, title=title),
         place=paper.place,
-        link=job.args["link"],
+        link=job.args.link,
         pdf=save_file(job.office, job.settings, io.BytesIO(official_pdf(paper)), job.now),
         signers=paper.signers,
         session=account.session,
@@ -107,12 +114,12 @@ def _submission(
     )
 
 
-def _submit(job: Job, source: Source, decision: Decision, paper: Submission) -> None:
+def _submit(job: Job[SubmitArgs], source: Source, decision: Decision, paper: Submission) -> None:
     try:
         with change(job.office, ActingUser(job.owner or "", ""), job.now) as tx:
             job.require_lease(tx.connection)
-            refuse_paper_item(tx, job.args["session"], decision.item)
-            now = source_of(tx.connection, job.args["session"])
+            refuse_paper_item(tx, job.args.session, decision.item)
+            now = source_of(tx.connection, job.args.session)
             if now.paper is None or subject_of(now, decision) != subject_of(source, decision):
                 raise UserError("changed_meanwhile")
             if not active_edition(tx.connection, paper.subject):
@@ -122,4 +129,4 @@ def _submit(job: Job, source: Source, decision: Decision, paper: Submission) -> 
         raise
 
 
-SUBMIT = JobKind("annexes.submitting", _submit_all)
+SUBMIT = JobKind("annexes.submitting", _submit_all, args=SubmitArgs)

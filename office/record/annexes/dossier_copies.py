@@ -17,6 +17,7 @@ from office.documents.rules import State
 from office.documents.tables import documents, renditions
 from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, enqueue
+from office.kit.jobs.args import PaperArgs
 from office.kit.jobs.queue import queue_time
 from office.outgoing import operations as outgoing_operations
 from office.outgoing.tables import outgoing
@@ -34,15 +35,15 @@ def on_issue(tx: Change, paper: Row[Any]) -> None:
     if match := _MINUTES.fullmatch(paper.subject):
         take_back(tx, int(match[1]))
     elif paper.subject.startswith(SUBJECT):
-        enqueue(tx.connection, FILE_EXTRACTS, {"paper": paper.id})
+        enqueue(tx.connection, FILE_EXTRACTS, PaperArgs(paper.id))
 
 
-def _file(job: Job) -> None:
+def _file(job: Job[PaperArgs]) -> None:
     """File the signed PDF; once it has its pages, issue it to the dossier's readers."""
     with change(job.office, HUB, job.now) as tx:
         job.require_lease(tx.connection)
         query = select(outgoing).filter_by(
-            id=job.args.get("paper"), state=outgoing_operations.State.ISSUED
+            id=job.args.paper, state=outgoing_operations.State.ISSUED
         )
         paper = tx.connection.execute(query).first()
         if paper is None or not paper.pdf:  # annulled, or forgotten as a secret
@@ -81,4 +82,4 @@ def _document(tx: Change, paper: Row[Any]) -> int:
     return int(document)
 
 
-FILE_EXTRACTS = JobKind("annexes.file_extracts", _file, quiet=True)
+FILE_EXTRACTS = JobKind("annexes.file_extracts", _file, args=PaperArgs, quiet=True)

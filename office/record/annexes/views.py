@@ -17,7 +17,7 @@ from office.kit.rendering import render
 from office.kit.roles import RECORD_KEEPERS, RECORD_READERS
 from office.official.files import official_docx, official_pdf
 from office.outgoing.operations import STANDING
-from office.record.annexes.certification import SUBMIT, of_session, papers_of
+from office.record.annexes.certification import SUBMIT, SubmitArgs, of_session, papers_of
 from office.record.annexes.contents import Chart, Seats
 from office.record.annexes.extracts import SUBJECT, extract_of, file_name, source_of, subject_of
 from office.record.annexes.files import PRESS, makers_of, render_drawing, subjects_of
@@ -83,11 +83,7 @@ def certify(request: PageRequest) -> Response:
         raise UserError("doors.not_allowed")
     if not subjects:
         raise UserError("annexes.none_ticked")
-    args = {
-        "session": context.number,
-        "subjects": subjects,
-        "link": f"{context.path}/annexes#extracts",
-    }
+    args = SubmitArgs(context.number, tuple(subjects), f"{context.path}/annexes#extracts")
     run_idempotent(
         request, lambda tx: enqueue(tx.connection, SUBMIT, args, owner=request.session.person)
     )

@@ -10,10 +10,13 @@ from tempfile import TemporaryDirectory, TemporaryFile
 from typing import IO, TYPE_CHECKING
 from zipfile import ZIP_DEFLATED, ZIP_STORED, ZipFile
 
+from msgspec import Struct
+
 from office.documents.dossiers.bundle.storage import FOLDER, drop_bundles
 from office.kit.files.content import storage_key
 from office.kit.files.store import open_store, require_disk_space, store_errors
 from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
+from office.kit.jobs.args import SessionArgs
 from office.record.account import Part
 from office.record.archive.secrecy import secrets_of
 
@@ -23,8 +26,14 @@ if TYPE_CHECKING:
     from sqlalchemy import Engine
 
     from office.kit.changes import Change
+    from office.kit.jobs.queue import JobRow
 
 TEXTS = frozenset({".jsonl", ".json", ".js", ".xml", ".txt", ".csv"})
+
+
+class PackArgs(Struct, frozen=True):
+    session: int
+    standing: list[int] = []  # the version of the record that was asked for
 
 
 def page_of(session: int) -> str:
@@ -40,10 +49,10 @@ def zip_name(office: Engine, session: int, part: Part) -> str:
     return prefix_of(session, part) + secrets_of(office, session)
 
 
-def _pack(part: Part, job: Job) -> Outcome:
+def _pack(part: Part, job: Job[PackArgs]) -> Outcome:
     from office.record.archive.folder import write_archive  # a hub need not load it
 
-    session, settings = job.args["session"], job.settings
+    session, settings = job.args.session, job.settings
     name = zip_name(job.office, session, part)
     require_disk_space(settings, settings.data_dir, 0)  # /tmp may be memory
     scratch = f".archive-{session}-{job.id}-"
@@ -74,29 +83,41 @@ def _first_half(job: Job, done: int, total: int) -> None:
     job.progress(done, 2 * total)
 
 
-def _zip(job: Job, folder: Path, whole: IO[bytes]) -> None:
+def _zip(job: Job[PackArgs], folder: Path, whole: IO[bytes]) -> None:
     files = sorted(path for path in folder.rglob("*") if path.is_file())
     require_disk_space(job.settings, folder, 2 * sum(path.stat().st_size for path in files))
     with ZipFile(whole, "w") as archive:
         for done, file in enumerate(files, len(files)):
             job.progress(done, 2 * len(files))
             how = ZIP_DEFLATED if file.suffix in TEXTS else ZIP_STORED
-            archive.write(file, f"ky-hop-{job.args['session']}/{file.relative_to(folder)}", how)
+            archive.write(file, f"ky-hop-{job.args.session}/{file.relative_to(folder)}", how)
 
 
-def _drop(job: Job) -> None:
-    _sweep(job, f".archive-{job.args['session']}-")
+def _drop(job: Job[SessionArgs]) -> None:
+    _sweep(job, f".archive-{job.args.session}-")
     for part in Part:
-        drop_bundles(job.settings, prefix_of(job.args["session"], part))
+        drop_bundles(job.settings, prefix_of(job.args.session, part))
+
+
+def pack_args(job: JobRow) -> PackArgs:
+    """Return the arguments of a stored job of either kind in `PACK`."""
+    return PACK[Part.OPEN].load_args(job.args)
 
 
 def forget(tx: Change, session: int, items: Collection[str]) -> None:
     """Have a session's ZIPs deleted, since one of its items is a state secret now."""
-    enqueue(tx.connection, DROP, {"session": session})
+    enqueue(tx.connection, DROP, SessionArgs(session))
 
 
-DROP = JobKind("archive.dropping", _drop, attempts=30)
+DROP = JobKind("archive.dropping", _drop, args=SessionArgs, attempts=30)
 PACK = {
-    part: JobKind(name, partial(_pack, part), attempts=2, timeout=timedelta(minutes=30), heavy=True)
+    part: JobKind(
+        name,
+        partial(_pack, part),
+        args=PackArgs,
+        attempts=2,
+        timeout=timedelta(minutes=30),
+        heavy=True,
+    )
     for part, name in ((Part.OPEN, "archive.packing"), (Part.WHOLE, "archive.packing_whole"))
 }

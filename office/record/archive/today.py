@@ -14,7 +14,7 @@ from office.kit.today import Todo
 from office.outgoing import operations
 from office.outgoing.series import MINUTES
 from office.outgoing.tables import outgoing
-from office.record.archive.jobs import PACK, page_of
+from office.record.archive.jobs import PACK, pack_args, page_of
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -35,7 +35,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
         latest = {row.session: row for row in connection.execute(recent.order_by(outgoing.c.id))}
         rows = connection.execute(query).all() if latest else ()
     for session, paper in latest.items():
-        own_jobs = (row for row in rows if row.args["session"] == session)
+        own_jobs = (row for row in rows if pack_args(row).session == session)
         if not any(job.state in ACTIVE or job.updated_at > paper.submitted_at for job in own_jobs):
             title = text(request.user.language, "archive.todo", notation=paper.notation)
             action = text(request.user.language, "archive.make")

@@ -22,7 +22,7 @@ from office.kit.rendering import render
 from office.outgoing import operations
 from office.outgoing.tables import outgoing
 from office.record.account import Part
-from office.record.archive.jobs import PACK, page_of, zip_name
+from office.record.archive.jobs import PACK, PackArgs, pack_args, page_of, zip_name
 from office.session.access import get_session
 
 if TYPE_CHECKING:
@@ -48,7 +48,7 @@ def index(request: PageRequest) -> Response:
     ]
     job_summaries = [describe(request, job) for job in shown]
     current = (
-        job.id for job in shown if job.args.get("standing") == _archive_version(context, issued)
+        job.id for job in shown if pack_args(job).standing == _archive_version(context, issued)
     )
     facts = {
         "current": max(current, default=0),
@@ -76,7 +76,7 @@ def make(request: PageRequest) -> Response:
         latest = _latest(connection, request, context, part)
         if not latest or latest.state not in ACTIVE:
             standing = _archive_version(context, _issued(connection, context))
-            args = {"session": context.number, "standing": standing}
+            args = PackArgs(context.number, standing)
             enqueue(connection, PACK[part], args, owner=request.session.person)
     return request.redirect(page_of(context.number))
 
@@ -89,7 +89,7 @@ def file(request: PageRequest) -> Response:
         return request.redirect(page_of(context.number))
     with request.site.office.connect() as connection:
         job = latest_job(connection, PACK[part], session=context.number)
-    version = job.args.get("standing") if job and job.state == State.DONE else None
+    version = pack_args(job).standing if job and job.state == State.DONE else None
     with write(request.site.auth.engine) as connection:
         record_audit(
             connection,
@@ -137,7 +137,7 @@ def _latest(
 ) -> Row[Any] | None:
     query = select(jobs).filter_by(kind=PACK[part].name, owner=request.session.person)
     recent = connection.execute(query.order_by(jobs.c.id.desc()).limit(20)).all()
-    return next((row for row in recent if row.args["session"] == context.number), None)
+    return next((row for row in recent if pack_args(row).session == context.number), None)
 
 
 def _is_kept(request: PageRequest, context: SessionContext, part: Part) -> bool:

@@ -8,7 +8,7 @@ import msgspec
 from sqlalchemy import Row, select
 
 from hub.catalogue import text
-from office.documents.pipeline.erasure import FINISH_ERASING
+from office.documents.pipeline.erasure import FINISH_ERASING, ErasedFiles
 from office.kit.changes import history
 from office.kit.jobs import enqueue
 from office.kit.redaction import redact_rows
@@ -38,7 +38,7 @@ def forget(tx: Change, session: int, items: Collection[str]) -> None:
         for value in _recall(tx, paper, items)
     ]
     if struck or files:
-        enqueue(tx.connection, FINISH_ERASING, {"whole": files, "pictures": []})
+        enqueue(tx.connection, FINISH_ERASING, ErasedFiles(tuple(files)))
 
 
 def _recall(tx: Change, paper: Row[Any], items: Collection[str]) -> list[str]:

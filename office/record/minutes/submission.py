@@ -6,6 +6,7 @@ import io
 from typing import TYPE_CHECKING, Any
 
 import msgspec
+from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.auth.audit import ActingUser
@@ -37,6 +38,13 @@ if TYPE_CHECKING:
     from office.record.minutes.queries import Minutes
 
 RECIPIENTS_LETTERS = 2000
+
+
+class SubmitArgs(Struct, frozen=True):
+    session: int
+    seen: str
+    signers: dict[str, str]  # the person, by signature field
+    recipients: str
 
 
 def approval_context(
@@ -74,7 +82,7 @@ def queue(request: PageRequest, context: MinutesContext) -> int | None:
     def work(tx: Change) -> int:
         minutes, seen = context.minutes(tx.connection), request.form.get("seen", "")
         _require_approved(minutes, seen)
-        args = {"session": context.held.number, "seen": seen, **_chosen(request, minutes)}
+        args = SubmitArgs(context.held.number, seen, *_chosen(request, minutes))
         if voted:
             voted.queue_ready(tx.connection, request, ticked)
         return enqueue(tx.connection, SUBMIT, args, owner=request.session.person)
@@ -82,7 +90,8 @@ def queue(request: PageRequest, context: MinutesContext) -> int | None:
     return run_idempotent(request, work)
 
 
-def _chosen(request: PageRequest, minutes: Minutes) -> dict[str, object]:
+def _chosen(request: PageRequest, minutes: Minutes) -> tuple[dict[str, str], str]:
+    """Return the signers and the recipients that the form names."""
     signers, recipients = {}, request.form.get("recipients", "")
     for field, people in paper.candidates(minutes.account).items():
         signers[field] = request.form.get(field, "")
@@ -90,7 +99,7 @@ def _chosen(request: PageRequest, minutes: Minutes) -> dict[str, object]:
             raise UserError(f"minutes.no_{field}")
     if len(recipients) > RECIPIENTS_LETTERS:
         raise UserError("parts.too_long", count=len(recipients), limit=RECIPIENTS_LETTERS)
-    return {"signers": signers, "recipients": "\n".join(paper.recipients_in(recipients))}
+    return signers, "\n".join(paper.recipients_in(recipients))
 
 
 def _obstacle(minutes: Minutes) -> str:
@@ -110,14 +119,14 @@ def _require_approved(minutes: Minutes, seen: str) -> None:
         raise UserError("minutes.changed_since")
 
 
-def _submit(job: Job) -> Outcome:
-    account = account_in(job.settings, job.office, job.args["session"])
+def _submit(job: Job[SubmitArgs]) -> Outcome:
+    account = account_in(job.settings, job.office, job.args.session)
     with job.office.connect() as connection:
         minutes = minutes_of(connection, account, job.settings.language)
     done = Outcome("minutes.submitted", link=OPEN.format(session=account.session))
-    if minutes.course.under_way and mark_of_all(minutes.entries) == job.args["seen"]:
+    if minutes.course.under_way and mark_of_all(minutes.entries) == job.args.seen:
         return done  # by an earlier attempt, or by a colleague
-    _require_approved(minutes, job.args["seen"])
+    _require_approved(minutes, job.args.seen)
     official, digests = with_symbol(job.office, _official(job, minutes), MINUTES), {}
     for step, (kind, make) in enumerate(MAKERS.items(), 1):
         job.progress(step, len(MAKERS) + 1)
@@ -132,9 +141,9 @@ def _submit(job: Job) -> Outcome:
     return done
 
 
-def _official(job: Job, minutes: Minutes) -> Official:
-    official = paper.official_of(minutes, minutes.entries, job.args["recipients"], job.now)
-    official = replace(official, signers=paper.signers_of(minutes, job.args["signers"]))
+def _official(job: Job[SubmitArgs], minutes: Minutes) -> Official:
+    official = paper.official_of(minutes, minutes.entries, job.args.recipients, job.now)
+    official = replace(official, signers=paper.signers_of(minutes, job.args.signers))
     if minutes.course.issued:
         return paper.correction_of(minutes, official)
     official = record_export(job.office, minutes.account, official, job.now)
@@ -142,10 +151,10 @@ def _official(job: Job, minutes: Minutes) -> Official:
 
 
 def _lock(
-    tx: Change, job: Job, minutes: Minutes, official: Official, digests: dict[str, Any]
+    tx: Change, job: Job[SubmitArgs], minutes: Minutes, official: Official, digests: dict[str, Any]
 ) -> None:
     require_same_secrets(tx, minutes)
-    _require_approved(minutes, job.args["seen"])
+    _require_approved(minutes, job.args.seen)
     account = minutes.account
     submission = Submission(
         subject=minutes.course.subject,
@@ -165,4 +174,4 @@ def _lock(
     )
 
 
-SUBMIT = JobKind("minutes.submitting", _submit, quiet=True)
+SUBMIT = JobKind("minutes.submitting", _submit, args=SubmitArgs, quiet=True)

@@ -5,18 +5,18 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
-from sqlalchemy import Row, select
+from sqlalchemy import Row
 
 from db.engine import write
 from hub.meeting.base import UserError
 from office.kit.jobs import enqueue
-from office.kit.jobs.tables import ACTIVE, jobs
+from office.kit.jobs.queue import active_args
 from office.kit.roles import CLOSED_RECORD_READERS
 from office.record.account import Account, Part
 from office.record.loader import account_for
 from office.record.resolutions.resolution import Resolution, resolutions_of
 from office.record.resolutions.store import WRITERS, lacks_details, rows_in
-from office.record.resolutions.submission import SUBMIT
+from office.record.resolutions.submission import SUBMIT, SubmitArgs
 from office.record.resolutions.sync import follow_soon, is_followed
 from office.record.resolutions.voted_draft import lacks_voted
 from office.session.access import SessionContext, get_session
@@ -56,11 +56,7 @@ class ResolutionsContext(Struct, frozen=True):
         if not ready and not any(resolution.locked for resolution in chosen):
             raise UserError("resolutions.none_ready")
         if items := [item for item in ready if item not in self.submitting]:
-            args = {
-                "session": self.held.number,
-                "items": items,
-                "address": request.acting_user.address,
-            }
+            args = SubmitArgs(self.held.number, tuple(items), request.acting_user.address)
             enqueue(connection, SUBMIT, args, owner=request.session.person)
 
     def anew(self, request: PageRequest, connection: Connection) -> Resolution:
@@ -112,6 +108,5 @@ def visit(request: PageRequest) -> ResolutionsContext:
 
 
 def _being_submitted(connection: Connection, session: int) -> set[str]:
-    active = select(jobs.c.args).filter_by(kind=SUBMIT.name).where(jobs.c.state.in_(ACTIVE))
-    asked = (args for args in connection.scalars(active) if args["session"] == session)
-    return {item for args in asked for item in args["items"]}
+    asked = (args for args in active_args(connection, SUBMIT) if args.session == session)
+    return {item for args in asked for item in args.items}

@@ -13,6 +13,7 @@ from office.documents.access import findable, reader_of
 from office.kit.acts import run_idempotent
 from office.kit.formats import parse_id, parse_list, to_iso_date
 from office.kit.jobs import enqueue
+from office.kit.jobs.args import SessionArgs
 from office.outgoing.recipients import MOST_RECIPIENTS
 from office.record.resolutions import views
 from office.record.resolutions.access import visit
@@ -164,7 +165,7 @@ def _attach(tx: Change, request: PageRequest, resolution: Resolution, row: Any) 
     if len(chosen) != len(wanted):
         raise UserError("changed_meanwhile")
     store_text(tx.connection, row.id, annexes=chosen or None)
-    enqueue(tx.connection, READ, {"session": row.session})
+    enqueue(tx.connection, READ, SessionArgs(row.session))
     return "annexes"
 
 

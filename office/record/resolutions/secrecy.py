@@ -13,6 +13,7 @@ from office.documents.pipeline.traces import NO_NAME, forget_name, overwrite_del
 from office.documents.tables import documents, paper_items, renditions, versions
 from office.kit.changes import history
 from office.kit.jobs import Job, JobKind, enqueue
+from office.kit.jobs.args import FilesArgs
 from office.kit.redaction import redact_rows
 from office.kit.search.index import index
 from office.outgoing.operations import State, give_back
@@ -76,13 +77,13 @@ def forget_papers(tx: Change, which: ColumnElement[bool]) -> None:
     redact_rows(tx, outgoing.c.id, [paper.id for paper in papers], **blank)
     for paper in (row for row in papers if row.state in (State.SIGNING, State.SIGNED)):
         give_back(tx, paper.id, text("vi", "resolutions.became_secret"))
-    enqueue(tx.connection, ERASE, {"files": sorted(digests)})
+    enqueue(tx.connection, ERASE, FilesArgs(tuple(sorted(digests))))
 
 
-def _erase(job: Job) -> None:
+def _erase(job: Job[FilesArgs]) -> None:
     """The signed file stays as long as the dossier holds it, which hides and erases it itself."""
-    discard(job.office, job.settings, job.args["files"])
+    discard(job.office, job.settings, job.args.files)
     overwrite_deleted(job.office)
 
 
-ERASE = JobKind("resolutions.erasing", _erase, attempts=30)
+ERASE = JobKind("resolutions.erasing", _erase, args=FilesArgs, attempts=30)

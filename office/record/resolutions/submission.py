@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from msgspec import Struct
 from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
@@ -15,8 +16,7 @@ from office.documents.rules import Kind, State
 from office.documents.tables import recipients, versions
 from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
-from office.kit.jobs.queue import queue_time
-from office.kit.jobs.tables import ACTIVE, jobs
+from office.kit.jobs.queue import active_args, queue_time
 from office.kit.search.index import index
 from office.outgoing import operations as outgoing_operations
 from office.outgoing.letters import typeset, with_symbol
@@ -29,12 +29,24 @@ from office.record.resolutions.sync import account_of, follow_soon
 from office.record.resolutions.tables import resolutions, texts
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
+
     from sqlalchemy import Connection, Row
 
     from office.record.account import Account
 
 
-def submit_items(job: Job, account: Account, items: list[str], acting_user: ActingUser) -> int:
+class SubmitArgs(Struct, frozen=True):
+    session: int
+    items: tuple[str, ...]
+    address: str
+
+
+class FileArgs(Struct, frozen=True):
+    resolution: int
+
+
+def submit_items(job: Job, account: Account, items: Sequence[str], acting_user: ActingUser) -> int:
     """Submit those of some items that are ready; return how many of them are locked by now."""
     locked = 0
     for done, item in enumerate(items):
@@ -112,10 +124,10 @@ def full_title(title: str) -> str:
     return text("vi", "resolutions.full_title", title=inline)
 
 
-def _submit_all(job: Job) -> Outcome:
-    session, items = job.args["session"], job.args["items"]
+def _submit_all(job: Job[SubmitArgs]) -> Outcome:
+    session, items = job.args.session, job.args.items
     count = submit_items(
-        job, account_of(job), items, ActingUser(job.owner or "", job.args["address"])
+        job, account_of(job, session), items, ActingUser(job.owner or "", job.args.address)
     )
     with change(job.office, HUB, job.now) as tx:
         follow_soon(tx.connection, session)  # a vote may have been annulled meanwhile
@@ -131,7 +143,7 @@ def on_issued(tx: Change, paper: Row[Any]) -> None:
             continue
         index(tx.connection, texts, row.id)
         tx.update(resolutions, row.id, document=None)
-        enqueue(tx.connection, FILE, {"resolution": row.id})
+        enqueue(tx.connection, FILE, FileArgs(row.id))
 
 
 def on_annulled(tx: Change, paper: Row[Any]) -> None:
@@ -144,17 +156,16 @@ def on_annulled(tx: Change, paper: Row[Any]) -> None:
 
 def is_filing(connection: Connection, session: int) -> bool:
     """Return whether an issued resolution is still on its way into the session's documents."""
-    active = select(jobs.c.args).filter_by(kind=FILE.name).where(jobs.c.state.in_(ACTIVE))
-    ids = [args["resolution"] for args in connection.scalars(active)]
+    ids = [args.resolution for args in active_args(connection, FILE)]
     own = select(resolutions.c.id).filter_by(session=session).where(resolutions.c.id.in_(ids))
     return connection.scalar(own.limit(1)) is not None
 
 
-def _file(job: Job) -> None:
+def _file(job: Job[FileArgs]) -> None:
     """File the signed PDF; once it has its pages, issue it to those who had the draft."""
     with change(job.office, HUB, job.now) as tx:
         job.require_lease(tx.connection)
-        rows = rows_where(tx.connection, resolutions.c.id == job.args["resolution"])
+        rows = rows_where(tx.connection, resolutions.c.id == job.args.resolution)
         if not rows or not rows[0].pdf:  # it has been forgotten as a secret
             return
         if rows[0].state != outgoing_operations.State.ISSUED:  # annulled before it was filed
@@ -190,5 +201,5 @@ def _add_document(tx: Change, row: Row[Any]) -> int:
     return document
 
 
-SUBMIT = JobKind("resolutions.submitting", _submit_all)
-FILE = JobKind("resolutions.filing", _file)
+SUBMIT = JobKind("resolutions.submitting", _submit_all, args=SubmitArgs)
+FILE = JobKind("resolutions.filing", _file, args=FileArgs)

@@ -14,8 +14,9 @@ from hub.meeting.base import SECOND, UserError
 from hub.record.sketch import council_journals
 from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, Retry, enqueue
-from office.kit.jobs.queue import queue_time
-from office.kit.jobs.tables import ACTIVE, State, jobs
+from office.kit.jobs.args import SessionArgs
+from office.kit.jobs.queue import active_args, queue_time
+from office.kit.jobs.tables import State
 from office.kit.notices import notify
 from office.outgoing import operations
 from office.record.account import Account, Part
@@ -48,10 +49,10 @@ DECIDING = ("ResultDeclared", "SheetDeclared", "VoteAnnulled", "ItemReopened")
 UNISSUED = (operations.State.SIGNING, operations.State.SIGNED)
 
 
-def account_of(job: Job) -> Account:
+def account_of(job: Job, session: int) -> Account:
     """Return it with the closed sittings: their amendments belong in the text too."""
     try:
-        return account_in(job.settings, job.office, job.args["session"], Part.WHOLE)
+        return account_in(job.settings, job.office, session, Part.WHOLE)
     except UserError as refused:
         if refused.reason == "record.in_a_moment":
             raise Retry(refused.reason) from refused
@@ -60,14 +61,12 @@ def account_of(job: Job) -> Account:
 
 def follow_soon(connection: Connection, session: int) -> None:
     """Queue the job unless it waits already."""
-    waiting = select(jobs.c.args).filter_by(kind=FOLLOW.name, state=State.WAITING)
-    if {"session": session} not in connection.scalars(waiting).all():
-        enqueue(connection, FOLLOW, {"session": session})
+    if SessionArgs(session) not in active_args(connection, FOLLOW, state=State.WAITING):
+        enqueue(connection, FOLLOW, SessionArgs(session))
 
 
 def is_followed(connection: Connection, session: int) -> bool:
-    active = select(jobs.c.args).where(jobs.c.kind.in_((FOLLOW.name, READ.name)))
-    return {"session": session} in connection.scalars(active.where(jobs.c.state.in_(ACTIVE))).all()
+    return any(SessionArgs(session) in active_args(connection, kind) for kind in (FOLLOW, READ))
 
 
 def follow(office: Engine, settings: Settings, account: Account, now: int) -> None:
@@ -171,7 +170,7 @@ def _read_waiting(office: Engine, settings: Settings, session: int) -> None:
     done += [read_voted(office, settings, row) for row in rows if row.voted and lacks_voted(row)]
     if not all(done):
         with write(office) as connection:
-            enqueue(connection, READ, {"session": session}, at=queue_time(connection) + SECOND)
+            enqueue(connection, READ, SessionArgs(session), at=queue_time(connection) + SECOND)
 
 
 def _read(office: Engine, settings: Settings, row: Row[Any]) -> bool:
@@ -222,14 +221,14 @@ def choose_version(connection: Connection, row: Row[Any], version: int, chosen: 
     store_text(connection, row.id, **UNREAD | {"reading": True, "version": version}, chosen=chosen)
 
 
-def _follow(job: Job) -> None:
-    follow(job.office, job.settings, account_of(job), job.now)
+def _follow(job: Job[SessionArgs]) -> None:
+    follow(job.office, job.settings, account_of(job, job.args.session), job.now)
 
 
-def _read_later(job: Job) -> None:
-    _read_waiting(job.office, job.settings, job.args["session"])
+def _read_later(job: Job[SessionArgs]) -> None:
+    _read_waiting(job.office, job.settings, job.args.session)
 
 
-FOLLOW = JobKind("resolutions.following", _follow)
-READ = JobKind("resolutions.reading", _read_later)
+FOLLOW = JobKind("resolutions.following", _follow, args=SessionArgs)
+READ = JobKind("resolutions.reading", _read_later, args=SessionArgs)
 WATCH = JobKind("resolutions.watching", _watch, every=timedelta(seconds=10))

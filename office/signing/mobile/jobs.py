@@ -50,6 +50,10 @@ OUTAGE_TIME = 30 * 60 * SECOND  # how long a fault may hold up signatures that m
 TEMPORARY = ("signing.time_away", "signing.revocation_away", "files.makers_busy")
 
 
+class SignArgs(Struct, frozen=True):
+    batch: int
+
+
 class Progress(Struct, frozen=True):
     """A paper's first `step` signatures, `appended` to its PDF, and `half` of the next."""
 
@@ -327,9 +331,9 @@ def _end_and_notify(connection: Connection, batch: int, error: UserError | None)
         )
 
 
-def _advance(job: Job) -> None:
+def _advance(job: Job[SignArgs]) -> None:
     with job.office.connect() as connection:
-        batch = connection.execute(select(batches).filter_by(id=job.args["batch"])).first()
+        batch = connection.execute(select(batches).filter_by(id=job.args.batch)).first()
     if batch is None or batch.phase == Phase.ENDED:
         return
     try:
@@ -339,8 +343,8 @@ def _advance(job: Job) -> None:
     run_again(job, pause)
 
 
-def _stopped(connection: Connection, args: dict[str, Any], _: Outcome | None) -> None:
-    _end_and_notify(connection, args["batch"], UserError("mobile.interrupted"))
+def _stopped(connection: Connection, args: SignArgs, _: Outcome | None) -> None:
+    _end_and_notify(connection, args.batch, UserError("mobile.interrupted"))
 
 
-SIGN = JobKind("mobile.title", _advance, quiet=True, stopped=_stopped)
+SIGN = JobKind("mobile.title", _advance, args=SignArgs, quiet=True, stopped=_stopped)

@@ -22,7 +22,7 @@ from office.signing.mobile import store
 from office.signing.mobile.accounts import Account, encrypt, read_accounts
 from office.signing.mobile.child_tasks import choose_credential
 from office.signing.mobile.connections import open_service
-from office.signing.mobile.jobs import SIGN, expected_confirmations
+from office.signing.mobile.jobs import SIGN, SignArgs, expected_confirmations
 from office.signing.mobile.services import Credential, clean_user_id, offered
 from office.signing.mobile.store import PATH, Signer, dump_error
 from office.signing.mobile.tables import ItemState, Phase, accounts, batches, items
@@ -111,7 +111,7 @@ def start_batch(request: PageRequest, shown: list[tuple[str, str]]) -> str:
             else:
                 item = item.values(pdf="", **changed)
             connection.execute(item)
-        enqueue(connection, SIGN, {"batch": batch})
+        enqueue(connection, SIGN, SignArgs(batch))
     return f"{PATH}/{batch}"
 
 

@@ -58,7 +58,7 @@ class Council(Street):
         settings = smtp.settings if smtp else self.house.doors.settings
         job = Job(
             id=0,
-            args=args,
+            args=job_kinds()[name].load_args(args),
             owner=None,
             done=0,
             progress=lambda *_: None,

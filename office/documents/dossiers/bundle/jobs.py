@@ -7,8 +7,6 @@ from typing import IO, TYPE_CHECKING
 from urllib.parse import urlencode
 from zipfile import ZipFile, ZipInfo
 
-import msgspec
-
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.base import UserError
@@ -31,8 +29,8 @@ def address_of(order: Order, file: str = "") -> str:
     return f"{paths.list_path(order.session)}/zip{file}?{urlencode(asked)}"
 
 
-def _pack(job: Job) -> Outcome:
-    order = msgspec.convert(job.args, Order)
+def _pack(job: Job[Order]) -> Outcome:
+    order = job.args
     drop_bundles(job.settings, order.prefix)  # also what an attempt left that was cut off
     if not (members := _members(job, order)):
         raise UserError("dossiers.zip_empty")
@@ -87,4 +85,4 @@ def _list_of_contents(order: Order, members: list[Member]) -> bytes:
     return as_xlsx(Export(text(order.language, "dossiers.title"), order.name, headings, lines))
 
 
-PACK = JobKind("dossiers.packing", _pack, heavy=True)
+PACK = JobKind("dossiers.packing", _pack, args=Order, heavy=True)

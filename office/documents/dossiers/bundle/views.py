@@ -6,9 +6,6 @@ from math import ceil
 from textwrap import shorten
 from typing import TYPE_CHECKING
 
-import msgspec
-from sqlalchemy import select
-
 from db.engine import write
 from office.documents.dossiers.bundle.contents import Order, members_of, name_of
 from office.documents.dossiers.bundle.jobs import PACK, address_of
@@ -18,7 +15,8 @@ from office.documents.dossiers.folders import folders_of
 from office.kit.files.content import send_file, storage_key
 from office.kit.jobs import enqueue
 from office.kit.jobs.display import recent_jobs
-from office.kit.jobs.tables import ACTIVE, State, jobs
+from office.kit.jobs.queue import active_args
+from office.kit.jobs.tables import State
 from office.session.access import get_session
 
 if TYPE_CHECKING:
@@ -49,13 +47,10 @@ def index(request: PageRequest) -> Response:
 def make(request: PageRequest) -> Response:
     """Queue the job, unless the same is under way."""
     context, owner = get_session(request), request.session.person
-    query = (
-        select(jobs.c.args).filter_by(kind=PACK.name, owner=owner).where(jobs.c.state.in_(ACTIVE))
-    )
     with write(request.site.office) as connection:
         order = _order(connection, request, context)
-        if order not in (msgspec.convert(args, Order) for args in connection.scalars(query).all()):
-            enqueue(connection, PACK, msgspec.to_builtins(order), owner=owner)
+        if order not in active_args(connection, PACK, owner=owner):
+            enqueue(connection, PACK, order, owner=owner)
     return request.redirect(address_of(order))
 
 

@@ -37,6 +37,7 @@ def run(street, kind, settings, day, hour: int = 8, **args) -> None:
     at = datetime.combine(day, time(hour), localtime(0).tzinfo)
     blank = {"id": 0, "owner": None, "done": 0, "progress": lambda *_: None}
     now = int(at.timestamp()) * SECOND
+    args = kind.load_args(args)
     kind.run(Job(**blank, args=args, now=now, office=street.house.office, settings=settings))
 
 
@@ -100,10 +101,10 @@ def test_the_report_goes_once_on_its_day_also_if_the_mail_server_was_away(street
         for later in (0, 1):
             run(street, WATCH, smtp.settings, day + timedelta(days=later))
         with pytest.raises(Retry):
-            run(street, SEND, smtp.settings, day, mail=1)
+            run(street, SEND, smtp.settings, day, mail=1, address="")
         smtp.start()
         for _ in range(2):
-            run(street, SEND, smtp.settings, day, mail=1)
+            run(street, SEND, smtp.settings, day, mail=1, address="")
     assert "Lập báo cáo tháng" not in clerk.open("/office").text
     [mail] = smtp.mails
     endings = tuple(it.get_filename().rpartition(".")[2] for it in mail.iter_attachments())

@@ -6,7 +6,6 @@ import tracemalloc
 import zipfile
 from pathlib import Path
 
-import msgspec
 import openpyxl
 import pytest
 from sqlalchemy import Engine, select
@@ -38,7 +37,7 @@ def shelf(office_db: Engine, tmp_path: Path) -> Papers:
 def job(shelf: Papers, progress=lambda *_: None, now: int = NOW, **asked: bool) -> Job:
     order = Order(session=1, name="Kỳ họp thứ 3", language="vi", agenda=AGENDA, **asked)
     house = {"office": shelf.office, "settings": shelf.settings, "progress": progress}
-    return Job(id=1, args=msgspec.to_builtins(order), owner="C1", done=0, now=now, **house)
+    return Job(id=1, args=order, owner="C1", done=0, now=now, **house)
 
 
 def packed(shelf: Papers, **asked: bool) -> zipfile.ZipFile:

@@ -1,19 +1,31 @@
 """The queue on both databases, with workers in this process and a clock that the test moves."""
 
+import re
 from concurrent.futures import ThreadPoolExecutor
-from datetime import timedelta
+from datetime import date, timedelta
 from threading import Event, current_thread
 
+import msgspec.inspect
 import pytest
+from msgspec import Struct, ValidationError
 from sqlalchemy import select
 
 from db.engine import write
+from hub.catalogue import catalogue
 from hub.meeting.base import SECOND, UserError
 from hub.settings import Settings
+from office.kit.council.workspace import (
+    COUNCIL_WORK,
+    DELEGATION_WORK,
+    call_in_workspace,
+    current_workspace,
+)
 from office.kit.jobs import JobKind, Outcome, Retry, attempt, enqueue, queue
+from office.kit.jobs.args import SessionArgs
 from office.kit.jobs.tables import jobs
 from office.kit.jobs.worker import Worker
 from office.kit.notices import unread
+from office.kit.registry import job_kinds
 from tests.failures import expects_error
 from tests.pace import PATIENCE
 
@@ -173,3 +185,70 @@ def test_the_log_tells_of_a_job_that_is_given_up(q, caplog):
     q.add(refuse)
     q.run()
     assert caplog.messages == ["job 1 (test) is given up: files.some_damaged"]
+
+
+class Scans(Struct, frozen=True):
+    ids: tuple[int, ...]
+    day: date
+    workspace: str = "an argument like any other"
+
+
+SCANS = Scans((3, 1), date(2027, 1, 4))
+
+
+def run_all(office, kind):
+    Worker(office, Settings(), [kind]).run_due()
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("workspace", [COUNCIL_WORK, DELEGATION_WORK])
+@pytest.mark.parametrize(("record", "args"), [(Scans, SCANS), (None, {"workspace": "mine"})])
+def test_a_job_gets_back_what_was_queued_in_its_workspace(office_db, workspace, record, args):
+    seen = []
+    kind = JobKind("test", lambda job: seen.append((job.args, current_workspace())), args=record)
+    with office_db.begin() as connection:
+        call_in_workspace(workspace, enqueue, connection, kind, args)
+    run_all(office_db, kind)
+    assert seen == [(args, workspace)]
+
+
+@pytest.mark.parametrize(
+    ("record", "args", "error"),
+    [
+        (Scans, SessionArgs(1), TypeError),
+        (None, SCANS, TypeError),
+        (Scans, None, ValidationError),
+        (SessionArgs, SessionArgs("1"), ValidationError),
+    ],
+)
+def test_wrong_arguments_are_refused_when_queued(office_db, record, args, error):
+    with office_db.begin() as connection, pytest.raises(error):
+        enqueue(connection, JobKind("test", print, args=record), args)
+
+
+@expects_error("failed")
+@expects_error("is given up: jobs.fault")
+def test_a_job_with_unreadable_arguments_ends_and_others_stop_with_their_record(office_db):
+    def refuse(_job):
+        raise UserError("files.upload_gone")
+
+    stopped = []
+    kind = JobKind(
+        "test", refuse, attempts=1, stopped=lambda _, args, __: stopped.append(args), args=Scans
+    )
+    with office_db.begin() as connection:
+        enqueue(connection, JobKind("test", print), {"ids": "none"})
+        enqueue(connection, kind, SCANS)
+    run_all(office_db, kind)
+    with office_db.connect() as connection:
+        states = connection.scalars(select(jobs.c.state).order_by(jobs.c.id)).all()
+    assert (states, stopped) == (["given_up", "refused"], [SCANS])
+
+
+def test_every_record_is_frozen_and_has_the_fields_that_its_title_quotes():
+    for name, kind in job_kinds().items():
+        quoted = set(re.findall(r"{(\w+)", catalogue("vi").get(name, "")))
+        assert quoted <= set(kind.args.__struct_fields__ if kind.args else ()), name
+        if kind.args:
+            assert kind.args.__struct_config__.frozen, name
+            assert msgspec.inspect.type_info(kind.args)  # fails on a name that is not imported

@@ -29,6 +29,7 @@ from office.kit.notices.mail_check import check_server, server_failure
 from office.kit.notices.sender import Enclosure, send_mail
 from office.kit.notices.tables import mailbox
 from tests.failures import expects_error
+from tests.office.deadlines.test_upgrade import migrate_again
 from tests.ports import free_port
 
 ADDRESS = "lam@example.test"
@@ -118,6 +119,23 @@ def test_a_digest_that_the_delegation_began_carries_the_councils_notices_too(off
     call_in_workspace(DELEGATION_WORK, tell, office_db, "01 06:00", "của Đoàn")
     tell(office_db, "01 06:30", "của Hội đồng")
     assert work("01 07:00") == ["2 thông báo chưa đọc"]
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("state", ["given_up", "cancelled"])
+def test_an_upgrade_sends_the_mail_that_failed_on_the_workspace(office_db, work, state) -> None:
+    tell(office_db, "01 06:00", "của Đoàn")
+    args = {"person": "lam", "at": at("01 07:00")}
+    fault = {"key": "jobs.fault", "values": {"error": "TypeError"}, "link": ""}
+    as_released = {"args": args | {"workspace": "delegation"}, "outcome": fault, "attempts": 4320}
+    with write(office_db) as connection:
+        connection.execute(jobs.update().values(state=state, due_at=None, **as_released))
+        connection.execute(jobs.insert().values(kind="other", args={"n": 1}, state="waiting"))
+        connection.exec_driver_sql("ALTER TABLE job DROP COLUMN workspace")
+        migrate_again(connection, "kit.jobs/0002_keep_workspace_apart")
+        stored = connection.execute(select(jobs.c.args, jobs.c.workspace).order_by(jobs.c.id))
+        assert stored.all() == [(args, "delegation"), ({"n": 1}, "council")]
+    assert work("31 09:00") == (["Đã xong: của Đoàn"] if state == "given_up" else [])
 
 
 def test_only_who_has_the_office_is_led_to_its_settings(office_db, smtp, work) -> None:

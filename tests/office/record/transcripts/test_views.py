@@ -16,6 +16,7 @@ from nghitruong.demo.office.transcripts import MAKE_UP
 from office.documents.tables import paper_items
 from office.kit.changes import change
 from office.kit.jobs import Job, enqueue
+from office.kit.jobs.args import SessionArgs
 from office.kit.jobs.worker import Worker
 from office.kit.search.tables import search_terms
 from office.record.drafting.lines import SpeechText
@@ -178,7 +179,7 @@ def test_a_broken_model_and_made_up_words_are_called_so(
 
 
 def _job(office: Secretariat, engine: Engine) -> Job:
-    given = {"office": engine, "settings": office.hub.doors.settings, "args": {"session": 1}}
+    given = {"office": engine, "settings": office.hub.doors.settings, "args": SessionArgs(1)}
     return Job(id=0, owner=None, done=0, now=0, progress=lambda *_: None, **given)
 
 
