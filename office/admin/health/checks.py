@@ -46,7 +46,10 @@ from office.kit.files.quota import used_mb
 from office.kit.files.store import open_store
 from office.kit.files.tables import files
 from office.kit.jobs.queue import queue_time
+from office.kit.jobs.tables import ACTIVE, State, jobs
 from office.kit.notices.mail_check import check_server
+from office.kit.notices.sender import FAULT as MAIL_FAULT
+from office.kit.registry import job_kinds
 from office.ml_models.choices import PURPOSES
 from office.ml_models.status import model_status
 
@@ -61,6 +64,8 @@ if TYPE_CHECKING:
     from office.admin.health.installation import Installation
 
 CERTIFICATE_PATH = "/office/admin/certificate"
+SERVER_JOBS_PATH = "/office/jobs/server"
+JOB_FAULTS = ("jobs.fault", "jobs.too_slow")
 HOUR = 60 * MINUTE
 MAX_BACKUP_AGE = 26 * HOUR  # a daily backup passes too
 MAX_PROVINCE_BACKUP_AGE = 50 * HOUR  # an idle council is backed up only about daily
@@ -326,7 +331,22 @@ def check_mail(installation: Installation) -> Iterator[Finding]:
     for row in installation.office_rows(connection_status, query):
         if row.failing_since is not None:
             yield _failed_connection(installation.language, "admin.tab_mail", row)
+    if count := _count_failing_mail_jobs(installation):
+        yield problem("sending_failed", SERVER_JOBS_PATH, count=count)
     yield ok("mail_ok")
+
+
+def _count_failing_mail_jobs(installation: Installation) -> int:
+    """Count the jobs whose mail is held up by the software, or was given up after all attempts."""
+    reason = jobs.c.outcome["key"].as_string()
+    is_mail_job = jobs.c.kind.in_([name for name, kind in job_kinds().items() if kind.needs_mail])
+    has_failed = reason.in_(JOB_FAULTS) | (jobs.c.state == State.GIVEN_UP)
+    # An owner is told when their job ends, and nobody else could dismiss it.
+    is_the_servers = jobs.c.owner.is_(None) | jobs.c.state.in_(ACTIVE)
+    query = select(jobs.c.id).where(
+        (reason == MAIL_FAULT) | (is_mail_job & has_failed), is_the_servers
+    )
+    return len(installation.office_rows(jobs, query.where(jobs.c.state != State.CANCELLED)))
 
 
 def check_connections(installation: Installation) -> Iterator[Finding]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from datetime import date
-from typing import Any
+from typing import Any, NamedTuple
 
 from msgspec import Struct
 from sqlalchemy import ColumnElement, Connection, Row, func, select, update
@@ -12,11 +12,12 @@ from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.base import SECOND, UserError
 from office.kit.council.modules import topics_off
-from office.kit.jobs import Job, JobKind, Outcome, enqueue
+from office.kit.council.workspace import COUNCIL_WORK, DELEGATION_WORK, call_in_workspace
+from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
 from office.kit.jobs.tables import jobs
 from office.kit.notices.formatting import format_notice
 from office.kit.notices.rules import mail_time, topic_of
-from office.kit.notices.sender import deliver_mail, mail_job, send_all
+from office.kit.notices.sender import deliver_mail, mail_job, report_fault, send_all
 from office.kit.notices.tables import mailbox, notice
 from office.kit.registry import slices
 from office.kit.rights.closed_accounts import account_is_open
@@ -35,6 +36,18 @@ class DigestArgs(Struct, frozen=True):
 class TrialArgs(Struct, frozen=True):
     address: str
     language: str
+
+
+class Entry(NamedTuple):
+    headline: str
+    detail: str
+    link: str
+
+
+class Digest(NamedTuple):
+    box: Row[Any] | None
+    entries: list[Entry]
+    settled: list[int]  # the notices that wait no longer once it is sent
 
 
 def get_mailbox(connection: Connection, person: str) -> Row[Any] | None:
@@ -82,36 +95,60 @@ def enqueue_trial(
 
 
 def mail_notices(job: Job[DigestArgs]) -> None:
-    """Send the unread notices in one mail, then any that were added meanwhile."""
-    send_all(job, _digests(job), _send_digest)
+    """Send the unread notices in one mail, then any that were added meanwhile.
+
+    A notice that cannot be prepared waits for the next attempt, and the others go without it.
+    """
+    faults: dict[int, Retry] = {}
+    send_all(job, _digests(job, faults), _send_digest)
+    if faults:
+        raise next(iter(faults.values()))
 
 
-def _digests(job: Job[DigestArgs]) -> Iterator[Sequence[Row[Any]]]:
+def _digests(job: Job[DigestArgs], faults: dict[int, Retry]) -> Iterator[Digest]:
     query = select(notice).where(_waiting(job.args.person, job.args.at)).order_by(notice.c.id)
     while True:
         with job.office.connect() as connection:
-            rows = connection.execute(query).all()
-        if not rows:
-            return
-        yield rows
+            rows = connection.execute(query.where(notice.c.id.not_in(faults))).all()
+            if not rows:
+                return
+            digest = _prepare_digest(connection, job, rows, faults)
+        yield digest
 
 
-def _send_digest(job: Job[DigestArgs], rows: Sequence[Row[Any]]) -> None:
-    with job.office.connect() as connection:
-        box = receiving_mailbox(connection, job.args.person)
-        current = [row for row in rows if not is_outdated(connection, row, job.now)]
+def _prepare_digest(
+    connection: Connection, job: Job[DigestArgs], rows: Sequence[Row[Any]], faults: dict[int, Retry]
+) -> Digest:
+    """Word the notices that are still worth mailing. Those that fail are added to `faults`."""
     # Notices are also shown in the office, so they do not wait for a server to be configured.
-    if box and job.settings.sends_mail:
-        _send_unread(job, box, current)
+    box = receiving_mailbox(connection, job.args.person) if job.settings.sends_mail else None
+    entries = []
+    for row in rows:
+        if box is None or row.read_at is not None or topic_of(row.key) in box.muted.split():
+            continue
+        try:
+            if not is_outdated(connection, row, job.now):
+                entries.append(Entry(*format_notice(row, box.language), row.link))
+        except Exception as error:
+            faults[row.id] = report_fault(job, error)
+    return Digest(box, entries, [row.id for row in rows if row.id not in faults])
+
+
+def _send_digest(job: Job, digest: Digest) -> None:
+    if digest.box and digest.entries:
+        _send_entries(job, digest.box, digest.entries)
     with write(job.office) as connection:
-        done = notice.c.id.in_([row.id for row in rows])
+        done = notice.c.id.in_(digest.settled)
         connection.execute(update(notice).where(done).values(mail_at=None))
 
 
 def is_outdated(connection: Connection, row: Row[Any], now: int) -> bool:
-    hooks = (office_slice.notice_outdated for office_slice in slices())
-    return row.key.startswith(topics_off()) or any(
-        hook(connection, row, now) for hook in hooks if hook
+    """Return whether a notice is no longer worth sending."""
+    hooks = [entry.notice_outdated for entry in slices() if entry.notice_outdated]
+    # A person's notices come from both workspaces, and each hides the other's work.
+    return row.key.startswith(topics_off()) or all(
+        any(call_in_workspace(workspace, hook, connection, row, now) for hook in hooks)
+        for workspace in (COUNCIL_WORK, DELEGATION_WORK)
     )
 
 
@@ -128,20 +165,17 @@ def _waiting(person: str, at: int) -> ColumnElement[bool]:
     return (notice.c.person == person) & (notice.c.mail_at == at)
 
 
-def _send_unread(job: Job, box: Row[Any], rows: Sequence[Row[Any]]) -> None:
-    entries = [
-        (*format_notice(row, box.language), job.settings.public_origins[0] + row.link)
-        for row in rows
-        if row.read_at is None and topic_of(row.key) not in box.muted.split()
+def _send_entries(job: Job, box: Row[Any], entries: Sequence[Entry]) -> None:
+    origin = job.settings.public_origins[0]
+    paragraphs = [
+        "\n".join(filter(None, (entry.headline, entry.detail, origin + entry.link)))
+        for entry in entries
     ]
-    if entries:
-        several = text(box.language, "notices.digest", count=len(entries))
-        paragraphs = ["\n".join(filter(None, lines)) for lines in entries]
-        if not all(
-            row.link.startswith(TABLET_PATH) for row in rows
-        ):  # a delegate has no office pages
-            paragraphs.append(_footer(job, box.language))
-        _send(job, box.address, several if entries[1:] else entries[0][0], paragraphs)
+    # A delegate has no office pages.
+    if not all(entry.link.startswith(TABLET_PATH) for entry in entries):
+        paragraphs.append(_footer(job, box.language))
+    several = text(box.language, "notices.digest", count=len(entries))
+    _send(job, box.address, several if entries[1:] else entries[0].headline, paragraphs)
 
 
 def _footer(job: Job, language: str) -> str:

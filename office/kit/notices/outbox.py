@@ -21,6 +21,7 @@ from hub.web.rendering import error_message
 from office.kit.jobs import Job, JobKind, Retry, enqueue
 from office.kit.link_keys import VALID_DAYS, LinkKeys
 from office.kit.notices.sender import (
+    FAULT,
     OUTAGES,
     RETRY_INTERVAL,
     RETRY_PERIOD,
@@ -100,7 +101,7 @@ class Outbox(Struct, frozen=True):
     def send_waiting(self, job: Job) -> None:
         """Send oldest first, until none waits or the server does not answer."""
         mails = iter(lambda: self._claim(job), None)
-        with suppress(Retry):  # each row has its own retry time
+        try:
             send_all(
                 job,
                 mails,
@@ -109,6 +110,9 @@ class Outbox(Struct, frozen=True):
                 is_set_up=self.is_set_up,
                 halts=self.halts,
             )
+        except Retry as error:  # each row has its own retry time, so the job is not repeated
+            if error.reason == FAULT:
+                raise UserError(FAULT, **error.values) from error
 
     def _send(self, job: Job, mail: Row[Any]) -> None:
         job.progress(0, 1)

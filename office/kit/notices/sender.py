@@ -2,13 +2,17 @@
 
 A failure is temporary if it is one of `OUTAGES`, or the server answers with a 4xx code or is not
 configured. The mail is then retried every `RETRY_INTERVAL` for `RETRY_PERIOD`. Any other is final.
+A fault in the software is retried too, and holds up no other mail.
 """
 
 from __future__ import annotations
 
+import logging
 from datetime import timedelta
 from operator import attrgetter
 from typing import TYPE_CHECKING, NamedTuple, TypeVar
+
+from sqlalchemy.exc import SQLAlchemyError
 
 from hub.auth.service import DAY, MINUTE
 from hub.meeting.base import UserError
@@ -23,6 +27,8 @@ if TYPE_CHECKING:
     from hub.settings import Settings
     from office.kit.jobs.kinds import Args
 
+log = logging.getLogger(__name__)
+
 Mail = TypeVar("Mail")
 
 RETRY_INTERVAL = 10 * MINUTE
@@ -30,6 +36,7 @@ RETRY_PERIOD = 30 * DAY
 UNREACHABLE = "notices.mail_unreachable"
 LIMIT_REACHED = "notices.mail_limit"
 PASSWORDS_OFF = "notices.mail_passwords_off"
+FAULT = "notices.mail_fault"  # the health check looks for jobs with this outcome
 OUTAGES = (UNREACHABLE, LIMIT_REACHED, PASSWORDS_OFF)  # the next mail would fail too
 
 mail_is_set_up: Callable[[Settings], bool] = attrgetter("sends_mail")
@@ -94,22 +101,32 @@ def send_all(
     temporary; without it, the first error ends the job. A reason in `halts` would affect the
     remaining mails too, so they are not tried.
     """
-    retry = None
+    retry: Retry | None = None
     for mail in mails:
         try:
             send(job, mail)
             continue
         except UserError as error:
             failure = error if is_set_up(job.settings) else Retry(error.reason, **error.values)
+        except Exception as error:
+            failure = report_fault(job, error)
         if record_failure is None:
             raise failure
         record_failure(job, mail, failure)
-        if isinstance(failure, Retry):
+        if isinstance(failure, Retry) and (retry is None or retry.reason != FAULT):
             retry = failure
         if failure.reason in halts:
             break
     if retry:
         raise retry
+
+
+def report_fault(job: Job, error: Exception) -> Retry:
+    """Log an unexpected error in one mail, and return the reason to try that mail again."""
+    if isinstance(error, SQLAlchemyError):  # the next mails could be sent but not marked as sent
+        raise error
+    log.error("a mail of job %d failed", job.id, exc_info=error)
+    return Retry(FAULT, error=type(error).__name__)
 
 
 def mail_job(

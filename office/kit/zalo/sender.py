@@ -11,7 +11,6 @@ from sqlalchemy import Connection, Row, func, literal, select
 from db.engine import write
 from hub.auth.service import DAY, MINUTE
 from office.kit.connections import ServiceError, record_error, record_success
-from office.kit.council.workspace import COUNCIL_WORK, DELEGATION_WORK, call_in_workspace
 from office.kit.jobs import Job
 from office.kit.notices.mail import PATH, get_mailbox, is_outdated
 from office.kit.notices.rules import topic_of
@@ -148,19 +147,11 @@ def _merge_notices(connection: Connection, job: Job, message: Row[Any]) -> str |
     paths: list[str] = [
         row.link
         for row in connection.execute(unread.order_by(notice.c.id)).all()
-        if topic_of(row.key) not in muted and _is_current(connection, row, job.now)
+        if topic_of(row.key) not in muted and not is_outdated(connection, row, job.now)
     ]
     if len(set(paths)) > 1 and any(path.startswith("/office") for path in paths):
         return PATH
     return paths[-1] if paths else None  # a delegate has no list of notices
-
-
-def _is_current(connection: Connection, row: Row[Any], now: int) -> bool:
-    """One job serves both workspaces, and each hides the other's work."""
-    workspaces = (COUNCIL_WORK, DELEGATION_WORK)
-    return not all(
-        call_in_workspace(name, is_outdated, connection, row, now) for name in workspaces
-    )
 
 
 def _send(

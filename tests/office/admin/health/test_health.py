@@ -30,6 +30,7 @@ from office.kit.database.engine import open_office
 from office.kit.files.maintenance import CHECK
 from office.kit.files.tables import files
 from office.kit.jobs import enqueue
+from office.kit.jobs.tables import jobs
 from office.kit.notices.tables import mailbox, notice
 from tests.hub.auth.hall import ADMIN, PEOPLE
 from tests.office.backoffice import BackOffice
@@ -183,6 +184,27 @@ def test_the_mail_server_is_asked_without_sending(house):
         assert result(house, "mail") == "problem mail_failed"
         server.start()
         assert (result(house, "mail"), server.mails) == ("ok mail_ok", [])
+
+
+@pytest.mark.both_databases
+def test_a_failing_mail_job_is_a_fault_of_the_server(house):
+    with MailServer() as server:
+        server.start()
+        values = structs.asdict(server.settings)
+        configure(house, **{name: values[name] for name in values if name.startswith("smtp")})
+        for kind, state, reason, is_fault in (
+            ("notices.mail", "waiting", "jobs.fault", True),
+            ("opinions.sending_ballots", "given_up", "notices.mail_refused", True),
+            ("assignments.reminding", "refused", "notices.mail_fault", True),
+            ("notices.mail", "cancelled", "jobs.fault", False),
+            ("notices.mail", "refused", "notices.mail_refused", False),  # one wrong address
+            ("files.attach", "given_up", "jobs.fault", False),
+        ):
+            with house.office.begin() as connection:
+                connection.execute(jobs.delete())
+                job = {"kind": kind, "args": {}, "state": state, "outcome": {"key": reason}}
+                connection.execute(jobs.insert().values(job))
+            assert result(house, "mail") == ("problem sending_failed" if is_fault else "ok mail_ok")
 
 
 def test_a_store_that_lacks_its_files(house):

@@ -7,18 +7,25 @@ from contextlib import ExitStack
 from datetime import UTC, date, datetime
 from email import message_from_bytes, policy
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import AuthResult
 from msgspec.structs import replace
 from sqlalchemy import Engine, select
+from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import write
 from hub.auth import certificates
 from hub.meeting.base import SECOND, UserError
 from hub.settings import Settings
-from office.kit.council.workspace import DELEGATION_WORK, call_in_workspace
+from office.kit.council.workspace import (
+    COUNCIL_WORK,
+    DELEGATION_WORK,
+    call_in_workspace,
+    current_workspace,
+)
 from office.kit.jobs import Retry, queue
 from office.kit.jobs.tables import jobs
 from office.kit.jobs.worker import Worker
@@ -26,8 +33,9 @@ from office.kit.notices import notify, unread
 from office.kit.notices.inbox import MAX_NOTICES, list_notices, mark_read
 from office.kit.notices.mail import MAIL, TRIAL, enqueue_trial
 from office.kit.notices.mail_check import check_server, server_failure
-from office.kit.notices.sender import Enclosure, send_mail
+from office.kit.notices.sender import FAULT, Enclosure, send_all, send_mail
 from office.kit.notices.tables import mailbox
+from office.kit.slice import Slice
 from tests.failures import expects_error
 from tests.office.deadlines.test_upgrade import migrate_again
 from tests.ports import free_port
@@ -136,6 +144,54 @@ def test_an_upgrade_sends_the_mail_that_failed_on_the_workspace(office_db, work,
         stored = connection.execute(select(jobs.c.args, jobs.c.workspace).order_by(jobs.c.id))
         assert stored.all() == [(args, "delegation"), ({"n": 1}, "council")]
     assert work("31 09:00") == (["Đã xong: của Đoàn"] if state == "given_up" else [])
+
+
+def judge_notices(monkeypatch, is_outdated):
+    slices = [Slice(notice_outdated=is_outdated)]
+    monkeypatch.setattr("office.kit.notices.mail.slices", lambda: slices)
+
+
+@pytest.mark.parametrize("first", [COUNCIL_WORK, DELEGATION_WORK])
+def test_a_digest_keeps_the_work_that_only_the_other_body_sees(
+    office_db, smtp, work, monkeypatch, first
+):
+    judge_notices(monkeypatch, lambda _, row, __: row.facts["title"] != current_workspace())
+    for title in ("finished", COUNCIL_WORK, DELEGATION_WORK):
+        call_in_workspace(first, tell, office_db, "01 06:00", title)
+    assert work("01 07:00") == ["2 thông báo chưa đọc"]
+    assert "finished" not in smtp.mails[0].get_content()
+
+
+@expects_error("a mail of job 1 failed")
+def test_a_faulty_notice_waits_and_the_others_go_once(office_db, work, monkeypatch):
+    judge_notices(monkeypatch, lambda _, row, __: {"một": False, "ba": False}[row.facts["title"]])
+    for title in ("một", "hai", "ba"):
+        tell(office_db, "01 06:00", title)
+    assert work("01 07:00") == work("01 07:10") == ["2 thông báo chưa đọc"]
+    with office_db.connect() as connection:
+        job = connection.execute(select(jobs)).one()
+    assert (job.state, job.outcome["key"]) == ("waiting", FAULT)
+    judge_notices(monkeypatch, lambda *_: False)
+    assert work("01 07:20")[1:] == ["Đã xong: hai"]
+
+
+@expects_error("a mail of job 1 failed")
+def test_a_faulty_mail_holds_up_no_other_unless_the_database_fails():
+    job, seen = SimpleNamespace(id=1, settings=Settings()), []
+
+    def send(_job, error):
+        if error:
+            raise error
+        seen.append("sent")
+
+    def record(_job, _mail, error):
+        seen.append(error.reason)
+
+    with pytest.raises(Retry, match=FAULT):
+        send_all(job, [TypeError(), None, Retry("busy")], send, record)
+    with pytest.raises(SQLAlchemyError):
+        send_all(job, [SQLAlchemyError(), None], send, record)
+    assert seen == [FAULT, "sent", "busy"]
 
 
 def test_only_who_has_the_office_is_led_to_its_settings(office_db, smtp, work) -> None:

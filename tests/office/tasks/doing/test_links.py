@@ -7,6 +7,7 @@ import pytest
 from msgspec.structs import replace
 
 from hub.auth.service import DAY
+from hub.meeting.base import UserError
 from office.assignments.contacts import remember_address
 from office.kit.hooks import Origin
 from office.kit.jobs import Job
@@ -15,6 +16,7 @@ from office.tasks import operations
 from office.tasks.doing.mail import MAIL_AGAIN
 from office.tasks.doing.tables import mails
 from office.tasks.tables import reports
+from tests.failures import expects_error
 from tests.office.kit.files.sending import PDF
 from tests.office.kit.notices.test_mail import ADDRESS, MailServer
 
@@ -39,6 +41,20 @@ def deliver(shop, smtp, days: int = 0) -> list[str]:
 
 def link_in(words: str) -> str:
     return re.search(r"/task/[\w-]{43}", words)[0]
+
+
+@pytest.mark.slow
+@expects_error("a mail of job 0 failed")
+def test_a_faulty_mail_fails_its_job_and_goes_later(shop, smtp, monkeypatch):
+    smtp.start()
+    shop.give("Thay cột điện", lead=POWER)
+    with monkeypatch.context() as faulty:
+        faulty.setattr("office.kit.notices.smtp.send_mail", None)
+        with pytest.raises(UserError, match="mail_fault"):
+            deliver(shop, smtp)
+    assert "TypeError" in shop.house.rows(mails, "failure")[0][0]
+    (given,) = deliver(shop, smtp, 1)
+    assert "Thay cột điện" in given
 
 
 @pytest.mark.slow
