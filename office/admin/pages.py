@@ -19,6 +19,7 @@ HEALTH_PATH = f"{PATH}/health"
 MODELS_PATH = f"{PATH}/models"
 SETTINGS_PATH = f"{PATH}/settings"
 LOG_PATH = "/office/audit"
+SERVER_JOBS_PATH = "/office/jobs/server"
 # The catalogue keys of what the search box finds and the health page links to, by path.
 LABELS = {
     HEALTH_PATH: "admin.tab_health",

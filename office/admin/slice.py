@@ -15,6 +15,7 @@ from office.admin.pages import (
     LABELS,
     LOG_PATH,
     PATH,
+    SERVER_JOBS_PATH,
     SETTINGS_PATH,
     admin_page,
     first_tab,
@@ -47,6 +48,6 @@ SLICE = Slice(
     ],
     entries=list(menu_entries()),
     connections=[mail_views.CONNECTION, zalo_views.CONNECTION],
-    for_macros={"admin_labels": LABELS, "admin_cures": CURES},
+    for_macros={"admin_labels": LABELS | {SERVER_JOBS_PATH: "jobs.title"}, "admin_cures": CURES},
     manual="administrator",
 )

@@ -34,7 +34,7 @@ from office.admin.connections import declared_connections, last_error
 from office.admin.health.autoplay import check_autoplay
 from office.admin.health.findings import SKIPPED, Finding, Status, ok, problem, warning
 from office.admin.health.recordings import check_recordings
-from office.admin.pages import CONNECTIONS_PATH, MODELS_PATH
+from office.admin.pages import CONNECTIONS_PATH, MODELS_PATH, SERVER_JOBS_PATH
 from office.documents.pipeline import parts
 from office.kit.connections.tables import connection_status
 from office.kit.council.profile import call_with_profile
@@ -64,7 +64,6 @@ if TYPE_CHECKING:
     from office.admin.health.installation import Installation
 
 CERTIFICATE_PATH = "/office/admin/certificate"
-SERVER_JOBS_PATH = "/office/jobs/server"
 JOB_FAULTS = ("jobs.fault", "jobs.too_slow")
 HOUR = 60 * MINUTE
 MAX_BACKUP_AGE = 26 * HOUR  # a daily backup passes too

@@ -193,18 +193,21 @@ def test_a_failing_mail_job_is_a_fault_of_the_server(house):
         values = structs.asdict(server.settings)
         configure(house, **{name: values[name] for name in values if name.startswith("smtp")})
         for kind, state, reason, is_fault in (
-            ("notices.mail", "waiting", "jobs.fault", True),
-            ("opinions.sending_ballots", "given_up", "notices.mail_refused", True),
-            ("assignments.reminding", "refused", "notices.mail_fault", True),
             ("notices.mail", "cancelled", "jobs.fault", False),
             ("notices.mail", "refused", "notices.mail_refused", False),  # one wrong address
             ("files.attach", "given_up", "jobs.fault", False),
+            ("notices.mail", "waiting", "jobs.fault", True),
+            ("opinions.sending_ballots", "given_up", "notices.mail_refused", True),
+            ("assignments.reminding", "refused", "notices.mail_fault", True),
         ):
             with house.office.begin() as connection:
                 connection.execute(jobs.delete())
                 job = {"kind": kind, "args": {}, "state": state, "outcome": {"key": reason}}
                 connection.execute(jobs.insert().values(job))
             assert result(house, "mail") == ("problem sending_failed" if is_fault else "ok mail_ok")
+        admin = house.signed_in(ADMIN, Door.DESK)
+        assert "có 1 tác vụ gửi thư bị lỗi" in admin.open(PATH).text
+        assert "Mở trang Tác vụ tự động" in admin.text()
 
 
 def test_a_store_that_lacks_its_files(house):
