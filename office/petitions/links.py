@@ -45,5 +45,7 @@ def timeliness(today: date) -> dict[str, ColumnElement[bool]]:
     """An answer is judged by the first deadline. Without both days it is neither yes nor no."""
     answered, due = petitions.c.answered_on, petitions.c.due
     judged = {"yes": answered <= due, "no": answered > due, "overdue": overdue(today)}
+    # Reminders follow a letter of transfer, and an imported petition has none.
+    judged["unreminded"] = judged["overdue"] & petitions.c.transfer.is_(None)
     # A returned answer that came in time can be overdue again, and has not missed the first.
     return judged | {"missed": judged["no"] | (judged["overdue"] & answered.is_(None))}

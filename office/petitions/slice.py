@@ -13,6 +13,7 @@ from office.petitions.lists import EXPORTER
 from office.petitions.permissions import KEEP, READ
 from office.petitions.store import PATH
 from office.petitions.tables import petitions
+from office.petitions.today import today
 
 
 def _hit(row: Any) -> Hit:
@@ -43,6 +44,6 @@ SLICE = Slice(
     ],
     jobs=list_views.JOBS,
     search=[TableSearch("petitions.title", petitions, _hit, list_views.visible)],
-    today=IMPORTER.today,
+    today=today,
     manual="petitions",
 )

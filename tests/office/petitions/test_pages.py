@@ -73,6 +73,22 @@ def test_each_figure_opens_exactly_its_petitions(backoffice, clerk) -> None:
     assert not [it for it in cells if it.data_type == "f"]
 
 
+def test_today_has_one_line_for_overdue_petitions_without_reminders(backoffice, clerk) -> None:
+    today = localtime(backoffice.now).date()
+    imported = {"text": "Sửa đường", "received": SENT, "source": "file", "state": "sent"}
+    with change(backoffice.office, THE_HUB, backoffice.now) as tx:
+        for due in (today - timedelta(days=1), today):
+            store.add(tx, **imported | WITH_BODY | {"due": due})
+    clerk.open("/office")
+    assert "Đôn đốc 2 kiến nghị quá hạn trả lời" in clerk.text()
+    assert f'href="{list_link(timely="unreminded")}"'.replace("&", "&amp;") in clerk.page
+    assert _listed(clerk, list_link(timely="unreminded")) == [7, 2]
+    with change(backoffice.office, THE_HUB, backoffice.now) as tx:
+        for petition in (2, 7):
+            store.amend(tx, petition, state="answered")
+    assert "Đôn đốc" not in clerk.open("/office").text
+
+
 def test_chosen_rows_go_to_triage_or_to_be_compared(clerk) -> None:
     clerk.open(LIST)
     led = [

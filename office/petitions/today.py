@@ -1,0 +1,34 @@
+"""To-dos: unfinished imports, and the overdue petitions that get no reminders."""
+
+from collections.abc import Iterator
+from functools import partial
+
+from sqlalchemy import func, select
+
+from hub.catalogue import text
+from hub.web.requests import PageRequest
+from office.kit.rights import actor_of, may
+from office.kit.today import Todo
+from office.petitions.importing.importer import IMPORTER
+from office.petitions.links import list_link, timeliness
+from office.petitions.permissions import KEEP
+from office.petitions.store import COUNTED, OWED_BY
+
+
+def today(request: PageRequest) -> Iterator[Todo]:
+    yield from IMPORTER.today(request)
+    if not may(actor_of(request), KEEP, None):
+        return
+    query = select(func.count(), func.min(OWED_BY))
+    with request.site.office.connect() as connection:
+        late = query.where(COUNTED, timeliness(request.today)["unreminded"])
+        count, due = connection.execute(late).one()
+    if count:
+        t = partial(text, request.user.language)
+        yield Todo(
+            title=t("petitions.todo_late", count=count),
+            detail=t("petitions.todo_late_why"),
+            path=list_link(timely="unreminded"),
+            act=t("assignments.open_list"),
+            due=due,
+        )
