@@ -116,6 +116,7 @@ class User(Struct, kw_only=True):
     copies: str = ""  # the cookie with the key to offline documents
     next_path: str = ""  # the path to return to after sign-in; untrusted
     workspace: str = ""  # the body for which this browser last worked in the office; untrusted
+    menu_workspace: str = ""  # the body that it last chose with the switch; untrusted
     workspaces: tuple[str, ...] = ()  # those between which the page lets the user choose
     has_delegation: bool | None = None  # whether the installation has one, once the office asks
     cookies: list[Cookie] = []
@@ -405,6 +406,7 @@ def anonymous_user(site: Site, connection: HTTPConnection) -> User:
         copies=cookies.get(cookie_name(site, offline_keys.COOKIE), ""),
         next_path=cookies.get(cookie_name(site, "wanted"), ""),
         workspace=cookies.get(cookie_name(site, "workspace"), ""),
+        menu_workspace=cookies.get(cookie_name(site, "menu-workspace"), ""),
         cookies=[],
     )
     if not user.device:

@@ -48,6 +48,8 @@ PERSONAL_PAGES = (
     "/task/",
 )
 COUNCIL_PAGES = ("/office/centre/ratings", "/office/letters/looks", "/office/letters/permits")
+# These list both bodies' work. Coming back to them ends a visit to the other body.
+STARTING_PAGES = ("/office", "/office/search")
 # Members have the pages that a committee's members have, and read letters as the chair does.
 LETTER_PAGES = re.compile(r"/office/letters(/export|/figures|/\{id\}(/(papers|scans)/.+)?)?")
 
@@ -112,6 +114,8 @@ def _choose(page: Page, request: PageRequest) -> str:
         if not serves_delegation(request):
             raise UserError("doors.no_page")
         return DELEGATION_WORK
+    if page.path in STARTING_PAGES:
+        _remember(request, request.user.menu_workspace or COUNCIL_WORK)
     if page.path not in shared_routes() or page.path in COUNCIL_PAGES:
         return COUNCIL_WORK
     fixed = _workspace_of_rows(page, request)
@@ -126,6 +130,9 @@ def _choose(page: Page, request: PageRequest) -> str:
     if DELEGATION_WORK in offered:
         request.user.workspaces = (chosen,) if fixed else tuple(offered)
         _remember(request, chosen)
+        if "switch" in request.query and not request.form:
+            request.user.menu_workspace = chosen
+            _set_cookie(request, "menu-workspace", chosen)
     return chosen
 
 
@@ -134,9 +141,14 @@ def _speaks_for_voters(page: Page, request: PageRequest) -> bool:
 
 
 def _remember(request: PageRequest, workspace: str) -> None:
+    """Keep a page's own links, which name no workspace, in this one."""
     if workspace != (request.user.workspace or COUNCIL_WORK):
-        name = cookie_name(request.site, "workspace")
-        request.user.cookies.append(Cookie(name=name, value=workspace, seconds=REMEMBERED_SECONDS))
+        _set_cookie(request, "workspace", workspace)
+
+
+def _set_cookie(request: PageRequest, name: str, workspace: str) -> None:
+    name = cookie_name(request.site, name)
+    request.user.cookies.append(Cookie(name=name, value=workspace, seconds=REMEMBERED_SECONDS))
 
 
 def _workspace_of_rows(page: Page, request: PageRequest) -> str | None:

@@ -22,7 +22,9 @@ from office.kit.roles import OFFICE_AND_DESK
 from office.kit.sessions import next_session
 from office.kit.slice import MEETINGS, SESSIONS, Area, Entry
 from office.kit.workspaces import (
+    menu_workspace,
     preferred_workspace,
+    serves_delegation,
 )
 
 if TYPE_CHECKING:
@@ -70,11 +72,20 @@ def build_navigation(request: PageRequest) -> Navigation:
     for head, pages in _group_entries(entries):
         path, first = next(iter(pages.items()))
         label = head.label if len(pages) > 1 or first.period else first.label
-        links[head.area].append(make_link(request, label, path, pages, current))
+        links[head.area].append(
+            make_link(request, label, _menu_path(request, path), pages, current)
+        )
         if not number:
             tabs = _tabs(request, pages, current) or tabs
     areas = [_area_link(request.user.language, *pair) for pair in links.items() if pair[1]]
     return Navigation(areas=areas, tabs=tabs)
+
+
+def _menu_path(request: PageRequest, path: str) -> str:
+    """Name the workspace in a link, because the user may have followed one into the other."""
+    if path not in shared_routes() or not serves_delegation(request):
+        return path
+    return f"{path}?workspace={menu_workspace(request, path)}"
 
 
 def _tabs(request: PageRequest, pages: dict[str, Entry], current: str | None) -> list[Link]:

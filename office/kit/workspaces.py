@@ -57,5 +57,11 @@ def preferred_workspace(request: PageRequest, path: str) -> str:
     return request.user.workspace if request.user.workspace in offered else offered[0]
 
 
+def menu_workspace(request: PageRequest, path: str) -> str:
+    """Return the workspace in which the menu opens a page: the one chosen with the switch."""
+    offered, chosen = workspaces_at(request, path), request.user.menu_workspace
+    return chosen if chosen in offered else offered[0]
+
+
 def each_workspace(request: PageRequest) -> list[str]:
     return [COUNCIL_WORK, DELEGATION_WORK] if serves_delegation(request) else [COUNCIL_WORK]

@@ -5,6 +5,7 @@ from datetime import timedelta
 
 import docx
 import pytest
+from lxml import html
 from sqlalchemy import func, select
 
 from hub.auth.audit import ActingUser
@@ -58,6 +59,31 @@ def test_a_list_shows_one_body_and_remembers_which(house) -> None:
     for query, theirs in (("", False), ("?workspace=delegation", True), ("", True)):
         page = house.clerk.open(f"/office/petitions{query}").text
         assert ("danh mục thuốc" in page, "Khe Sến" in page) == (theirs, not theirs)
+
+
+def link(visitor, xpath: str) -> str:
+    return html.fromstring(visitor.page).xpath(f"{xpath}/@href")[0]
+
+
+def shows_delegation(visitor, path: str) -> bool:
+    page = visitor.open(path).text
+    assert ("danh mục thuốc" in page) != ("Khe Sến" in page)
+    return "danh mục thuốc" in page
+
+
+def test_only_the_switch_changes_where_the_menu_leads(house) -> None:
+    clerk, path = house.clerk, "/office/petitions"
+    menu = "//nav[@id='areas']/a[normalize-space()='Kiến nghị cử tri']"
+    switch = "//nav[@class='workspaces']/a"
+    for chosen, other in ((False, "delegation"), (True, "council")):
+        assert shows_delegation(clerk, f"{path}?workspace={other}") != chosen
+        assert shows_delegation(clerk, link(clerk, menu)) == chosen
+        clerk.open(f"{path}/{3 if chosen else 1}")
+        assert shows_delegation(clerk, path) != chosen, "a page's own links stay with it"
+        clerk.open("/office")
+        assert shows_delegation(clerk, path) == chosen
+        assert shows_delegation(clerk, link(clerk, switch)) != chosen
+        assert shows_delegation(clerk, link(clerk, menu)) != chosen
 
 
 @pytest.mark.slow
