@@ -1,4 +1,4 @@
-"""The letters of an opinion form: the request, reminders and the result."""
+"""The letters of an opinion form: the request, reminders, the result and a withdrawal."""
 
 from datetime import timedelta
 from functools import partial
@@ -20,7 +20,7 @@ from office.opinions.decisions.mail import remind_members
 from office.opinions.rules import Inquiry, Stage, result_of
 from office.opinions.tables import forms
 
-REQUEST, SUBMITTED, SHARED = "request", "submitted", "shared"
+REQUEST, SUBMITTED, SHARED, WITHDRAWN = "request", "submitted", "shared", "withdrawn"
 
 
 def mailing(inquiry: Inquiry) -> Mailing:
@@ -52,12 +52,13 @@ def _compose(job: Job, row: Row[Any], language: str) -> Letter | None:
         inquiry = queries.inquiry_of(connection, row.matter)
         answered = inquiry.id in queries.answered_by(connection, row.person)
     kind, to = row.occasion.partition(" ")[0], inquiry.delegate(row.person)
-    asks = kind not in (SUBMITTED, SHARED)
+    asks = kind not in (SUBMITTED, SHARED, WITHDRAWN)
     if to is None or (asks and (answered or inquiry.stage(job.now) is not Stage.OPEN)):
         return None
     deadline = queries.deadline_told(language, inquiry.deadline)
     t = partial(text, language, name=to.name, question=inquiry.question, deadline=deadline)
-    body = t("opinions.letter_asks" if asks else "opinions.letter_result")
+    news = "opinions.letter_withdrawn" if kind == WITHDRAWN else "opinions.letter_result"
+    body = t("opinions.letter_asks" if asks else news)
     paragraphs = t("members.dear"), body, way_in(job.settings, language, inquiry.own_path)
     return Letter(t(f"opinions.subject_{kind}"), paragraphs)
 

@@ -166,6 +166,11 @@ def _share(tx: Change, request: PageRequest, inquiry: Inquiry) -> None:
     _write(tx, request, inquiry, mail.SHARED, inquiry.roster)
 
 
+def _withdraw(tx: Change, request: PageRequest, inquiry: Inquiry) -> None:
+    tx.update(forms, inquiry.id, withdrawn_at=tx.now)
+    _write(tx, request, inquiry, mail.WITHDRAWN, inquiry.roster)
+
+
 def _remind(tx: Change, request: PageRequest, inquiry: Inquiry) -> None:
     mail.remind(tx.connection, request.site.auth.settings, inquiry, request.now)
 
@@ -181,10 +186,7 @@ STEPS: dict[str, tuple[Stage, Callable[[Change, PageRequest, Inquiry], None]]] =
     "send": (Stage.DRAFT, _send),
     "delete": (Stage.DRAFT, lambda tx, _, inquiry: tx.delete(forms, inquiry.id)),
     "remind": (Stage.OPEN, _remind),
-    "withdraw": (
-        Stage.OPEN,
-        lambda tx, _, inquiry: tx.update(forms, inquiry.id, withdrawn_at=tx.now),
-    ),
+    "withdraw": (Stage.OPEN, _withdraw),
     "submit": (Stage.LOCKED, _submit),
     "share": (Stage.LOCKED, _share),
 }

@@ -4,6 +4,7 @@ from functools import cached_property
 
 from sqlalchemy import ColumnElement, Connection
 
+from hub.clock import localtime
 from hub.meeting.state.host_state import Body
 from hub.web.requests import PageRequest
 from office.kit.formats import parse_id
@@ -27,9 +28,15 @@ class Access:
     def organized_bodies(self) -> dict[str, Body]:
         return {key: body for key, body in self.bodies.items() if may_organize(self.request, body)}
 
-    def body_of(self, decision: Decision) -> Body:
-        """Return the body as it is today. One that has ended or merged stays as it was."""
-        return self.bodies.get(decision.body.key, decision.body)
+    def body_of(self, decision: Decision, at: int | None = None) -> Body:
+        """Return the body as it is today, or as it was `at` a time since the sending.
+
+        One that has ended or merged stays as it was.
+        """
+        bodies = self.bodies
+        if at is not None and (decision.sent_at or 0) <= at <= self.request.now:
+            bodies = queries.deciding_bodies(self.connection, localtime(at).date())
+        return bodies.get(decision.body.key, decision.body)
 
     def organizes(self, decision: Decision) -> bool:
         return may_organize(self.request, self.body_of(decision))

@@ -2,13 +2,16 @@
 
 import re
 from collections.abc import Mapping
+from datetime import datetime
 from typing import Any
 
 from msgspec import to_builtins
 
 from hub.clock import localtime
+from hub.meeting.base import UserError
 from hub.meeting.state.host_state import Body, BodyKind
 from office.kit.council.profile import current_profile
+from office.kit.formats import to_iso_datetime
 from office.kit.forms import DateField, Field, Form, Invalid, LongTextField, TextField
 from office.opinions.decisions.rules import Decision
 from office.opinions.forms import HourField, deadline_of
@@ -79,6 +82,17 @@ def as_typed(decision: Decision) -> dict[str, object]:
     deadline = localtime(decision.deadline)
     words = {name: getattr(decision, name) for name in ("question", "about", "wording")}
     return words | {"body": decision.body.key, "day": deadline.date(), "hour": f"{deadline:%H:%M}"}
+
+
+def read_received_at(sent: Mapping[str, str]) -> int | None:
+    """Return when a paper ballot was received, or None if neither day nor hour was typed."""
+    day, hour = sent.get("day", "").strip(), sent.get("hour", "").strip()
+    if not day and not hour:
+        return None
+    if not day or not hour:
+        raise UserError("decisions.received_needed")
+    then = datetime.fromisoformat(to_iso_datetime(day, hour))
+    return deadline_of(then.date(), f"{then:%H:%M}")
 
 
 def usual_matters() -> tuple[str, ...]:

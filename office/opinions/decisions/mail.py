@@ -1,4 +1,4 @@
-"""The letters that ask a body's members for their ballots."""
+"""The letters that ask a body's members for their ballots, or tell them that these are void."""
 
 from collections.abc import Iterable
 from functools import partial
@@ -17,7 +17,7 @@ from office.opinions.decisions.rules import Decision, Stage, silent_members
 from office.opinions.decisions.tables import decisions
 from office.opinions.queries import deadline_told
 
-REQUEST = "request"
+REQUEST, VOID = "request", "void"
 
 
 def mailing(decision: Decision) -> Mailing:
@@ -30,6 +30,11 @@ def ask_members(
     """Write to those who have not voted."""
     silent = silent_members(decision, queries.current_ballots(connection, decision))
     mailing(decision).send(connection, settings, occasion, silent, localtime(now).date())
+
+
+def tell_void(connection: Connection, settings: Settings, decision: Decision, now: int) -> None:
+    """Write to everybody who was asked that the ballot is withdrawn or its result annulled."""
+    mailing(decision).send(connection, settings, VOID, decision.roster, localtime(now).date())
 
 
 def remind_members(connection: Connection, job: Job, days: Iterable[int]) -> None:
@@ -45,8 +50,9 @@ def _compose(job: Job, row: Row[Any], language: str) -> Letter | None:
     with job.office.connect() as connection:
         decision = queries.get_decision(connection, row.matter)
         voted = row.person in queries.current_ballots(connection, decision)
-    member = decision.member(row.person)
-    if member is None or voted or decision.stage(job.now) is not Stage.OPEN:
+        again = queries.is_asked_again(connection, decision)
+    member, stage = decision.member(row.person), decision.stage(job.now)
+    if member is None or (row.occasion != VOID and (voted or stage is not Stage.OPEN)):
         return None
     t = partial(
         text,
@@ -56,9 +62,16 @@ def _compose(job: Job, row: Row[Any], language: str) -> Letter | None:
         question=decision.question,
         deadline=deadline_told(language, decision.deadline),
     )
-    subject = t("decisions.todo_vote" if row.occasion == REQUEST else "decisions.subject_reminder")
+    if row.occasion == VOID:
+        subject = t(f"decisions.subject_{stage}")
+        why = t(f"decisions.why_{stage}", reason=decision.reason)
+        body = [t("decisions.letter_void"), why, t("decisions.ballot_void") if voted else ""]
+    else:
+        request = "decisions.subject_again" if again else "decisions.todo_vote"
+        subject = t(request if row.occasion == REQUEST else "decisions.subject_reminder")
+        body = [t("decisions.letter"), t("decisions.asked_again") if again else ""]
     link = way_in(job.settings, language, decision.own_path)
-    return Letter(subject, (t("members.dear"), t("decisions.letter"), link))
+    return Letter(subject, (t("members.dear"), *body, link))
 
 
 LETTERS = letter_job("opinions.sending_ballots", _compose)

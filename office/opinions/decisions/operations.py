@@ -6,6 +6,7 @@ None goes through `run_idempotent`, whose changes their author can undo.
 from collections.abc import Mapping
 
 from msgspec import to_builtins
+from msgspec.structs import asdict
 
 from hub.clock import localtime
 from hub.meeting.base import UserError
@@ -48,28 +49,42 @@ def delete_draft(tx: Change, decision: Decision) -> None:
 
 
 def cast(
-    tx: Change, decision: Decision, person: str, choice: Choice | None, remark: str, *, seen: int
+    tx: Change,
+    decision: Decision,
+    person: str,
+    choice: Choice | None,
+    remark: str,
+    *,
+    seen: int,
+    received_at: int | None = None,
 ) -> None:
     """Add a member's own ballot or, if somebody else makes the change, their paper one.
 
     `seen` is the id of the decision's last ballot on the sender's page. A repeat changes nothing,
-    and a late copy of an earlier submission cannot replace a newer ballot.
+    and a late copy of an earlier submission cannot replace a newer ballot. A paper ballot can
+    be entered until the result is declared, if `received_at` is before the deadline.
     """
     entered_by = "" if tx.by.actor == person else tx.by.actor
     history = queries.ballot_history(tx.connection, decision)
     last = next((ballot for ballot in reversed(history) if ballot.person == person), None)
-    repeated = last and (last.choice, last.remark, last.entered_by) == (choice, remark, entered_by)
-    if repeated and not decision.annulled_at:
+    values = {
+        "choice": choice,
+        "remark": remark,
+        "entered_by": entered_by,
+        "received_at": received_at,
+    }
+    if last and values.items() <= asdict(last).items() and not decision.annulled_at:
         return
-    decision.require(tx.now, Stage.OPEN)
+    decision.require(tx.now, Stage.OPEN, *([Stage.CLOSED] if entered_by else []))
     if last and entered_by and not last.entered_by:
         raise UserError("decisions.voted_in_person")
     if last and last.id > seen:
         raise UserError("decisions.ballot_changed")
     if choice is None and not (entered_by and last):
         raise UserError("decisions.choose_first")
-    values = {"person": person, "choice": choice, "remark": remark, "entered_by": entered_by}
-    tx.insert(ballots, decision=decision.id, at=tx.now, **values)
+    if entered_by and choice:
+        decision.require_in_time(received_at, tx.now)
+    tx.insert(ballots, decision=decision.id, person=person, at=tx.now, **values)
     if entered_by:
         notify(
             tx.connection,

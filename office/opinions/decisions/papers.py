@@ -73,8 +73,7 @@ def _count(decision: Decision, result: Result, ballots: dict[str, Ballot]) -> li
     for member in decision.roster:
         ballot = ballots.get(member.id)
         choice = say(f"decisions.choice_{ballot.choice}" if ballot else "decisions.silent")
-        form = say("decisions.on_paper" if ballot and ballot.entered_by else "decisions.online")
-        rows.append((_plain(member.label), choice, f"{form}, {ballot.receipt}" if ballot else "-"))
+        rows.append((_plain(member.label), choice, _form_and_receipt(ballot) if ballot else "-"))
     heads = (say("decisions.member"), say("decisions.choice"), say("decisions.text_receipt"))
     return [
         say(
@@ -82,7 +81,7 @@ def _count(decision: Decision, result: Result, ballots: dict[str, Ballot]) -> li
             body=decision.body.name,
             subject=_lower(_subject_of(decision)),
             sent=_day(decision.sent_at),
-            deadline=f"{localtime(decision.deadline):%H:%M} ngày {_day(decision.deadline)}",
+            deadline=_time(decision.deadline),
             declared=_day(decision.declared_at),
         ),
         say("decisions.text_figures", **asdict(result)),
@@ -91,6 +90,13 @@ def _count(decision: Decision, result: Result, ballots: dict[str, Ballot]) -> li
         *([say("decisions.tie_broken")] if result.tie_broken else []),
         say("decisions.text_passed" if result.passed else "decisions.text_failed"),
     ]
+
+
+def _form_and_receipt(ballot: Ballot) -> str:
+    form = say("decisions.on_paper" if ballot.entered_by else "decisions.online")
+    if ballot.received_at:
+        form += f" {say('decisions.received_at', time=_time(ballot.received_at))}"
+    return f"{form}, {ballot.receipt}"
 
 
 def _remarks(decision: Decision, ballots: dict[str, Ballot]) -> str:
@@ -116,6 +122,10 @@ def _lower(words: str) -> str:
 def _plain(words: str) -> str:
     """Keep typed words on one line and out of the paper's table syntax."""
     return " ".join(words.replace("|", "/").split())
+
+
+def _time(at: int) -> str:
+    return f"{localtime(at):%H:%M} ngày {_day(at)}"
 
 
 def _day(at: int | None) -> str:

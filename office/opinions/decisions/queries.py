@@ -30,6 +30,14 @@ def get_decision(connection: Connection, id: int) -> Decision:
     return or_404(next(iter(list_decisions(connection, decisions.c.id == id)), None))
 
 
+def is_asked_again(connection: Connection, decision: Decision) -> bool:
+    """Return whether the body's last vote on this same question was withdrawn or annulled."""
+    same = decisions.c.question == decision.question, decisions.c.id < decision.id
+    earlier = list_decisions(connection, *same, decisions.c.sent_at.is_not(None))
+    last = next((other for other in earlier if other.body.key == decision.body.key), None)
+    return last is not None and last.annulled_at is not None
+
+
 def ballot_history(connection: Connection, decision: Decision) -> list[Ballot]:
     query = select(ballots).filter_by(decision=decision.id).order_by(ballots.c.id)
     return [convert(row, Ballot, from_attributes=True) for row in connection.execute(query)]

@@ -6,7 +6,7 @@ from enum import StrEnum, auto
 
 from msgspec import Struct
 
-from hub.meeting.base import UserError
+from hub.meeting.base import SECOND, UserError
 from hub.meeting.kinds import Choice
 from hub.meeting.rules.thresholds import breaks_tie, needed, passes
 from hub.meeting.state.host_state import Body, Host, Threshold
@@ -14,6 +14,7 @@ from office.kit.fingerprints import fingerprint_of
 from office.meetings.rules import voting_rule
 from office.members.rules import Delegate
 
+MINUTE = 60 * SECOND
 OFFICE_PATH = "/office/decisions"
 OWN_PATH = "/my/decisions"
 RESULT_PAPER = "written_result"
@@ -39,12 +40,14 @@ class Ballot(Struct, frozen=True, kw_only=True):
     remark: str = ""
     entered_by: str = ""
     at: int = 0
+    received_at: int | None = None
 
     @property
     def receipt(self) -> str:
         """A code that would change with any part of the ballot."""
         parts = self.id, self.decision, self.person, self.choice, self.remark, self.entered_by
-        code = fingerprint_of((*parts, self.at)).upper()
+        times = (self.at, self.received_at) if self.received_at else (self.at,)
+        code = fingerprint_of((*parts, *times)).upper()
         return f"{code[:4]}-{code[4:8]}-{code[8:12]}"
 
 
@@ -88,6 +91,18 @@ class Decision(Struct, frozen=True, kw_only=True):
     def require(self, now: int, *stages: Stage) -> None:
         if self.stage(now) not in stages:
             raise UserError(f"decisions.is_{self.stage(now)}")
+
+    def require_in_time(self, received_at: int | None, now: int) -> None:
+        """Refuse a paper ballot that did not arrive while voting was open. No time means now."""
+        if received_at is None:
+            if now >= self.deadline:
+                raise UserError("decisions.received_needed")
+        elif received_at > now:
+            raise UserError("decisions.received_ahead")
+        elif received_at >= self.deadline:
+            raise UserError("decisions.received_late")
+        elif received_at + MINUTE <= (self.sent_at or 0):  # a typed time has no seconds
+            raise UserError("decisions.received_early")
 
     def member(self, person: str) -> Delegate | None:
         return next((member for member in self.roster if member.id == person), None)

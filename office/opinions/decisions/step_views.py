@@ -14,6 +14,7 @@ from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
 from office.opinions.decisions import mail, operations, queries
 from office.opinions.decisions.access import Access
+from office.opinions.decisions.forms import read_received_at
 from office.opinions.decisions.queries import FILES
 from office.opinions.decisions.rules import Decision, Stage
 from office.opinions.decisions.views import base_path, detail, draft_version
@@ -89,26 +90,45 @@ def _paper_ballot(tx: Change, access: Access, decision: Decision) -> None:
     member = decision.member(access.request.form.get("person", ""))
     if member is None:
         raise UserError("decisions.choose_member")
-    _cast(tx, access, decision, member.id)
-
-
-def _cast(tx: Change, access: Access, decision: Decision, person: str) -> None:
     form = access.request.form
-    if person not in access.body_of(decision).members:
+    received_at = None if form.get("choice") == "struck" else read_received_at(form)
+    _cast(tx, access, decision, member.id, received_at)
+
+
+def _cast(
+    tx: Change, access: Access, decision: Decision, person: str, received_at: int | None = None
+) -> None:
+    form = access.request.form
+    if (
+        form.get("choice") != "struck"
+        and person not in access.body_of(decision, received_at).members
+    ):
         raise UserError("decisions.left_body")
     if form.get("choice") not in (*Choice, "struck"):
         raise UserError("decisions.choose_first")
     choice = None if form["choice"] == "struck" else Choice(form["choice"])
     remark = clean_remark(form.get("remark", ""))
-    operations.cast(tx, decision, person, choice, remark, seen=parse_id(form.get("seen", "")))
+    seen = parse_id(form.get("seen", ""))
+    operations.cast(tx, decision, person, choice, remark, seen=seen, received_at=received_at)
+
+
+def _declare(tx: Change, access: Access, decision: Decision) -> None:
+    """After the deadline the page shows the count, and only that count may be declared."""
+    seen = access.request.form.get("seen", "")
+    history = queries.ballot_history(tx.connection, decision)
+    if seen and any(ballot.id > parse_id(seen) for ballot in history):
+        raise UserError("decisions.count_changed")
+    operations.declare(tx, decision)
 
 
 def _withdraw(tx: Change, access: Access, decision: Decision) -> None:
     operations.withdraw(tx, decision, read_reason(access.request))
+    mail.tell_void(tx.connection, access.request.site.auth.settings, decision, tx.now)
 
 
 def _annul(tx: Change, access: Access, decision: Decision) -> None:
     operations.annul(tx, decision, read_reason(access.request))
+    mail.tell_void(tx.connection, access.request.site.auth.settings, decision, tx.now)
 
 
 STEPS: dict[str, Step] = {
@@ -116,7 +136,7 @@ STEPS: dict[str, Step] = {
     "delete": _delete,
     "ballot": _own_ballot,
     "paper": _paper_ballot,
-    "declare": lambda tx, _, decision: operations.declare(tx, decision),
+    "declare": _declare,
     "withdraw": _withdraw,
     "annul": _annul,
     "repeat": lambda tx, _, decision: operations.repeat(tx, decision),

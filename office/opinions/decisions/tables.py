@@ -34,5 +34,6 @@ ballots = Table(
     Column("remark", Text, nullable=False),
     Column("entered_by", Text, nullable=False),  # who typed a paper ballot; empty for one's own
     Column("at", BigInteger, nullable=False),
+    Column("received_at", BigInteger),  # of a paper ballot, if the clerk gave the time
     sqlite_autoincrement=True,
 )

@@ -91,12 +91,16 @@ def detail(request: PageRequest, refusal: UserError | None = None) -> Response:
         body = decision.body if decision.sent_at else access.body_of(decision)
         papers = decision.papers(decision.result)
         closed = decision.stage(request.now) is Stage.CLOSED
+        occasion, to = (
+            (mail.VOID, decision.roster) if decision.annulled_at else (mail.REQUEST, silent)
+        )
         values: dict[str, Any] = {
             "organizes": access.organizes(decision),
             "is_member": access.is_member(decision),
             "enters_paper": access.enters_paper_ballots(decision),
             "editions": last_editions(connection, papers.values()),
-            "delivery": mail.mailing(decision).delivery(connection, settings, mail.REQUEST, silent),
+            "delivery": mail.mailing(decision).delivery(connection, settings, occasion, to),
+            "asked_again": queries.is_asked_again(connection, decision),
         }
     return render(
         request,

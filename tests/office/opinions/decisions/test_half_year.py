@@ -97,7 +97,8 @@ def come_late(bodies):
     bodies.house.later(40 * 60)
     late.fill_in(f"{own(path)}/ballot", choice="for")
     bodies.clerk.fill_in(f"{path}/paper", person=SON, choice="for")
-    assert late.refusal() == bodies.clerk.refusal() == "Đã hết hạn, không nhận thêm phiếu."
+    assert late.refusal() == "Đã hết hạn, không nhận thêm phiếu."
+    assert "Hãy ghi cả ngày và giờ nhận phiếu" in bodies.clerk.refusal()
     step(bodies.phone(LAN), own(path), "declare")
     number, words = issued_words(bodies, "written_result:5")
     assert number == "01/TB-BPC"

@@ -57,10 +57,36 @@ def vote_and_declare(page, bodies):
     yield "list"
 
 
+def withdraw_and_enter_late(page, bodies):
+    path = bodies.sent(question="Cho thôi làm Ủy viên Ban", day=bodies.day(0), hour="8h30")
+    bodies.vote(path, SON, "for")
+    page.goto(path)
+    page.get_by_text("Phiếu gửi nhầm?").click()
+    page.fill("[name=reason]", "Nhầm tờ trình")
+    press(page, "[action$=withdraw] button")
+    yield "withdrawn"
+    page.goto(own(path))
+    yield "void"
+    page.goto(path)
+    press(page, "[form=repeat]")
+    press(page, "[form=send]")
+    bodies.house.later(40 * 60)
+    page.reload()
+    page.get_by_text("Ghi phiếu giấy", exact=True).click()
+    page.select_option("#person", NAM)
+    page.check("[value=for]")
+    page.get_by_label("Ngày nhận phiếu").fill(bodies.day(0))
+    page.get_by_label("Giờ nhận phiếu").fill("8h25")
+    yield "late-paper"
+    press(page, "[action$=paper] button")
+    expect(page.get_by_text("nhận lúc 08:25")).to_be_visible()
+    yield "late-counted"
+
+
 @pytest.mark.parametrize("size", [(1366, 768), (390, 844)])
 def test_every_screen_is_fit_to_be_seen(page, bodies, size):
     sign_in(page, bodies.house)
     page.set_viewport_size({"width": size[0], "height": size[1]})
-    for play in (send, vote_and_declare):
+    for play in (send, vote_and_declare, withdraw_and_enter_late):
         for name in play(page, bodies):
             look_at(page, f"decisions-{name}-{size[0]}")

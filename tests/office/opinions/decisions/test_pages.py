@@ -1,10 +1,11 @@
 """A written decision over HTTP: its main path, its rights, and what its record withstands."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 
 from hub.auth.service import Door
+from hub.clock import localtime
 from hub.record.replay import VerificationError
 from office.kit.changes import change
 from office.kit.database.verify import verify_tables
@@ -105,6 +106,45 @@ def test_a_ballot_is_recorded_once_and_only_its_member_replaces_it(bodies, tmp_p
         connection.execute(ballots.update().filter_by(id=5).values(choice="for"))
     with pytest.raises(VerificationError):
         verify_tables(house.office, tmp_path)
+
+
+@pytest.mark.slow
+@pytest.mark.both_databases
+def test_a_paper_ballot_that_came_in_time_is_entered_until_the_result(bodies, tmp_path):
+    house, path, last_day = bodies.house, bodies.sent(), bodies.day(3)
+    for person in (HA, SON):
+        bodies.vote(path, person, "for")
+    with change(house.office, THE_HUB, house.now) as tx:  # Nam leaves after handing his in
+        tx.update(post, 4, last_day=localtime(house.now).date() + timedelta(days=4))
+    bodies.days_later(6)
+    clerk, in_time = bodies.clerk, {"day": last_day, "hour": "16h55"}
+    for typed, refusal in (
+        ({}, "cả ngày và giờ"),
+        ({"day": last_day}, "cả ngày và giờ"),
+        (in_time | {"hour": "17:00"}, "không được tính"),
+        (in_time | {"day": "1/1/0001"}, "chưa được gửi"),
+        (in_time | {"day": "31/12/9999"}, "chưa đến"),
+        (in_time | {"hour": "chiều"}, "chiều"),
+    ):
+        step(clerk, path, "paper", person=LAN, choice="for", **typed)
+        assert refusal in clerk.refusal()
+    assert "Không thông qua Tán thành 2/4" in said(clerk, path)
+    before = clerk.page
+    step(clerk, path, "paper", person=LAN, choice="for", **in_time)
+    step(clerk, path, "paper", person=LAN, choice="struck")
+    for hour in ("15:00", "16h55", "16h55"):
+        step(clerk, path, "paper", person=NAM, choice="for", day=last_day, hour=hour)
+    assert len(house.rows(ballots, "id")) == 6
+    clerk.page = before
+    clerk.fill_in(f"{path}/declare")
+    assert "xem lại số phiếu" in clerk.refusal()
+    step(clerk, path, "declare")
+    assert "Thông qua Tán thành 3/4" in said(clerk, path)
+    notice = said(clerk, "/office/papers/written_result/1")
+    assert f"Tán thành Phiếu giấy nhận lúc 16:55 ngày {last_day}" in notice
+    late = {"person": LAN, "choice": "against", "seen": "9", **in_time}
+    assert "Kết quả đã công bố" in without_button(clerk, path, "paper", **late).text
+    verify_tables(house.office, tmp_path)
 
 
 @pytest.mark.slow

@@ -1,9 +1,11 @@
 """What the ballots of a written decision decide."""
 
+from contextlib import nullcontext
+
 import pytest
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.meeting.base import SECOND, UserError
 from hub.meeting.kinds import Choice
 from hub.meeting.state.host_state import Body, BodyKind, BodyRules, Threshold
 from office.members.rules import Delegate
@@ -84,3 +86,27 @@ def test_only_an_adopted_wording_becomes_a_resolution():
     assert list(worded.papers(result_of("-"))) == ["written_result"]
     assert list(decision_of(1).papers(result_of("+"))) == ["written_result"]
     assert worded.papers(None) == {}
+
+
+@pytest.mark.parametrize(
+    ("received", "now", "refusal"),
+    [
+        (None, 599, ""),
+        (None, 600, "needed"),
+        (540, 9000, ""),
+        (600, 9000, "late"),
+        (300, 299, "ahead"),
+        (120, 9000, ""),  # the minute of the sending
+        (60, 9000, "early"),
+    ],
+)
+def test_a_paper_ballot_must_have_come_while_voting_was_open(received, now, refusal):
+    decision = replace(decision_of(1), sent_at=150 * SECOND, deadline=600 * SECOND)
+    with pytest.raises(UserError, match=f"received_{refusal}") if refusal else nullcontext():
+        decision.require_in_time(received and received * SECOND, now * SECOND)
+
+
+def test_a_receipt_covers_the_time_of_receipt_and_older_codes_stay():
+    ballot = Ballot(id=1, decision=7, person="0", choice=Choice.FOR, entered_by="VP01", at=5)
+    assert ballot.receipt == "232A-F311-CA12"
+    assert replace(ballot, received_at=4).receipt != ballot.receipt
