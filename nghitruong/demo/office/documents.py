@@ -38,7 +38,7 @@ PAUSE = 4 * SECOND  # the hub, its screens and the simulated delegates start fir
 
 class SampleArgs(Struct, frozen=True):
     session: int
-    opens: date
+    opens: str  # an ISO date, or empty if the session has none
     delegates: tuple[str, ...]
     next: int = 0  # among the samples
 
@@ -47,7 +47,7 @@ def add_demo_documents(site: Site) -> None:
     """Queue the first of them."""
     meeting, session = site.at_hand(), site.sessions.current() or 1
     delegates = tuple(person.id for person in meeting.people.values() if person.mandate)
-    args = SampleArgs(session, date.fromisoformat(meeting.session.starts[:10]), delegates)
+    args = SampleArgs(session, meeting.session.starts[:10], delegates)
     leave_agenda(site.office, session, points_of(meeting))
     with write(site.office) as connection:
         enqueue(connection, MAKE, args, at=queue_time(connection) + PAUSE)
@@ -70,7 +70,7 @@ def _make(job: Job[SampleArgs]) -> None:
 def _typeset(job: Job[SampleArgs], sample: Sample) -> str:
     from nghitruong.demo.office.document_layout import typeset
 
-    content = typeset(sample, job.args.opens, job.now)
+    content = typeset(sample, date.fromisoformat(job.args.opens), job.now)
     return save_file(job.office, job.settings, io.BytesIO(content), job.now)
 
 
@@ -87,7 +87,7 @@ def _hand_in(tx: Change, args: SampleArgs, sample: Sample, digest: str) -> None:
         add_version(tx, earlier.document, rendition, sample.reason)
         return
     said = {name: getattr(sample, name) for name in ("item", "kind", "number", "title", "body")}
-    day = sample.day(args.opens)
+    day = sample.day(date.fromisoformat(args.opens))
     add_document(tx, Facts(session=args.session, day=day, **said), rendition)
 
 

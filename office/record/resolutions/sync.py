@@ -16,7 +16,7 @@ from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, Retry, enqueue
 from office.kit.jobs.args import SessionArgs
 from office.kit.jobs.queue import active_args, queue_time
-from office.kit.jobs.tables import State
+from office.kit.jobs.tables import ACTIVE, State, jobs
 from office.kit.notices import notify
 from office.outgoing import operations
 from office.record.account import Account, Part
@@ -66,7 +66,9 @@ def follow_soon(connection: Connection, session: int) -> None:
 
 
 def is_followed(connection: Connection, session: int) -> bool:
-    return any(SessionArgs(session) in active_args(connection, kind) for kind in (FOLLOW, READ))
+    active = jobs.c.kind.in_((FOLLOW.name, READ.name)) & jobs.c.state.in_(ACTIVE)
+    query = select(jobs.c.id).where(active, jobs.c.args["session"].as_integer() == session)
+    return connection.scalar(query.limit(1)) is not None
 
 
 def follow(office: Engine, settings: Settings, account: Account, now: int) -> None:
