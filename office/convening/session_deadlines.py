@@ -68,6 +68,17 @@ def todos(connection: Connection, request: PageRequest, context: SessionContext)
             )
 
 
+def notice_due(connection: Connection, meeting: Meeting, opening: date) -> Due:
+    """Return the last day to convene. By default no session needs longer than a regular one."""
+    deadlines, days = Deadlines(connection), customs_of(connection).notice_days
+    if _is_regular(meeting):
+        return _by_setting(deadlines, "session_notice", days, opening)
+    special = deadlines.before("special_session_notice", opening)
+    if special.rule.entered:
+        return special
+    return _by_setting(deadlines, special.rule.code, min(days, special.rule.days), opening)
+
+
 def documents_due(connection: Connection, meeting: Meeting, opening: date) -> Due:
     """The law's days are for regular sessions. A number that the council chose is for all."""
     deadlines, days = Deadlines(connection), customs_of(connection).document_days
@@ -84,10 +95,10 @@ def before_opening(connection: Connection, meeting: Meeting) -> Iterator[Due]:
     if not (events := events_of(meeting)):
         return
     deadlines, opening = Deadlines(connection), events[0].day
+    yield notice_due(connection, meeting, opening)
     yield documents_due(connection, meeting, opening)
     yield deadlines.before("verification_report", opening)
     if _is_regular(meeting):
-        yield _by_setting(deadlines, "session_notice", customs_of(connection).notice_days, opening)
         yield deadlines.before("petition_report", opening)
     kinds = {item.kind for item in meeting.items.values() if item.stage is not ItemStage.DROPPED}
     if _is_regular(meeting) or ItemKind.QUESTIONING in kinds:

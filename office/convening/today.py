@@ -62,7 +62,7 @@ def _unsent(
     meeting, today = context.meeting, request.today
     events = events_of(meeting)
     if events and meeting.agenda and any(person.mandate for person in meeting.people.values()):
-        due = events[0].day - timedelta(days=queries.customs_of(connection).notice_days)
+        due = session_deadlines.notice_due(connection, meeting, events[0].day).day
         # A council that has never written a notice here has sent this one another way.
         in_use = today <= due or connection.scalar(select(notices.c.id).limit(1))
         if in_use and due - LOOK_AHEAD <= today < events[0].day:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date, timedelta
+from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -14,7 +14,7 @@ from office.convening.forms import DetailsForm
 from office.convening.paper import FILE_NAME, ingredients, make_copies, notice_docx, usual_text
 from office.convening.placeholders import event_heading, fill, values_of
 from office.convening.rules import AgendaLine, Summons, events_of, readiness
-from office.convening.session_deadlines import documents_due
+from office.convening.session_deadlines import documents_due, notice_due
 from office.documents.dossiers.folders import folders_of
 from office.documents.rules import State
 from office.kit.changes import change
@@ -253,10 +253,9 @@ def _before_sending(
         "excerpt": [
             "".join(fill(value, values)) for value in customs.excerpt or usual_text(language)[:2]
         ],
-        "customs": customs,
         "annulled": queries.annulled_number(connection, context.number),
         "begun": has_begun(context.meeting),
-        "send_by": opening - timedelta(days=customs.notice_days),
+        "send_by": notice_due(connection, context.meeting, opening).day,
         "today": today,
         "spoken": partial(format_weekday, request.user.language, this_year=today.year),
     }

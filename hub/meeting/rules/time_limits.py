@@ -41,6 +41,8 @@ LIMITS = (
         also=(_COMMUNE, "6(1)"),
         changed_in="settings",
     ),
+    # Article 6(1) leaves thematic and urgent sessions to the Standing Committee, with no limit.
+    Limit("special_session_notice", 7, before=True),
     Limit("session_reply", 7, before=True, changed_in="settings"),
     # The article leaves open whether they must reach the Office or the delegates by then.
     Limit(
