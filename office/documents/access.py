@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
@@ -10,18 +11,25 @@ from sqlalchemy import and_, exists, false, func, or_, select, true
 
 from hub.meeting.base import UserError
 from hub.meeting.people import Role
+from hub.meeting.state.host_state import BodyKind
 from hub.web.access import InAnySession
-from office.documents.rules import State, item_behind_closed_doors
+from office.documents.rules import FILE_KINDS, MAIN_TEXTS, Kind, State, item_behind_closed_doors
 from office.documents.tables import documents, paper_items, recipients, renditions, versions
 from office.kit.council.cached_sql import cached_sql
 from office.kit.formats import parse_id
+from office.kit.registry import slices
+from office.kit.rights.actors import post_in_force
+from office.kit.rights.tables import post, unit
 from office.kit.roles import ORGANIZERS
 from office.kit.sessions import next_session
 from office.kit.shortcuts import or_404
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
+
     from sqlalchemy import ColumnElement, Connection, Row, Select
 
+    from hub.meeting.state.host_state import Host
     from hub.web.requests import PageRequest
 
 KEEPERS = ORGANIZERS  # they see drafts and withdrawn versions, but only in the office
@@ -38,6 +46,29 @@ FIRST_ISSUED = (
     .where(_OWN.c.document == versions.c.document, _OWN.c.issued_at.is_not(None))
     .label("first_issued")
 )
+_MAIN = documents.alias("main_text")
+_FROM_DRAFTING_BODY = exists().where(
+    _MAIN.c.session == documents.c.session,
+    _MAIN.c.item == documents.c.item,
+    _MAIN.c.kind.in_(MAIN_TEXTS),
+    _MAIN.c.body == documents.c.body,
+    _MAIN.c.body != "",
+)
+# The condition on `SHELF` that a version is of the file that its item's committee appraises.
+IN_FILE = and_(
+    documents.c.item != "",
+    documents.c.kind.in_(FILE_KINDS)
+    | (documents.c.kind.in_((Kind.LETTER, Kind.OTHER)) & _FROM_DRAFTING_BODY),
+    versions.c.state != State.WITHDRAWN,
+    renditions.c.state == "ready",
+    # A withdrawal must not uncover the unissued versions before it.
+    (versions.c.state == State.ISSUED)
+    | ~exists().where(
+        _OWN.c.document == versions.c.document,
+        _OWN.c.number > versions.c.number,
+        _OWN.c.state == State.WITHDRAWN,
+    ),
+)
 
 
 class Reader(Struct, frozen=True, kw_only=True):
@@ -51,6 +82,8 @@ class Reader(Struct, frozen=True, kw_only=True):
     closed_items: dict[int, str] = {}  # of every session that sits in private
     deleted: frozenset[int] = frozenset()
     private: frozenset[int] = frozenset()  # the bodies' meetings, in which `roles` do not count
+    appraises_in: frozenset[int] = frozenset()  # see `may_appraise`
+    day: date | None = None  # on which their posts in committees count; if None, none does
 
     def __hash__(self) -> int:
         """For `cached_sql`. Dictionaries have no hash, but equality still compares all fields."""
@@ -71,21 +104,72 @@ def reader_of(request: PageRequest) -> Reader:
     closed = {
         number: item for number, meeting in meetings if (item := item_behind_closed_doors(meeting))
     }
+    by_session = request.user.roles_by_session()
+    appraises_in = (
+        number
+        for number in schedule.private & schedule.outlines.keys()
+        if may_appraise(schedule.outlines[number].host, by_session.get(number, frozenset()))
+    )
     return Reader(
         person=request.session.person,
         roles=request.user.roles,
         session=session,
         closed_item=closed.get(session or 0),
-        by_session=request.user.roles_by_session(),
+        by_session=by_session,
         closed_items=closed,
         deleted=frozenset(schedule.deleted),
         private=schedule.private,
+        appraises_in=frozenset(appraises_in),
+        day=request.today,
     )
+
+
+def may_appraise(host: Host | None, roles: frozenset[Role]) -> bool:
+    """Say whether these roles in a body's meeting open the unissued files that it appraises.
+
+    Whoever organizes a meeting chooses those files, so a group's or a team's opens none.
+    """
+    kinds = {body.kind for body in host.bodies} if host else set()
+    return bool(kinds & {BodyKind.COMMITTEE, BodyKind.STANDING} and roles & (MEMBERS | KEEPERS))
 
 
 def readable(reader: Reader) -> ColumnElement[bool]:
     """Return the condition on `SHELF` that a version is issued to the reader."""
     return and_(versions.c.state == State.ISSUED, _addressed(reader), in_the_open(reader))
+
+
+@cached_sql
+def to_appraise(reader: Reader) -> ColumnElement[bool]:
+    """Return the condition on `SHELF` that the reader has a version, issued or not, to appraise.
+
+    A document that the office has addressed to other people stays theirs.
+    """
+    items = [
+        exists().where(it.c.plenary == documents.c.session, it.c.draft == documents.c.item)
+        for it in (query.subquery() for query in _items_to_appraise(reader))
+    ]
+    return and_(
+        or_(false(), *items),
+        IN_FILE,
+        documents.c.to_all | _is_recipient(reader),
+        documents.c.session.not_in(reader.deleted),
+        in_the_open(reader),
+    )
+
+
+def _items_to_appraise(reader: Reader) -> Iterator[Select[*tuple[Any, ...]]]:
+    for entry in slices():
+        if (linked := entry.appraised_items) is not None and reader.appraises_in:
+            yield linked.where(linked.selected_columns.session.in_(reader.appraises_in))
+        if (assigned := entry.assigned_items) is not None and reader.day:
+            held = post.c.person == reader.person, post_in_force(reader.day)
+            own = select(post.c.unit).join(unit).where(*held).correlate(None)
+            yield assigned.where(assigned.selected_columns.unit.in_(own))
+
+
+def readable_in_meeting(reader: Reader) -> ColumnElement[bool]:
+    """Return the condition on `SHELF` for a body's meeting: what is issued, or to be appraised."""
+    return readable(reader) | to_appraise(reader)
 
 
 def withdrawn_from(reader: Reader) -> ColumnElement[bool]:
@@ -100,19 +184,20 @@ def findable(reader: Reader) -> ColumnElement[bool]:
     if keeps and not reader.private:
         return in_the_open(reader)
     if not (keeps or reader.sessions_as(KEEPERS | APPROVERS)):
-        return readable(reader)
+        return readable_in_meeting(reader)
     submitted = versions.c.state.in_((State.SUBMITTED, State.APPROVED))
     to_approve = submitted & documents.c.session.in_(reader.sessions_as(APPROVERS))
     condition: ColumnElement[bool] = documents.c.session.in_(reader.sessions_as(KEEPERS))
     if keeps:
         condition |= documents.c.session.not_in(reader.private)
-    return or_(readable(reader), and_(to_approve | condition, in_the_open(reader)))
+    return or_(readable_in_meeting(reader), and_(to_approve | condition, in_the_open(reader)))
 
 
 def once_issued(reader: Reader, or_if: ColumnElement[bool]) -> ColumnElement[bool]:
     """Return the condition on `SHELF` that the reader may have read a version. It shows nothing."""
     issued = versions.c.state.in_([State.ISSUED, State.WITHDRAWN])
-    return and_(issued, _addressed(reader) | or_if, renditions.c.state != "erased")
+    had = (issued & _addressed(reader)) | to_appraise(reader) | or_if
+    return had & (renditions.c.state != "erased")
 
 
 def select_versions(condition: ColumnElement[bool]) -> Select[Any]:
@@ -154,9 +239,7 @@ def _addressed(reader: Reader) -> ColumnElement[bool]:
 def _addressed_by_roles(reader: Reader) -> ColumnElement[bool]:
     if reader.roles & KEEPERS:
         return true()
-    condition = exists().where(
-        recipients.c.document == documents.c.id, recipients.c.person == reader.person
-    )
+    condition = _is_recipient(reader)
     addressed = or_(documents.c.to_all, condition)
     if not reader.roles & MEMBERS:
         own = addressed & documents.c.session.in_(reader.sessions_as(MEMBERS | GUESTS))
@@ -164,6 +247,12 @@ def _addressed_by_roles(reader: Reader) -> ColumnElement[bool]:
     if kept := reader.sessions_as(KEEPERS):
         addressed |= documents.c.session.in_(kept)
     return addressed & documents.c.session.not_in(reader.deleted) if reader.deleted else addressed
+
+
+def _is_recipient(reader: Reader) -> ColumnElement[bool]:
+    return exists().where(
+        recipients.c.document == documents.c.id, recipients.c.person == reader.person
+    )
 
 
 def in_the_open(reader: Reader) -> ColumnElement[bool]:

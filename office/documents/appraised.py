@@ -1,11 +1,14 @@
 """Lists a meeting's documents together with the council's dossiers that it appraises.
 
-Nothing is copied, so a new version or a withdrawal shows at once, and nobody gains a right.
+Nothing is copied, so a new version or a withdrawal shows at once. `access` says who may read them.
 """
 
-from sqlalchemy import ColumnElement, Connection, or_
+from sqlalchemy import ColumnElement, Connection, func, or_, select
 
-from office.documents.tables import documents
+from hub.meeting.state.meeting import Meeting
+from office.documents.access import IN_FILE, MEMBERS, SHELF, may_appraise
+from office.documents.rules import State
+from office.documents.tables import documents, recipients, versions
 from office.kit.registry import slices
 
 AppraisedItems = dict[tuple[int, str], str]
@@ -27,3 +30,22 @@ def listed_in(session: int, appraised: AppraisedItems) -> ColumnElement[bool]:
         (documents.c.session == plenary) & (documents.c.item == item) for plenary, item in appraised
     )
     return or_(documents.c.session == session, *dossiers)
+
+
+def unreadable_items(connection: Connection, session: int, meeting: Meeting) -> AppraisedItems:
+    """Return the appraised items that have no file yet, or one that a member cannot read whole."""
+    if not (appraised := appraised_items(connection, session)):
+        return {}
+    members = {person.id for person in meeting.people.values() if MEMBERS & {*person.roles}}
+    named = select(func.count()).where(
+        recipients.c.document == documents.c.id, recipients.c.person.in_(members)
+    )
+    reaches_all = documents.c.to_all | (named.scalar_subquery() == len(members))
+    if not may_appraise(meeting.host, MEMBERS):
+        reaches_all &= versions.c.state == State.ISSUED
+    query = select(*documents.c["id", "session", "item"], reaches_all).select_from(SHELF)
+    rows = connection.execute(query.where(IN_FILE, listed_in(session, appraised))).all()
+    read = {document for document, _, _, is_read in rows if is_read}
+    filed = {(row.session, row.item) for row in rows}
+    lacking = {(row.session, row.item) for row in rows if row.id not in read}
+    return {key: item for key, item in appraised.items() if key in lacking or key not in filed}

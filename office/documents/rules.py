@@ -43,6 +43,9 @@ class Offline(StrEnum):
     NEVER = auto()
 
 
+MAIN_TEXTS = (Kind.DRAFT_RESOLUTION, Kind.REPORT)
+# What a body submits for an item, and a committee appraises.
+FILE_KINDS = (*MAIN_TEXTS, Kind.SUBMISSION, Kind.APPRAISAL, Kind.RESPONSE, Kind.ANNEX)
 NEXT = {
     State.DRAFT: {State.SUBMITTED},
     State.SUBMITTED: {State.APPROVED, State.DRAFT},

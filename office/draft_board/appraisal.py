@@ -1,4 +1,4 @@
-"""Hands an issued appraisal report to the drafting body, on the page or link of its own task."""
+"""Hands a draft's file to its committee, and the report to its body, each on their own task."""
 
 from __future__ import annotations
 
@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from db.engine import chunked
-from office.documents.access import Reader, in_the_open, select_versions
+from office.documents.access import IN_FILE, Reader, in_the_open, select_versions
 from office.documents.rules import Kind, State, item_behind_closed_doors
 from office.documents.tables import documents, versions
-from office.draft_board.queries import IS_WANTED, KEY, load_drafts
+from office.draft_board.queries import IS_OPEN, IS_WANTED, KEY, load_drafts
 from office.draft_board.rules import Duty
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
@@ -34,6 +34,7 @@ IS_FOR_DRAFTER = (
     & documents.c.to_all
     & (versions.c.state == State.ISSUED)
 )
+HANDED_TO = {Duty.FILE.value: IS_FOR_DRAFTER, Duty.APPRAISAL.value: IN_FILE & documents.c.to_all}
 
 
 def announce(tx: Change) -> None:
@@ -54,24 +55,24 @@ def announce(tx: Change) -> None:
 def load_section(request: PageRequest, subject: str) -> list[tuple[str, Any]] | None:
     if not subject.startswith(PREFIX + KEY):
         return None
-    return list(_load_reports(request).values()) or None
+    return list(_load_documents(request).values()) or None
 
 
-def send_report(request: PageRequest) -> Response:
-    _, report = or_404(_load_reports(request).get(parse_id(request.path["document"])))
-    return send_file(request, report.pdf, report.title)
+def send_document(request: PageRequest) -> Response:
+    _, version = or_404(_load_documents(request).get(parse_id(request.path["document"])))
+    return send_file(request, version.pdf, version.title)
 
 
-def _load_reports(request: PageRequest) -> dict[int, tuple[str, Any]]:
-    """Return each report's path and newest version, if the visitor is at a drafting body's task."""
+def _load_documents(request: PageRequest) -> dict[int, tuple[str, Any]]:
+    """Return the path and newest version of each document that the visitor's task gives them."""
     meetings = request.site.sessions.meetings().items()
     closed = {number: item for number, one in meetings if (item := item_behind_closed_doors(one))}
     outsider = Reader(person="", roles=frozenset(), closed_items=closed)
     with request.site.office.connect() as connection:
         who = get_reports(request, connection).who
         id, _, duty = who.hold.task["subject"].removeprefix(PREFIX + KEY).partition(":")
-        is_drafter = duty == Duty.FILE and who.hold.leads and not (who.hold.lost or who.on_paper)
-        if not is_drafter or who.hold.task["status"] == Status.WITHDRAWN:
+        leads = who.hold.leads and not (who.hold.lost or who.on_paper)
+        if not (leads and duty in HANDED_TO) or who.hold.task["status"] == Status.WITHDRAWN:
             return {}
         own = (
             select(drafts.c.id)
@@ -83,7 +84,9 @@ def _load_reports(request: PageRequest) -> dict[int, tuple[str, Any]]:
                 drafts.c.item != "",
             )
         )
-        query = select_versions(IS_FOR_DRAFTER & in_the_open(outsider) & own.exists())
+        if duty == Duty.APPRAISAL:  # a task that is done stays so when the committee changes
+            own = own.where(IS_OPEN, drafts.c.committee == who.hold.body.body)
+        query = select_versions(HANDED_TO[duty] & in_the_open(outsider) & own.exists())
         return {
             row.document: (f"{who.home}/appraisals/{row.document}", row)
             for row in connection.execute(query.order_by(versions.c.id))

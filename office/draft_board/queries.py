@@ -37,6 +37,11 @@ KEY = "draft:"
 IS_OPEN = drafts.c.state == DraftState.OPEN
 IS_WANTED = drafts.c.state.in_((DraftState.OPEN, DraftState.ENDED))
 IS_FILED = (versions.c.state != State.WITHDRAWN) & renditions.c.state.in_(("working", "ready"))
+ASSIGNED = (
+    select(unit.c.id.label("unit"), drafts.c.session.label("plenary"), drafts.c.item.label("draft"))
+    .join_from(drafts, unit, unit.c.name == drafts.c.committee)
+    .where(IS_OPEN, drafts.c.assigned_by != "", unit.c.kind == "committee")
+)
 
 
 class Owed(NamedTuple):

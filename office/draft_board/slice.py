@@ -4,6 +4,7 @@ from hub.web.access import ANYBODY
 from office.draft_board import appraisal, edit_views, hooks, notice, views
 from office.draft_board.filing import UNPACK
 from office.draft_board.follow import FOLLOW, WATCH
+from office.draft_board.queries import ASSIGNED
 from office.kit.hooks import Section, Slot
 from office.kit.roles import ORGANIZERS, ORGANIZERS_AND_CHAIR
 from office.kit.slice import Area, Entry, Page, Period, Slice
@@ -29,8 +30,8 @@ SLICE = Slice(
             for action in edit_views.FORMS
         ),
         *views.FILES.pages(),
-        Page(f"{WORK}/{{id}}/{REPORT}", LEAD.allowed, appraisal.send_report),
-        *LINKS.logged([Page(f"{LINKED}/{REPORT}", ANYBODY, appraisal.send_report, doors=())]),
+        Page(f"{WORK}/{{id}}/{REPORT}", LEAD.allowed, appraisal.send_document),
+        *LINKS.logged([Page(f"{LINKED}/{REPORT}", ANYBODY, appraisal.send_document, doors=())]),
     ],
     sections=[Section(Slot.WORK, "draft_board/appraisals.html", "reports", appraisal.load_section)],
     entries=[
@@ -55,6 +56,7 @@ SLICE = Slice(
     manual="documents",
     checklist=hooks.checklist,
     agenda_start=hooks.agenda_start,
+    assigned_items=ASSIGNED,
     changed=hooks.changed,
     issued=hooks.issued,
     annulled=notice.note_annulment,

@@ -14,7 +14,13 @@ from hub.meeting.kinds import Stage
 from hub.web.guest_links import link_token
 from hub.web.requests import PageRequest
 from office.convening.queries import on_paper
-from office.documents.access import Reader, readable, reader_of, select_versions
+from office.documents.access import (
+    Reader,
+    readable,
+    readable_in_meeting,
+    reader_of,
+    select_versions,
+)
 from office.documents.appraised import appraised_items, listed_in
 from office.documents.rules import item_behind_closed_doors
 from office.documents.tables import versions
@@ -55,7 +61,7 @@ def own(request: PageRequest) -> Response:
     clashes = find_clashes(
         request, host_of(meeting), sitting, "", [meeting.people[person]], [context.number]
     )
-    values = describe(request, context, readable(reader_of(request)))
+    values = describe(request, context, readable_in_meeting(reader_of(request)))
     values["manages"] = may_manage(request, context.number)
     values["warnings"] = [] if has_begun(meeting) else list(clashes)
     values["sections"] = load_sections(request, Slot.INVITATION, f"session:{context.number}")
@@ -115,7 +121,7 @@ def recorded(request: PageRequest) -> Response:
     action = request.form.get("link", "")
     stored = {"address": row.address if row else ""}
     form = AddressForm(request.user.language, request.form if action == "mail" else stored)
-    values = describe(request, context, readable(reader_of(request)))
+    values = describe(request, context, readable_in_meeting(reader_of(request)))
     values["address_form"] = form
     values["is_guest"] = context.meeting.roles_of(person) <= GUEST_ROLES
     if action in ("mail", "copy", "revoke") and values["is_guest"] and form.accepted():
@@ -161,7 +167,6 @@ def describe(
         "agenda": [] if withheld else queries.agenda_of(meeting),
         "secret": {part for item in marked for part in (item, *with_parts(meeting, item))},
         "papers": list(papers.values()),
-        "appraised": appraised,
         "saved": "saved" in request.query,
     }
 

@@ -15,6 +15,7 @@ from hub.meeting.state.meeting import Meeting
 from hub.web.access import DESK, TABLET
 from hub.web.requests import PageRequest
 from office.documents.access import findable, reader_of
+from office.documents.appraised import unreadable_items
 from office.documents.dossiers.paths import issue_path, item_path
 from office.documents.intake.queue import TROUBLE, count_by_stage
 from office.documents.intake.tables import Stage
@@ -95,6 +96,7 @@ def detail(request: PageRequest) -> Response:
         values["invited"] = queries.invitations_to(connection, context.number)
         if manages:
             values |= _progress(connection, context.number)
+            values["unreadable"] = unreadable_items(connection, context.number, context.meeting)
     if manages and not (has_begun(context.meeting) or host_of(context.meeting).instant):
         values |= _preparation(request, context, values)
     return render(

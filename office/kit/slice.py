@@ -192,6 +192,8 @@ class Slice(Struct, frozen=True, kw_only=True):
     # Selects the ids of outgoing papers whose PDF nobody may see.
     withheld_papers: Select[Any] | None = None
     appraised_items: Select[*tuple[Any, ...]] | None = None
+    # Selects `unit`, `plenary` and `draft`: a committee, and the item that it is to appraise.
+    assigned_items: Select[*tuple[Any, ...]] | None = None
 
     # The hooks below keep a citizen's matter together as it moves between registers.
     # Called with a petition that is about to become a letter. Returns the id of its sealed writer.

@@ -12,7 +12,7 @@ from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from office.calendars import store
 from office.calendars.rules import YEAR
-from office.documents.access import readable, reader_of, select_versions
+from office.documents.access import readable, reader_of, select_versions, to_appraise
 from office.documents.compare.summary import changes_of
 from office.documents.tables import documents, openings, versions
 from office.kit.calendar_entries import CalendarEntry
@@ -62,6 +62,15 @@ def next_events(request: PageRequest) -> list[CalendarEntry]:
         else:
             others.append(entry)
     return sorted([*sessions.values(), *others[:EVENTS_SHOWN]], key=lambda entry: entry.starts)
+
+
+def files_to_appraise(connection: Connection, request: PageRequest) -> list[Row[Any]]:
+    """Return the newest versions that the user's committee has before the other delegates."""
+    timing = request.site.sessions.schedule().timing
+    ahead = [number for number in timing if timing[number] <= Timing.UPCOMING]
+    query = select_versions(to_appraise(reader_of(request)) & documents.c.session.in_(ahead))
+    newest = {row.document: row for row in connection.execute(query.order_by(versions.c.id))}
+    return [row for row in newest.values() if row.issued_at is None]
 
 
 def unread_documents(connection: Connection, request: PageRequest) -> list[UnreadDocument]:

@@ -28,6 +28,7 @@ def index(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         written = asked_by(connection, request) if may_ask else []
         documents = queries.unread_documents(connection, request)
+        to_appraise = queries.files_to_appraise(connection, request)
         counts = constituency_counts(connection, request) if may_open(VOTERS) else None
         opinions = sent_to(connection, request.session.person) if may_open("/my/opinions") else []
         decides = Access(connection, request).takes_part()
@@ -38,6 +39,7 @@ def index(request: PageRequest) -> Response:
         events=queries.next_events(request),
         link_to=partial(link_to, request),
         documents=documents,
+        to_appraise=to_appraise,
         questions=questions,
         unavailable=unavailable,
         may_ask=may_ask,

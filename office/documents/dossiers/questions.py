@@ -12,12 +12,13 @@ from office.documents.compare.tables import responses
 from office.documents.dossiers import paths
 from office.documents.dossiers.dossier import get_version, show_dossier
 from office.documents.dossiers.tables import returns
+from office.documents.notes.tables import notes
 from office.documents.operations import address, move
 from office.documents.page_tiles import delete_tiles
 from office.documents.pipeline.erasure import discard
 from office.documents.redaction.tables import public_copies
 from office.documents.rules import State
-from office.documents.tables import documents, pages, renditions, versions
+from office.documents.tables import documents, openings, pages, renditions, versions
 from office.kit.acts import run_idempotent
 from office.kit.notices import notify
 from office.kit.search.index import index
@@ -106,6 +107,8 @@ def _delete(tx: Change, _: PageRequest, paper: Paper, row: Version) -> list[str]
     for table in (returns, responses):
         for id in tx.connection.scalars(select(table.c.id).filter_by(version=row.id)).all():
             tx.delete(table, id)
+    for table in (openings, notes):  # of a committee, which reads a draft before it is issued
+        tx.connection.execute(table.delete().filter_by(version=row.id))
     try:
         tx.delete(versions, row.id)
         if tx.connection.scalar(select(versions.c.id).filter_by(document=row.document)) is None:

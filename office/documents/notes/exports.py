@@ -9,7 +9,7 @@ from msgspec import Struct, json
 from sqlalchemy import select
 
 from hub.catalogue import text
-from office.documents.access import SHELF, readable, reader_of
+from office.documents.access import SHELF, readable_in_meeting, reader_of
 from office.documents.notes.notebook import Notebook
 from office.documents.notes.tables import notes
 from office.documents.notes.word_file import Chapter, notes_as_docx
@@ -79,7 +79,7 @@ def _chapter(
     marks = (json.decode(plain, type=_Glimpse).note for plain in saved)
     inked = sorted({mark.page for mark in marks if mark.kind == "ink"})[:room]
     # The pages of a withdrawn version stay withdrawn; the person's own words and quotes do not.
-    allowed = readable(notebook.reader) & (versions.c.id == rows[0].version)
+    allowed = readable_in_meeting(notebook.reader) & (versions.c.id == rows[0].version)
     listed = select(pages.c.number, pages.c.picture).select_from(SHELF.join(pages))
     result = connection.execute(listed.where(allowed, pages.c.number.in_(inked))).all()
     pictures = {

@@ -7,7 +7,13 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from office.documents.access import SHELF, readable, select_versions, withdrawn_from
+from office.documents.access import (
+    SHELF,
+    readable,
+    readable_in_meeting,
+    select_versions,
+    withdrawn_from,
+)
 from office.documents.appraised import AppraisedItems, appraised_items, listed_in
 from office.documents.compare.summary import changes_of
 from office.documents.rules import Kind
@@ -24,10 +30,12 @@ FACTS = ("item", "kind", "day", "title", "body", "offline")
 
 
 def shelf_of(connection: Connection, reader: Reader, session: int) -> dict[str, object]:
-    """Return what is issued to a reader in a session, each dossier in its order."""
+    """Return what a reader has in a session, each dossier in its order."""
     appraised = appraised_items(connection, session) if session in reader.private else {}
-    issued = select_versions(readable(reader) & listed_in(session, appraised))
-    rows = connection.execute(issued.order_by(versions.c.document, versions.c.number)).all()
+    # In the council's session a committee's members have the same texts as everybody else.
+    allowed = readable_in_meeting(reader) if appraised else readable(reader)
+    query = select_versions(allowed & listed_in(session, appraised))
+    rows = connection.execute(query.order_by(versions.c.document, versions.c.number)).all()
     changes = changes_of(connection, [row.id for row in rows if row.number > 1])
     opened = set(connection.scalars(select(openings.c.version).filter_by(person=reader.person)))
     grouped = groupby(rows, lambda row: row.document)

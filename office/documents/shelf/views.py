@@ -12,12 +12,12 @@ from db.engine import write
 from hub.meeting.base import UserError
 from hub.web.rendering import error_message
 from hub.web.users import csrf_token
-from office.documents.access import findable, reader_of, version_for
+from office.documents.access import findable, reader_of, select_versions, to_appraise, version_for
 from office.documents.compare.summary import stored_places
 from office.documents.page_tiles import tile_digests, tile_grids
 from office.documents.rules import State
 from office.documents.shelf.lists import describe_document, shelf_of, withdrawal_of
-from office.documents.tables import openings, pages
+from office.documents.tables import openings, pages, versions
 from office.kit.files.content import read_stored_file, send_file
 from office.kit.formats import parse_id
 from office.kit.responses import json_errors, json_response
@@ -109,10 +109,12 @@ def opened(request: PageRequest) -> Response:
     """Note that the person has opened a version. Fetching it for offline use does not count."""
     with request.site.office.connect() as connection:
         row = get_version(connection, request)
+        theirs = to_appraise(reader_of(request)) & (versions.c.id == row.id)
+        counts = row.state == State.ISSUED or connection.scalar(select_versions(theirs))
     own = {"version": row.id, "person": request.session.person}
     with write(request.site.office) as connection:
         known = connection.scalar(select(openings.c.id).filter_by(**own))
-        if row.state == State.ISSUED and not known:
+        if counts and not known:
             connection.execute(openings.insert(), own)
     return Response(status_code=204)
 

@@ -8,7 +8,13 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
-from office.documents.access import findable, readable, reader_of, select_versions, version_for
+from office.documents.access import (
+    findable,
+    readable_in_meeting,
+    reader_of,
+    select_versions,
+    version_for,
+)
 from office.documents.appraised import appraised_items, listed_in
 from office.documents.rules import Kind
 from office.documents.tables import documents, pages, versions
@@ -61,7 +67,7 @@ def for_meeting(request: PageRequest, subject: str) -> TitledReports | None:
     session = parse_id(subject.partition(":")[2])
     with request.site.office.connect() as connection:
         listed = listed_in(session, appraised_items(connection, session))
-    return _check_newest(request, readable(reader_of(request)) & listed) or None
+    return _check_newest(request, readable_in_meeting(reader_of(request)) & listed) or None
 
 
 def for_resolution(request: PageRequest, subject: str) -> TitledReports | None:

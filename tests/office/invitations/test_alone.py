@@ -2,6 +2,7 @@
 
 import html
 import re
+from functools import partial
 from io import BytesIO
 
 import pytest
@@ -9,17 +10,20 @@ from docx import Document
 
 from hub.auth.service import Door
 from hub.meeting.state.host_state import MeetingPurpose
+from office.documents.rules import Kind
 from office.documents.tables import paper_items
 from office.kit.registry import pages
+from office.meetings.rules import Guest
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.documents.papers import papers_in
 from tests.office.invitations.test_pages import MEETING, OWN, USUAL, send, start
-from tests.office.meetings.council import BUDGET, LEGAL, STANDING, Council
+from tests.office.meetings.council import BUDGET, GROUP, LEGAL, STANDING, Council
 from tests.office.secretariat import Secretariat, Visitor
 
 pytestmark = pytest.mark.slow
 
 NEW = "/my/invitations/new"
+WARNING = "Not every member can read the file"
 
 
 def asks_for_password(visitor: Visitor, path: str) -> bool:
@@ -115,7 +119,7 @@ def test_members_get_the_dossier_that_they_appraise(office: Secretariat) -> None
     member = office.visitor("A12", Door.SEAT)
     with papers_in(office.hub.data) as papers:
         sent = papers.add(item=item, title="Tệp đã gửi")
-        papers.add(item=item, title="Tệp nháp", issued=False)
+        papers.add(item=item, title="Tệp nội bộ", issued=False)
         papers.add(item=item, title="Tệp riêng", to=["A20"])
         papers.add(title="Tệp khác")
         for visitor, path in ((head, MEETING), (member, OWN)):
@@ -124,3 +128,45 @@ def test_members_get_the_dossier_that_they_appraise(office: Secretariat) -> None
         assert [(one["title"], one["item"]) for one in shelf] == [("Tệp đã gửi", "2")]
         papers.withdraw(sent)
     assert member.open("/shelf?session=2").json()["documents"] == []
+
+
+def test_a_committee_reads_its_file_unissued_and_nobody_else_does(office: Secretariat) -> None:
+    council = Council(office)
+    council.planned(LEGAL, purpose=MeetingPurpose.APPRAISAL, guests=(Guest(person="A30"),))
+    of_group = council.planned(GROUP, purpose=MeetingPurpose.APPRAISAL)
+    office.hub.start()
+    head, member = office.visitor("A10", Door.SEAT), office.visitor("A12", Door.SEAT)
+    item = re.findall(r'<option value="1:([^"]+)"', head.open(MEETING).text)[0]
+    head.fill_in(f"{MEETING}/papers", **{"draft-2": f"1:{item}"})
+    assert WARNING in head.open(MEETING).text
+    grouped = office.visitor("A40", Door.SEAT)
+    grouped.open(f"/office/meetings/{of_group}")
+    assert grouped.fill_in(
+        f"/office/meetings/{of_group}/papers", **{"draft-2": f"1:{item}"}
+    ).is_redirect
+
+    def listed(session: int) -> list[str]:
+        return [
+            one["title"] for one in member.open(f"/shelf?session={session}").json()["documents"]
+        ]
+
+    with papers_in(office.hub.data) as papers:
+        add = partial(papers.add, ["Điều 1"], item=item, issued=False, body="Sở Tài chính")
+        draft = add(kind=Kind.DRAFT_RESOLUTION, title="Tệp dự thảo")
+        add(title="Tệp so sánh")
+        add(title="Tệp nội bộ", body="Văn phòng")
+        add(kind=Kind.VERIFICATION, title="Tệp thẩm tra")
+        add(kind=Kind.DRAFT_RESOLUTION, title="Tệp khác", item="")
+        assert listed(2) == ["Tệp dự thảo", "Tệp so sánh"]
+        assert set(re.findall("Tệp [^<]+", member.open(OWN).text)) == set(listed(2))
+        assert listed(1) == []
+        assert WARNING not in head.open(MEETING).text
+        add(kind=Kind.ANNEX, title="Tệp riêng", to=["A10"])
+        assert "Tệp riêng" not in listed(2)
+        assert WARNING in head.open(MEETING).text
+    pdf = f"/shelf/versions/{draft}/pdf"
+    assert pdf in member.open("/my").text
+    readers = (member, grouped, office.visitor("A30", Door.SEAT))
+    assert [one.browser.get(pdf).status_code for one in readers] == [200, 404, 404]
+    send(head, f"{MEETING}/cancel")
+    assert member.browser.get(pdf).status_code == 404
