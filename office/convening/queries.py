@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date, timedelta
+from itertools import chain
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, convert
@@ -22,7 +23,8 @@ from office.convening.rules import (
     signer_fields,
 )
 from office.convening.tables import issues, notices, replies, settings
-from office.documents.access import Reader, readable, select_versions
+from office.documents.access import KEEPERS, Reader, readable, select_versions
+from office.documents.dossiers.folders import recipients_by_document, voters_left_out
 from office.documents.rules import Kind
 from office.documents.tables import documents, paper_items, versions
 from office.kit.council.profile import current_profile
@@ -188,3 +190,15 @@ def papers_for(connection: Connection, reader: Reader, session: int) -> Papers:
     for row in sorted(newest.values(), key=lambda row: list(Kind).index(row.kind)):
         result.setdefault(row.item, []).append(row)
     return result
+
+
+def papers_for_all(connection: Connection, session: int, meeting: Meeting) -> Papers:
+    """Return what every delegate can open, for the notice that names none of them."""
+    issued = papers_for(connection, Reader(person="", roles=KEEPERS), session)
+    named = recipients_by_document(connection, chain.from_iterable(issued.values()))
+    return {
+        item: [
+            row for row in rows if row.to_all or not voters_left_out(meeting, named[row.document])
+        ]
+        for item, rows in issued.items()
+    }

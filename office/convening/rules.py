@@ -141,7 +141,13 @@ def cancelled_by(now: Sequence[Event], earlier: Iterable[Event]) -> list[Event]:
 
 
 def readiness(
-    line: AgendaLine, issued: int, total: int, days_late: int | None, *, lacks: bool
+    line: AgendaLine,
+    issued: int,
+    total: int,
+    days_late: int | None,
+    *,
+    lacks: bool,
+    partial: bool = False,
 ) -> str:
     """Return how an item's documents stand; all but `ready` and `none` need a look.
 
@@ -149,6 +155,8 @@ def readiness(
     """
     if line.secret:
         return "secret"
+    if partial:
+        return "partial"
     if issued == total and (days_late is None or not lacks):
         return "ready" if total else "none"
     if days_late is not None and days_late > 0:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -15,8 +14,8 @@ from office.convening.paper import FILE_NAME, ingredients, make_copies, notice_d
 from office.convening.placeholders import event_heading, fill, values_of
 from office.convening.rules import AgendaLine, Summons, events_of, readiness
 from office.convening.session_deadlines import documents_due, notice_due
-from office.documents.dossiers.folders import folders_of
-from office.documents.rules import State
+from office.documents.dossiers.folders import Folder, folders_of, papers_in, partly_sent
+from office.documents.dossiers.paths import widen_path
 from office.kit.changes import change
 from office.kit.download import download, make_file
 from office.kit.formats import format_weekday, parse_id
@@ -32,6 +31,7 @@ from office.signing.issuing import chosen_path, load_chosen
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
+    from datetime import date
 
     from sqlalchemy import Connection, Row
     from starlette.responses import Response
@@ -157,7 +157,7 @@ def preview(request: PageRequest) -> Response:
     context = get_session(request)
     with request.site.office.connect() as connection:
         summons = _required(connection, request, context)
-        papers = queries.papers_for(connection, queries.as_delegate(""), context.number)
+        papers = queries.papers_for_all(connection, context.number, context.meeting)
     return render(
         request,
         "convening/preview.html",
@@ -175,7 +175,11 @@ def as_file(request: PageRequest) -> Response:
     )
     with request.site.office.connect() as connection:
         summons = _required(connection, request, context)
-        papers = queries.papers_for(connection, queries.as_delegate(person), context.number)
+        papers = (
+            queries.papers_for_all(connection, context.number, context.meeting)
+            if to is ANYBODY
+            else queries.papers_for(connection, queries.as_delegate(person), context.number)
+        )
     result = make_file(notice_docx, *ingredients(request.site.auth.settings, summons, to, papers))
     return download(request, result, FILE_NAME)
 
@@ -247,8 +251,12 @@ def _before_sending(
     values = values_of(summons, language, None)
     due = documents_due(connection, context.meeting, opening).day
     late = None if has_begun(context.meeting) else (today - due).days
+    folders = folders_of(connection, request, context)
+    partly = partly_sent(papers_in(folders))
     return {
-        "items": _item_statuses(connection, request, context, summons, late),
+        "items": _item_statuses(folders, summons, late),
+        "partly": len(partly),
+        "widen_path": widen_path(context.number, partly),
         "view": request.query.get("view", ""),
         "excerpt": [
             "".join(fill(value, values)) for value in customs.excerpt or usual_text(language)[:2]
@@ -261,23 +269,14 @@ def _before_sending(
     }
 
 
-def _item_statuses(
-    connection: Connection,
-    request: PageRequest,
-    context: SessionContext,
-    summons: Summons,
-    late: int | None,
-) -> list[ItemStatus]:
-    folders = {entry.id: entry for entry in folders_of(connection, request, context)}
+def _item_statuses(folders: list[Folder], summons: Summons, late: int | None) -> list[ItemStatus]:
+    by_item = {folder.id: folder for folder in folders}
     days, standings = {event.id: event.day for event in summons.events}, []
     for line in summons.lines:
-        folder = folders[line.item]
-        living = [
-            paper
-            for paper in folder.papers
-            if paper.issued or paper.latest.state != State.WITHDRAWN
-        ]
-        counts = sum(paper.issued is not None for paper in living), len(living)
-        state = readiness(line, *counts, late, lacks=folder.missing is not None)
+        folder = by_item[line.item]
+        living = [paper for paper in folder.papers if paper.is_living]
+        counts = sum(paper.is_sent for paper in living), len(living)
+        lacks, is_partial = folder.missing is not None, bool(partly_sent(living))
+        state = readiness(line, *counts, late, lacks=lacks, partial=is_partial)
         standings.append(ItemStatus(line, days.get(line.sitting), *counts, state, late))
     return standings

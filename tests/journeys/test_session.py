@@ -95,7 +95,7 @@ async def test_documents_one_is_issued_to_a_single_group(office, papers, user):
     await user.field("Báo cáo: Mức hỗ trợ sau bão").check()
     await user.follow("Gửi 1 tài liệu")
     await user.tick("Tôi được giao tự duyệt")
-    await user.tick("Chỉ một số tổ hoặc một số người")
+    await user.tick("Chỉ một số Ban, tổ hoặc một số người")
     await user.tick("Tổ 5")
     await user.follow("Gửi 1 tài liệu")
     assert [on_tablet(office.visitor(who, Door.SEAT)) for who in ("A5", "A6")] == [[version], []]

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import func, select
 
 from hub.meeting.sitting.names import sort_key
-from office.documents.dossiers.folders import awaits_vote
-from office.documents.tables import openings, recipients
+from office.documents.dossiers.folders import awaits_vote, recipients_by_document
+from office.documents.tables import openings
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
@@ -28,16 +27,6 @@ class Reach(NamedTuple):
     @property
     def unopened(self) -> int:
         return self.people - self.opened
-
-
-def recipients_by_document(connection: Connection, rows: Iterable[Version]) -> dict[int, set[str]]:
-    """Return the recipients by document; nobody for one that is for all."""
-    restricted = [row.document for row in rows if not row.to_all]
-    listed = select(*recipients.c["document", "person"])
-    named = defaultdict(set)
-    for document, person in connection.execute(listed.where(recipients.c.document.in_(restricted))):
-        named[document].add(person)
-    return named
 
 
 def audience_of(connection: Connection, meeting: Meeting, row: Version) -> list[Person]:

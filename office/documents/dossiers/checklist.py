@@ -7,9 +7,8 @@ from hub.catalogue import text
 from hub.meeting.conditions import has_begun
 from hub.web.requests import PageRequest
 from office.documents.access import KEEPERS
-from office.documents.dossiers.folders import folders_of
+from office.documents.dossiers.folders import folders_of, papers_in, partly_sent
 from office.documents.dossiers.paths import list_path
-from office.documents.rules import State
 from office.kit.hooks import ChecklistItem, Phase
 from office.session.access import SessionContext
 
@@ -22,12 +21,13 @@ def checklist(request: PageRequest, context: SessionContext) -> Iterator[Checkli
         folders = [
             folder for folder in folders_of(connection, request, context) if not folder.stray
         ]
-    papers = [paper for folder in folders for paper in folder.papers]
-    issued = sum(paper.issued is not None for paper in papers)
-    waiting = sum(not paper.issued and paper.latest.state != State.WITHDRAWN for paper in papers)
+    papers = [paper for paper in papers_in(folders) if paper.is_living]
+    issued, partly = sum(paper.is_sent for paper in papers), len(partly_sent(papers))
+    waiting = len(papers) - issued - partly
     missing = sum(folder.missing is not None for folder in folders)
-    counts = {"issued": issued, "waiting": waiting, "missing": missing}
+    counts = {"issued": issued, "partial": partly, "waiting": waiting, "missing": missing}
     parts = (t(f"dossiers.step_{name}", count=count) for name, count in counts.items() if count)
+    is_owed = bool(partly or waiting or missing)
     # On the day itself the hall comes first: the documents may have gone out on paper.
     is_late = has_begun(context.meeting) or context.meeting.session.starts <= str(request.today)
     yield ChecklistItem(
@@ -35,7 +35,7 @@ def checklist(request: PageRequest, context: SessionContext) -> Iterator[Checkli
         title=t("dossiers.title"),
         detail=", ".join(parts) or t("dossiers.step_none"),
         act=t("dossiers.see_documents"),
-        path=list_path(context.number),
-        done=bool(issued) and not (waiting or missing),
-        optional=is_late or not (waiting or missing),
+        path=list_path(context.number) + ("?view=partial" if partly else ""),
+        done=bool(issued) and not is_owed,
+        optional=is_late or not is_owed,
     )

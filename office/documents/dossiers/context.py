@@ -9,13 +9,13 @@ from typing import TYPE_CHECKING, Any
 from hub.catalogue import catalogue, text
 from office.documents.access import APPROVERS, KEEPERS
 from office.documents.dossiers import paths
-from office.documents.dossiers.folders import version_status
+from office.documents.dossiers.folders import partly_sent, version_status
 from office.documents.dossiers.rules import UNSENT, Act, VersionStatus, may, next_act
 from office.kit.rendering import render
 from office.kit.text import format_timestamp
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Collection, Iterable
 
     from starlette.responses import Response
 
@@ -61,13 +61,14 @@ def places_in(language: str, folders: Iterable[Folder], own: str = "") -> dict[s
     }
 
 
-def next_step_context(roles: frozenset[Role], papers: Iterable[Paper]) -> dict[str, object]:
+def next_step_context(roles: frozenset[Role], papers: Collection[Paper]) -> dict[str, object]:
     """Return the values of the strip that offers the next step for some documents."""
     standings = {paper.latest.id: paper.standing for paper in papers}
     unsent = [id for id, its in standings.items() if its in UNSENT]
     return {
         "step": next_act(roles, standings),
         "unsent": unsent if may(roles, Act.ISSUE) else [],
+        "partial": partly_sent(papers) if may(roles, Act.ISSUE) else [],
         "submitted": list(standings.values()).count(VersionStatus.SUBMITTED),
     }
 

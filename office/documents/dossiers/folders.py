@@ -8,6 +8,7 @@ from itertools import groupby
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
+from msgspec.structs import replace
 from sqlalchemy import Row, Select, func, select
 
 from hub.meeting.agenda.agenda_tree import headings
@@ -18,14 +19,19 @@ from hub.meeting.kinds import ItemKind, ItemStage, Stage
 from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.votes.effective_results import draft_decided
 from office.documents.access import KEEPERS, SHELF, Reader, findable, reader_of, select_versions
-from office.documents.dossiers.rules import VersionStatus, compute_status, missing_paper
+from office.documents.dossiers.rules import (
+    VersionStatus,
+    compute_status,
+    is_for_voters,
+    missing_paper,
+)
 from office.documents.dossiers.tables import returns
 from office.documents.rules import Kind, State
-from office.documents.tables import documents, paper_items, renditions, versions
+from office.documents.tables import documents, paper_items, recipients, renditions, versions
 from office.kit.council.cached_sql import cached_sql
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Collection, Iterable
 
     from sqlalchemy import ColumnElement, Connection
 
@@ -41,6 +47,9 @@ class Paper(Struct, frozen=True):
     """A document with the versions that the visitor may see, the newest last."""
 
     versions: list[Version]
+    # Only a paper in a `Folder` has these two.
+    for_voters: bool = False  # every delegate still needs it
+    left_out: int = 0  # how many of them it is not addressed to
 
     @property
     def latest(self) -> Version:
@@ -55,7 +64,18 @@ class Paper(Struct, frozen=True):
 
     @property
     def standing(self) -> VersionStatus:
-        return version_status(self.latest)
+        status = version_status(self.latest)
+        is_out = self.issued and status in (VersionStatus.ISSUED, VersionStatus.WITHDRAWN)
+        return VersionStatus.PARTIAL if is_out and self.left_out else status
+
+    @property
+    def is_living(self) -> bool:
+        return bool(self.issued) or self.latest.state != State.WITHDRAWN
+
+    @property
+    def is_sent(self) -> bool:
+        """Whether all who need it can open its newest text. Nothing else counts as ready."""
+        return self.is_living and self.standing in (VersionStatus.ISSUED, VersionStatus.WITHDRAWN)
 
 
 class Folder(Struct, frozen=True, kw_only=True):
@@ -115,6 +135,24 @@ def papers_where(connection: Connection, condition: ColumnElement[bool]) -> list
     return sorted(papers, key=lambda paper: list(Kind).index(paper.latest.kind))
 
 
+def recipients_by_document(connection: Connection, rows: Iterable[Version]) -> dict[int, set[str]]:
+    """Return the recipients by document; nobody for one that is for all."""
+    named: dict[int, set[str]] = defaultdict(set)
+    if restricted := [row.document for row in rows if not row.to_all]:
+        listed = select(*recipients.c["document", "person"])
+        for row in connection.execute(listed.where(recipients.c.document.in_(restricted))):
+            named[row.document].add(row.person)
+    return named
+
+
+def voters_left_out(meeting: Meeting, named: Collection[str]) -> int:
+    """Count the delegates in office who cannot open a document that is only for `named`."""
+    return sum(
+        person.mandate and person.id not in named and not KEEPERS.intersection(person.roles)
+        for person in meeting.people.values()
+    )
+
+
 def in_session(request: PageRequest, context: SessionContext) -> ColumnElement[bool]:
     """Return the condition that a version is of this session, and the visitor's to see."""
     return _in_session(reader_of(request), context.number)
@@ -130,7 +168,9 @@ def folders_of(
 ) -> list[Folder]:
     """Return the general folder, the agenda's, and then those whose item has left it."""
     meeting, reader, filed = context.meeting, reader_of(request), defaultdict(list)
-    for paper in papers_where(connection, in_session(request, context)):
+    papers = papers_where(connection, in_session(request, context))
+    named = recipients_by_document(connection, (paper.latest for paper in papers))
+    for paper in papers:
         filed[paper.latest.item].append(paper)
     closed = reader.closed_items.get(context.number)
     withheld = {closed: "closed"} if closed else {}
@@ -139,7 +179,7 @@ def folders_of(
     numbers = numbers_of(meeting)
     # Whoever can't see drafts would be told that they are missing.
     judged = numbers.keys() - withheld.keys() if context.roles & KEEPERS else set()
-    return [
+    folders = (
         Folder(
             id=id,
             item=meeting.items.get(id),
@@ -149,7 +189,27 @@ def folders_of(
             missing=_missing(meeting, id, filed[id]) if id in judged else None,
         )
         for id in dict.fromkeys(["", *numbers, *sorted({*filed, *withheld})])
-    ]
+    )
+    return [_with_voters(meeting, folder, named) for folder in folders]
+
+
+def _with_voters(meeting: Meeting, folder: Folder, named: dict[int, set[str]]) -> Folder:
+    """Mark the papers that every delegate needs, until their item is dealt with."""
+    if not folder.papers or folder.stray or meeting.session.stage is Stage.CLOSED:
+        return folder
+    item, voted_on = folder.item, is_voted_on(meeting, folder)
+    is_heard = item is not None and item.stage is ItemStage.FINISHED
+    if is_decided(meeting, folder.id) if voted_on else is_heard:
+        return folder
+
+    def marked(paper: Paper) -> Paper:
+        row = paper.latest
+        if not is_for_voters(row.kind, item.kind if item else None, voted_on=voted_on):
+            return paper
+        left_out = 0 if row.to_all else voters_left_out(meeting, named[row.document])
+        return replace(paper, for_voters=True, left_out=left_out)
+
+    return replace(folder, papers=[marked(paper) for paper in folder.papers])
 
 
 def folder_of(
@@ -163,6 +223,12 @@ def folder_of(
 
 def papers_in(folders: Iterable[Folder]) -> list[Paper]:
     return [paper for folder in folders for paper in folder.papers]
+
+
+def partly_sent(papers: Iterable[Paper]) -> list[int]:
+    """Return the issued versions that wait for more recipients."""
+    partial = (paper for paper in papers if paper.standing is VersionStatus.PARTIAL)
+    return [paper.issued.id for paper in partial if paper.issued]
 
 
 def numbers_of(meeting: Meeting) -> dict[str, int]:
@@ -204,9 +270,5 @@ def _missing(meeting: Meeting, item: str, papers: list[Paper]) -> Kind | None:
         return None
     kind = meeting.items[item].kind
     drafted = progress(meeting).purposes.get(item) is Purpose.DRAFT
-    filed = [
-        paper.latest.kind
-        for paper in papers
-        if paper.issued or paper.latest.state != State.WITHDRAWN
-    ]
+    filed = [paper.latest.kind for paper in papers if paper.is_living]
     return missing_paper(kind, filed, resolves=drafted or kind is ItemKind.DRAFT_RESOLUTION)

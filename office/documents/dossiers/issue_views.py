@@ -2,21 +2,29 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
+from hub.catalogue import text
 from hub.meeting.base import UserError
+from hub.meeting.state.host_state import BodyKind
 from office.documents.access import APPROVERS, GUESTS, MEMBERS
 from office.documents.dossiers import paths
 from office.documents.dossiers.actions import chosen_ids, selected_versions
-from office.documents.dossiers.audience import by_group, recipients_by_document
+from office.documents.dossiers.audience import by_group
 from office.documents.dossiers.context import render_page
-from office.documents.dossiers.folders import version_status
+from office.documents.dossiers.folders import (
+    folders_of,
+    papers_in,
+    recipients_by_document,
+    version_status,
+)
 from office.documents.dossiers.rules import VersionStatus
 from office.documents.dossiers.vote_warnings import vote_warnings
 from office.documents.operations import address, issue
 from office.documents.rules import Offline, State
 from office.documents.tables import documents
 from office.kit.acts import run_idempotent
+from office.meetings.queries import list_bodies
 from office.session.access import get_session, require_unchanged
 
 if TYPE_CHECKING:
@@ -37,12 +45,29 @@ UNFIT = (VersionStatus.WORKING, VersionStatus.FAILED, VersionStatus.WITHDRAWN)
 FIELDS = 2000  # a box for each person
 
 
+class Circle(NamedTuple):
+    """People whom one tick chooses, across the delegate groups."""
+
+    name: str
+    people: set[str]
+
+
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     context = get_session(request)
     with request.site.office.connect() as connection:
         rows = _issuable(connection, request, context)
         named = recipients_by_document(connection, rows)
+        circles = _circles(connection, request, context.meeting)
+        papers = papers_in(folders_of(connection, request, context))
+    chosen = {row.document for row in rows}
+    needed = [paper for paper in papers if paper.for_voters and paper.latest.document in chosen]
+    left_out = max((paper.left_out for paper in needed), default=0)
     usual = _as_they_are(rows, named)
+    proposed = dict(usual)
+    if "widen" in request.query:
+        proposed["to"] = ["all"]
+    elif left_out and any(row.state != State.ISSUED for row in rows):
+        proposed["to"] = []  # neither the few nor everybody gets a new version by a slip
     values = {
         "rows": rows,
         "fresh_rows": [row for row in rows if row.state != State.ISSUED],
@@ -51,7 +76,10 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
         "left": len(chosen_ids(request)) - len(rows),
         "seen": _seen(rows, named),
         "usual": usual,
-        "typed": request.form_lists if refusal else usual,
+        "typed": request.form_lists if refusal else proposed,
+        "for_voters": bool(needed),
+        "left_out": left_out,
+        "circles": circles,
         "groups": by_group(context.meeting, _addressable(context.meeting)),
         "back": (request.query | request.form).get("back", ""),
     }
@@ -73,9 +101,11 @@ def send(request: PageRequest) -> Response:
 def _issue(tx: Change, request: PageRequest, context: SessionContext) -> int:
     rows, to = _issuable(tx.connection, request, context), request.form.get("to")
     require_unchanged(request, _seen(rows, recipients_by_document(tx.connection, rows)))
+    if to is None:
+        raise UserError("dossiers.choose_recipients")
     if to not in (KEEP, "all", "named") or request.form.get("offline") not in (KEEP, *Offline):
         raise UserError("doors.form_expired")
-    people = _checked_values(request, context.meeting) if to == "named" else None
+    people = _checked_values(tx.connection, request, context.meeting) if to == "named" else None
     if _unapproved(rows) and not (context.roles & APPROVERS or "vouched" in request.form):
         raise UserError("dossiers.unapproved")
     # The vote may have opened after the form was shown.
@@ -129,8 +159,22 @@ def _addressable(meeting: Meeting) -> list[Person]:
     return [person for person in meeting.people.values() if {*person.roles} & (MEMBERS | GUESTS)]
 
 
-def _checked_values(request: PageRequest, meeting: Meeting) -> set[str]:
-    groups, people = request.form_lists.get("group", ()), request.form_lists.get("person", ())
+def _circles(connection: Connection, request: PageRequest, meeting: Meeting) -> dict[str, Circle]:
+    """Return all delegates, the Standing Committee and each committee, as far as they attend."""
+    listed = _addressable(meeting)
+    delegates = {person.id for person in listed if person.mandate}
+    circles = {"delegates": Circle(text(request.user.language, "dossiers.to_delegates"), delegates)}
+    for key, body in list_bodies(connection, request.today).items():
+        if body.kind in (BodyKind.STANDING, BodyKind.COMMITTEE):
+            circles[key] = Circle(body.name, {person.id for person in listed} & {*body.members})
+    return {key: circle for key, circle in circles.items() if circle.people}
+
+
+def _checked_values(connection: Connection, request: PageRequest, meeting: Meeting) -> set[str]:
+    groups, people = request.form_lists.get("group", ()), {*request.form_lists.get("person", ())}
+    for key, circle in _circles(connection, request, meeting).items():
+        if key in request.form_lists.get("circle", ()):
+            people |= circle.people
     ticked = {
         person.id
         for person in _addressable(meeting)

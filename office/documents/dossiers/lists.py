@@ -27,6 +27,7 @@ BY_STANDING = {
     "unsent": (VersionStatus.DRAFT, VersionStatus.APPROVED, VersionStatus.WORKING),
     "submitted": (VersionStatus.SUBMITTED,),
     "trouble": (VersionStatus.RETURNED, VersionStatus.FAILED),
+    "partial": (VersionStatus.PARTIAL,),
     "issued": (VersionStatus.ISSUED,),
     "withdrawn": (VersionStatus.WITHDRAWN,),
 }

@@ -38,6 +38,11 @@ def issue_path(session: int, versions: Iterable[int], item: str | None = None) -
     return f"{list_path(session)}/issue?{query}"
 
 
+def widen_path(session: int, versions: Iterable[int], item: str | None = None) -> str:
+    """Return the form for recipients, with everybody chosen."""
+    return f"{issue_path(session, versions, item)}&widen"
+
+
 def after(path: str, did: str, count: int = 1, left: int = 0) -> str:
     """Return the address at which a page says what was done to how many, and how many were left."""
     return f"{path}?{urlencode({'did': did, 'count': count, 'left': left})}"

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from hub.meeting.kinds import ItemKind
 from hub.meeting.people import Role
 from office.documents.access import APPROVERS, KEEPERS
-from office.documents.rules import Kind, State
+from office.documents.rules import FILE_KINDS, Kind, State
 
 
 class VersionStatus(StrEnum):
@@ -20,6 +20,7 @@ class VersionStatus(StrEnum):
     SUBMITTED = auto()
     APPROVED = auto()
     ISSUED = auto()
+    PARTIAL = auto()  # issued, but not to all the delegates who need it
     WITHDRAWN = auto()
 
 
@@ -45,6 +46,7 @@ OWN_PAPER = {
     ItemKind.APPRAISAL_REPORT: Kind.VERIFICATION,
     ItemKind.SUBMISSION: Kind.SUBMISSION,
 }
+_FOR_ALL = (*FILE_KINDS, Kind.VERIFICATION)
 
 
 def compute_status(state: str, rendition: str, *, returned: bool) -> VersionStatus:
@@ -53,6 +55,13 @@ def compute_status(state: str, rendition: str, *, returned: bool) -> VersionStat
     if rendition != "ready":
         return VersionStatus(rendition)
     return VersionStatus.RETURNED if returned and state == State.DRAFT else VersionStatus(state)
+
+
+def is_for_voters(kind: str, item: ItemKind | None, *, voted_on: bool) -> bool:
+    """Say whether every delegate needs a document. Others may be meant for a few people."""
+    if kind in (Kind.DRAFT_RESOLUTION, Kind.PROGRAMME):
+        return True
+    return kind in _FOR_ALL and (voted_on or item in OWN_PAPER)
 
 
 def may(roles: frozenset[Role], action: Act) -> bool:

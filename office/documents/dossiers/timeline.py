@@ -49,6 +49,6 @@ def _papers(folder: Folder, *kinds: Kind) -> Iterator[Step]:
 def _sending(folder: Folder) -> Iterator[Step]:
     rows = [paper.latest for paper in folder.papers if paper.latest.state != State.WITHDRAWN]
     sent = [paper.issued.issued_at for paper in folder.papers if paper.issued]
-    issued = bool(sent) and all(row.state == State.ISSUED for row in rows)
+    issued = bool(sent) and all(paper.is_sent for paper in folder.papers if paper.is_living)
     yield Step("approval", all(row.state in (State.APPROVED, State.ISSUED) for row in rows))
     yield Step("issue", issued, localtime(max(sent)).date() if issued else None)

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING
 
+from sqlalchemy import select
+
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.base import HALL
@@ -18,10 +20,13 @@ from office.documents.dossiers.folders import (
     folders_of,
     in_session,
     numbers_of,
+    papers_in,
+    partly_sent,
     voting_item,
 )
 from office.documents.dossiers.lists import BY_STANDING
 from office.documents.rules import opening_day
+from office.documents.tables import documents
 from office.kit.today import Todo
 from office.session.access import get_next_session, upcoming_sessions
 
@@ -44,7 +49,7 @@ def _todos(request: PageRequest, context: SessionContext) -> Iterator[Todo]:
     with request.site.office.connect() as connection:
         folders = folders_of(connection, request, context)
         unopened = list(_unopened(connection, request, context, folders))
-        counts = _counts(connection, request, context)
+        counts = _counts(connection, request, context) | _count_partial(folders)
     for view, count in counts.items():
         yield Todo(
             title=text(request.user.language, f"dossiers.todo_{view}", count=count),
@@ -62,6 +67,10 @@ def count(request: PageRequest) -> int:
         return 0
     with request.site.office.connect() as connection:
         counts = _counts(connection, request, context)
+        # Every page asks, and few sessions have a document that is not for all.
+        restricted = select(documents.c.id).filter_by(session=context.number, to_all=False)
+        if connection.scalar(restricted.limit(1)):
+            counts |= _count_partial(folders_of(connection, request, context))
     return sum(count for view, count in counts.items() if _is_theirs(context, view))
 
 
@@ -87,6 +96,11 @@ def _counts(
         counts[view if item in filed or view == "withdrawn" else "stray"] += count
     waiting = ("trouble", "submitted", "unsent", "stray")
     return {view: counts[view] for view in waiting if counts[view]}
+
+
+def _count_partial(folders: list[Folder]) -> dict[str, int]:
+    partial = partly_sent(papers_in(folders))
+    return {"partial": len(partial)} if partial else {}
 
 
 def _unopened(

@@ -97,3 +97,7 @@ def test_the_calendar_file_is_in_utc_folded_and_escaped():
         "URL:https://hdnd.example.test/my/convening/1",
     ]
     assert lines[-3:] == ["END:VEVENT", "END:VCALENDAR", ""]
+
+
+def test_an_item_whose_draft_went_to_some_delegates_says_so_even_when_late():
+    assert readiness(SUMMONS.lines[0], 1, 2, 3, lacks=False, partial=True) == "partial"

@@ -1,11 +1,14 @@
 """Whose turn it is, and what an item lacks."""
 
+import pytest
+
 from hub.meeting.kinds import ItemKind
 from hub.meeting.people import Role
 from office.documents.dossiers.rules import (
     Act,
     VersionStatus,
     compute_status,
+    is_for_voters,
     missing_paper,
     next_act,
 )
@@ -36,3 +39,19 @@ def test_a_resolution_needs_its_draft_and_a_report_any_paper() -> None:
     assert missing_paper(ItemKind.REPORT, [], resolves=False) is Kind.REPORT
     assert missing_paper(ItemKind.REPORT, [Kind.OTHER], resolves=False) is None
     assert missing_paper(ItemKind.OPENING, [], resolves=False) is None
+
+
+@pytest.mark.parametrize(
+    ("kind", "item", "voted_on", "needed"),
+    [
+        (Kind.DRAFT_RESOLUTION, None, False, True),
+        (Kind.PROGRAMME, None, False, True),
+        (Kind.ANNEX, ItemKind.VOTE, True, True),
+        (Kind.VERIFICATION, ItemKind.VOTE, True, True),
+        (Kind.REPORT, ItemKind.REPORT, False, True),
+        (Kind.REPORT, None, False, False),
+        (Kind.OTHER, ItemKind.VOTE, True, False),
+    ],
+)
+def test_which_documents_every_delegate_needs(kind, item, voted_on, needed):
+    assert is_for_voters(kind, item, voted_on=voted_on) is needed
