@@ -78,9 +78,9 @@ def _file_report(tx: Change, draft: Draft, duty: Duty, report: Row[Any]) -> Iter
     row, main = draft.row, main_kind(draft.row.kind, duty)
     own = (documents.c.session == row.session) & (documents.c.item == row.item) & IS_FILED
     known = tx.connection.execute(select_versions(own).order_by(versions.c.id)).all()
-    same_kind = [version for version in known if version.kind == main]
+    newest = list({version.document: version for version in known}.values())
     # Another body's appraisal stands beside this one; a draft's later text replaces the earlier.
-    earlier = [entry for entry in same_kind if duty is Duty.FILE or entry.body == report.body]
+    replaceable = [entry for entry in newest if duty is Duty.FILE or entry.body == report.body]
     files = [file for file in Evidence(reports).of(tx.connection, [report.id]) if not file.erased]
     for file in (file for file in files if file.type in ARCHIVES):
         args = UnpackArgs(row.session, row.item, report.judged_by, report.id, file.id)
@@ -89,11 +89,19 @@ def _file_report(tx: Change, draft: Draft, duty: Duty, report: Row[Any]) -> Iter
     headings = [read_heading([], file.name) for file in files]
     kinds = file_kinds([heading.kind.value for heading in headings], main)
     for file, heading, kind in zip(files, headings, kinds, strict=True):
-        if any(version.source == file.file for version in known):
+        if any(version.source == file.file for version in newest):
             continue
         rendition = start_rendition(tx.connection, file.file, file.name, report.judged_by)
-        if kind is main and earlier:
-            yield add_version(tx, earlier[-1].document, rendition, say("draft_board.sent_again"))
+        is_single = kind is main or (kind is FileKind.SUBMISSION and kinds.count(kind) == 1)
+        earlier = [
+            entry
+            for entry in replaceable
+            if entry.kind == kind and (is_single or entry.title == heading.title.value)
+        ]
+        if earlier:
+            replaced = max(earlier, key=lambda entry: entry.id)
+            replaceable.remove(replaced)
+            yield add_version(tx, replaced.document, rendition, say("draft_board.sent_again"))
             continue
         facts = Facts(
             session=row.session,

@@ -15,6 +15,7 @@ from office.documents.tables import documents, versions
 from office.draft_board import appraisal, notice, operations
 from office.draft_board.follow import follow_soon
 from office.draft_board.queries import IS_OPEN, IS_WANTED, KEY, load_drafts, load_waiting
+from office.draft_board.revisions import load_revisions
 from office.draft_board.rules import OFFICE_STEPS, Duty, Step
 from office.kit.files.evidence import Evidence
 from office.kit.files.tables import attachments
@@ -119,9 +120,11 @@ def checklist(request: PageRequest, context: SessionContext) -> Iterator[Checkli
     with request.site.office.connect() as connection:
         own = load_drafts(connection, IS_WANTED & (drafts.c.session == context.number))
         waiting = [] if begun else load_waiting(connection, schedule, context.number)
+        revised = len(load_revisions(request.site, connection, own))
     agenda = {item.id for item in agenda_items(context.meeting)}
     steps = Counter(draft.step(agenda) for draft in own)
     parts = [t("draft_board.ready_count", count=steps[Step.READY], whole=len(own))] if own else []
+    parts += [t("draft_board.revised_count", count=revised)] if revised else []
     parts += [t("draft_board.waiting_count", count=len(waiting))] if waiting else []
     # On the day itself the hall comes first.
     is_late = begun or context.meeting.session.starts <= str(request.today)

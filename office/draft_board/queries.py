@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import Text, cast, func, literal, select
 
 from hub.meeting.sitting.schedule import Timing, first_day
 from office.deadlines.calculator import Deadlines
@@ -21,7 +21,7 @@ from office.kit.shortcuts import or_404
 from office.paperwork.drafts import say
 from office.record.life.rules import DRAFTS, DraftState
 from office.record.life.tables import drafts, entered
-from office.tasks.requests import load_requests
+from office.tasks.requests import PREFIX, load_requests
 
 if TYPE_CHECKING:
     from collections.abc import Collection
@@ -42,6 +42,9 @@ ASSIGNED = (
     .join_from(drafts, unit, unit.c.name == drafts.c.committee)
     .where(IS_OPEN, drafts.c.assigned_by != "", unit.c.kind == "committee")
 )
+CORRECTABLE = select(
+    (literal(PREFIX + KEY) + cast(drafts.c.id, Text) + f":{Duty.FILE}").label("subject")
+).where(IS_OPEN, drafts.c.item != "")
 
 
 class Owed(NamedTuple):
@@ -83,6 +86,17 @@ class Draft:
         is_normative = self.row.kind == Kind.NORMATIVE
         return is_normative and not self.row.approved and not current_profile().is_commune
 
+    @property
+    def to_accept(self) -> Request | None:
+        """The request whose report waits for the office. A task that is done takes corrections."""
+        requests = (owed.request for owed in self.owed.values() if owed.request)
+        waiting = (
+            request
+            for request in requests
+            if request.awaits_acceptance and (request.is_open or request.is_done)
+        )
+        return next(waiting, None) if self.row.state == DraftState.OPEN else None
+
     def key(self, duty: Duty) -> str:
         return f"{KEY}{self.row.id}:{duty}"
 
@@ -106,10 +120,9 @@ class Draft:
         row, owed = self.row, self.owed
         if row.state in (DraftState.REFUSED, DraftState.WITHDRAWN):
             return Step(row.state)
-        requests = [entry.request for entry in owed.values() if entry.is_open]
         open_steps = {
             Step.DROPPED: row.item and agenda is not None and row.item not in agenda,
-            Step.ACCEPT: any(request and request.awaits_acceptance for request in requests),
+            Step.ACCEPT: self.to_accept,
             Step.ADVICE: self.needs_decision and owed[Duty.ADVICE].is_open,
             Step.DECISION: self.needs_decision,
             Step.AGENDA: not row.item,

@@ -4,7 +4,7 @@ from hub.web.access import ANYBODY
 from office.draft_board import appraisal, edit_views, hooks, notice, views
 from office.draft_board.filing import UNPACK
 from office.draft_board.follow import FOLLOW, WATCH
-from office.draft_board.queries import ASSIGNED
+from office.draft_board.queries import ASSIGNED, CORRECTABLE
 from office.kit.hooks import Section, Slot
 from office.kit.roles import ORGANIZERS, ORGANIZERS_AND_CHAIR
 from office.kit.slice import Area, Entry, Page, Period, Slice
@@ -57,6 +57,7 @@ SLICE = Slice(
     checklist=hooks.checklist,
     agenda_start=hooks.agenda_start,
     assigned_items=ASSIGNED,
+    correctable_subjects=CORRECTABLE,
     changed=hooks.changed,
     issued=hooks.issued,
     annulled=notice.note_annulment,

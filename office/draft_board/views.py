@@ -23,6 +23,7 @@ from office.draft_board.queries import (
     load_waiting,
     opening_of,
 )
+from office.draft_board.revisions import load_revisions
 from office.draft_board.rules import OFFICE_STEPS, OPEN_STEPS, STEPS, Step
 from office.kit.acts import run_idempotent
 from office.kit.confirm import read_remark
@@ -107,8 +108,11 @@ def every(request: PageRequest) -> Response:
 
 def _shared(request: PageRequest, rows: list[tuple[Draft, Step]]) -> dict[str, Any]:
     own_turn = [row for row in rows if row[1] in OFFICE_STEPS]
+    with request.site.office.connect() as connection:
+        revisions = load_revisions(request.site, connection, [draft for draft, _ in rows])
     return {
         "rows": rows,
+        "revisions": revisions,
         "first": min(own_turn, key=lambda row: STEPS.index(row[1]), default=None),
         "open_steps": OPEN_STEPS,
         "office_steps": OFFICE_STEPS,
@@ -167,6 +171,7 @@ def show(request: PageRequest) -> Response:
         row = draft.row
         outline = sessions.outlines().get(row.session)
         dues = load_dues(connection, outline)
+        revision = load_revisions(request.site, connection, [draft]).get(row.id)
         next_notice = notice.list_notices(connection, row.session)[-1] if outline else ""
     items = None
     if outline:
@@ -182,6 +187,7 @@ def show(request: PageRequest) -> Response:
         step=draft.step(items),
         outline=outline,
         dues=dues,
+        revision=revision,
         board=notice.BOARD.format(session=target) if target else "",
         session_name=schedule.outlines[target].session.name if target else "",
         dossier=item_path(row.session, row.item) if outline and row.item else "",

@@ -194,6 +194,8 @@ class Slice(Struct, frozen=True, kw_only=True):
     appraised_items: Select[*tuple[Any, ...]] | None = None
     # Selects `unit`, `plenary` and `draft`: a committee, and the item that it is to appraise.
     assigned_items: Select[*tuple[Any, ...]] | None = None
+    # Selects the `subject` of each task whose lead may send corrected files once it is done.
+    correctable_subjects: Select[*tuple[Any, ...]] | None = None
 
     # The hooks below keep a citizen's matter together as it moves between registers.
     # Called with a petition that is about to become a letter. Returns the id of its sealed writer.

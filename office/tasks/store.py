@@ -8,12 +8,13 @@ from sqlalchemy import case, select
 
 from office.kit.council.cached_sql import cached_sql
 from office.kit.derived_columns import derived_values
+from office.kit.registry import slices
 from office.kit.shortcuts import get_row_or_404
 from office.tasks.rules import OPEN, SUSPENDING, UNDECIDED, ReportState, Status
 from office.tasks.tables import extensions, helpers, reports, tasks
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Mapping, Sequence
     from datetime import date
 
     from sqlalchemy import ColumnElement, Connection, RowMapping, Table
@@ -68,3 +69,13 @@ def amend(tx: Change, task: int, /, **values: Any) -> None:
     """Set columns, and those that follow from them."""
     row = read(tx.connection, task)
     tx.update(tasks, task, **values, **derived_values(tasks, {**row, **values}))
+
+
+def is_correctable(connection: Connection, task: Mapping[Any, Any]) -> bool:
+    """Say whether a task is done, and the procedure that gave it still takes corrected files."""
+    queries = (entry.correctable_subjects for entry in slices())
+    return task["status"] == Status.DONE and any(
+        connection.scalar(query.where(query.selected_columns.subject == task["subject"]))
+        for query in queries
+        if query is not None
+    )

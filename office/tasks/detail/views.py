@@ -59,6 +59,7 @@ def one(request: PageRequest) -> Response:
             "reach": reach_of(connection, task, request.now),
             "reminders": reminders_of(connection, task["id"], request.today),
             "works": connection.scalar(query) is not None,
+            "is_correctable": store.is_correctable(connection, task),
         }
     values |= {
         "task": task,

@@ -46,7 +46,8 @@ class TaskReports:
         self.last = next((row for row in own if row["state"] != ReportState.DRAFT), None)
         self.returned = self.last if self.last and self.last["state"] == "returned" else None
         # The next report starts from its draft, or mends the one that was returned.
-        self.start = self.draft or (self.returned if hold.open and not who.on_paper else None)
+        mends = hold.takes_reports and not who.on_paper
+        self.start = self.draft or (self.returned if mends else None)
         self.files = EVIDENCE.of(
             connection, [row["id"] for row in (*self.given, self.draft) if row]
         )

@@ -66,7 +66,7 @@ def _link_target(connection: Connection, request: PageRequest) -> LinkTarget:
         body=task["body"],
         addressee=task["body"],
         facts=notifications.facts_of(task),
-        is_open=task["status"] in OPEN,
+        is_open=task["status"] in OPEN or store.is_correctable(connection, task),
     )
 
 

@@ -16,7 +16,7 @@ from office.kit.tables.cells import format_value
 from office.tasks.doing.links import LINKS
 from office.tasks.doing.tables import keys, links, mails
 from office.tasks.rules import ENDING, OPEN, ReportState
-from office.tasks.store import COUNTED
+from office.tasks.store import COUNTED, is_correctable
 from office.tasks.tables import helpers, reports, tasks
 
 if TYPE_CHECKING:
@@ -45,6 +45,7 @@ REQUESTS = frozenset(
         "escalation.notice_urge_again",
     }
 )
+FOR_CORRECTIONS = ("tasks.notice_report_returned", "doing.notice_link")
 
 
 def mail_lead(
@@ -94,6 +95,8 @@ def _is_done(
     connection: Connection, task: Row[Any], link: Row[Any], mail: Row[Any], reached: bool
 ) -> bool:
     """Of a finished task, only the last news is sent, and only to those who knew of the task."""
+    if mail.key in FOR_CORRECTIONS and is_correctable(connection, task._mapping):
+        return False
     if task.status not in OPEN:
         later = exists().where(mails.c.link == link.id, mails.c.id > mail.id)
         return not reached or mail.key in REQUESTS or bool(connection.scalar(select(later)))

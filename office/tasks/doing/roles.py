@@ -14,7 +14,7 @@ from office.kit.database.rows import decode
 from office.kit.database.tables import changed_rows, changes
 from office.kit.rights.bodies import Body
 from office.tasks.rules import OPEN
-from office.tasks.store import helpers_of
+from office.tasks.store import helpers_of, is_correctable
 from office.tasks.tables import helpers, tasks
 
 if TYPE_CHECKING:
@@ -30,6 +30,7 @@ class Hold(Struct, frozen=True):
     body: Body
     leads: bool
     lost_at: int | None = None
+    corrects: bool = False  # the task is done, and stays so while its files are corrected
 
     @property
     def lost(self) -> bool:
@@ -39,11 +40,15 @@ class Hold(Struct, frozen=True):
     def open(self) -> bool:
         return not self.lost and self.task["status"] in OPEN
 
+    @property
+    def takes_reports(self) -> bool:
+        return self.open or self.corrects
+
 
 def hold_of(connection: Connection, task: Values, leads: Is, helps: Is) -> Hold | None:
     """The change log says who had it, so nobody's typing is lost when it changes hands."""
     if leads(task):
-        return Hold(task, _body(task), leads=True)
+        return Hold(task, _body(task), leads=True, corrects=is_correctable(connection, task))
     if helper := next(filter(helps, helpers_of(connection, task["id"])), None):
         return Hold(task, _body(helper), leads=False)
     for revision in reversed(history(connection, tasks, task["id"])):

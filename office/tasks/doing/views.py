@@ -85,6 +85,8 @@ def page(
         form.validate()  # or what no field can read would be shown as empty
     for name, field in form.fields.items():  # a draft needs none, yet none is "optional"
         field.required = name not in ("notation", "amount_done")
+    if hold.corrects:
+        form["text"].label.text = text(language, "doing.correction_text")
     if "amount_done" in form:
         whole = f"{format_number(language, task['amount'])} {task['amount_of']}".strip()
         form["amount_done"].label.text = text(language, "doing.amount_of", whole=whole)
@@ -103,13 +105,14 @@ def save(request: PageRequest) -> Response:
         uploads, unfit = EVIDENCE.keep_uploads(request, before.draft["id"] if before.draft else 0)
         with change(request.site.office, before.who.by, request.now) as tx:
             written = get_reports(request, tx.connection)
-            if not (who := written.who).hold.open and unfit:
+            if not (who := written.who).hold.takes_reports and unfit:
                 raise unfit  # what is handed in cannot be mended afterwards
-            form, report = (_draft if who.hold.open else _hand_in)(tx, written, uploads)
+            keep = _draft if who.hold.takes_reports else _hand_in
+            form, report = keep(tx, written, uploads)
     except UserError as error:
         return page(request, refusal=error)
-    if form is not None or unfit or not who.hold.open:
-        return page(request, form, unfit, late=not who.hold.open)
+    if form is not None or unfit or not who.hold.takes_reports:
+        return page(request, form, unfit, late=not who.hold.takes_reports)
     if request.form.get("act") == "send":
         return _send(who, report)
     place = "#evidence" if uploads or "remove" in request.form else ""
@@ -169,7 +172,7 @@ def undo(request: PageRequest) -> Response:
         written, asked = get_reports(request, tx.connection), parse_id(request.form.get("undo", ""))
         who, done = written.who, revisions(tx.connection, asked)
         sent = [revision for revision in done if _sends(revision, who.hold.task["id"])]
-        if not (sent and who.hold.open):
+        if not (sent and who.hold.takes_reports):
             raise UserError("data.not_yours")
         if written.draft and sent[0].table == reports.name:
             raise UserError("data.changed_since")

@@ -1,0 +1,108 @@
+"""Finds the drafts whose text has changed since their committee appraised them."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING, NamedTuple
+
+from sqlalchemy import select
+
+from hub.clock import localtime
+from office.documents.access import SHELF
+from office.documents.rules import MAIN_TEXTS, Kind
+from office.documents.tables import documents, renditions, versions
+from office.draft_board.rules import Duty
+from office.outgoing.tables import outgoing
+from office.proceedings.tables import editions
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from sqlalchemy import Connection
+
+    from hub.meeting.sitting.outline import Outline
+    from hub.web.users import Site
+    from office.draft_board.queries import Draft
+
+
+class Text(NamedTuple):
+    """A version of a draft or of an appraisal report."""
+
+    id: int
+    document: int
+    number: int
+    rendition: int
+    added_at: int
+    session: int
+    item: str
+    kind: str
+    day: date | None
+    source: str | None
+    meeting: int | None  # the committee's, if the report was made there
+    held_on: date | None
+
+
+class Revision(NamedTuple):
+    read: Text
+    current: Text
+
+    @property
+    def is_same_document(self) -> bool:
+        return self.read.document == self.current.document
+
+    @property
+    def comparison(self) -> str:
+        return f"/office/documents/compare/{self.current.id}?with={self.read.id}"
+
+
+_TEXTS = (
+    select(*versions.c["id", "document", "number", "rendition", "added_at"])
+    .add_columns(*documents.c["session", "item", "kind", "day"], renditions.c.source)
+    .add_columns(outgoing.c.session.label("meeting"), editions.c.held_on)
+    .select_from(SHELF)
+    .outerjoin(editions, editions.c.document == documents.c.id)
+    .outerjoin(outgoing, outgoing.c.id == editions.c.paper)
+    .where(documents.c.kind.in_((*MAIN_TEXTS, Kind.VERIFICATION)))
+    .where(renditions.c.state.in_(("working", "ready")))
+    .order_by(versions.c.id)
+)
+
+
+def load_revisions(
+    site: Site, connection: Connection, drafts: Iterable[Draft]
+) -> dict[int, Revision]:
+    """Return, by draft, the text that its latest appraisal read, where that is not the newest."""
+    appraised = {
+        draft.row.id: (file, report)
+        for draft in drafts
+        if (file := draft.owed[Duty.FILE].version)
+        and (report := draft.owed[Duty.APPRAISAL].version)
+    }
+    if not appraised:
+        return {}
+    # A postponed draft has copies. What its committee read is in the session of the original.
+    reports = versions.c.rendition.in_([report.rendition for _, report in appraised.values()])
+    sessions = select(documents.c.session).join(versions).where(reports).correlate(None)
+    rows = connection.execute(_TEXTS.where(documents.c.session.in_(sessions)))
+    texts, outlines = [Text(*row) for row in rows], site.sessions.schedule().outlines
+    revisions = {}
+    for id, (file, report) in appraised.items():
+        original = next(text for text in texts if text.rendition == report.rendition)
+        current = next(text for text in texts if text.id == file.id)
+        place = original.session, original.item, current.kind
+        own = [text for text in texts if (text.session, text.item, text.kind) == place]
+        meeting = outlines.get(original.meeting or 0)
+        before = [text for text in own if _preceded(text, original, meeting)]
+        # The office may have uploaded the report before the draft.
+        read = before[-1] if before else next(iter(own), current)
+        if read.source != current.source:
+            revisions[id] = Revision(read, current)
+    return revisions
+
+
+def _preceded(text: Text, report: Text, meeting: Outline | None) -> bool:
+    """Say whether a text was there for a report, which is filed days after its meeting."""
+    ends = [sitting.closed_at for sitting in meeting.timetable] if meeting else []
+    if text.id > report.id or any(end and text.added_at > end for end in ends):
+        return False
+    return localtime(text.added_at).date() <= (report.held_on or report.day or date.max)
