@@ -44,7 +44,7 @@ ASSIGNED = (
 )
 CORRECTABLE = select(
     (literal(PREFIX + KEY) + cast(drafts.c.id, Text) + f":{Duty.FILE}").label("subject")
-).where(IS_OPEN, drafts.c.item != "")
+).where(IS_OPEN)
 
 
 class Owed(NamedTuple):

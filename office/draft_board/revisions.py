@@ -92,7 +92,9 @@ def load_revisions(
         place = original.session, original.item, current.kind
         own = [text for text in texts if (text.session, text.item, text.kind) == place]
         meeting = outlines.get(original.meeting or 0)
-        before = [text for text in own if _preceded(text, original, meeting)]
+        before = [
+            text for text in own if text.id <= current.id and _preceded(text, original, meeting)
+        ]
         # The office may have uploaded the report before the draft.
         read = before[-1] if before else next(iter(own), current)
         if read.source != current.source:

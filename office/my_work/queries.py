@@ -67,7 +67,7 @@ def next_events(request: PageRequest) -> list[CalendarEntry]:
 def files_to_appraise(connection: Connection, request: PageRequest) -> list[Row[Any]]:
     """Return the newest versions that the user's committee has before the other delegates."""
     timing = request.site.sessions.schedule().timing
-    ahead = [number for number in timing if timing[number] <= Timing.UPCOMING]
+    ahead = [number for number in timing if timing[number] is not Timing.CLOSED]
     query = select_versions(to_appraise(reader_of(request)) & documents.c.session.in_(ahead))
     newest = {row.document: row for row in connection.execute(query.order_by(versions.c.id))}
     return [row for row in newest.values() if row.issued_at is None]

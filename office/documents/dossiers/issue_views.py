@@ -36,11 +36,12 @@ if TYPE_CHECKING:
     from hub.meeting.people import Person
     from hub.meeting.state.meeting import Meeting
     from hub.web.requests import PageRequest
-    from office.documents.dossiers.folders import Version
+    from office.documents.dossiers.folders import Paper, Version
     from office.kit.changes import Change
     from office.session.access import SessionContext
 
 KEEP = "keep"  # offered where the documents differ, so that none goes to more people by a slip
+DELEGATES = "delegates"  # the circle of all of them
 UNFIT = (VersionStatus.WORKING, VersionStatus.FAILED, VersionStatus.WITHDRAWN)
 FIELDS = 2000  # a box for each person
 
@@ -65,7 +66,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     usual = _as_they_are(rows, named)
     proposed = dict(usual)
     if "widen" in request.query:
-        proposed["to"] = ["all"]
+        proposed |= _widened(context.meeting, needed)
     elif left_out and any(row.state != State.ISSUED for row in rows):
         proposed["to"] = []  # neither the few nor everybody gets a new version by a slip
     values = {
@@ -155,6 +156,14 @@ def _as_they_are(rows: list[Version], named: dict[int, set[str]]) -> dict[str, C
     }
 
 
+def _widened(meeting: Meeting, papers: list[Paper]) -> dict[str, Collection[str]]:
+    """Propose everybody. What went to most delegates by name was kept from guests, and stays so."""
+    half = sum(person.mandate for person in meeting.people.values()) / 2
+    if any(not paper.latest.to_all and paper.left_out < half for paper in papers):
+        return {"to": ["named"], "circle": [DELEGATES]}
+    return {"to": ["all"]}
+
+
 def _addressable(meeting: Meeting) -> list[Person]:
     return [person for person in meeting.people.values() if {*person.roles} & (MEMBERS | GUESTS)]
 
@@ -163,7 +172,7 @@ def _circles(connection: Connection, request: PageRequest, meeting: Meeting) -> 
     """Return all delegates, the Standing Committee and each committee, as far as they attend."""
     listed = _addressable(meeting)
     delegates = {person.id for person in listed if person.mandate}
-    circles = {"delegates": Circle(text(request.user.language, "dossiers.to_delegates"), delegates)}
+    circles = {DELEGATES: Circle(text(request.user.language, "dossiers.to_delegates"), delegates)}
     for key, body in list_bodies(connection, request.today).items():
         if body.kind in (BodyKind.STANDING, BodyKind.COMMITTEE):
             circles[key] = Circle(body.name, {person.id for person in listed} & {*body.members})

@@ -39,7 +39,7 @@ def issue_path(session: int, versions: Iterable[int], item: str | None = None) -
 
 
 def widen_path(session: int, versions: Iterable[int], item: str | None = None) -> str:
-    """Return the form for recipients, with everybody chosen."""
+    """Return the form for recipients, with every delegate chosen."""
     return f"{issue_path(session, versions, item)}&widen"
 
 

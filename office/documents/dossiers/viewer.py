@@ -11,11 +11,12 @@ from hub.auth import accounts
 from hub.auth.rights import LEADING
 from hub.auth.service import Door
 from hub.meeting.base import UserError
-from office.documents.access import findable, reader_of, version_in_office
+from hub.meeting.sitting.schedule import Timing
+from office.documents.access import KEEPERS, findable, reader_of, version_in_office
 from office.documents.compare.summary import changes_of
 from office.documents.content import GRID, Word
 from office.documents.dossiers.context import next_step_context, render_page
-from office.documents.dossiers.folders import papers_where
+from office.documents.dossiers.folders import Paper, folders_of, papers_in, papers_where
 from office.documents.fulltext.tables import page_terms
 from office.documents.page_tiles import tile_grids
 from office.documents.tables import pages, versions
@@ -24,6 +25,7 @@ from office.kit.formats import parse_id
 from office.kit.hooks import Slot
 from office.kit.registry import load_sections
 from office.kit.search.rules import Query, clean_query, highlight, parse
+from office.session.access import get_session_by_number
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
@@ -44,8 +46,7 @@ def read(request: PageRequest) -> Response:
         own = select(pages).filter_by(rendition=row.rendition, number=number)
         page = connection.execute(own).first()
         tiles = tile_grids(connection, row.rendition).get(number)
-        its = findable(reader_of(request)) & (versions.c.document == row.document)
-        paper = papers_where(connection, its)[0]
+        paper = _get_paper(connection, request, row)
         changes = changes_of(connection, [row.id for row in paper.versions])
     about = {"paper": paper, "changes": changes, "names": accounts.names(request.site.auth)}
     about["sections"] = load_sections(request, Slot.VERSION, f"version:{row.id}")
@@ -75,6 +76,18 @@ def _get_version(connection: Connection, request: PageRequest) -> Row[Any]:
     if request.session.door is Door.SEAT and not request.user.roles_in(row.session) & LEADING:
         raise UserError("doors.no_page")
     return row
+
+
+def _get_paper(connection: Connection, request: PageRequest, row: Row[Any]) -> Paper:
+    """Load its whole session only if the paper may have left delegates out."""
+    schedule = request.site.sessions.schedule()
+    is_ahead = schedule.timing.get(row.session, Timing.CLOSED) is not Timing.CLOSED
+    keeps = row.session not in schedule.private and request.user.roles_in(row.session) & KEEPERS
+    if is_ahead and keeps and not row.to_all:
+        folders = folders_of(connection, request, get_session_by_number(request, row.session))
+        return next(paper for paper in papers_in(folders) if paper.latest.document == row.document)
+    its = findable(reader_of(request)) & (versions.c.document == row.document)
+    return papers_where(connection, its)[0]
 
 
 def _pages_with(connection: Connection, rendition: int, query: Query) -> list[int]:

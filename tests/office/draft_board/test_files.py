@@ -9,16 +9,20 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from office.documents.access import Reader, select_versions, to_appraise
-from office.documents.dossiers.paths import issue_path, item_path, list_path
+from office.documents.dossiers.paths import issue_path, item_path, list_path, widen_path
 from office.documents.operations import address, issue, mark_paper_item, move
 from office.documents.rules import State
 from office.documents.tables import documents, recipients, renditions, versions
 from office.kit.rights.tables import post, unit
+from office.tasks.doing.links import LINKS
+from office.tasks.reports import judge
+from office.tasks.tables import reports
 from tests.hub.web.guests import forms_of
 from tests.office.draft_board.council import BUDGET, LEGAL
 from tests.office.draft_board.test_board import BOARD, assigned, file_appraisal
 from tests.office.kit.files.sending import PDF
-from tests.office.tasks.doing.test_links import link_in
+from tests.office.kit.notices.test_mail import ADDRESS, MailServer
+from tests.office.tasks.doing.test_links import deliver, link_in
 
 __all__ = ["assigned"]
 
@@ -151,6 +155,23 @@ def test_a_report_dated_before_a_correction_did_not_read_it(filed):
     assert READ_FIRST in council.said(BOARD)
 
 
+@pytest.mark.slow
+def test_a_returned_correction_is_mailed_to_the_link(filed):
+    council, path = filed, f"/office/tasks/{filed.task('1:file').id}"
+    with council.change() as tx:
+        LINKS.grant(tx, council.task("1:file").id, "Sở Y tế", ADDRESS)
+    assert correct(council, link_to(council, "1:file"), {"a.pdf": PDF + b"2"}).is_redirect
+    with council.change() as tx:
+        judge(tx, council.house.rows(reports, "id")[-1][0], accepted=False, verdict="Sai biểu")
+    with MailServer() as smtp:
+        smtp.start()
+        [mail] = deliver(council, smtp)
+    assert "Sai biểu" in mail
+    assert "Sai biểu" in council.said(link_in(mail))
+    assert council.task("1:file").status == "done"
+    assert f"{path}/link" in council.clerk.open(path).text
+
+
 def send_to(council, ids, **fields):
     council.said(issue_path(1, ids))
     return council.clerk.fill_in(f"{LIST}/issue", vouched="on", **fields)
@@ -176,6 +197,8 @@ def test_a_draft_is_ready_only_when_every_voter_can_open_it(filed):
     assert {person for (person,) in council.house.rows(recipients, "person")} == {*MEMBERS}
     assert not any(says_ready(council).values())
     assert "To trinh" not in council.said(f"{SESSION}/convening/preview")
+    assert "Chưa gửi đủ" in council.said("/office/documents/versions/2")
+    assert "Đã ban hành" not in council.clerk.text()
     assert "82 đại biểu chưa mở được" in council.said(f"{LIST}?view=partial")
 
     council.said(f"{SESSION}/convening")
@@ -205,3 +228,7 @@ def test_a_draft_for_delegates_only_is_ready_until_another_delegate_joins(filed)
     correct_and_accept(council, link_to(council, "1:file"), {"du thao.pdf": PDF + b"2"})
     assert "Hãy chọn người nhận" in send_to(council, [3]).text
     assert "1 đại biểu chưa mở được" in council.clerk.text()
+    council.said(widen_path(1, [1, 2]))
+    assert council.clerk.fill_in(f"{LIST}/issue").is_redirect
+    assert council.house.rows(documents, "to_all") == [(False,), (False,)]
+    assert council.house.rows(recipients, "person").count(("A99",)) == 2

@@ -15,6 +15,7 @@ from office.documents.tables import paper_items
 from office.kit.registry import pages
 from office.meetings.rules import Guest
 from tests.hub.meeting.sentences import CHAIR, CLERK
+from tests.office.documents.notes.device import Device
 from tests.office.documents.papers import papers_in
 from tests.office.invitations.test_pages import MEETING, OWN, USUAL, send, start
 from tests.office.meetings.council import BUDGET, GROUP, LEGAL, STANDING, Council
@@ -153,7 +154,7 @@ def test_a_committee_reads_its_file_unissued_and_nobody_else_does(office: Secret
     with papers_in(office.hub.data) as papers:
         add = partial(papers.add, ["Điều 1"], item=item, issued=False, body="Sở Tài chính")
         draft = add(kind=Kind.DRAFT_RESOLUTION, title="Tệp dự thảo")
-        add(title="Tệp so sánh")
+        other = add(title="Tệp so sánh")
         add(title="Tệp nội bộ", body="Văn phòng")
         add(kind=Kind.VERIFICATION, title="Tệp thẩm tra")
         add(kind=Kind.DRAFT_RESOLUTION, title="Tệp khác", item="")
@@ -168,5 +169,11 @@ def test_a_committee_reads_its_file_unissued_and_nobody_else_does(office: Secret
     assert pdf in member.open("/my").text
     readers = (member, grouped, office.visitor("A30", Door.SEAT))
     assert [one.browser.get(pdf).status_code for one in readers] == [200, 404, 404]
+    device, clerk = Device(member), office.visitor(CLERK)
+    assert device.save(device.edit(draft, page=1), device.edit(other, page=1)) == [None, None]
+    assert len(device.texts()) == 2
+    clerk.open(delete := f"/office/sessions/1/documents/versions/{other}/delete")
+    assert clerk.fill_in(delete).is_redirect
+    assert len(device.texts()) == 1
     send(head, f"{MEETING}/cancel")
     assert member.browser.get(pdf).status_code == 404

@@ -35,6 +35,7 @@ from office.supervision import tables as supervision
 from office.tasks.operations import cancel
 from office.tasks.tables import tasks
 from tests.hub.meeting.sentences import CLERK, plan
+from tests.office.documents.papers import papers_in
 from tests.office.meetings.council import BUDGET, CONCLUSION, LEGAL, STANDING, Council, opening
 from tests.office.secretariat import read_pdf
 from tests.office.signing.bureau import ISSUE, shown
@@ -267,6 +268,22 @@ def test_an_issued_appraisal_follows_its_link_on_the_tablets(clerk, office):
         mark_paper_item(tx, 1, office.meeting(), "8")
     assert shelf() == []
     assert "phí chợ" not in clerk.rows(outgoing)[0].title
+
+
+@slow
+@pytest.mark.timeout(120)
+def test_a_report_did_not_read_a_version_that_came_after_its_meeting(clerk, office):
+    number = clerk.council.held(BUDGET, purpose=MeetingPurpose.APPRAISAL)
+    clerk.start()
+    clerk.web.open(f"/office/meetings/{number}")
+    clerk.web.fill_in(f"/office/meetings/{number}/papers", **{"draft-1": "1:7"})
+    with clerk.change() as tx:
+        add_draft(tx, session=1, item="7", kind="resolution")
+    with papers_in(office.hub.data) as files:
+        files.revise(files.add(["Điều 1"], item="7", kind="draft_resolution"), ["Điều 2"])
+    clerk.issue(path_of(number, "appraisal-1"))
+    note = "The appraisal read version 1; the draft is now version 2."
+    assert wait_for(lambda: note in clerk.web.open("/office/sessions/1/drafts").text)
 
 
 @slow
