@@ -43,9 +43,10 @@ def unreadable_items(connection: Connection, session: int, meeting: Meeting) -> 
     reaches_all = documents.c.to_all | (named.scalar_subquery() == len(members))
     if not may_appraise(meeting.host, MEMBERS):
         reaches_all &= versions.c.state == State.ISSUED
-    query = select(*documents.c["id", "session", "item"], reaches_all).select_from(SHELF)
+    facts = documents.c["id", "session", "item"]
+    query = select(*facts, reaches_all.label("is_read")).select_from(SHELF)
     rows = connection.execute(query.where(IN_FILE, listed_in(session, appraised))).all()
-    read = {document for document, _, _, is_read in rows if is_read}
+    read = {row.id for row in rows if row.is_read}
     filed = {(row.session, row.item) for row in rows}
     lacking = {(row.session, row.item) for row in rows if row.id not in read}
     return {key: item for key, item in appraised.items() if key in lacking or key not in filed}
