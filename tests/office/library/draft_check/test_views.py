@@ -26,8 +26,8 @@ def test_clerk_and_committee_follow_the_library_and_the_newest_version(office):
     head.fill_in(f"{MEETING}/papers", **{"draft-2": f"1:{item}"})
     with papers_in(office.hub.data) as papers:
         version = council.draft(papers, item, DRAFT)
-        for closed in ({"to": ["A20"]}, {"issued": False}):
-            hidden = council.draft(papers, item, "Điều 1. Giao Sở GTVT.", **closed)
+        for place, closed in ((item, {"to": ["A20"]}), ("", {"issued": False})):
+            hidden = council.draft(papers, place, "Điều 1. Giao Sở GTVT.", **closed)
             assert member.open(f"/shelf/versions/{hidden}/check").status_code == 404
         tablet = f"/shelf/versions/{version}/check?language=en"
         assert member.open(tablet).json()["summary"] == "1 warning · 1 citation not verified"
@@ -43,7 +43,7 @@ def test_clerk_and_committee_follow_the_library_and_the_newest_version(office):
             link, anchor = re.findall(rf'href="([^"]+/{key})#(\w+)"', page)[0]
             assert f'id="{anchor}"' in visitor.open(link).text
 
-        papers.revise(version, ["Điều 1. Giao Sở Tài chính thực hiện."])
+        papers.revise(version, ["Điều 1. Giao Sở Tài chính thực hiện."], issued=False)
         assert "No warnings found" in member.open(OWN).text
         papers.withdraw(version)
         assert member.open(tablet).status_code == 404
