@@ -15,7 +15,7 @@ from sqlalchemy import Engine
 from starlette.responses import Response
 from starlette.routing import compile_path
 
-from hub.auth.posts import POST_HOLDERS, PostRole
+from hub.auth.posts import DELEGATION_POSTS, POST_HOLDERS, PostRole
 from hub.auth.service import Door
 from hub.meeting.people import Role
 from hub.meeting.state.host_state import Host
@@ -39,6 +39,13 @@ class InAnySession(frozenset[Role | PostRole]):
     """
 
 
+class WithPin(InAnySession):
+    """Roles for a person's own pages, which a National Assembly deputy also opens with a PIN.
+
+    Such a sign-in still carries no posts, so no policy gives it the office's rows.
+    """
+
+
 FILES = Everyone.FILES
 ANYBODY = Everyone.ANYBODY
 Allowed = frozenset[Role | PostRole] | Everyone
@@ -56,7 +63,8 @@ SCREENS = {
     "tablet": TABLET,
     "hall": frozenset({R.DISPLAY, R.TECHNICIAN}),
 }
-ACCOUNT_HOLDERS = InAnySession(HUMANS | POST_HOLDERS)
+ACCOUNT_HOLDERS = WithPin(HUMANS | POST_HOLDERS)
+DEPUTIES = WithPin(DELEGATION_POSTS)
 
 STAFF_DOOR = (Door.DESK,)
 SEAT_DOOR = (Door.SEAT, Door.DESK)

@@ -9,7 +9,7 @@ from hub.auth import desks, devices, first_run, rights, sessions
 from hub.auth.service import Door
 from hub.meeting.people import Role
 from hub.meeting.sitting.schedule import Timing
-from hub.web.access import SCREENS, TABLET
+from hub.web.access import DEPUTIES, SCREENS, TABLET
 from hub.web.requests import PageRequest, get_endpoint
 from hub.web.users import OPEN_SECONDS, roles_expected, roles_held
 
@@ -42,6 +42,8 @@ def home_path(request: PageRequest) -> str:
         return "/sign-in/staff"  # they signed in as a delegate, but are only staff
     if not roles and request.user.posts():
         return "/office"
+    if not roles and request.user.may(DEPUTIES):
+        return "/my"
     default = rights.landing_path(roles)
     standing_only = not request.site.roles_of(request.session.person)
     if default == "/desk" and standing_only and request.site.sessions.current() is None:

@@ -11,7 +11,7 @@ from starlette.requests import HTTPConnection
 from hub.auth import accounts, forms, offline_keys, rights, sessions
 from hub.auth.devices import new_cookie
 from hub.auth.keys import token_digest
-from hub.auth.posts import POST_HOLDERS, Post
+from hub.auth.posts import DELEGATION_POSTS, POST_HOLDERS, Post, PostRole
 from hub.auth.service import DAY, AuthService, ClientInfo, Door
 from hub.auth.sessions import NewSession, Session
 from hub.catalogue import LANGUAGES
@@ -22,7 +22,15 @@ from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.schedule import Schedule
 from hub.meeting.state.host_state import sign_in_roles_in
 from hub.meeting.state.meeting import Meeting
-from hub.web.access import AccessRule, AccessTable, Allowed, Everyone, InAnySession, is_allowed
+from hub.web.access import (
+    AccessRule,
+    AccessTable,
+    Allowed,
+    Everyone,
+    InAnySession,
+    WithPin,
+    is_allowed,
+)
 from hub.web.sessions import NoSessions, Sessions
 
 _ALL_ROLES = frozenset(Role)
@@ -111,6 +119,7 @@ class User(Struct, kw_only=True):
     roles_by_session: Callable[[], dict[int, frozenset[Role]]] = dict  # the next session first
     hidden_meetings: Callable[[], frozenset[int]] = frozenset  # private, and not the user's
     posts: Callable[[], tuple[Post, ...]] = tuple
+    delegation_roles: Callable[[], frozenset[PostRole]] = frozenset  # with a PIN too
     name: str = ""
     host: str = ""  # the Host header
     copies: str = ""  # the cookie with the key to offline documents
@@ -150,6 +159,8 @@ class User(Struct, kw_only=True):
         ):
             return True
         if isinstance(allowed, InAnySession) and self.first_session(_ALL_ROLES & allowed):
+            return True
+        if isinstance(allowed, WithPin) and is_allowed(self.delegation_roles(), allowed):
             return True
         return is_allowed(POST_HOLDERS, allowed) and is_allowed(
             frozenset(post.role for post in self.posts()), allowed
@@ -257,11 +268,11 @@ def _opens_page(connection: HTTPConnection) -> bool:
     return connection.scope.get("method") == "GET" and mode == "navigate"
 
 
-def _posts_loader(site: Site, session: Session) -> Callable[[], tuple[Post, ...]]:
-    """Return a lazy loader of posts, so that live pages never query the office's database."""
-    if not rights.grants_posts(session):
-        return tuple
-    return cache(lambda: site.posts_of(session.person))
+def _attach_posts(site: Site, user: User, session: Session) -> None:
+    """Load posts lazily, so that live pages never query the office's database."""
+    held = cache(lambda: () if session.room_only else site.posts_of(session.person))
+    user.posts = held if rights.grants_posts(session) else tuple
+    user.delegation_roles = lambda: DELEGATION_POSTS & {post.role for post in held()}
 
 
 def _attach_session(site: Site, user: User, session: Session) -> None:
@@ -288,7 +299,7 @@ def _attach_session(site: Site, user: User, session: Session) -> None:
 
     roles_by_session = cache(by_session)
     user.session = session
-    user.posts = _posts_loader(site, session)
+    _attach_posts(site, user, session)
     user.roles = (site.roles_of(person) | roles) & permitted
     user.roles_by_session = roles_by_session
     user.hidden_meetings = cache(hidden)

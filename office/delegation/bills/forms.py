@@ -1,7 +1,18 @@
 """What is typed of a draft law and of a comment."""
 
-from office.kit.forms import DateField, Form, LongTextField, TextField
-from office.outgoing.forms import CountField
+from office.delegation.bills.articles import Article
+from office.kit.forms import DateField, Field, Form, Invalid, LongTextField, TextField
+from office.kit.forms.fields import EMPTY_INPUTS
+
+
+class ArticleField(Field):
+    empty = None
+    nothing = EMPTY_INPUTS
+
+    def parse(self, raw_value: str) -> Article:
+        if article := Article.parse(raw_value):
+            return article
+        raise Invalid(self, "bills.article_unreadable")
 
 
 class BillForm(Form):
@@ -14,5 +25,5 @@ class BillForm(Form):
 
 class CommentForm(Form):
     author = TextField("bills.author", required=True, width=4)
-    article = CountField("bills.article", width=2)
+    article = ArticleField("bills.article", width=2)
     text = LongTextField("bills.text", required=True)

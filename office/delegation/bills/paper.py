@@ -2,18 +2,18 @@
 
 from collections.abc import Iterator, Sequence
 from functools import partial
-from typing import Any
 
-from sqlalchemy import Row, RowMapping
+from sqlalchemy import RowMapping
 
 from hub.catalogue import LANGUAGES, text
+from office.delegation.bills.articles import Article, article_of
 from office.official.document import Official, Paragraph, Style
 from office.official.texts import place_of
 
 say = partial(text, LANGUAGES[0])
 
 
-def official_of(bill: RowMapping, comments: Sequence[Row[Any]], letterhead: str) -> Official:
+def official_of(bill: RowMapping, comments: Sequence[RowMapping], letterhead: str) -> Official:
     opening = say("bills.paper_opening", body=letterhead, title=bill["title"], count=len(comments))
     basis = bill["basis"] and say("bills.paper_basis", basis=bill["basis"].rstrip(".,;"))
     lines = (f"{basis} {opening}".strip(), *bill["summary"].splitlines())
@@ -32,15 +32,15 @@ def official_of(bill: RowMapping, comments: Sequence[Row[Any]], letterhead: str)
     )
 
 
-def _by_article(comments: Sequence[Row[Any]]) -> Iterator[Paragraph]:
-    articles: dict[int, dict[str, list[Row[Any]]]] = {}
+def _by_article(comments: Sequence[RowMapping]) -> Iterator[Paragraph]:
+    articles: dict[Article | None, dict[str, list[RowMapping]]] = {}
     for row in comments:
-        wording = row.text.casefold().rstrip(".")
-        articles.setdefault(row.article or 0, {}).setdefault(wording, []).append(row)
-    for number, article in enumerate(sorted(articles), 1):
-        heading = say("bills.on_article", article=article) if article else say("bills.general")
+        wording = row["text"].casefold().rstrip(".")
+        articles.setdefault(article_of(row), {}).setdefault(wording, []).append(row)
+    for number, article in enumerate(articles, 1):
+        heading = say("bills.on_article", article=str(article)) if article else say("bills.general")
         yield Paragraph(f"{number}. {heading}", Style.HEADING)
         for alike in articles[article].values():
-            authors = "; ".join(dict.fromkeys(row.author for row in alike))
-            lines = f"- {alike[0].text.rstrip('.')} ({authors}).".splitlines()
+            authors = "; ".join(dict.fromkeys(row["author"] for row in alike))
+            lines = f"- {alike[0]['text'].rstrip('.')} ({authors}).".splitlines()
             yield from map(Paragraph, filter(None, lines))

@@ -1,11 +1,11 @@
 """The register of draft laws, which the Office keeps and the delegation reads."""
 
-from hub.auth.posts import DELEGATION_POSTS
 from office.delegation.bills.forms import BillForm
 from office.delegation.bills.tables import bills
 from office.kit.register import Register
 from office.kit.rights import Policy
 from office.kit.rights.groups import DELEGATION_STAFF, OFFICE
+from office.members.views import MY
 
 BILLS = Register(
     name="bills",
@@ -16,4 +16,4 @@ BILLS = Register(
     columns=("title", "addressee", "due"),
     filters=("due",),
 )
-EDIT_COMMENT = Policy(all=OFFICE, mine=DELEGATION_POSTS, unit_column=None)
+OWN = f"{MY}/bills"

@@ -1,6 +1,6 @@
 """Draft laws, and the comments that the delegation collects on them."""
 
-from sqlalchemy import Column, Date, ForeignKey, Integer, Table
+from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text
 
 from db.tables import office
 from office.kit.derived_columns import identity_column, order_column, text_columns, words_column
@@ -24,5 +24,6 @@ comments = Table(
     Column("bill", ForeignKey(bills.c.id), nullable=False, index=True),
     *text_columns("owner", "author", "text"),
     Column("article", Integer),  # none for a comment on the whole draft
+    Column("article_letter", Text),  # the "a" of Article 79a
     sqlite_autoincrement=True,
 )

@@ -1,11 +1,28 @@
 """Comments on a draft law become a numbered report."""
 
+import re
+
 import pytest
 
 from hub.auth.service import Door
 from tests.office.delegation.test_workspace import issue, words_of
 
 BILL = "/office/bills/1"
+
+
+def test_inserted_articles_stand_in_their_order(house) -> None:
+    for typed in ("80", "79e", "Điều 79Đ", "79 a", "79", "9"):
+        house.clerk.open(BILL)
+        house.clerk.fill_in(BILL, author="Sở Tư pháp", article=typed, text="Bỏ")
+    shown = re.findall(r"Về Điều (\w+)", house.clerk.open(BILL).text)
+    assert shown == ["9", "12", "12", "79", "79a", "79đ", "79e", "80"]
+
+
+@pytest.mark.parametrize("typed", ["a", "0", "79, 80", "79ab", "1.500"])
+def test_anything_but_one_article_is_refused(house, typed) -> None:
+    house.clerk.open(BILL)
+    answer = house.clerk.fill_in(BILL, author="Sở Tư pháp", article=typed, text="Bỏ")
+    assert "như 12 hoặc 79a" in answer.text
 
 
 @pytest.mark.slow
@@ -17,12 +34,12 @@ def test_comments_are_collected_summed_up_and_locked(house) -> None:
     assert BILL in member.open("/office").text
     assert member.open(f"{BILL}?comment=1").status_code == 404
     member.open(BILL)
-    member.follow(member.fill_in(BILL, article="3", text="Bổ sung định nghĩa"))
+    member.follow(member.fill_in(BILL, article="3a", text="Bổ sung định nghĩa"))
     assert clerk.fill_in(f"{BILL}/submit", signer="QH02").status_code == 400
     clerk.open(BILL)
     clerk.fill_in(f"{BILL}/submit", signer="QH02")
     words = words_of(clerk.open(f"{BILL}/report?as=docx"))
-    assert "2. Về Điều 3 - Bổ sung định nghĩa (Tôn Thất Bảo Lân). 3. Về Điều 12" in words
+    assert "2. Về Điều 3a - Bổ sung định nghĩa (Tôn Thất Bảo Lân). 3. Về Điều 12" in words
     assert "tái định cư (Kăn Thị Hồng Nhạn; Hội Luật gia)." in words
     assert "KT. TRƯỞNG ĐOÀN" in words
     assert member.fill_in(BILL, text="Muộn").status_code == 400

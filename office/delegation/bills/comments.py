@@ -1,0 +1,104 @@
+"""Read and write the comments on a draft law, for the office's page and a deputy's own."""
+
+from functools import partial
+
+from sqlalchemy import Connection, RowMapping, Text, cast, exists, select
+from starlette.responses import Response
+
+from hub.auth import accounts
+from hub.meeting.base import UserError
+from hub.web.requests import PageRequest
+from office.delegation.bills.articles import article_of, article_order
+from office.delegation.bills.forms import CommentForm
+from office.delegation.bills.tables import bills, comments
+from office.kit.acts import run_idempotent
+from office.kit.changes import Change
+from office.kit.formats import parse_id
+from office.kit.forms.views import save_form
+from office.kit.rights.groups import OFFICE
+from office.kit.shortcuts import get_row_or_404, or_404
+from office.outgoing.operations import STANDING, active_edition
+from office.outgoing.tables import outgoing
+
+MAX_COMMENTS = 1000
+TAKES_COMMENTS = ~exists().where(
+    outgoing.c.subject == "bill:" + cast(bills.c.id, Text), outgoing.c.state.in_(STANDING)
+)
+
+
+def subject_of(bill: RowMapping) -> str:
+    return f"bill:{bill['id']}"
+
+
+def get_bill(request: PageRequest, connection: Connection) -> RowMapping:
+    return get_row_or_404(connection, bills, parse_id(request.path["id"]))
+
+
+def get_open_bill(request: PageRequest, connection: Connection) -> RowMapping:
+    bill = get_bill(request, connection)
+    if active_edition(connection, subject_of(bill)):
+        raise UserError("bills.locked")
+    return bill
+
+
+def comments_on(connection: Connection, bill: RowMapping) -> list[RowMapping]:
+    """Return a draft's comments in the order of its articles."""
+    query = select(comments).filter_by(bill=bill["id"]).order_by(comments.c.id)
+    return sorted(connection.execute(query).mappings(), key=article_order)
+
+
+def acts_for_office(request: PageRequest) -> bool:
+    """Return whether the user enters anybody's comments. A deputy writes only their own."""
+    return request.user.path.startswith("/office") and request.user.may(OFFICE)
+
+
+def may_edit(request: PageRequest, comment: RowMapping) -> bool:
+    return acts_for_office(request) or comment["owner"] == request.session.person
+
+
+def build_form(request: PageRequest, connection: Connection) -> CommentForm:
+    """Return the form for a new comment, or for the one in the query."""
+    row = _edited(request, connection)
+    stored = {**row, "article": article_of(row)} if row else None
+    form = CommentForm(request.user.language, request.form or None, stored)
+    if not acts_for_office(request):
+        del form["author"]
+    return form
+
+
+def save_comment(request: PageRequest) -> bool:
+    """Save the request's form, if it has a valid one."""
+    return bool(save_form(request, partial(build_form, request), partial(_save, request)))
+
+
+def remove_comment(request: PageRequest) -> Response:
+    def remove(tx: Change) -> bool:
+        get_open_bill(request, tx.connection)
+        tx.delete(comments, or_404(_edited(request, tx.connection))["id"])
+        return True
+
+    run_idempotent(request, remove)
+    return request.redirect(request.user.path.removesuffix("/remove"))
+
+
+def _edited(request: PageRequest, connection: Connection) -> RowMapping | None:
+    if "comment" not in request.query:
+        return None
+    query = select(comments).filter_by(
+        id=parse_id(request.query["comment"]), bill=parse_id(request.path["id"])
+    )
+    row = connection.execute(query).mappings().first()
+    return or_404(row if row and may_edit(request, row) else None)
+
+
+def _save(request: PageRequest, tx: Change, form: CommentForm) -> int:
+    bill = get_open_bill(request, tx.connection)
+    number, letter = form.article.data or (None, "")
+    values = form.data | {"article": number, "article_letter": letter or None}
+    if row := _edited(request, tx.connection):
+        tx.update(comments, row["id"], **values)
+        return int(row["id"])
+    if len(comments_on(tx.connection, bill)) >= MAX_COMMENTS:
+        raise UserError("bills.too_many", limit=MAX_COMMENTS)
+    values = {"author": accounts.find(request.site.auth, tx.by.actor).name} | values
+    return int(tx.insert(comments, bill=bill["id"], owner=tx.by.actor, **values))
