@@ -104,8 +104,8 @@ def _route(page: Page) -> Route:
     if page.post:
         safe_post = partial(handle_safely, partial(confirm_dependents, page.post))
         handler = partial(_serve, page, safe_post)
-        # One field more, for the kit's own.
-        endpoints["POST"] = post_endpoint(handler, page.fields + 1, file=page.file)
+        # Two fields more, for the kit's own.
+        endpoints["POST"] = post_endpoint(handler, page.fields + 2, file=page.file)
 
     async def dispatch(request: Request) -> Response:
         # Otherwise the router would fall through to another matching page, with other permissions.

@@ -16,6 +16,7 @@ from hub.web.requests import PageRequest
 from hub.web.typed_text import within
 from hub.web.users import roles_expected
 from office.accounts.reauthentication import reauthenticated
+from office.kit.edit_conflicts import merged_ticks
 from office.kit.rendering import render
 from office.kit.rights.closed_accounts import copy_closed_accounts
 from office.kit.shortcuts import or_404
@@ -71,7 +72,9 @@ def _selected_account_roles(request: PageRequest) -> frozenset[Role]:
 
 
 def _set_standing(request: PageRequest, who: str) -> Response:
-    roles = _selected_account_roles(request)
+    held = accounts.find(request.site.auth, who).standing
+    ticked = merged_ticks(request.form, "standing", _selected_account_roles(request), held)
+    roles = frozenset(role for role in STANDING if role in ticked)
     if who == request.session.person and Role.ADMINISTRATOR not in roles:
         raise UserError("doors.not_oneself")
     accounts.set_standing(request.site.auth, who, roles, request.acting_user, request.now)

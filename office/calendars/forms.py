@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from office.kit.forms import DateField, Field, Form, Invalid, TextField
+from office.kit.forms import CheckboxesField, DateField, Field, Form, Invalid, TextField
 from office.letters.reception.schedule_form import HourField
 
 LONGEST = timedelta(days=92)
@@ -18,6 +18,7 @@ class LineForm(Form):
     place = TextField("calendars.place", width=3)
     attendees = TextField("calendars.attendees", width=6, longest=400)
     note = TextField("calendars.note", width=6, longest=400)
+    people = CheckboxesField("calendars.people")
 
     def validate_last_day(self, field: Field) -> None:
         if self.day.data and not self.day.data <= field.data <= self.day.data + LONGEST:

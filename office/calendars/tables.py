@@ -4,6 +4,7 @@ from sqlalchemy import JSON, Column, Date, Integer, Table, Text
 
 from db.tables import office
 from office.kit.derived_columns import text_columns
+from office.kit.doubles import listed_once
 from office.kit.subscriptions import subscription_table
 
 lines = Table(
@@ -15,6 +16,7 @@ lines = Table(
     *text_columns("starts", "ends", "title", "chair", "attendees", "place", "note"),
     Column("people", JSON, nullable=False),  # the accounts in whose calendars it appears
     sqlite_autoincrement=True,
+    info=listed_once("title", same=("day", "starts", "place")),
 )
 
 # A new choice is a new row. The portal shows a published line only while its row exists.

@@ -1,6 +1,8 @@
 """The weekly work schedule: who sees each line, lines added by hand, and the paper."""
 
-from sqlalchemy import RowMapping
+from datetime import date
+
+from sqlalchemy import Connection, RowMapping
 from starlette.responses import Response
 
 from hub.auth import accounts
@@ -18,7 +20,8 @@ from office.kit.acts import run_idempotent
 from office.kit.changes import Change
 from office.kit.download import download, make_file
 from office.kit.formats import parse_id
-from office.kit.rendering import render
+from office.kit.forms import with_ticks
+from office.kit.forms.views import render_form, save_form
 from office.kit.shortcuts import get_row_or_404, or_404
 from office.meetings.queries import list_bodies
 from office.members.rules import roster_of
@@ -56,29 +59,33 @@ def as_file(request: PageRequest) -> Response:
 
 
 def line(request: PageRequest) -> Response:
-    row = _get_line(request) if "id" in request.path else None
-    form = LineForm(request.user.language, request.form or None, row)
-    people = row["people"] if row else []
-    names = _candidates(request, people)
-    if request.form:
-        people = sorted(names.keys() & request.form_lists.get("people", ()))
-    elif row is None:
-        form.day.data = requested_day(request)
-    if not (request.form and form.accepted()):
-        return render(
-            request, "calendars/line.html", form=form, row=row, names=names, people=people
-        )
+    candidates = _candidates(request)
+    names = accounts.names(request.site.auth)
 
-    def work(tx: Change) -> bool:
-        if row is None:
-            tx.insert(lines, **form.data, people=people)
+    def build(connection: Connection) -> LineForm:
+        row = _get_line(connection, request)
+        form = LineForm(request.user.language, with_ticks(request, "people"), row)
+        chosen = {
+            key: candidates.get(key) or names.get(key, key)
+            for key in (row["people"] if row else ())
+        }
+        form.people.choices = chosen | candidates
+        if not (request.form or row):
+            form.day.data = requested_day(request)
+        return form
+
+    def save(tx: Change, form: LineForm) -> int:
+        if row := _get_line(tx.connection, request):
+            tx.update(lines, row["id"], **form.data)
         else:
-            get_row_or_404(tx.connection, lines, row["id"])
-            tx.update(lines, row["id"], **form.data, people=people)
-        return True
+            tx.insert(lines, **form.data)
+        return int(form.day.data.toordinal())
 
-    run_idempotent(request, work)
-    return request.redirect(f"{PATH}?day={form.day.data}&saved")
+    if day := save_form(request, build, save):
+        return request.redirect(f"{PATH}?day={date.fromordinal(day)}&saved")
+    with request.site.office.connect() as connection:
+        form = build(connection)
+    return render_form(request, form, "calendars/line.html", is_new="id" not in request.path)
 
 
 def remove_line(request: PageRequest) -> Response:
@@ -91,16 +98,17 @@ def remove_line(request: PageRequest) -> Response:
     return request.redirect(f"{PATH}?day={run_idempotent(request, work)}&saved")
 
 
-def _get_line(request: PageRequest) -> RowMapping:
-    with request.site.office.connect() as connection:
-        return get_row_or_404(connection, lines, parse_id(request.path["id"]))
+def _get_line(connection: Connection, request: PageRequest) -> RowMapping | None:
+    if "id" not in request.path:
+        return None
+    return get_row_or_404(connection, lines, parse_id(request.path["id"]))
 
 
-def _candidates(request: PageRequest, chosen: list[str]) -> dict[str, str]:
+def _candidates(request: PageRequest) -> dict[str, str]:
     """Return the names of the bodies' members, the Standing Committee first, and all delegates."""
     with request.site.office.connect() as connection:
         bodies = list_bodies(connection, request.today).values()
     delegates = {person.id: person.listed for person in roster_of(request.site.council_session())}
     names = accounts.names(request.site.auth) | delegates
-    people = (*chosen, *(person for body in bodies for person in body.members), *delegates)
+    people = (*(person for body in bodies for person in body.members), *delegates)
     return {person: names[person] for person in people if person in names}

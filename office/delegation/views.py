@@ -14,6 +14,7 @@ from hub.web.requests import PageRequest
 from office.delegation.forms import TITLES, MemberForm
 from office.invitations.rules import OUTSIDE_PREFIX
 from office.kit.changes import Change
+from office.kit.doubles import check_new_name
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form, save_form
 from office.kit.rendering import render
@@ -130,7 +131,12 @@ def _save(
         return int(row.id)
     person = form.person.data
     if not person:
-        known = (*accounts.names(request.site.auth), *tx.connection.scalars(select(post.c.person)))
+        names = accounts.names(request.site.auth)
+        check_new_name(
+            form.name.data,
+            (name for key, name in names.items() if not key.startswith(OUTSIDE_PREFIX)),
+        )
+        known = (*names, *tx.connection.scalars(select(post.c.person)))
         taken = {key.upper() for key in known}
         person = next(key for number in count(1) if (key := f"QH{number:02}") not in taken)
         new_accounts.append(accounts.NewAccount(person=person, name=form.name.data))

@@ -17,9 +17,11 @@ from office.invitations.clashes import find_clashes
 from office.invitations.forms import MeetingForm
 from office.invitations.operations import Occurrence
 from office.invitations.paths import MEETINGS
+from office.invitations.repeated_guests import without_repeated_guests
 from office.invitations.rules import MONTH, Repeat, occurrence
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
+from office.kit.forms import with_ticks
 from office.kit.rendering import render
 from office.meetings.operations import draft_of, host_of, plan_meeting
 from office.meetings.permissions import known_meetings, may_organize
@@ -72,9 +74,7 @@ def _proposal(
 def _build_form(
     request: PageRequest, stored: dict[str, Any] | None, model: SessionContext | None
 ) -> MeetingForm:
-    ticked = {name: "\n".join(request.form_lists.get(name, ())) for name in CHECKBOXES}
-    sent = request.form | ticked if request.form else None
-    form = MeetingForm(request.user.language, sent, stored)
+    form = MeetingForm(request.user.language, with_ticks(request, *CHECKBOXES), stored)
     with request.site.office.connect() as connection:
         bodies = list_bodies(connection, request.today)
     current = host_of(model.meeting).bodies if model else ()
@@ -107,7 +107,8 @@ def _handle(request: PageRequest, form: MeetingForm, context: SessionContext | N
     try:
         if request.form and not form.errors:
             occurrences = _occurrences(request, form, context, carried)
-            warnings = list(dict.fromkeys(_warnings(request, occurrences)))
+            occurrences, repeats = without_repeated_guests(request, form, occurrences)
+            warnings = list(dict.fromkeys((*repeats, *_warnings(request, occurrences))))
         if accepted and not (form.venue.data or form.online.data):
             raise UserError("invitations.place_needed")
         if accepted and (not warnings or request.form.get("warned") == fingerprint_of(warnings)):

@@ -7,8 +7,10 @@ from typing import Any, NamedTuple
 
 from hub.meeting.state.host_state import MeetingPurpose
 from office.invitations.rules import OUTSIDE_PREFIX, Holidays, Repeat, occurrence
+from office.kit.doubles import same_name, wording
 from office.kit.formats import parse_lines
 from office.kit.forms import (
+    CheckboxesField,
     ChoiceField,
     DateField,
     EmailField,
@@ -38,6 +40,10 @@ class OutsideGuest(NamedTuple):
         """Derive an id, so that a form which is sent twice makes one account."""
         return account_prefix(scope) + sha256(repr(tuple(self)).encode()).hexdigest()[:10]
 
+    def is_same(self, name: str, title: str) -> bool:
+        """Say whether this is a listed person. Only another title tells namesakes apart."""
+        return same_name(self.name, name) and wording(self.title) in ("", wording(title))
+
 
 def account_prefix(scope: str) -> str:
     return OUTSIDE_PREFIX + sha256(scope.encode()).hexdigest()[:12]
@@ -54,25 +60,7 @@ class OptionField(Field):
 
     def post_validate(self, form: object, validation_stopped: bool) -> None:
         if self.data and self.data not in self.choices:
-            raise Invalid(self, "invitations.not_offered")
-
-
-class CheckboxesField(LongTextField):
-    """Any of `choices`. The view passes the ticked values as lines."""
-
-    empty = ()
-    longest = 20_000
-    choices: Mapping[str, str] = {}
-
-    def parse(self, raw_value: str) -> tuple[str, ...]:
-        return tuple(sorted(set(raw_value.splitlines())))
-
-    def format(self, value: Any) -> str:
-        return "\n".join(value or ())
-
-    def post_validate(self, form: object, validation_stopped: bool) -> None:
-        if set(self.data) - self.choices.keys():
-            raise Invalid(self, "invitations.not_offered")
+            raise Invalid(self, "parts.not_offered")
 
 
 class AgendaField(LongTextField):
@@ -109,7 +97,7 @@ class GuestsField(LongTextField):
             raise Invalid(self, "invitations.too_many_lines", lines=MAX_LINES, length=MAX_NAME)
         guests = tuple(map(self._parse_line, lines))
         for line, guest in zip(lines, guests, strict=True):
-            if guests.count(guest) > 1:
+            if sum(guest.is_same(other.name, other.title) for other in guests) > 1:
                 raise Invalid(self, "invitations.guest_twice", line=line[:80])
             if names_several([line]):
                 raise Invalid(self, "invitations.guest_several", line=line[:80])

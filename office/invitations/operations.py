@@ -181,12 +181,12 @@ def _added_guests(request: PageRequest, form: MeetingForm) -> tuple[Guest, ...]:
         *(Guest(person=person) for person in form.guests.data if person not in before),
         *(
             Guest(person=key, name=guest.name, title=guest.title)
-            for key, guest in _outside_guests(request, form).items()
+            for key, guest in outside_guests(request, form).items()
         ),
     )
 
 
-def _outside_guests(request: PageRequest, form: MeetingForm) -> dict[str, OutsideGuest]:
+def outside_guests(request: PageRequest, form: MeetingForm) -> dict[str, OutsideGuest]:
     scope = f"{request.session.person} {command_id(request)}"
     return {guest.account(scope): guest for guest in form.outside.data}
 
@@ -203,7 +203,7 @@ def _moved(draft: MeetingDraft, starts: datetime) -> MeetingDraft:
 def save(request: PageRequest, form: MeetingForm, occurrences: Sequence[Occurrence]) -> int:
     """Store the meetings and return the first one's number. Whatever was stored is announced."""
     days: dict[int, date | None] = {}
-    addresses = {key: guest.address for key, guest in _outside_guests(request, form).items()}
+    addresses = {key: guest.address for key, guest in outside_guests(request, form).items()}
     try:
         for step, occurrence in enumerate(occurrences):
             days[_store(request, occurrence, step)] = occurrence.usual_day
@@ -263,7 +263,7 @@ def save_reply(
     meeting = context.meeting
     reply = request.form.get("reply", "")
     if reply not in tuple(Reply):
-        raise UserError("invitations.not_offered")
+        raise UserError("parts.not_offered")
     if has_begun(meeting):
         raise UserError("invitations.begun")
     draft = draft_of(meeting)

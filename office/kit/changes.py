@@ -23,6 +23,7 @@ from hub.meeting.base import UserError
 from office.kit.database.migrate import load_metadata
 from office.kit.database.rows import Values, change_digest, decode, encode, primary_key_of
 from office.kit.database.tables import changed_rows, changes
+from office.kit.doubles import check_new_row
 from office.kit.edit_conflicts import check_overwrite, choice_name, editing
 from office.kit.registry import slices
 from office.kit.search.index import index, index_new
@@ -91,6 +92,7 @@ class Change:
         """Add a row and return its id."""
         statement = table.insert().returning(table)
         row = self.connection.execute(statement, _strip_nul(values)).mappings().one()
+        check_new_row(self.connection, table, row)
         self._log_and_index(table, row[primary_key_of(table)], None, encode(row))
         return row[primary_key_of(table)]
 

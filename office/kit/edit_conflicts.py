@@ -11,9 +11,10 @@ from msgspec import Struct
 from sqlalchemy import Select, select
 
 from hub.web.typed_text import one_line
+from office.kit.fingerprints import fingerprint_of
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
+    from collections.abc import Callable, Iterable, Mapping
 
     from sqlalchemy import Connection, Table
 
@@ -43,6 +44,29 @@ class EditConflict(Exception):
 
 
 editing: ContextVar[Editing | None] = ContextVar("editing", default=None)
+
+
+def merged_text(form: Mapping[str, str], name: str, stored: str) -> str:
+    """Return the text to save from a field that has the macro `was_text` beside it.
+
+    Raise EditConflict if the user and a colleague have changed it differently.
+    """
+    mine, shown = form.get(name, ""), form.get(f"was:{name}")
+    if shown in (None, fingerprint_of(stored.split())) or mine.split() == stored.split():
+        return mine
+    if shown == fingerprint_of(mine.split()):
+        return stored
+    raise EditConflict([Clash(name, mine, stored)])
+
+
+def merged_ticks(
+    form: Mapping[str, str], name: str, ticked: Iterable[str], stored: Iterable[str]
+) -> set[str]:
+    """Apply the user's changes to the stored ticks. The boxes need the macro `was_ticked`."""
+    if f"was:{name}" not in form:
+        return set(ticked)
+    mine, shown = set(ticked), set(form[f"was:{name}"].splitlines())
+    return (set(stored) - (shown - mine)) | (mine - shown)
 
 
 def check_overwrite(

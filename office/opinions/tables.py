@@ -3,6 +3,7 @@
 from sqlalchemy import JSON, BigInteger, Column, ForeignKey, Integer, Table, Text, UniqueConstraint
 
 from db.tables import office
+from office.kit.doubles import listed_once
 
 forms = Table(
     "opinion_form",
@@ -20,6 +21,9 @@ forms = Table(
     Column("submitted_at", BigInteger),  # the result, to the presidium
     Column("shared_at", BigInteger),  # the numbers, to all who were asked
     sqlite_autoincrement=True,
+    info=listed_once(
+        "question", same=("deadline",), unless=lambda table: table.c.withdrawn_at.is_not(None)
+    ),
 )
 
 # Not logged: only what somebody thought last is kept.

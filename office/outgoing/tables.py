@@ -15,6 +15,7 @@ from sqlalchemy import (
 
 from db.tables import office
 from office.kit.derived_columns import words_column
+from office.kit.doubles import listed_once
 from office.kit.files.tables import files
 
 WORDS = words_column("notation", "title", "signer", "note")
@@ -51,6 +52,9 @@ outgoing = Table(
     Column("words", Text, nullable=False, server_default="", info=WORDS.info),
     UniqueConstraint("series", "year", "number"),
     sqlite_autoincrement=True,
+    info=listed_once(
+        "title", same=("series", "kind", "state"), unless=lambda table: table.c.state != "entered"
+    ),
 )
 
 signers = Table(

@@ -19,6 +19,7 @@ from office.documents.dossiers.paths import item_path
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
 from office.kit.download import download, make_file
+from office.kit.edit_conflicts import merged_ticks
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
 from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, TextField
@@ -113,11 +114,13 @@ def _get_matter(request: PageRequest, business: Business) -> Matter:
 @page_action
 def save_parts(request: PageRequest, context: SessionContext, business: Business) -> None:
     matter = _get_matter(request, business)
-    ticked = {part.name for part in matter.parts} & set(request.form_lists.get("part", ()))
+    offered = {part.name for part in matter.parts}
     own = {"session": context.number, "item": matter.item}
 
     def work(tx: Change) -> bool:
         rows = tx.connection.execute(select(held_parts).filter_by(**own)).all()
+        sent = request.form_lists.get("part", ())
+        ticked = offered & merged_ticks(request.form, "part", sent, (row.part for row in rows))
         for row in rows:
             if row.part not in ticked:
                 tx.delete(held_parts, row.id)

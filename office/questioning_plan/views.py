@@ -21,6 +21,7 @@ from office.kit.acts import run_idempotent
 from office.kit.changes import change
 from office.kit.council.profile import module_on
 from office.kit.download import download, make_file
+from office.kit.edit_conflicts import merged_text
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.roles import RECORD_KEEPERS
@@ -28,7 +29,7 @@ from office.kit.today import Todo
 from office.official.files import MAKERS
 from office.opinions.queries import answers_to
 from office.opinions.rules import Stage, result_of
-from office.paperwork.store import store_text
+from office.paperwork.store import store_text, stored_text
 from office.questioning_plan import opinion_forms, requests
 from office.questioning_plan.papers import is_council_session
 from office.questioning_plan.resolution import (
@@ -194,10 +195,12 @@ def resolution_page(request: PageRequest, refusal: UserError | None = None) -> R
 def save_assessment(request: PageRequest) -> Response:
     context = _get_council_session(request)
     refuse_closed_session(context.meeting)
-    typed = within(request.form.get("assessment", ""), LONGEST_ASSESSMENT).replace("\0", "")
-    lines = filter(None, map(one_line, typed.splitlines()))
+    subject = assessment_subject(context.number)
     with change(request.site.office, request.acting_user, request.now) as tx:
-        store_text(tx.connection, assessment_subject(context.number), text="\n".join(lines))
+        stored = stored_text(tx.connection, subject)
+        typed = merged_text(request.form, "assessment", stored.text if stored else "")
+        lines = within(typed, LONGEST_ASSESSMENT).replace("\0", "").splitlines()
+        store_text(tx.connection, subject, text="\n".join(filter(None, map(one_line, lines))))
     return request.redirect(f"{context.path}/questioning/resolution")
 
 

@@ -11,6 +11,7 @@ from office.kit.acts import run_idempotent, submission_key
 from office.kit.council.workspace import (
     for_delegation,
 )
+from office.kit.doubles import check_new_name, same_name, wording
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_lines
 from office.kit.notices import notify
@@ -109,9 +110,13 @@ def _chosen(request: PageRequest, offered: dict[str, Member]) -> list[Member]:
         raise UserError("supervision.too_many_lines", most=MOST_GUESTS)
     guests = [Member("", *map(str.strip, line.partition(",")[::2])) for line in lines]
     for line, guest in zip(lines, guests, strict=True):
-        if guests.count(guest) > 1:
+        if sum(_is_same(guest, other) for other in guests) > 1:
             raise UserError("supervision.guest_twice", line=line)
     return [*(offered[value]._replace(rank=rank) for value, rank in ranks.items()), *guests]
+
+
+def _is_same(first: Member, second: Member) -> bool:
+    return same_name(first.name, second.name) and wording(first.title) == wording(second.title)
 
 
 def _save(tx: Change, request: PageRequest, row: RowMapping, wanted: list[Member]) -> bool:
@@ -122,6 +127,8 @@ def _save(tx: Change, request: PageRequest, row: RowMapping, wanted: list[Member
     heads = {member.person for member in (*before, *wanted) if member.rank == "head"}
     if row["kind"] == DELEGATE and len(heads) > 1:
         raise UserError("supervision.delegate_stays")
+    for guest in (entry for entry in wanted if not entry.person and entry not in before):
+        check_new_name(guest.name, (entry.name for entry in wanted if entry.person))
     for member in before.keys() - set(wanted):
         tx.delete(members, before[member]["id"])
     for member in (entry for entry in wanted if entry not in before):

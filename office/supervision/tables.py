@@ -5,6 +5,7 @@ from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text, UniqueCon
 from db.tables import office
 from office.kit.council.workspace_sql import workspace_column
 from office.kit.derived_columns import text_columns
+from office.kit.doubles import listed_once
 from office.kit.rights.tables import unit
 from office.outgoing.tables import outgoing
 
@@ -34,6 +35,11 @@ supervisions = Table(
     Column("resolution", Text),  # the `Life.key` of the resolution that it examines
     workspace_column(),
     sqlite_autoincrement=True,
+    info=listed_once(
+        "title",
+        same=("workspace", "kind", "unit", "first_day"),
+        unless=lambda table: table.c.closed_on.is_not(None),
+    ),
 )
 
 members = Table(

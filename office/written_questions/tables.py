@@ -4,6 +4,7 @@ from sqlalchemy import Column, Date, ForeignKey, Integer, Table, UniqueConstrain
 
 from db.tables import office
 from office.kit.derived_columns import text_column, text_columns
+from office.kit.doubles import listed_once
 from office.tasks.tables import reports
 
 # A question of a meeting has a `session`. Its topic and text stay in that meeting's journal.
@@ -20,6 +21,11 @@ questions = Table(
     *text_columns("journal_id", "item"),
     UniqueConstraint("session", "journal_id"),
     sqlite_autoincrement=True,
+    info=listed_once(
+        "text",
+        same=("person", "respondent"),
+        unless=lambda table: table.c.stage.in_(("closed", "withdrawn")),
+    ),
 )
 
 # An answer to a task refers to its `report`. Any other has its own notation, text and files.

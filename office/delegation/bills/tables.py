@@ -4,6 +4,7 @@ from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text
 
 from db.tables import office
 from office.kit.derived_columns import identity_column, order_column, text_columns, words_column
+from office.kit.doubles import listed_once
 
 bills = Table(
     "bill",
@@ -26,4 +27,5 @@ comments = Table(
     Column("article", Integer),  # none for a comment on the whole draft
     Column("article_letter", Text),  # the "a" of Article 79a
     sqlite_autoincrement=True,
+    info=listed_once("text", same=("bill", "author", "article", "article_letter")),
 )

@@ -1,6 +1,7 @@
 """WTForms forms and fields that parse input leniently and report errors at each field."""
 
 from office.kit.forms.fields import (
+    CheckboxesField,
     ChoiceField,
     DateField,
     DialField,
@@ -12,9 +13,10 @@ from office.kit.forms.fields import (
     PhoneField,
     TextField,
 )
-from office.kit.forms.form import Form
+from office.kit.forms.form import Form, with_ticks
 
 __all__ = (
+    "CheckboxesField",
     "ChoiceField",
     "DateField",
     "DialField",
@@ -26,4 +28,5 @@ __all__ = (
     "NumberField",
     "PhoneField",
     "TextField",
+    "with_ticks",
 )

@@ -46,7 +46,7 @@ class Field(wtforms.Field):
     `label` is a catalogue key, and `width` is in sixths of a line.
     """
 
-    control = "text"  # the `inputmode` of its <input>, or "select" or "textarea"
+    control = "text"  # the `inputmode` of its <input>, or "select", "textarea" or "checkboxes"
     empty: object = ""
     longest = 200
     nothing: frozenset[str] = frozenset()  # inputs that count as empty
@@ -121,6 +121,25 @@ class LongTextField(Field):
 
     def tidy(self, raw_value: str) -> str:
         return "\n".join(map(tidy, raw_value.splitlines())).strip()
+
+
+class CheckboxesField(LongTextField):
+    """Any of `choices`, whose values are labels. Pass the form `with_ticks(request, name)`."""
+
+    control = "checkboxes"
+    empty = ()
+    longest = 40_000
+    choices: Mapping[str, str] = {}
+
+    def parse(self, raw_value: str) -> tuple[str, ...]:
+        return tuple(sorted(set(raw_value.splitlines())))
+
+    def format(self, value: Any) -> str:
+        return "\n".join(value or ())
+
+    def post_validate(self, form: object, validation_stopped: bool) -> None:
+        if set(self.data) - self.choices.keys():
+            raise Invalid(self, "parts.not_offered")
 
 
 def check_not_before(field: Field, *earlier: Field) -> None:

@@ -8,11 +8,14 @@ import wtforms
 from starlette.datastructures import ImmutableMultiDict
 
 from hub.catalogue import text
+from office.kit.edit_conflicts import merged_ticks
 from office.kit.fingerprints import fingerprint_of
+from office.kit.forms.fields import CheckboxesField
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+    from hub.web.requests import PageRequest
     from office.kit.forms.fields import Field
 
 
@@ -21,6 +24,7 @@ class Form(wtforms.Form):
 
     The page carries a fingerprint of each initial value. An untouched field takes the stored value.
     A field that two users changed differently gets an error that shows both values.
+    Of a list of ticks, each user's changes are kept.
     """
 
     def __init__(
@@ -52,11 +56,17 @@ class Form(wtforms.Form):
 
     def mark(self, field: Field) -> str:
         """Return a field's fingerprint. Unparsable input keeps the old one until merged."""
+        if isinstance(field, CheckboxesField):
+            return field.format(field.object_data)
         unparsed = field.process_errors and field.theirs is None
         stored = _fingerprint(field, field.object_data)
         return self._sent.get(f"was:{field.name}", stored) if unparsed else stored
 
     def _merge(self, field: Field) -> None:
+        if isinstance(field, CheckboxesField):
+            ticked = merged_ticks(self._sent, field.name, field.data, field.object_data or ())
+            field.data = tuple(sorted(ticked))
+            return
         initial = self._sent.get(f"was:{field.name}")
         mine = _fingerprint(field, field.data)
         theirs = _fingerprint(field, field.object_data)
@@ -68,6 +78,12 @@ class Form(wtforms.Form):
         else:
             field.theirs = field.format(field.object_data)
             field.process_errors = [text(self.language, "parts.changed_meanwhile")]
+
+
+def with_ticks(request: PageRequest, *names: str) -> dict[str, str] | None:
+    """Return the submitted form, if any, with all values of these `CheckboxesField`s."""
+    ticked = {name: "\n".join(request.form_lists.get(name, ())) for name in names}
+    return request.form | ticked if request.form else None
 
 
 def _fingerprint(field: Field, value: object) -> str:

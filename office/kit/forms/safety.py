@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import partial
 from typing import TYPE_CHECKING, Annotated
 from urllib.parse import urlencode
 
@@ -11,6 +12,7 @@ import msgspec
 from hub.meeting.base import UserError
 from hub.web.typed_text import normalized, with_unsent
 from office.kit.acts.repeats import Unfinished, handle_once, sent_elsewhere
+from office.kit.doubles import CONFIRMED, AlreadyListed, unconfirmed_form
 from office.kit.edit_conflicts import EditConflict, Editing, editing
 from office.kit.refusal_page import nearest_page, render_refusal
 from office.kit.rendering import render
@@ -39,7 +41,7 @@ def handle_safely(handler: Handler, request: PageRequest) -> Response:
     described = request.form.get(SENDING)
     request = _normalize(request)
     if described is None:
-        return handler(request)
+        return _ask_if_needed(handler, request.user.path, request)
     try:
         sending = msgspec.json.decode(described, type=Sending)
     except msgspec.DecodeError:
@@ -62,39 +64,47 @@ def _normalize(request: PageRequest) -> PageRequest:
     return msgspec.structs.replace(request, form=form, form_lists=lists)
 
 
+def _ask_if_needed(handler: Handler, page: str, request: PageRequest) -> Response:
+    """Run the handler, or ask about a colleague's text or about an entry that is already there."""
+    token = unconfirmed_form.set({} if CONFIRMED in request.form else request.form)
+    try:
+        return handler(request)
+    except EditConflict as conflict:
+        request = msgspec.structs.replace(request, form_opened=0)  # the user now sees both texts
+        return _offer_again(request, "forms/conflict.html", page, clashes=conflict.clashes)
+    except AlreadyListed as double:
+        return _offer_again(request, "forms/double.html", page, typed=double.typed)
+    finally:
+        unconfirmed_form.reset(token)
+
+
 def _respond(handler: Handler, request: PageRequest, sending: Sending) -> Response:
     checks_itself = any(map(_OWN_CONFLICT_CHECK.fullmatch, request.form))
     edit = Editing(sending.opened, request.form, sent_elsewhere(request))
     token = editing.set(None if checks_itself else edit)
-    has_files = any(upload.content for upload in request.uploads)
     try:
-        return handle_once(handler, request, sending.id)
-    except EditConflict as conflict:
-        return _offer_again(
-            msgspec.structs.replace(request, form_opened=0),  # the user now sees the other text
-            "forms/conflict.html",
-            sending,
-            clashes=conflict.clashes,
-            has_files=has_files,
-        )
+        return handle_once(partial(_ask_if_needed, handler, sending.page), request, sending.id)
     except UserError as error:
-        fits_in_page = not has_files and not any(map(_SECRET.search, request.form))
+        fits_in_page = not _has_files(request) and not any(map(_SECRET.search, request.form))
         if isinstance(error, Unfinished) and fits_in_page:
-            return _offer_again(request, "forms/unfinished.html", sending)
+            return _offer_again(request, "forms/unfinished.html", sending.page)
         return render_refusal(request, error, sending.page)
     finally:
         editing.reset(token)
 
 
-def _offer_again(
-    request: PageRequest, template: str, sending: Sending, **values: object
-) -> Response:
+def _has_files(request: PageRequest) -> bool:
+    return any(upload.content for upload in request.uploads)
+
+
+def _offer_again(request: PageRequest, template: str, page: str, **values: object) -> Response:
     return render(
         request,
         template,
         409,
         action=f"{request.user.path}?{urlencode(request.query)}".removesuffix("?"),
         fields=request.form_lists,
-        origin=nearest_page(request, sending.page),
+        origin=nearest_page(request, page),
+        has_files=_has_files(request),
         **values,
     )

@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING, Any
 from msgspec import Struct
 from msgspec.structs import replace
 
+from office.kit.doubles import wording
 from office.kit.fingerprints import fingerprint_of
 from office.kit.tables.messages import format_problem
 from office.kit.tables.problems import Problem, Severity
 from office.kit.tables.review import Decisions, Review, SeenRow
-from office.kit.tables.words import canonical_words
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -24,12 +24,7 @@ DUPLICATE = "twice"
 
 def identity_of(sources: tuple[str, ...], row: Mapping[Any, Any]) -> str:
     """Return a row's duplicate key, ignoring case, punctuation and tone placement (Hòa, Hoà)."""
-    return fingerprint_of(
-        [
-            " ".join(map(canonical_words, str(row[source] or "").split())).split()
-            for source in sources
-        ]
-    )
+    return fingerprint_of([wording(row[source]).split() for source in sources])
 
 
 class Record(Struct, frozen=True, array_like=True):

@@ -11,6 +11,7 @@ from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
 from hub.meeting.base import UserError
 from office.kit.derived_columns import derived_values
+from office.kit.doubles import ask_if_listed
 from office.letters import operations, store
 from office.letters.identity import FIELDS, Identities, Writer, mask_writer
 from office.letters.reception import schedule
@@ -67,7 +68,12 @@ def arrive(tx: Change, settings: Settings, day: int, typed: Mapping[str, Any]) -
         raise UserError("reception.day_full", limit=MOST_A_DAY)
     who = Writer(**{field: typed.get(field, "") for field in FIELDS})
     protected = typed["kind"] in PROTECTED
-    writer = Identities(tx.connection, settings).seal(who, protected=protected)
+    identities = Identities(tx.connection, settings)
+    if who.name and not protected:  # the question would show a protected name again
+        queue = select(visits.c.id).filter_by(day=day).where(visits.c.state != State.DONE)
+        namesakes = queue.where(visits.c.writer.in_(identities.named(who.name)))
+        ask_if_listed(who.name, tx.connection.scalar(namesakes.limit(1)) is not None)
+    writer = identities.seal(who, protected=protected)
     row: Typed = dict.fromkeys(("said", "papers", "point", "body", "result", "due_basis"), "")
     row |= {"day": day, "ticket": ticket, "writer": writer, "consent": Consent.OPEN}
     row |= {

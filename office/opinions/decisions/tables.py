@@ -3,6 +3,7 @@
 from sqlalchemy import JSON, BigInteger, Column, ForeignKey, Integer, Table, Text
 
 from db.tables import office
+from office.kit.doubles import listed_once
 
 decisions = Table(
     "written_decision",
@@ -21,6 +22,11 @@ decisions = Table(
     Column("annulled_at", BigInteger),  # before a result, this withdraws it
     Column("reason", Text, nullable=False, default=""),
     sqlite_autoincrement=True,
+    info=listed_once(
+        "question",
+        same=("body", "deadline"),
+        unless=lambda table: table.c.annulled_at.is_not(None) | table.c.declared_at.is_not(None),
+    ),
 )
 
 # Rows are only added: a changed ballot is a new row.

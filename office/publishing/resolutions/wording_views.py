@@ -4,8 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from sqlalchemy import select
+
 from db.engine import write
 from hub.meeting.base import UserError
+from office.kit.edit_conflicts import merged_text
 from office.kit.rendering import render
 from office.publishing.outcomes.tables import english_titles, guidance, wordings
 from office.publishing.resolutions.amended import as_typed, propose_amended_text
@@ -56,6 +59,13 @@ class WordingContext:
         return next((text.blocks for text in reversed(self.it.texts) if text.key in earlier), ())
 
     @property
+    def text(self) -> str:
+        """The saved text, or else the proposed one."""
+        return as_typed(
+            self.kept or propose_amended_text(self.before, self.it.notation, self.orders)
+        )
+
+    @property
     def orders(self) -> Sequence[Block]:
         return self.amending.texts[0].blocks if self.amending and self.amending.texts else ()
 
@@ -63,12 +73,10 @@ class WordingContext:
 def enter(request: PageRequest, error: UserError | None = None) -> Response:
     with request.site.office.connect() as connection:
         context = WordingContext(Register(connection, request.today), request)
-    blocks = context.kept or propose_amended_text(
-        context.before, context.it.notation, context.orders
-    )
     values: dict[str, Any] = {
         "asked": context,
-        "text": request.form.get("text", as_typed(blocks)),
+        "text": request.form.get("text", context.text),
+        "saved": context.text,
     }
     values |= {"orders": as_typed(context.orders).splitlines(), "refusal": error}
     return render(request, "outcomes/wording.html", **values)
@@ -77,9 +85,9 @@ def enter(request: PageRequest, error: UserError | None = None) -> Response:
 def keep(request: PageRequest) -> Response:
     if len(request.form.get("text", "")) > LONGEST:
         return enter(request, UserError("outcomes.text_too_long", limit=LONGEST))
-    text = as_typed(parse_blocks(request.form.get("text", "")))
     with write(request.site.office) as connection:
         context = WordingContext(Register(connection, request.today), request)
+        text = as_typed(parse_blocks(merged_text(request.form, "text", context.text)))
         if changes := not text or text != as_typed(parse_blocks(as_typed(context.before))):
             connection.execute(wordings.delete().filter_by(**context.row))
         if changes and text:
@@ -92,12 +100,14 @@ def keep(request: PageRequest) -> Response:
 
 
 def keep_title(request: PageRequest) -> Response:
-    key, title = request.path["key"], tidy(request.form.get("title", ""))
-    if len(title) > LONGEST_TITLE:
+    key = request.path["key"]
+    if len(tidy(request.form.get("title", ""))) > LONGEST_TITLE:
         raise UserError("outcomes.text_too_long", limit=LONGEST_TITLE)
     with write(request.site.office) as connection:
         if not (resolution := Register(connection, request.today).open.get(key)):
             raise UserError("doors.no_page")
+        stored = select(english_titles.c.title).filter_by(resolution=resolution.key)
+        title = tidy(merged_text(request.form, "title", connection.scalar(stored) or ""))
         connection.execute(english_titles.delete().filter_by(resolution=resolution.key))
         if title:
             connection.execute(
@@ -107,13 +117,15 @@ def keep_title(request: PageRequest) -> Response:
 
 
 def keep_guidance(request: PageRequest) -> Response:
-    key, lines = request.path["key"], request.form.get("papers", "").splitlines()
-    papers = "\n".join(filter(None, map(tidy, lines)))
-    if len(papers) > LONGEST_GUIDANCE:
-        raise UserError("outcomes.text_too_long", limit=LONGEST_GUIDANCE)
+    key = request.path["key"]
     with write(request.site.office) as connection:
         if not (resolution := Register(connection, request.today).open.get(key)):
             raise UserError("doors.no_page")
+        stored = select(guidance.c.papers).filter_by(resolution=resolution.key)
+        lines = merged_text(request.form, "papers", connection.scalar(stored) or "").splitlines()
+        papers = "\n".join(filter(None, map(tidy, lines)))
+        if len(papers) > LONGEST_GUIDANCE:
+            raise UserError("outcomes.text_too_long", limit=LONGEST_GUIDANCE)
         connection.execute(guidance.delete().filter_by(resolution=resolution.key))
         if papers:
             connection.execute(guidance.insert().values(resolution=resolution.key, papers=papers))

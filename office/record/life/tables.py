@@ -16,6 +16,7 @@ from sqlalchemy import (
 
 from db.tables import office
 from office.kit.derived_columns import text_columns
+from office.kit.doubles import listed_once
 
 # Typed and imported acts of any issuer. A row with neither number nor file name is a proposal.
 entered = Table(
@@ -35,6 +36,7 @@ entered = Table(
     Column("text_digest", Text, nullable=False, server_default="", index=True),
     Column("file", Text, ForeignKey("file.digest"), index=True),
     sqlite_autoincrement=True,
+    info=listed_once("title", same=("notation", "day", "issuer")),
 )
 
 stages = Table(

@@ -6,12 +6,14 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
+from db.journal import meeting_of
 from hub.auth.service import DAY
 from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import UserError
 from hub.meeting.kinds import Mark
 from office.kit.changes import change
 from office.kit.demo_hooks import demo_hooks
+from office.kit.doubles import ask_if_listed, wording
 from office.kit.download import download, make_file
 from office.kit.hooks import Slot
 from office.kit.parsed_uploads import ParsedUploads
@@ -26,7 +28,7 @@ from office.kit.preview.view import return_query
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.roster.queries import roster_on
-from office.session.access import get_session_by_number
+from office.session.access import command_id, get_session_by_number
 from office.session.convener import parse_convener, set_convener
 from office.session.importing import by_hand, sample
 from office.session.importing.appraisers import save_appraisers
@@ -147,6 +149,18 @@ def template(request: PageRequest) -> Response:
     return download(request, make_file(sample.blank_xlsx, request.user.language), name)
 
 
+def _is_listed(request: PageRequest, plan: Plan) -> bool:
+    """Say whether another form has made a session of this name and day."""
+    with request.site.auth.engine.connect() as connection:
+        own = meeting_of(connection, command_id(request))
+    return any(
+        (wording(other.session.name), other.session.starts)
+        == (wording(plan.session.name), plan.session.starts)
+        for number, other in request.site.sessions.outlines().items()
+        if number != own
+    )
+
+
 def write_down(request: PageRequest) -> Response:
     """Store a session written into the form."""
     chosen = request.form.get("people", "roster" if roster_days(request).spans else "")
@@ -156,6 +170,7 @@ def write_down(request: PageRequest) -> Response:
         plan = carry_over(plan, council_session(request)) if before is None else plan
         if chosen == "roster":
             plan = _from_roster(request, plan)
+        ask_if_listed(plan.session.name, _is_listed(request, plan))
         number = store(request, mark_plan(request, plan), None, "")
         if convener := parse_convener(request.form.get("convener", "")):
             set_convener(request, number, convener)

@@ -11,6 +11,7 @@ from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import Stage
 from hub.meeting.people import Role
 from hub.meeting.sitting.membership import STAFF, AddPerson, ChangePerson, without_mandate
+from office.kit.doubles import check_new_name
 from office.kit.fingerprints import fingerprint_of
 from office.kit.hooks import Slot
 from office.kit.registry import load_sections
@@ -47,6 +48,7 @@ def add(request: PageRequest) -> Response:
     try:
         if person.id not in context.meeting.people:
             _refuse_anothers_account(request, person)
+            check_new_name(person.name, (one.name for one in context.meeting.people.values()))
         run_commands(
             request, context, AddPerson(person=person, reason=request.form.get("reason", ""))
         )

@@ -9,11 +9,13 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
-from hub.meeting.base import UserError
+from hub.meeting.base import Command, UserError
 from hub.meeting.kinds import ItemKind, ItemStage
 from hub.meeting.public_record import public_record
-from hub.meeting.questioning.question_groups import AdoptGroups
+from hub.meeting.questioning.question_groups import AdoptGroups, ProposeGroup
 from hub.meeting.questioning.question_report import report
+from hub.meeting.questioning.question_stages import known_question
+from hub.meeting.questioning.questions import SortQuestion
 from hub.meeting.questioning.written_answers import SETTLED, ReceiveAnswer
 from hub.meeting.rules.day_count import day_of, read_day
 from hub.meeting.sitting.names import sort_key
@@ -21,10 +23,11 @@ from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.state.question_state import GroupStage, InWriting, QuestionStage
 from hub.meeting.votes.effective_results import results_of
 from office.deadlines.calculator import Deadlines
+from office.kit.doubles import ask_if_listed, wording
 from office.kit.hooks import PromiseResults, Slot
 from office.kit.registry import active_slices, load_sections
 from office.kit.rendering import render
-from office.session.access import SessionContext, get_session, run_commands
+from office.session.access import SessionContext, get_session, require_unchanged, run_commands
 from office.session.paper.sheets import PrintRequest
 from office.session.paper.views import includes_closed, render_printout, send_pdf
 from office.session.questioning.paper import FIGURES, KEY, form_day, name_of, paper, result, who
@@ -50,12 +53,25 @@ def change(request: PageRequest) -> Response:
     context = get_session(request)
     action = request.path["act"]
     try:
-        run_commands(request, context, parse_command(action, request.form, request.form_lists))
+        command = parse_command(action, request.form, request.form_lists)
+        _check_against_saved(request, context, command)
+        run_commands(request, context, command)
     except UserError as error:
         if error.reason == "doors.no_page":
             raise
         return _front(request, context, error, action)
     return request.redirect(f"{context.path}/questioning?saved#{action}")
+
+
+def _check_against_saved(request: PageRequest, context: SessionContext, command: Command) -> None:
+    """Ask about a group that is there, and refuse to undo a colleague's sorting."""
+    questioning = context.meeting.questioning
+    if isinstance(command, ProposeGroup):
+        groups = (one for one in questioning.groups.values() if one.stage is not GroupStage.DROPPED)
+        titles = {wording(group.title) for group in groups}
+        ask_if_listed(command.title, wording(command.title) in titles)
+    elif isinstance(command, SortQuestion) and "seen" in request.form:
+        require_unchanged(request, known_question(context.meeting, command.question).group or "")
 
 
 def one(request: PageRequest) -> Response:

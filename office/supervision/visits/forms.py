@@ -4,18 +4,33 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from msgspec.structs import replace
 from sqlalchemy import select
 
-from office.kit.forms import Field, Form, Invalid, LongTextField, TextField
+from office.kit.forms import (
+    CheckboxesField,
+    Field,
+    Form,
+    Invalid,
+    LongTextField,
+    TextField,
+    with_ticks,
+)
 from office.places.place_and_time import DayField, HourField, PlaceForm
 from office.supervision.permissions import delegation_of
 from office.supervision.visits.rules import State
 from office.supervision.visits.tables import visits
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from sqlalchemy import Connection, Row
 
     from hub.web.requests import PageRequest
+
+
+def _key(member: Mapping[Any, Any]) -> str:
+    return str(member["person"] or member["name"])
 
 
 class PlanForm(PlaceForm):
@@ -27,11 +42,15 @@ class PlanForm(PlaceForm):
     sites = LongTextField("visits.sites_typed", required=True, width=3, longest=1000)
     gathering = TextField("visits.gathering")
     programme = LongTextField("visits.programme")
+    going = CheckboxesField("visits.going")
 
     def __init__(
         self, connection: Connection, request: PageRequest, supervision: int, row: Row[Any] | None
     ) -> None:
-        super().__init__(connection, request, row._mapping if row else None)
+        stored = {**row._mapping, "going": sorted(map(_key, row.going))} if row else None
+        super().__init__(
+            connection, replace(request, form=with_ticks(request, "going") or {}), stored
+        )
         others = select(visits.c.day, visits.c.departure, visits.c.place).where(
             visits.c.supervision == supervision,
             visits.c.id != (row.id if row else 0),
@@ -40,22 +59,19 @@ class PlanForm(PlaceForm):
         self._taken = set(map(tuple, connection.execute(others)))
         listed = [*delegation_of(connection, supervision), *(row.going if row else ())]
         self.people = {
-            entry["person"] or entry["name"]: {
-                value: entry[value] for value in ("person", "name", "title")
-            }
+            _key(entry): {value: entry[value] for value in ("person", "name", "title")}
             for entry in listed
         }
-        usual = (
-            [entry["person"] or entry["name"] for entry in row.going] if row else list(self.people)
-        )
-        self.ticked = request.form_lists.get("going", []) if request.form else usual
+        self.going.choices = {key: person["name"] for key, person in self.people.items()}
+        if not (row or request.form):
+            self.going.data = tuple(self.people)
 
     def validate_departure(self, field: Field) -> None:
         if (self.fields["day"].data, field.data, self.place_columns()["place"]) in self._taken:
             raise Invalid(field, "visits.planned_twice")
 
     def columns(self) -> dict[str, Any]:
-        going = [person for key, person in self.people.items() if key in self.ticked]
+        going = [person for key, person in self.people.items() if key in self.going.data]
         return {**self.data, "place": self.place_columns()["place"], "going": going}
 
 

@@ -8,6 +8,7 @@ from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text, UniqueCon
 
 from db.tables import office
 from office.kit.derived_columns import text_columns
+from office.kit.doubles import listed_once
 from office.kit.rights.tables import unit
 from office.outgoing.tables import outgoing
 from office.supervision.tables import supervisions
@@ -31,6 +32,12 @@ proposals = Table(
     *text_columns("remark"),  # why it was declined
     Column("supervision", ForeignKey(supervisions.c.id)),
     sqlite_autoincrement=True,
+    info=listed_once(
+        "title",
+        "reason",
+        same=("year", "programme", "action", "target", "proposer"),
+        unless=lambda table: table.c.state.in_(("declined", "withdrawn")),
+    ),
 )
 
 decisions = Table(

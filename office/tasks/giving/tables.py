@@ -5,6 +5,7 @@ from sqlalchemy import BigInteger, Column, Date, ForeignKey, Index, Integer, Tab
 from db.tables import office
 from office.kit.council.workspace_sql import workspace_column
 from office.kit.derived_columns import text_columns
+from office.kit.doubles import listed_once
 from office.tasks.tables import tasks
 
 # A line that somebody has changed, held back, left out or given. The others are proposed anew.
@@ -31,4 +32,5 @@ instructions = Table(
     Column("day", Date, nullable=False),
     workspace_column(),
     sqlite_autoincrement=True,
+    info=listed_once("title", same=("workspace", "owner", "day", "text")),
 )

@@ -3,6 +3,7 @@
 from sqlalchemy import JSON, Boolean, Column, Date, Integer, Table, Text, UniqueConstraint
 
 from db.tables import office
+from office.kit.doubles import listed_once
 
 targets = Table(
     "kpi_target",
@@ -25,6 +26,7 @@ entries = Table(
     Column("day", Date, nullable=False),
     Column("title", Text, nullable=False),
     sqlite_autoincrement=True,
+    info=listed_once("title", same=("measure", "day")),
 )
 
 # Not logged: it is counted again whenever the journal has more to tell.

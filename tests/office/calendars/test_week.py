@@ -4,9 +4,12 @@ import re
 
 import pytest
 
+from hub.auth.service import Door
 from office.calendars.paths import LINES, PATH
+from office.calendars.tables import lines
 from office.official.files import read_blocks
 from office.publishing.weeks.public import weeks
+from tests.hub.auth.hall import CLERK, HA
 
 WEEK = f"{PATH}/week?day=2090-01-02"
 EDITION = "/office/publishing/editions/weeks/2090-01-02"
@@ -77,3 +80,25 @@ def test_the_old_pages_lead_to_the_same_days(backoffice) -> None:
     for old in ("council", "week"):
         response = backoffice.clerk.open(f"{PATH}/{old}?day=2090-01-02&body=Ban")
         assert response.headers["location"] == f"{PATH}?day=2090-01-02&body=Ban&show=all"
+
+
+def test_two_editors_of_a_line_keep_each_others_people(backoffice) -> None:
+    backoffice.committee(*(people := (CLERK, HA)))
+    submit(backoffice, NEW, title="Giao ban", day="3/1/2090", people=[people[0]])
+    first, second = backoffice.clerk, backoffice.signed_in(CLERK, Door.DESK)
+    for editor in (first, second):
+        editor.open(f"{LINES}/1")
+    first.fill_in(f"{LINES}/1", people=list(people))
+    assert second.fill_in(f"{LINES}/1", people=[], day="32/1").status_code == 400
+    second.fill_in(f"{LINES}/1", day="3/1/2090", place="Phòng 2")
+    assert backoffice.rows(lines, "people", "place") == [([HA], "Phòng 2")]
+
+
+def test_a_line_typed_again_is_added_only_when_confirmed(backoffice) -> None:
+    clerk = backoffice.clerk
+    assert submit(backoffice, NEW, title="Họp Hòa giải", day="3/1/2090") == 303
+    assert submit(backoffice, NEW, title="Họp Hòa giải", day="4/1/2090") == 303
+    assert submit(backoffice, NEW, title="họp hoà giải.", day="03/01/2090") == 409
+    assert len(backoffice.rows(lines, "id")) == 2
+    assert clerk.fill_in(NEW, _another="yes").status_code == 303
+    assert backoffice.rows(lines, "title")[2:] == [("họp hoà giải.",)]

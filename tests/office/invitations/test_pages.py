@@ -297,6 +297,23 @@ def test_an_invited_body_without_a_guest_is_named(office: Secretariat) -> None:
     assert "Chưa mời ai" not in clerk.page
 
 
+def test_a_guest_typed_again_is_invited_once(office: Secretariat) -> None:
+    def save(typed: str, warning: str, **fields: list[str]) -> list[str]:
+        send(head, f"{MEETING}/edit", 200, outside=typed, **fields)
+        assert warning in head.page
+        assert head.fill_in(f"{MEETING}/edit").status_code == 303
+        people = office.meeting(2).people.values()
+        return [person.title for person in people if person.id.startswith("KM-")]
+
+    head = start(office)
+    send(head, NEW, **USUAL, outside=GUEST)
+    for typed in (GUEST, "ông lê an"):
+        assert save(typed, "không được mời lần nữa") == ["Luật sư"]
+    assert save("Lê An, Kỹ sư", "Chỉ lưu nếu đây là người khác") == ["Luật sư", "Kỹ sư"]
+    send(head, f"{MEETING}/edit", guests=[], outside="Lê An, Luật sư, le.an@example.test")
+    assert sum(key.startswith("KM-") for key in office.meeting(2).people) == 1
+
+
 def test_outside_guests_are_not_offered_as_deputies(office: Secretariat) -> None:
     send(start(office), NEW, **USUAL, outside=GUEST)
     administrator = office.visitor(ADMIN)
