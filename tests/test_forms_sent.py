@@ -20,11 +20,12 @@ from db.journal import event
 from hub.auth.service import Door
 from hub.web.access import precedence
 from office.kit.database.migrate import load_metadata
-from office.kit.database.tables import changes
+from office.kit.database.tables import changed_rows, changes
 from office.kit.registry import pages
 from portal.application import application
 from portal.application import pages as portal_pages
 from portal.kit.portal import Portal
+from tests.days import day_ahead
 from tests.form_walk import crawl, forms_on
 from tests.journeys.conftest import user
 from tests.office.consultations.consulting import Consulting
@@ -81,6 +82,17 @@ TYPE_AND_SEND = """([position, name]) => new Promise((resolve) => {
   form.requestSubmit(buttons.find((one) => one.matches(".gold")) ?? buttons[0]);
 })"""
 UNDECLARED_LIMITS = {"textarea": 21_000, "input": 1_200}
+HOUR = re.compile("hour|starts|departure")
+MAY_REPEAT = re.compile(
+    # Several citizens may say the same, and each of them counts.
+    r"/(petitions/new|voter-meetings/typing/\d+|voter-questions/new|feedback/counter"
+    # Each is a further step, a logged look, a key in place of a lost one, or a call.
+    r"|letters/\d+/do|reception/visits/\d+/edit|feedback/\d+/contact|centre/keys|meet-now"
+    # A fresh form proposes the following session, with another number.
+    r"|next-session)\b"
+)
+# A new row has no colleague's choice yet, and each account has its own settings.
+NOT_SHARED = re.compile(r"/(new|next-session|notices/settings)$")
 
 
 @pytest.fixture  # one for each test, since a walk turns switches off
@@ -105,7 +117,9 @@ def signed_in(council, person):
 def office_forms(council, below):
     routes = (page.path.replace("{session}", str(council.number)) for page in pages() if page.get)
     with signed_in(council, CLERK) as clerk:
-        found = crawl(clerk, [path for path in routes if "{" not in path], below)
+        # The first meeting that the walk finds has been held, and can no longer be edited.
+        planned = f"/office/meetings/{council.planned_meeting}/edit"
+        found = crawl(clerk, [planned, *(path for path in routes if "{" not in path)], below)
         allowed = (form for form in found if not form.action.endswith(NOT_THE_CLERKS))
         return [form for form in allowed if not NOT_SENT.search(form.action)]
 
@@ -212,8 +226,142 @@ def send_twice_and_overwrite(council, clerk, colleague, form, counts):
     theirs = new_mark()
     answer = colleague.post(stale.action, data=typed_into(stale, name, theirs))
     is_told = answer.status_code != 303 and theirs in answer.text and shows_mine()
-    if not is_told and "data-edits" not in form.element.attrib:
-        yield "overwrites a colleague, or loses the second text: it needs data-edits"
+    if not is_told:
+        yield "overwrites a colleague, or loses the second text"
+
+
+def filled_in(form, text):
+    """Return the form's values, with what a handler needs beyond the walker's samples."""
+    values = form.values(text)
+    for name, sent in values.items():
+        if sent == [text] and HOUR.fullmatch(name):
+            values[name] = ["09:00"]
+        elif sent == [text] and name == "id":
+            values[name] = [new_mark()]
+        elif sent == [] and name == "respondents":
+            values[name] = choices_in(form)[name][:1]
+        elif sent == [""] and name == "venue":
+            values[name] = ["Phòng họp số 9"]
+        elif sent == ["01/01/2027"] and re.search("due|last_day|until", name):
+            values[name] = [day_ahead(40)]
+    return values
+
+
+def send(client, form, values, typed=()):
+    """Send a form as the browser does. One that its own script sends is not described."""
+    by_script = form.element.xpath(
+        "self::*[@data-checked] | //script[contains(@src, 'meeting-form')]"
+    )
+    return client.post(form.action, data=values if by_script else described(form, values, typed))
+
+
+def save(client, form, values, typed=()):
+    """Send a form, and add to `values` the acceptance of a meeting's warnings."""
+    answer = send(client, form, values, typed)
+    for shown in forms_on(answer):
+        if warned := shown.values().get("warned"):
+            values["warned"] = warned
+            return send(client, form, values, typed)
+    return answer
+
+
+def clerks_additions(council):
+    """Count the rows and journal entries that the clerk has added."""
+    added = changed_rows.join(changes)
+    by_form = (changes.c.actor == CLERK) & (changes.c.address != "")
+    with council.house.site.office.connect() as office:
+        query = select(func.count()).select_from(added).where(by_form)
+        rows = office.scalar(query.where(changed_rows.c.before.is_(None)))
+    return rows + clerks_writes(council)[1]
+
+
+def type_again(council, clerk, form, counts):
+    """Type the same into two fresh forms. The second must not add it again without asking."""
+    if MAY_REPEAT.search(form.action):
+        return
+    blank = [
+        one
+        for one in form.texts
+        if not one.value and not HOUR.fullmatch(one.name) and one.name != "id"
+    ]
+    required = [one for one in blank if {"required", "aria-required"} & set(one.attrib)]
+    lists = [one for one in blank if one.tag == "textarea"]
+    for name in dict.fromkeys(one.name for one in required[:1] or (*blank[:1], *lists)):
+        if (first := reopened(clerk, form)) is None:
+            return
+        text, before = f"Lê Thị Hòa {new_mark()}", clerks_additions(council)
+        values = filled_in(first, text) | {name: [text]}
+        save(clerk, first, values, [name])
+        between = clerks_additions(council)
+        second = reopened(clerk, form) if between > before else None
+        if second is None or text in second.values()[name] or row_of(second) != row_of(first):
+            continue  # it added nothing, or it edits a text, or it is now about another row
+        counts["typed again"] += 1
+        retyped = {name: [text.replace("Thị Hòa", "thị  Hoà")], "warned": values.get("warned", [])}
+        send(clerk, second, filled_in(second, text) | retyped, [name])
+        if clerks_additions(council) - between >= between - before:
+            yield f"adds the same {name} again without asking"
+
+
+def row_of(form):
+    """Return the hidden values that say which row a form is about."""
+    hidden = (one for one in form.controls if one.get("type") == "hidden" and one.get("name"))
+    return {one.name: one.value for one in hidden if not re.match("ask|seen|was", one.name)}
+
+
+def choices_in(form):
+    """Return the values on offer, by name, for one of each kind of tick, radio button and list."""
+    offered, kinds, sent = {}, {}, form.values()
+    for one in form.controls:
+        if one.tag == "select":
+            offered[one.name] = [value for value in one.value_options if value]
+        elif one.get("name") and one.get("type") in ("checkbox", "radio"):
+            offered.setdefault(one.name, []).append(one.get("value", "on"))
+        if values := offered.get(one.get("name")):
+            # Single fields that carry their first value are merged by the same code.
+            is_marked = {f"was:{one.name}", f"was-{one.name}"} & sent.keys()
+            is_single = one.tag == "select" or values == ["on"]
+            kinds[one.tag if is_marked and is_single else re.sub(r"\d+", "", one.name)] = one.name
+    return {name: offered[name] for name in kinds.values()}
+
+
+def shown_in(form, name):
+    """Return what a control shows."""
+    return set(form.values().get(name, ())) - {""} if form else None
+
+
+def choose_in_turn(clerk, colleague, form, counts):
+    """Change each choice. A colleague's older page must not take the change back."""
+    if NOT_SHARED.search(urlsplit(form.action).path):
+        return
+    for name, offered in choices_in(form).items():
+        stale, fresh = reopened(colleague, form), reopened(clerk, form)
+        if stale is None or fresh is None:
+            return
+        shown = shown_in(fresh, name)
+        takes_many = any(
+            one.get("name") == name and (one.get("type") == "checkbox" or "multiple" in one.attrib)
+            for one in fresh.controls
+        )
+        mine, *others = sorted(offered, key=shown.__contains__)
+        chosen = shown ^ {mine} if takes_many else {mine}
+        if chosen == shown:
+            continue
+        answer = save(clerk, fresh, filled_in(fresh, new_mark()) | {name: sorted(chosen)})
+        if answer.status_code != 303 or shown_in(reopened(clerk, form), name) != chosen:
+            continue
+        counts["chosen"] += 1
+        theirs = shown ^ set(others[:1]) if takes_many else shown
+        values = filled_in(stale, new_mark()) | {name: sorted(theirs) or [""] * (not takes_many)}
+        answer = save(colleague, stale, values)
+        if (now := reopened(clerk, form)) is None:
+            return
+        if (mine in shown_in(now, name)) != (mine in chosen):
+            yield f"takes back a colleague's {name}"
+        elif answer.status_code == 303 and takes_many and shown_in(now, name) != theirs ^ {mine}:
+            yield f"loses the second {name}"
+        # The walk goes on with the council as it was.
+        save(clerk, now, filled_in(now, new_mark()) | {name: fresh.values()[name]})
 
 
 @pytest.mark.no_cover
@@ -221,6 +369,9 @@ def send_twice_and_overwrite(council, clerk, colleague, form, counts):
     ("below", "least"),
     [
         pytest.param("/office/sessions/", 10, marks=pytest.mark.slow, id="sessions"),
+        pytest.param(
+            ("/office/calendar", "/office/meetings"), 3, marks=pytest.mark.slow, id="lists"
+        ),
         pytest.param("/office", 120, marks=pytest.mark.long, id="all"),
     ],
 )
@@ -238,13 +389,16 @@ def test_office_forms_keep_text_and_act_once(council, below, least):
             found = list(markup_faults(form))
             if (now := reopened(clerk, form)) is not None:
                 found += sign_in_faults(clerk, signed_out, form)
-                found += send_long_texts(clerk, now, accepted)
+                found += choose_in_turn(clerk, colleague, form, counts)
+                found += type_again(council, clerk, form, counts)
+                found += send_long_texts(clerk, reopened(clerk, form) or now, accepted)
                 found += send_twice_and_overwrite(council, clerk, colleague, form, counts)
             faults += [f"{form.kind}: {fault}" for fault in found]
     faults += cut_texts(council, accepted)
     assert not faults, "\n".join(faults)
     assert counts["written"] >= least, counts
     assert counts["edited"] >= least // 3, counts
+    assert min(counts["typed again"], counts["chosen"]) >= least // 8 + 1, counts
 
 
 @pytest.mark.slow
