@@ -63,7 +63,8 @@ def same_name(first: str, second: str) -> bool:
 
 def ask_if_listed(typed: str, is_listed: bool) -> None:
     """Raise AlreadyListed, unless no form is being handled or its user has confirmed it."""
-    if is_listed and unconfirmed_form.get(None):
+    form = unconfirmed_form.get(None)
+    if is_listed and form:
         raise AlreadyListed(typed)
 
 

@@ -21,9 +21,10 @@ from office.kit.slice import Page
 from office.routes import build_routes
 from tests.browsing import faults_on, pictured
 from tests.hub.web.guests import forms_of
+from tests.office.delegation.conftest import house
 from tests.portal.drafts.conftest import it
 
-__all__ = ["it"]
+__all__ = ["house", "it"]
 PICTURES = Path(__file__).resolve().parents[2] / "artefacts/forms"
 PATH = "/office/guests/new"  # the careless page borrows this one's access rule
 COLLEAGUE = ActingUser("colleague", "127.0.0.1")
@@ -214,3 +215,12 @@ async def test_a_citizens_long_comment_stays_whole(public, street, it, user):
     await user.page.context.set_offline(False)
     await user.follow("Gửi góp ý này")
     await user.sees("Đã nhận ý kiến góp ý")
+
+
+@pytest.mark.slow
+async def test_the_forms_script_loads_on_a_page_whose_form_has_gone(house, user):
+    house.clerk.open("/office/bills/1")
+    house.clerk.fill_in("/office/bills/1/submit", signer="QH02")
+    await user.open(house.clerk, "/office/bills/1")
+    assert await user.page.locator("form[data-checked]").count() == 0
+    await user.page.evaluate("import(document.querySelector('[src*=\"/forms.js\"]').src)")

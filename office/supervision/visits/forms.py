@@ -63,8 +63,8 @@ class PlanForm(PlaceForm):
             for entry in listed
         }
         self.going.choices = {key: person["name"] for key, person in self.people.items()}
-        if not (row or request.form):
-            self.going.data = tuple(self.people)
+        ticked = self.going.data if row or request.form else self.people
+        self.going.data = tuple(key for key in ticked if key in self.people)
 
     def validate_departure(self, field: Field) -> None:
         if (self.fields["day"].data, field.data, self.place_columns()["place"]) in self._taken:

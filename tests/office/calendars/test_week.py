@@ -90,7 +90,8 @@ def test_two_editors_of_a_line_keep_each_others_people(backoffice) -> None:
         editor.open(f"{LINES}/1")
     first.fill_in(f"{LINES}/1", people=list(people))
     assert second.fill_in(f"{LINES}/1", people=[], day="32/1").status_code == 400
-    second.fill_in(f"{LINES}/1", day="3/1/2090", place="Phòng 2")
+    assert re.findall(r'name="people" value="(\w+)" checked', second.page) == [HA]
+    second.fill_in(f"{LINES}/1", people=[HA], day="3/1/2090", place="Phòng 2")
     assert backoffice.rows(lines, "people", "place") == [([HA], "Phòng 2")]
 
 
