@@ -297,7 +297,9 @@ def type_again(council, clerk, form, counts):
         if second is None or text in second.values()[name] or row_of(second) != row_of(first):
             continue  # it added nothing, or it edits a text, or it is now about another row
         counts["typed again"] += 1
-        retyped = {name: [text.replace("Thị Hòa", "thị  Hoà")], "warned": values.get("warned", [])}
+        retyped = {name: [text.replace("Thị Hòa", "thị  Hoà")]}
+        if not NOT_SHARED.search(urlsplit(form.action).path):  # a new meeting clashes with its twin
+            retyped["warned"] = values.get("warned", [])
         send(clerk, second, filled_in(second, text) | retyped, [name])
         if clerks_additions(council) - between >= between - before:
             yield f"adds the same {name} again without asking"
