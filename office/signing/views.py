@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
+from hub.auth.accounts import standing_roles
 from hub.meeting.base import UserError
 from hub.web.typed_text import within
 from office.kit.changes import change
@@ -19,11 +20,12 @@ from office.outgoing.recipients import Delivery, with_delivery
 from office.outgoing.series import title_of
 from office.outgoing.tables import outgoing
 from office.outgoing.today import waiting
-from office.registers.books import WAITING
+from office.registers.books import OUT, WAITING
+from office.registers.permissions import OVERSEE
 from office.signing.access import page, signing_of
 from office.signing.issuing import signable
 from office.signing.mobile.views import phone_status
-from office.signing.papers import ISSUERS, ON_THEIR_WAY, paper_of
+from office.signing.papers import ISSUERS, ON_THEIR_WAY, SIGNERS, paper_of
 from office.signing.preview import signed_page
 from office.signing.report import Report
 from office.signing.verification import check_pdf
@@ -80,6 +82,13 @@ def as_picture(request: PageRequest) -> Response:
     return download(request, make_file(signed_page, pdf), "trang-ky.png", inline=True)
 
 
+def _path_for_owner(request: PageRequest, paper: Paper) -> str:
+    """Return the signers' page of a paper, or the register's for an owner who signs nothing."""
+    owner = paper.row.owner
+    roles = (request.site.roles_of(owner) | standing_roles(request.site.auth, owner)) & OVERSEE.all
+    return f"{OUT}/{paper.row.id}" if roles and not roles & SIGNERS else paper.path
+
+
 def send_back(request: PageRequest) -> Response:
     """Ask for the reason, and return the paper with it."""
     paper, reason = paper_of(request, request.path["id"]), request.form.get("reason", "")
@@ -96,7 +105,7 @@ def send_back(request: PageRequest) -> Response:
                     paper.row.owner,
                     "signing.notice_returned",
                     tx.now,
-                    link=paper.path,
+                    link=_path_for_owner(request, paper),
                     title=paper.title,
                 )
     except UserError as error:

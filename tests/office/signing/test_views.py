@@ -10,9 +10,10 @@ from office.kit.changes import change
 from office.kit.notices.tables import notice
 from office.outgoing.operations import annul, issue
 from office.outgoing.series import next_number
+from office.outgoing.tables import outgoing
 from office.record.minutes.tables import editions
 from office.signing.verification import check_pdf
-from tests.hub.auth.hall import HA
+from tests.hub.auth.hall import ADMIN, HA
 from tests.hub.web.guests import where
 from tests.office.secretariat import read_pdf
 from tests.office.signing.authority import PASSWORD
@@ -256,3 +257,14 @@ def test_the_first_seal_asks_where_the_numbers_go_on(bureau, authority):
     assert 'name="last-minutes" value="x"' in clerk.page
     with_file(clerk, ISSUE, authority.file("seal"), **{"last-minutes": "6"})
     assert "07/BB-HĐND" in read_pdf(bureau.pdf(paper))
+
+
+@pytest.mark.slow
+@only_once
+def test_an_owner_who_signs_nothing_is_led_to_the_register(bureau):
+    paper, path = bureau.submit(CHAIR), "/office/signing/{}/return"
+    with change(bureau.office, ActingUser(ADMIN, ""), 1) as tx:
+        tx.update(outgoing, paper, owner=ADMIN)
+    bureau.chair.open(path.format(paper))
+    bureau.chair.send(path.format(paper), reason="Sai ngày")
+    assert bureau.house.rows(notice, "person", "link")[-1] == (ADMIN, f"/office/outgoing/{paper}")
