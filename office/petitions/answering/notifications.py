@@ -72,7 +72,8 @@ def notify_about_petitions(
 ) -> bool:
     """Tell one body about some of its petitions; say whether anybody could be reached."""
     first, facts = rows[0], facts_of(rows) | more
-    path = PATH if rows[1:] else f"{PATH}/{first['id']}"
+    has_page = not rows[1:] and key != mail.ANNULLED  # the body can no longer open that one
+    path = f"{PATH}/{first['id']}" if has_page else PATH
     people, today = people_of(connection, first["unit"], now), localtime(now).date()
     for person in people:
         notify(connection, person, key, now, link=path, due=today, **facts)

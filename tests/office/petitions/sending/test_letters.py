@@ -105,7 +105,7 @@ def test_an_annulled_letter_frees_its_petitions(desk) -> None:
     desk.clerk.open(path := f"/office/outgoing/{paper}/annul")
     desk.clerk.fill_in(path, reason="Ghi nhầm số")
     assert desk.read(first, "state", "transfer", "due") == ("classified", None, None)
-    assert house.rows(notice, "key")[-1] == ("answering.notice_annulled",)
+    assert house.rows(notice, "key", "link")[-1] == ("answering.notice_annulled", "/office/answers")
 
 
 @pytest.mark.slow
