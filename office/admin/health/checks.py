@@ -332,7 +332,20 @@ def check_mail(installation: Installation) -> Iterator[Finding]:
             yield _failed_connection(installation.language, "admin.tab_mail", row)
     if count := _count_failing_mail_jobs(installation):
         yield problem("sending_failed", SERVER_JOBS_PATH, count=count)
+    if answers := _mail_refusals(installation):
+        yield warning("sending_refused", SERVER_JOBS_PATH, count=len(answers), answer=answers[0])
     yield ok("mail_ok")
+
+
+def _mail_refusals(installation: Installation) -> list[str]:
+    """Return the server's answer to each job whose mail it has put off or refused, newest first."""
+    query = select(jobs.c.outcome).where(
+        jobs.c.outcome["key"].as_string() == "notices.mail_refused",
+        jobs.c.state.in_((State.WAITING, State.REFUSED)),
+        jobs.c.owner.is_(None),
+    )
+    rows = installation.office_rows(jobs, query.order_by(jobs.c.id.desc()))
+    return [row.outcome.get("values", {}).get("answer", "") for row in rows]
 
 
 def _count_failing_mail_jobs(installation: Installation) -> int:

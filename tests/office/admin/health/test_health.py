@@ -192,19 +192,21 @@ def test_a_failing_mail_job_is_a_fault_of_the_server(house):
         server.start()
         values = structs.asdict(server.settings)
         configure(house, **{name: values[name] for name in values if name.startswith("smtp")})
-        for kind, state, reason, is_fault in (
-            ("notices.mail", "cancelled", "jobs.fault", False),
-            ("notices.mail", "refused", "notices.mail_refused", False),  # one wrong address
-            ("files.attach", "given_up", "jobs.fault", False),
-            ("notices.mail", "waiting", "jobs.fault", True),
-            ("opinions.sending_ballots", "given_up", "notices.mail_refused", True),
-            ("assignments.reminding", "refused", "notices.mail_fault", True),
+        fine, refused, failed = "ok mail_ok", "warning sending_refused", "problem sending_failed"
+        for kind, state, reason, expected in (
+            ("notices.mail", "cancelled", "jobs.fault", fine),
+            ("notices.mail", "refused", "notices.mail_refused", refused),  # one wrong address
+            ("notices.mail", "waiting", "notices.mail_refused", refused),
+            ("files.attach", "given_up", "jobs.fault", fine),
+            ("notices.mail", "waiting", "jobs.fault", failed),
+            ("opinions.sending_ballots", "given_up", "notices.mail_refused", failed),
+            ("assignments.reminding", "refused", "notices.mail_fault", failed),
         ):
             with house.office.begin() as connection:
                 connection.execute(jobs.delete())
                 job = {"kind": kind, "args": {}, "state": state, "outcome": {"key": reason}}
                 connection.execute(jobs.insert().values(job))
-            assert result(house, "mail") == ("problem sending_failed" if is_fault else "ok mail_ok")
+            assert result(house, "mail") == expected
         admin = house.signed_in(ADMIN, Door.DESK)
         assert "có 1 tác vụ gửi thư bị lỗi" in admin.open(PATH).text
         assert "Mở trang Tác vụ tự động" in admin.text()
