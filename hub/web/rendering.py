@@ -1,12 +1,16 @@
 """Render templates in the user's language, and attach pending cookies to responses."""
 
+import re
 import sys
+from collections.abc import Callable
 from functools import cache, partial
+from html import unescape
 from pathlib import Path
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from jinja2 import BaseLoader, Environment, PackageLoader, StrictUndefined
+from markupsafe import Markup, escape
 from starlette.responses import HTMLResponse, Response
 
 from hub.auth.service import Door
@@ -20,6 +24,8 @@ from hub.web.access import STAFF_DOOR
 from hub.web.static_files import content_hash
 from hub.web.users import Site, User, csrf_token, opens_for_leader, page_exists
 from hub.web.whitespace import ExplicitWhitespace
+
+_OWN_LINK = re.compile(r'<a\b[^>]*? href="(?P<path>/(?!/)[^"]*)"[^>]*>(?P<text>.*?)</a>', re.DOTALL)
 
 
 class RuleCitation(NamedTuple):
@@ -58,6 +64,7 @@ def render_to_string(
         file=static_url,
         moment=format_timestamp,
         may_see=partial(may_see, site),
+        may_open=partial(may_see, site, user),
         named=partial(translate_name, user.language),
         detail=partial(format_audit_detail, user.language),
         reason=partial(error_message, user.language),
@@ -153,7 +160,7 @@ def templates() -> Environment:
 
 def create_environment(loader: BaseLoader) -> Environment:
     """Create a Jinja environment with autoescaping and strict undefined variables."""
-    return Environment(
+    environment = Environment(
         loader=loader,
         autoescape=True,
         undefined=StrictUndefined,
@@ -163,3 +170,14 @@ def create_environment(loader: BaseLoader) -> Environment:
         auto_reload=sys.flags.dev_mode,  # it looks at twenty files for one page
         cache_size=-1,  # the office has nearly as many templates as Jinja would keep
     )
+    environment.filters["links_only_if"] = links_only_if
+    return environment
+
+
+def links_only_if(markup: Markup, opens: Callable[[str], bool]) -> Markup:
+    """Replace each link to a path that would not open with its text."""
+
+    def checked(link: re.Match[str]) -> str:
+        return link[0] if opens(unescape(link["path"])) else link["text"]
+
+    return Markup(_OWN_LINK.sub(checked, escape(markup)))

@@ -12,7 +12,6 @@ from office.citizen_inbox.reception import reception
 from office.citizen_inbox.rules import TRACK_OF, Kind
 from office.citizen_inbox.tracks import TRACKS
 from office.delegate_messages.queries import takes_messages
-from office.kit.council.profile import module_on
 from office.kit.formats import parse_id
 from office.places.queries import commune_names
 from office.voter_questions.queries import open_session
@@ -28,8 +27,6 @@ if TYPE_CHECKING:
     from office.submissions.store import Content
     from portal.kit.requests import PortalRequest
 
-MODULE_OF = {Kind.PETITION: "petitions", Kind.COMPLAINT: "letters"}
-
 
 def start(request: PortalRequest) -> Response:
     with request.office.connect() as connection:
@@ -44,7 +41,6 @@ def start(request: PortalRequest) -> Response:
 
 def form(kind: Kind, request: PortalRequest, error: UserError | None = None) -> Response:
     """While the switch is off the page says how to write on paper, and keeps what was typed."""
-    _require_module(kind)
     with request.office.connect() as connection:
         values = {
             "taking": takes_submissions(connection),
@@ -57,7 +53,6 @@ def form(kind: Kind, request: PortalRequest, error: UserError | None = None) -> 
 
 
 def send(form_kind: Kind, request: PortalRequest) -> Response:
-    _require_module(form_kind)
     try:
         kind = _complaint_kind(request) if form_kind == Kind.COMPLAINT else form_kind
         content = _read(request, kind)
@@ -93,8 +88,3 @@ def _record(request: PortalRequest, kind: Kind, tx: Change, submission: int) -> 
     if not takes_submissions(tx.connection):
         raise UserError("contact.not_taking")
     operations.receive(tx, request.settings, submission, kind)
-
-
-def _require_module(kind: Kind) -> None:
-    if kind in MODULE_OF and not module_on(MODULE_OF[kind]):
-        raise UserError("doors.no_page")

@@ -19,6 +19,7 @@ FRESH_SECONDS = 1.0
 # Paths with these beginnings are served while one of the modules is on.
 PATHS = {
     ("petitions",): (
+        "/contact/petition",
         "/petitions",
         "/meetings",
         "/feeds/meetings",
@@ -32,6 +33,7 @@ PATHS = {
         "/feeds/overdue",
         "/data/promises",
     ),
+    ("letters",): ("/contact/complaint",),
     ("feedback",): ("/feedback", "/map/", "/open311/", "/data/feedback"),
     ("centre",): ("/api/",),
 }

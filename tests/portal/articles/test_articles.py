@@ -7,6 +7,7 @@ from lxml.html import fromstring
 
 from hub.meeting.base import SECOND
 from office.kit.changes import change
+from office.kit.council.store import save
 from office.news import operations
 from office.news.queries import get_draft
 from tests.hub.auth.hall import THE_HUB
@@ -65,3 +66,17 @@ def test_every_page_of_the_sitemap_opens(backoffice, public):
     assert {public.origin + it for it in ("/", "/pages/noi-quy-1", "/sessions/1")} <= set(urls)
     assert len(urls) == len(set(urls))
     assert [url for url in urls if citizen.get(url).status_code != 200] == []
+
+
+@pytest.mark.slow
+def test_a_link_to_a_module_that_is_off_becomes_text(backoffice, public):
+    body = '<p><a href="/contact/complaint">Gửi đơn</a> hoặc <a href="/contact">liên hệ</a>.</p>'
+    with change(backoffice.office, THE_HUB, backoffice.now) as tx:
+        id = operations.create(
+            tx.connection, "news", tx.now, title="Tin", body=body, category="other"
+        )
+        operations.approve(tx, get_draft(tx.connection, id))
+        save(tx, modules_off="letters")
+    (text,) = fromstring(public.guest().open("/news/tin-1").text).find_class("article")
+    assert text.xpath(".//a/@href") == ["/contact"]
+    assert "Gửi đơn hoặc liên hệ." in text.text_content()
