@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from functools import cache
 from typing import TYPE_CHECKING
+from urllib.parse import urlsplit
+
+from starlette.routing import compile_path
 
 from office.kit.council.profile import current_profile
 from office.kit.registry import missing_module, slices
@@ -11,6 +14,7 @@ from office.slices import SLICES
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
+    from re import Pattern
 
 
 def routes_off() -> Mapping[str, str]:
@@ -27,6 +31,17 @@ def _routes_off(modules_off: frozenset[str]) -> dict[str, str]:
         if (module := missing_module(package, modules_off))
         for page in slice_.pages
     }
+
+
+def is_link_off(link: str) -> bool:
+    """Return whether a link leads to a page of a module that is off."""
+    path = urlsplit(link).path
+    return any(_pattern_of(route).match(path) for route in routes_off())
+
+
+@cache
+def _pattern_of(route: str) -> Pattern[str]:
+    return compile_path(route)[0]
 
 
 def topics_off() -> tuple[str, ...]:

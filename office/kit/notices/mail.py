@@ -11,7 +11,7 @@ from db.engine import write
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.base import SECOND, UserError
-from office.kit.council.modules import topics_off
+from office.kit.council.modules import is_link_off, topics_off
 from office.kit.council.workspace import COUNCIL_WORK, DELEGATION_WORK, call_in_workspace
 from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
 from office.kit.jobs.tables import jobs
@@ -145,8 +145,10 @@ def _send_digest(job: Job, digest: Digest) -> None:
 def is_outdated(connection: Connection, row: Row[Any], now: int) -> bool:
     """Return whether a notice is no longer worth sending."""
     hooks = [entry.notice_outdated for entry in slices() if entry.notice_outdated]
+    if row.key.startswith(topics_off()) or is_link_off(row.link):
+        return True
     # A person's notices come from both workspaces, and each hides the other's work.
-    return row.key.startswith(topics_off()) or all(
+    return all(
         any(call_in_workspace(workspace, hook, connection, row, now) for hook in hooks)
         for workspace in (COUNCIL_WORK, DELEGATION_WORK)
     )

@@ -9,6 +9,7 @@ from db.engine import write
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.base import UserError
+from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from office.kit.changes import change
 from office.kit.council.modules import topics_off
@@ -40,7 +41,9 @@ def index(request: PageRequest) -> Response:
             _summarize(request, row) for row in list_notices(connection, request.session.person)
         ]
     template = "drawer" if "drawer" in request.query else "front"
-    return render(request, f"notices/{template}.html", notices=notices)
+    return render(
+        request, f"notices/{template}.html", notices=notices, closed="closed" in request.query
+    )
 
 
 def read_all(request: PageRequest) -> Response:
@@ -52,7 +55,7 @@ def read_all(request: PageRequest) -> Response:
 
 
 def follow(request: PageRequest) -> Response:
-    """Mark a notice as read and redirect to its link."""
+    """Mark a notice as read and redirect to its link, if the user may still open that."""
     person = request.session.person
     wanted = notice.c.id.in_(parse_ids([request.path["notice"]]))
     with write(request.site.office) as connection:
@@ -60,7 +63,10 @@ def follow(request: PageRequest) -> Response:
         if row is None:
             raise UserError("doors.no_page")
         mark_read(connection, person, row.id, row.id, request.now)
-    return request.redirect(row.link)
+    is_closed = row.link.startswith("/office/") and not may_see(
+        request.site, request.user, row.link
+    )
+    return request.redirect(f"{PATH}?closed" if is_closed else row.link)
 
 
 def settings(request: PageRequest) -> Response:

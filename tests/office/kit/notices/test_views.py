@@ -1,11 +1,16 @@
 """Reading one's notices, and saying where they are mailed."""
 
+from types import SimpleNamespace
+
 import pytest
+from msgspec.structs import replace
 from playwright.sync_api import Browser, expect
 
 from db.engine import write
 from hub.auth.service import DAY
+from office.kit.council.profile import call_with_profile, current_profile
 from office.kit.notices import notify
+from office.kit.notices.mail import is_outdated
 from office.kit.notices.tables import mailbox, notice
 from tests.hub.auth.hall import ADMIN, CLERK
 from tests.hub.web.guests import where
@@ -34,6 +39,21 @@ def test_only_ones_own_are_read_and_only_those_that_were_shown(backoffice: BackO
     tell(backoffice, "đến sau")
     clerk.fill_in(NOTICES)
     assert [id for id, read in backoffice.rows(notice, "id", "read_at") if read] == [2, 3, 4]
+
+
+def test_a_notice_whose_page_has_been_closed_to_the_reader_says_so(backoffice: BackOffice) -> None:
+    with write(backoffice.office) as connection:
+        notify(connection, CLERK, "jobs.notice_done", 0, link="/office/admin/health", title="")
+    assert backoffice.clerk.follow(backoffice.clerk.open(f"{NOTICES}/1")) == f"{NOTICES}?closed"
+    assert "không còn mở được" in backoffice.clerk.text()
+
+
+def test_a_notice_that_leads_into_a_module_that_is_off_is_not_mailed(office_db) -> None:
+    profile = replace(current_profile(), modules_off=frozenset({"tasks"}))
+    with office_db.connect() as connection:
+        for link, outdated in (("/office/tasks/7?body=1", True), ("/office/jobs", False)):
+            row = SimpleNamespace(key="jobs.notice_done", link=link)
+            assert call_with_profile(profile, is_outdated, connection, row, 0) is outdated
 
 
 def test_address_and_topics_are_kept_and_test_mails_are_bounded(backoffice: BackOffice) -> None:
