@@ -7,6 +7,7 @@ from starlette.responses import Response
 from hub.auth import accounts
 from hub.meeting.base import UserError
 from hub.meeting.state.host_state import Body, BodyKind
+from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from office.kit.changes import Change
 from office.kit.forms.views import render_form, save_form
@@ -24,7 +25,9 @@ PATH = "/office/bodies"
 
 
 def index(request: PageRequest) -> Response:
-    bodies = list(organized_bodies(request).values())
+    # Anybody can head a supervision team, but not every role opens a body's rules.
+    may_edit = may_see(request.site, request.user, f"{PATH}/{{kind}}/{{id}}")
+    bodies = list(organized_bodies(request).values()) if may_edit else []
     return render(request, "bodies/list.html", bodies=bodies, saved="saved" in request.query)
 
 
