@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections import deque
 from dataclasses import dataclass
+from functools import cached_property
+from secrets import token_hex
 from typing import TYPE_CHECKING
 from urllib.parse import parse_qs, urljoin, urlsplit
 
@@ -52,6 +55,20 @@ class Form:
         )
 
     @property
+    def buttons(self) -> list[HtmlElement]:
+        """The buttons that post the form, to its own address or to another."""
+        return [
+            one
+            for one in self.controls
+            if one.tag == "button"
+            and one.get("type", "submit") == "submit"
+            and one.get("formmethod", "post") == "post"
+        ]
+
+    def action_of(self, button: HtmlElement) -> str:
+        return urljoin(self.url, button.get("formaction", self.action)).partition("#")[0]
+
+    @property
     def kind(self) -> str:
         names = {re.sub(r"[-:].*|\d+", "", one.get("name", "")) for one in self.controls}
         return f"{kind_of(self.action)} {' '.join(sorted(names - {'', 'token', 'ask'}))}"
@@ -79,6 +96,14 @@ class Form:
                 values.setdefault(one.get("name"), []).extend(_value(one, text))
         return values
 
+    def described(self, values: Values, typed: list[str]) -> Values:
+        """Add what the office's script adds. `typed` names the fields that were changed."""
+        opened = self.element.xpath("//script[contains(@src, 'safe-forms')]/@data-opened")
+        if not opened:
+            return values
+        sending = {"id": token_hex(8), "opened": int(opened[0]), "typed": typed, "page": "/office"}
+        return values | {"_sending": [json.dumps(sending)]}
+
 
 def _sends_to_action(one: HtmlElement) -> bool:
     return one.tag == "button" and one.get("type") != "button" and not one.get("formaction")
@@ -104,9 +129,40 @@ def _value(one: HtmlElement, text: str) -> list[str]:
     return [shown or ((_sample(one) or text) if required else "")]
 
 
+class Page:
+    """A response, with the links and forms that it shows."""
+
+    def __init__(self, response: httpx.Response) -> None:
+        self.response, self.status = response, response.status_code
+        self.url = str(response.url)
+        self.path = response.url.raw_path.decode()  # with the query
+        is_html = "html" in response.headers.get("content-type", "")
+        self.text = response.text if is_html else ""
+        self.tree = html.fromstring(self.text or "<html>")  # a redirect is empty
+        self._links: dict[str, dict[str, HtmlElement]] = {}
+
+    @cached_property
+    def forms(self) -> list[Form]:
+        return [Form(self.url, one) for one in self.tree.xpath("//form[@method='post']")]
+
+    def links(self, xpath: str = "//a") -> dict[str, HtmlElement]:
+        """Return these anchors by their path and query, unless they lead to another site."""
+        if xpath not in self._links:
+            self._links[xpath] = self._find_links(xpath)
+        return self._links[xpath]
+
+    def _find_links(self, xpath: str) -> dict[str, HtmlElement]:
+        origin = self.url.removesuffix(self.path)
+        anchors = (one for one in self.tree.xpath(xpath) if one.get("href", "#")[:1] != "#")
+        found = {urljoin(self.url, one.get("href")).partition("#")[0]: one for one in anchors}
+        return {url[len(origin) :]: it for url, it in found.items() if url.startswith(f"{origin}/")}
+
+    def words(self, xpath: str = "//main") -> str:
+        return " ".join(" ".join(one.text_content() for one in self.tree.xpath(xpath)).split())
+
+
 def forms_on(response: httpx.Response) -> list[Form]:
-    page = html.fromstring(response.text or "<html>")  # a redirect is empty
-    return [Form(str(response.url), one) for one in page.xpath("//form[@method='post']")]
+    return Page(response).forms
 
 
 def crawl(client: httpx.Client, starts: Iterable[str], below: str = "/") -> Iterator[Form]:
@@ -123,9 +179,9 @@ def crawl(client: httpx.Client, starts: Iterable[str], below: str = "/") -> Iter
             waiting.append(response.headers["location"])
         if response.status_code != 200 or "html" not in response.headers["content-type"]:
             continue
-        for form in forms_on(response):
+        page = Page(response)
+        for form in page.forms:
             if form.kind not in seen and any(one.tag == "button" for one in form.controls):
                 seen.add(form.kind)
                 yield form
-        links = html.fromstring(response.text).xpath("//a[not(@download)]/@href")
-        waiting.extend(urljoin(response.url.path, link).partition("#")[0] for link in links)
+        waiting.extend(page.links("//a[not(@download)]"))

@@ -1,6 +1,5 @@
 """Sends the forms that the demonstration shows a clerk or a citizen, found by following links."""
 
-import json
 import re
 import secrets
 import sqlite3
@@ -133,17 +132,8 @@ def reopened(client, form):
     return next((one for one in same if one.action == form.action), None)
 
 
-def described(form, values, typed):
-    """Add what the office's script adds."""
-    opened = form.element.xpath("//script[contains(@src, 'safe-forms')]/@data-opened")
-    if not opened:
-        return values
-    sending = {"id": new_mark(), "opened": int(opened[0]), "typed": typed, "page": "/office"}
-    return values | {"_sending": [json.dumps(sending)]}
-
-
 def typed_into(form, name, text):
-    return described(form, form.values("Nội dung") | {name: [text]}, [name])
+    return form.described(form.values("Nội dung") | {name: [text]}, [name])
 
 
 def markup_faults(form):
@@ -203,7 +193,7 @@ def send_twice_and_overwrite(council, clerk, colleague, form, counts):
     if form is None:
         return
     name, mine = form.texts[0].name if form.texts else "", new_mark()
-    values = typed_into(form, name, mine) if name else described(form, form.values("x"), [])
+    values = typed_into(form, name, mine) if name else form.described(form.values("x"), [])
     before = clerks_writes(council)
     first = clerk.post(form.action, data=values)
     written = clerks_writes(council)
@@ -252,7 +242,7 @@ def send(client, form, values, typed=()):
     by_script = form.element.xpath(
         "self::*[@data-checked] | //script[contains(@src, 'meeting-form')]"
     )
-    return client.post(form.action, data=values if by_script else described(form, values, typed))
+    return client.post(form.action, data=values if by_script else form.described(values, typed))
 
 
 def save(client, form, values, typed=()):

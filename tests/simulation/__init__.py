@@ -1,0 +1,1 @@
+"""Plays a council's year with random people, and checks what must always hold."""

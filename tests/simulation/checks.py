@@ -1,0 +1,204 @@
+"""The invariants that take more than one page to check. `Council` checks single pages."""
+
+import re
+from collections.abc import Iterator
+from contextlib import redirect_stderr, redirect_stdout
+from io import StringIO
+from itertools import count
+from typing import NamedTuple
+
+from sqlalchemy import Executable, select, text
+
+from hub.auth.service import Door
+from nghitruong.__main__ import main
+from office.admin.health.findings import Status
+from office.admin.health.runner import check_site
+from office.documents.tables import documents, versions
+from office.invitations.tables import invitations
+from office.kit.jobs.tables import jobs
+from office.kit.notices.tables import mailbox, notice
+from office.tasks.tables import tasks
+from office.tasks.views.conditions import WAITING
+from tests.form_walk import Page, kind_of
+from tests.simulation.council import Council, announced_count, list_total, opens
+from tests.simulation.people import CITIZEN, DEPARTMENT, LEAVER, STAFF, Person
+
+TODOS = "//main//ul[contains(@class, 'rows')]//a"
+ADDRESSES = select(mailbox.c.address, mailbox.c.person).union(
+    select(invitations.c.address, invitations.c.person).where(~invitations.c.by_link)
+)
+SENT_TO_DELEGATES = "Gửi đại biểu, đã xong"
+
+
+class Work(NamedTuple):
+    """One kind of work that waits for somebody inside the council."""
+
+    name: str
+    register: str  # the path of its list, and of its rows below that
+    rows: Executable  # their ids, each with its owner if it has one
+    queue: str = ""  # the page that takes these rows in turn, if they are not in a list
+
+
+def _in_state(table: str, *states: str) -> Executable:
+    return text(f"SELECT id FROM {table} WHERE state IN ({', '.join(map(repr, states))})")
+
+
+_TASKS, _PETITIONS = select(tasks.c.id, tasks.c.owner), "/office/petitions"
+_UNSENT = text(
+    "SELECT id FROM petition WHERE state = 'classified' AND id NOT IN"
+    " (SELECT petition FROM petition_transfer_line line JOIN outgoing_paper paper"
+    " ON paper.id = line.transfer WHERE paper.state NOT IN ('issued', 'annulled', 'returned'))"
+)
+WORK = (
+    Work("a task's report", "/office/tasks", _TASKS.where(WAITING["report"])),
+    Work("a request for time", "/office/tasks", _TASKS.where(WAITING["extension"])),
+    Work("a new petition", _PETITIONS, _in_state("petition", "received"), "/triage"),
+    Work("an unsent petition", _PETITIONS, _UNSENT, "/sending"),
+    Work("a petition's answer", _PETITIONS, _in_state("petition", "answered"), "/evaluation"),
+    Work("a letter", "/office/letters", _in_state("letter", "received", "answered")),
+    Work("an answer to a citizen", "/office/feedback", _in_state("feedback_case", "reviewing")),
+    Work("an incoming document", "/office/incoming", _in_state("incoming_paper", "new")),
+)
+
+
+class Messages:
+    """Opens the links of new notices and mails, as those who got them."""
+
+    def __init__(self, council: Council) -> None:
+        self._council, self._last = council, 0
+
+    def check(self) -> None:
+        self._check_notices()
+        self._check_mails()
+        self._check_delivery()
+
+    def _check_notices(self) -> None:
+        council, tried = self._council, set()
+        with council.server.office.connect() as connection:
+            rows = connection.execute(select(notice).where(notice.c.id > self._last)).all()
+        for row in rows:
+            self._last = max(self._last, row.id)
+            person = council.people.present.get(row.person)
+            if person and row.link and (person.kind, row.link) not in tried:
+                tried.add((person.kind, row.link))
+                council.follow_message(person, row.link, f"the notice {row.key}")
+
+    def _check_mails(self) -> None:
+        council, tried = self._council, set()
+        server, present = council.server, council.people.present
+        with server.office.connect() as connection:
+            owners = dict(connection.execute(ADDRESSES).all())
+        while not server.postbox.mails.empty():
+            mail = server.postbox.mails.get()
+            words = f"{mail['Subject']} {mail.get_body(('plain',)).get_content()}"
+            owner = present.get(owners.get(mail["To"].addresses[0].addr_spec))
+            for mark, reason in council.secrets.leaked(words, "/office/" if owner else ""):
+                council.report(f"leak: {reason} in a mail", f"{mail['To']} reads {mark}: {words}")
+            readers = {
+                server.origin: owner or present[DEPARTMENT],
+                server.settings.portal_url: present[CITIZEN],
+            }
+            for origin, person in readers.items():
+                for link in re.findall(rf"{re.escape(origin)}(/[^\s>#]*)", words):
+                    kind = person.kind, link if person.role == DEPARTMENT else kind_of(link)
+                    if kind not in tried and len(tried) < 20:
+                        tried.add(kind)
+                        council.follow_message(person, link, "a mail")
+
+    def _check_delivery(self) -> None:
+        """A notice that is due has been mailed, or will be tried again, or Health says why not."""
+        server = self._council.server
+        late = select(notice).where(notice.c.mail_at <= server.clock.now).limit(1)
+        retry = select(jobs).where(
+            jobs.c.kind == "notices.mail", jobs.c.attempts > 0, jobs.c.due_at > 0
+        )
+        with server.office.connect() as connection:
+            row, is_retried = connection.execute(late).first(), connection.execute(retry).first()
+        if row is None or (is_retried and not server.postbox.refusing):
+            return
+        findings = check_site(server.site, "vi", {"mail"})["mail"]
+        if all(finding.status is Status.OK for finding in findings):
+            detail = f"{row.key} for {row.person} is not mailed, and Health calls the mail good"
+            self._council.report("undelivered: a notice", detail)
+
+
+def audit(council: Council, *, verifies: bool = True) -> None:
+    """Check the whole council. This takes a few seconds, most of them to verify the record."""
+    check_work(council)
+    check_readiness(council)
+    for mark, reason, table in council.secrets.stored(council.server.office):
+        council.report(f"leak: {reason} in the table {table}", mark)
+    if verifies:
+        verify_record(council)
+    council.report_errors()
+
+
+def verify_record(council: Council) -> None:
+    output = StringIO()
+    with redirect_stdout(output), redirect_stderr(output):
+        status = main(["verify", "--data", str(council.server.settings.data_dir)])
+    if status:
+        council.report("failed: nghitruong verify", output.getvalue())
+
+
+def check_work(council: Council) -> None:
+    """Each open piece of work is on somebody's Today, or in a list that a to-do there opens."""
+    unseen: dict[str, Work] = {}
+    with council.server.office.connect() as connection:
+        for work in WORK:
+            for id, *owner in connection.execute(work.rows):
+                is_left = owner and owner[0] not in council.people.present
+                name = f"{work.name}, of a closed account" if is_left else work.name
+                unseen[f"{work.register}/{id}"] = work._replace(name=name)
+    people = council.people.with_role(*STAFF, "committee head", "deputy", LEAVER)
+    for person in people:
+        if unseen and Door.DESK in person.doors:
+            _discard_seen(council, person, unseen)
+    for path, work in unseen.items():
+        if opens(council.open(people[0], work.register)):  # its module may be switched off
+            council.report(f"unseen work: {work.name}", f"{path} is on nobody's Today")
+
+
+def _discard_seen(council: Council, person: Person, unseen: dict[str, Work]) -> None:
+    today = council.open(person, "/office")
+    for link, anchor in today.links(TODOS).items():
+        rows = [path for path, it in unseen.items() if link.startswith(it.register + it.queue)]
+        if not rows or (page := council.follow(person, today, link)) is None:
+            continue
+        # Such a to-do leads to the first of its rows, and to the next when that is done.
+        leads_on = (announced_count(anchor) or 0) > 1 and re.search(r"/\d+", link)
+        shown = f"{link} {' '.join(_rows_of(council, person, page))} "
+        for path in rows:
+            if unseen[path].queue or leads_on or re.search(rf"{path}\b", shown):
+                del unseen[path]
+
+
+def _rows_of(council: Council, person: Person, page: Page) -> Iterator[str]:
+    for number in count(2):
+        yield from page.links("//main//a")
+        following = next((link for link in page.links() if f"page={number}" in link), None)
+        if not following or not list_total(page):
+            return
+        page = council.open(person, following)
+
+
+def check_readiness(council: Council) -> None:
+    """A draft that is called sent to the delegates opens for those who will vote on it."""
+    query = select(documents, versions.c.id.label("version")).join(versions)
+    query = query.where(documents.c.kind == "draft_resolution", versions.c.state == "issued")
+    with council.server.office.connect() as connection:
+        drafts = {row.id: row for row in connection.execute(query.order_by(versions.c.number))}
+    present = council.people.present
+    for draft in drafts.values():
+        if draft.session not in council.server.schedule.outlines or not draft.item:
+            continue
+        meeting = council.server.meeting(draft.session)
+        voters = [present[id] for id, it in meeting.people.items() if it.mandate and id in present]
+        tried = voters[:: len(voters) // (1 if draft.to_all else 8) or 1]
+        path = f"/shelf/versions/{draft.version}"
+        refused = [voter for voter in tried if not opens(council.open(voter, path))]
+        item = f"/office/sessions/{draft.session}/documents/items/{draft.item}"
+        clerk = council.people.with_role("clerk")[0]
+        if refused and SENT_TO_DELEGATES in council.open(clerk, item).words():
+            detail = f"{item} says “{SENT_TO_DELEGATES}”, but {refused[0]} cannot open {path}"
+            council.report("not ready: a draft for a vote", detail)

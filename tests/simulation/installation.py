@@ -1,0 +1,54 @@
+"""The data folders that a simulation starts from."""
+
+from contextlib import closing
+from pathlib import Path
+
+from hub.auth import accounts
+from hub.auth.audit import ActingUser
+from hub.auth.service import Door
+from hub.meeting.people import Role
+from nghitruong.cli.demo import open_demonstration
+from tests.office.roster.lists import import_list
+from tests.office.secretariat import Visitor
+from tests.simulation.people import People
+from tests.simulation.server import Clock, Server, local_settings, seed_secrets
+
+STARTS = ("demo", "empty")
+STAFF = {"admin": Role.ADMINISTRATOR, "lan": Role.CLERK, "minh": Role.CLERK}
+ROSTER = """DANH SÁCH ĐẠI BIỂU HĐND TỈNH MẪU BÌNH KHÓA X, NHIỆM KỲ 2026-2031;;;;
+STT;Họ và tên;Chức vụ;Tổ đại biểu;Email
+1;Tôn Thất Khiêm;Chủ tịch HĐND tỉnh;1;khiem@example.test
+2;Lương Bích Ngà;Phó Chủ tịch HĐND tỉnh;1;nga@example.test
+3;Kiều Đình Toại;Trưởng Ban Pháp chế HĐND tỉnh;1;toai@example.test
+4;Đoàn Mỹ Duyên;Ủy viên Ban Pháp chế HĐND tỉnh;1;duyen@example.test
+5;Khúc Thụy Miên;Thư ký kỳ họp;2;mien@example.test
+6;Âu Dương Phát;Trưởng Ban Kinh tế - Ngân sách HĐND tỉnh;2;phat@example.test
+7;Lò Thị Sim;Ủy viên Ban Kinh tế - Ngân sách HĐND tỉnh;2;sim@example.test
+8;Giàng A Páo;Tổ trưởng;2;
+9;Từ Hải Yến;Đại biểu;2;yen@example.test
+"""
+
+
+def install(start: str, data: Path) -> None:
+    """Make the demonstration, or an installation with staff and a roster and nothing else."""
+    seed_secrets(start)
+    clock = Clock()
+    data.mkdir()
+    if start == "demo":
+        open_demonstration(local_settings(data)).close()
+    with closing(Server(data, clock)) as server:
+        if start == "empty":
+            _add_people(server)
+        server.settle()
+
+
+def _add_people(server: Server) -> None:
+    for login, role in STAFF.items():
+        account = accounts.NewAccount(person=login, name=login.title(), standing=(role,))
+        accounts.add(server.app.doors, account, ActingUser("admin", ""), server.clock.now)
+    clerk = Visitor(server.origin)
+    clerk.browser.close()
+    people = People(server)
+    clerk.browser = people.present["lan"].browser
+    clerk.browser.cookies.update(people.sign_in("lan", Door.DESK))
+    import_list(clerk, ROSTER)

@@ -1,0 +1,107 @@
+"""Every typed text and name carries its step's mark, so a leak can be traced to its source.
+
+The marks are those of `tests/office/citizen_inbox/matters.py`: words that no masking knows.
+"""
+
+import re
+from dataclasses import dataclass
+from urllib.parse import urlsplit
+
+from sqlalchemy import Engine, text
+
+MARK = re.compile("zz(?:ten|loi)[a-z]{4}")
+STAFF_ONLY = re.compile(r"/office/|/my/")
+# A denunciation stays in its register, for those with a permit, and in papers that were issued.
+REGISTER = re.compile(r"/office/(letters|reception|outgoing|signing)")
+NOWHERE = re.compile(r"(?!)")
+# The forms that hide the row in their address, and the table that it is in.
+DENOUNCING = {
+    "/office/petitions/{id}/letter": "petition",
+    "/office/feedback/{id}/letter": "feedback_case",
+    "/office/inbox/{id}": "submission",
+    "/office/letters/{id}/edit": "letter",
+    "/office/letters/new": "",
+}
+WITHHOLDING = {"/office/feedback/{id}/secret": "feedback_case"}
+
+
+def text_mark(step: int) -> str:
+    return f"zzloi{_letters(step)}"
+
+
+def name_mark(step: int) -> str:
+    return f"zzten{_letters(step)}"
+
+
+def _letters(number: int) -> str:
+    return "".join(chr(ord("a") + number // 26**place % 26) for place in (3, 2, 1, 0))
+
+
+def marks_in(words: object) -> set[str]:
+    return set(MARK.findall(str(words).lower()))
+
+
+@dataclass(frozen=True)
+class Restriction:
+    reason: str
+    pages: re.Pattern[str]  # the paths that may still show it
+    is_deleted: bool = False  # no table may hold it in plain text
+
+
+class Secrets:
+    """Which marks are hidden, and from whom."""
+
+    def __init__(self) -> None:
+        self.hidden: dict[str, Restriction] = {}
+        self._created_in: dict[tuple[str, int], int] = {}  # the step, by table and id
+        self.receipts: dict[str, int] = {}  # the step, by code
+        self._erasures: dict[int, int] = {}  # the sender's step, by the request's id
+
+    def note_rows(self, step: int, before: dict[str, int], after: dict[str, int]) -> None:
+        for table, last in after.items():
+            for id in range(before.get(table, 0) + 1, last + 1):
+                self._created_in.setdefault((table, id), step)
+
+    def hide_sender(self, step: int) -> None:
+        self.hidden.setdefault(name_mark(step), Restriction("a citizen's name", STAFF_ONLY))
+
+    def hide_sitting(self, step: int) -> None:
+        self.hidden[text_mark(step)] = Restriction("a closed sitting", STAFF_ONLY)
+
+    def follow(self, step: int, route: str, action: str, values: dict[str, list[str]]) -> None:
+        """Hide what an accepted form has made secret."""
+        ids = [int(id) for id in re.findall(r"/(\d+)", urlsplit(action).path)]
+        if route in DENOUNCING and {"denunciation", "mixed"} & {*values.get("kind", ())}:
+            source = self._created_in.get((DENOUNCING[route], ids[0])) if ids else step
+            self._hide(source, Restriction("a denunciation", REGISTER), name_mark, text_mark)
+        elif route in WITHHOLDING:
+            source = self._created_in.get((WITHHOLDING[route], ids[0]))
+            self._hide(source, Restriction("a state secret", NOWHERE, is_deleted=True), text_mark)
+        elif route == "/office/erasure":
+            self._erasures[step] = self.receipts.get("".join(values.get("code", ())), 0)
+        elif route == "/office/erasure/{id}/erase":
+            source = self._erasures.get(self._created_in.get(("erasure_request", ids[0]), 0))
+            self._hide(source, Restriction("an erased name", REGISTER, is_deleted=True), name_mark)
+
+    def _hide(self, step: int | None, restriction: Restriction, *kinds) -> None:
+        self.hidden |= {kind(step): restriction for kind in kinds if step}
+
+    def leaked(self, words: str, path: str) -> list[tuple[str, str]]:
+        """Return each mark that this page must not show, with the reason."""
+        found = ((mark, self.hidden.get(mark)) for mark in sorted(marks_in(words)))
+        return [(mark, it.reason) for mark, it in found if it and not it.pages.match(path)]
+
+    def stored(self, office: Engine) -> list[tuple[str, str, str]]:
+        """Return each deleted mark that a table still holds, with the reason and the table."""
+        deleted = {mark for mark, restriction in self.hidden.items() if restriction.is_deleted}
+        if not deleted:
+            return []
+        with office.connect() as connection:
+            names = connection.scalars(text("SELECT name FROM sqlite_master WHERE type = 'table'"))
+            tables = [name for name in names.all() if not name.startswith("search_fts")]
+            return [
+                (mark, self.hidden[mark].reason, table)
+                for table in tables
+                for mark in deleted
+                & marks_in(connection.execute(text(f'SELECT * FROM "{table}"')).all())
+            ]

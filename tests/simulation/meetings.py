@@ -1,0 +1,148 @@
+"""Holds one sitting over the live socket: the usual course, and a crowd's whims in between."""
+
+import json
+import random
+from collections import Counter
+from contextlib import ExitStack
+from secrets import token_hex
+
+import msgspec
+from websockets.exceptions import ConnectionClosed
+from websockets.sync.client import ClientConnection, connect
+
+from hub.auth.service import Door
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.base import HUB_ACTOR, SECOND, Command
+from hub.meeting.kinds import AttendanceKind, Choice, ItemStage, Stage, VoteStage
+from hub.meeting.people import Role
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.notes import WriteNote
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.sitting.sittings import CloseSession, CloseSitting
+from hub.meeting.state.host_state import NoteKind
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.vote_end import CloseVote
+from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
+from hub.meeting.votes.vote_start import OpenVote, PrepareVote
+from tests.hub.meeting.anybody import Crowd, undecided
+from tests.pace import PATIENCE
+from tests.simulation.council import Council
+from tests.simulation.marks import text_mark
+from tests.simulation.steps import Step
+from tests.simulation.values import BODIES, SENTENCES
+
+ITEMS, WHIMS = 3, 4  # in one sitting, and after each item
+
+
+def due_meetings(council: Council) -> list[int]:
+    """Return the meetings whose day has come, and that are not over."""
+    return [
+        number
+        for number, outline in sorted(council.server.schedule.outlines.items())
+        if outline.session.stage is not Stage.CLOSED
+        and outline.session.starts[:10] <= str(council.clock.today)
+    ]
+
+
+class Sitting:
+    def __init__(self, council: Council, step: Step, chance: random.Random) -> None:
+        self._council, self._step, self._chance = council, step, chance
+        self._stack = ExitStack()
+        self._sockets: dict[tuple[str, Door], ClientConnection] = {}
+        self._crowd = Crowd(chance, Counter())
+
+    @property
+    def meeting(self) -> Meeting:
+        return self._council.server.meeting(self._step.session)
+
+    def hold(self) -> None:
+        with self._stack:
+            if sitting := self._open():
+                planned = [
+                    it for it in self.meeting.items.values() if it.stage is ItemStage.PLANNED
+                ]
+                self._chance.shuffle(planned)
+                for item in sorted(planned, key=lambda it: not it.resolution)[:ITEMS]:
+                    self._take_up(item.id)
+                for vote in undecided(self.meeting):
+                    self._lead(AnnulVote(vote=vote, reason="Hết giờ"))
+                self._lead(CloseSitting(sitting=sitting))
+            waiting = [it for it in self.meeting.sittings.values() if it.stage is Stage.PLANNED]
+            if not waiting or self._chance.random() < 0.1:
+                self._lead(CloseSession())
+
+    def _open(self) -> str:
+        meeting = self.meeting
+        unfinished = (it.id for it in meeting.sittings.values() if it.stage is not Stage.CLOSED)
+        if not (sitting := next(unfinished, "")):
+            return ""
+        members = tuple(id for id, person in meeting.people.items() if person.mandate)
+        self._lead(RecordAttendance(sitting=sitting, people=members, kind=AttendanceKind.PRESENT))
+        is_closed = self._chance.random() < 0.2
+        if self._lead(OpenSitting(sitting=sitting, closed=is_closed)) and is_closed:
+            self._council.secrets.hide_sitting(self._step.number)
+        return sitting
+
+    def _take_up(self, item: str) -> None:
+        words = f"{self._chance.choice(SENTENCES)} {text_mark(self._step.number)}"
+        self._lead(StartItem(item=item))
+        if self.meeting.host:
+            task = {"assignee": self._chance.choice(BODIES), "kind": NoteKind.CONCLUSION}
+            self._lead(WriteNote(item=item, text=words, **task))
+        if self._lead(PrepareVote(title=words, item=item)):
+            self._vote(list(self.meeting.votes)[-1])
+        for _ in range(WHIMS):
+            told = self._crowd.ask(self.meeting, max(self.meeting.at, self._council.clock.now))
+            if told and told[0].actor != HUB_ACTOR:
+                self._ask(told[0].actor, told[1])
+
+    def _vote(self, vote: str) -> None:
+        if not self._lead(OpenVote(vote=vote)):
+            return
+        members = [id for id, person in self.meeting.people.items() if person.mandate]
+        for member in members[: len(members) // 2 + 2]:
+            choice = Choice.FOR if self._chance.random() < 0.99 else Choice.AGAINST
+            self._ask(member, CastBallot(vote=vote, choice=choice))
+        self._lead(CloseVote(vote=vote))
+        self._lead(DeclareResult(vote=vote))
+        if self.meeting.votes[vote].stage is VoteStage.DECLARED and self._chance.random() < 0.1:
+            self._lead(AnnulVote(vote=vote, reason="Nhầm nội dung"))
+
+    def _lead(self, command: Command) -> bool:
+        """Send a command as the first person who may."""
+        meeting, present = self.meeting, self._council.people.present
+        allowed = (id for id in meeting.people if meeting.roles_of(id, "hall") & command.allowed)
+        return any(self._ask(id, command) for id in [id for id in allowed if id in present][:1])
+
+    def _ask(self, person: str, command: Command) -> bool:
+        """Send a command, and return whether it was recorded."""
+        if person not in self._council.people.present:
+            return False
+        self._council.clock.now += SECOND // 10
+        is_own = command.allowed <= {Role.DELEGATE, Role.INVITEE}
+        key = person, Door.SEAT if is_own else Door.DESK
+        frame = {"say": "ask", "id": token_hex(16), "command": command}
+        try:
+            socket = self._sockets.get(key) or self._connect(*key)
+            socket.send(msgspec.json.encode(frame).decode())
+            while (answer := json.loads(socket.recv(PATIENCE))).get("id") != frame["id"]:
+                pass
+        except ConnectionClosed:  # this person has no such screen, or their rights have changed
+            self._sockets.pop(key, None)
+            return False
+        return answer["say"] == "recorded"
+
+    def _connect(self, person: str, door: Door) -> ClientConnection:
+        ((name, token),) = self._council.people.sign_in(person, door).items()
+        screen = "tablet" if door is Door.SEAT else "desk"
+        origin = self._council.server.origin.replace("http", "ws", 1)
+        socket = connect(
+            f"{origin}/live?screen={screen}&session={self._step.session}",
+            additional_headers={"cookie": f"{name}={token}"},
+            max_size=None,
+            max_queue=None,
+            proxy=None,
+        )
+        self._sockets[person, door] = self._stack.enter_context(socket)
+        return socket

@@ -1,0 +1,121 @@
+"""Runs a simulation or a replay in a process of its own, on a fresh copy of an installation."""
+
+import logging
+import multiprocessing
+import os
+import shutil
+from collections.abc import Callable, Iterator
+from contextlib import closing, contextmanager
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from time import monotonic
+
+from msgspec import Struct
+
+from office.kit import processes
+from tests.compiled import shared_templates
+from tests.hub.forked import ForkedFunctionChild, start_server
+from tests.simulation.council import Council
+from tests.simulation.installation import install
+from tests.simulation.steps import Fault, Step, Story
+from tests.simulation.waiting import is_waiting
+from tests.simulation.year import Year
+from tests.startup import error_log
+
+RUN_SECONDS = 6 * 3600
+PROGRESS_STEPS = 100
+
+
+class Outcome(Struct):
+    steps: int
+    stories: list[Story]  # one for each kind of fault
+    waiting: list[str]  # the titles of the known faults that it met
+    accepted: set[str]  # routes
+
+
+class Runs:
+    """Keeps the installations in a folder, so that each is made only once."""
+
+    def __init__(self, folder: Path) -> None:
+        self._folder = folder
+        # Without converters, a seed takes the same course on every machine.
+        os.environ["PATH"] = str(folder)
+        shared_templates()
+        start_server()
+        processes.FunctionChild = ForkedFunctionChild
+
+    def play(self, seed: int, start: str, count: int, **options: bool) -> Outcome:
+        return _in_child(_play, self._installed(start), seed, count, **options)
+
+    def repeats(self, story: Story) -> bool:
+        """Return whether a story's steps lead to its fault."""
+        return _in_child(_replay, self._installed(story.start), story)
+
+    def _installed(self, start: str) -> Path:
+        data = self._folder / start
+        if not data.exists():
+            print(f"Making the {start} installation …", flush=True)
+            unfinished = data.with_suffix(".new")
+            shutil.rmtree(unfinished, ignore_errors=True)
+            _in_child(install, start, unfinished)
+            unfinished.rename(data)
+        return data
+
+
+def _in_child(function: Callable, *arguments, **options):
+    """Call a function in a forked process: a run sets the clock and fills the product's caches."""
+    context = multiprocessing.get_context("fork")
+    ours, theirs = context.Pipe(duplex=False)
+    child = context.Process(target=lambda: theirs.send(function(*arguments, **options)))
+    child.start()
+    theirs.close()
+    try:
+        if not ours.poll(RUN_SECONDS):
+            raise TimeoutError("the simulation does not end")
+        return ours.recv()
+    except EOFError:
+        raise SystemExit("The simulation itself has failed.") from None
+    finally:
+        ours.close()
+        child.kill()
+        child.join()
+
+
+@contextmanager
+def _council(installed: Path) -> Iterator[Council]:
+    with TemporaryDirectory(dir=installed.parent) as folder:
+        data, errors = Path(folder, "data"), Path(folder, "errors.jsonl")
+        shutil.copytree(installed, data)
+        os.environ[error_log.VARIABLE] = str(errors)
+        error_log.install()
+        logging.getLogger().addHandler(logging.NullHandler())
+        council = Council(data, errors)
+        with closing(council.server):
+            yield council
+
+
+def _play(installed: Path, seed: int, count: int, *, keep_going: bool, thorough: bool) -> Outcome:
+    steps: list[Step] = []
+    stories: dict[Fault, Story] = {}
+    began = monotonic()
+    with _council(installed) as council:
+        for step in Year(council, seed).play(count, audits_each_step=thorough):
+            steps.append(step)
+            for fault in council.faults.values():
+                if fault not in stories and not is_waiting(fault):
+                    print(f"  step {step.number}: {fault.title}", flush=True)
+                    stories[fault] = Story(
+                        seed=seed, start=installed.name, steps=[*steps], fault=fault
+                    )
+            if stories and not keep_going:
+                break
+            if step.number % PROGRESS_STEPS == 0:
+                seconds = monotonic() - began
+                print(f"  step {step.number}, {council.clock.today}, {seconds:.0f} s", flush=True)
+        waiting = [title for title, fault in council.faults.items() if is_waiting(fault)]
+        return Outcome(len(steps), list(stories.values()), waiting, set(+council.accepted))
+
+
+def _replay(installed: Path, story: Story) -> bool:
+    with _council(installed) as council:
+        return Year(council, story.seed).replay(story.steps, story.fault)

@@ -1,0 +1,88 @@
+"""Plays a few fixed seeds, and shows that a planted fault is found, shortened and repeated."""
+
+import os
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from tests.simulation.marks import Secrets, name_mark, text_mark
+from tests.simulation.shrinking import shrink
+from tests.simulation.steps import Fault, Step, Story
+
+ROOT = Path(__file__).parents[2]
+PLANTED = """
+import sys
+from office.kit.changes import Change
+from tests.simulation.__main__ import main
+
+def insert(tx, *arguments, _insert=Change.insert, **values):
+    return _insert(tx, *arguments, **values) if tx.by.actor != "minh" else {}["planted"]
+
+if __name__ == "__main__":
+    Change.insert = insert
+    sys.exit(main())
+"""
+
+
+def simulate(folder, *arguments, program=("-m", "tests.simulation")):
+    command = [sys.executable, *program, "--folder", folder, "--save", folder, *arguments]
+    variables = os.environ | {"PYTHONHASHSEED": "0"}
+    del variables["TEST_ERROR_LOG"]  # it keeps a log of its own
+    return subprocess.run(
+        list(map(str, command)),
+        cwd=ROOT,
+        env=variables,
+        capture_output=True,
+        text=True,
+        timeout=270,
+    )
+
+
+@pytest.mark.slow
+@pytest.mark.no_cover
+@pytest.mark.timeout(280)
+@pytest.mark.parametrize(("seed", "steps"), [(1, 60), (4, 100), (8, 100)])
+def test_all_invariants_hold_for_a_fixed_seed(tmp_path, bundled, seed, steps):
+    done = simulate(tmp_path, "--seed", seed, "--steps", steps, "--shrink", 0)
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert int(re.search(r"(\d+) of \d+ POST routes", done.stdout)[1]) >= steps // 3
+
+
+@pytest.mark.long
+@pytest.mark.no_cover
+@pytest.mark.timeout(600)
+def test_a_planted_fault_is_found_shortened_and_repeated(tmp_path, bundled):
+    planted = ("-c", PLANTED)
+    done = simulate(tmp_path, "--seed", 4, "--steps", 100, program=planted)
+    assert done.returncode == 1, done.stdout + done.stderr
+    assert "Seed 4: failed" in done.stdout
+    assert len(re.findall(r" opens /", done.stdout)) == 1
+    saved = min(tmp_path.glob("seed-4-*.json"))
+    assert "Repeated" in simulate(tmp_path, "--replay", saved, program=planted).stdout
+    assert simulate(tmp_path, "--replay", saved).returncode == 0
+
+
+def test_only_the_steps_that_a_fault_needs_remain():
+    steps = [Step(number=number, kind="form", now=0) for number in range(1, 41)]
+    story = Story(seed=1, start="demo", steps=steps, fault=Fault(title="", detail=""))
+
+    def repeats(tried):
+        return {3, 17, 40} <= {step.number for step in tried.steps}
+
+    assert [step.number for step in shrink(story, repeats, 60).steps] == [3, 17, 40]
+    assert shrink(story, repeats, 0) == story
+
+
+def test_a_denunciation_may_show_only_in_its_register():
+    secrets, words = Secrets(), f"{name_mark(7).title()} {text_mark(7)} {text_mark(8)}"
+    secrets.note_rows(7, {"petition": 2}, {"petition": 3})
+    route, action = "/office/petitions/{id}/letter", "/office/petitions/3/letter"
+    secrets.follow(9, route, action, {"kind": ["complaint"]})
+    assert secrets.leaked(words, "/office/search") == []
+    secrets.follow(9, route, action, {"kind": ["denunciation"]})
+    leaked = [mark for mark, _ in secrets.leaked(words, "/office/search")]
+    assert leaked == [text_mark(7), name_mark(7)]
+    assert secrets.leaked(words, "/office/letters/1") == []

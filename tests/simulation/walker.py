@@ -1,0 +1,267 @@
+"""Chooses who acts next, which links they follow and which form they send.
+
+It prefers what it has not seen or not got accepted, and the matters that were touched last.
+It knows no feature: all it has are the pages.
+"""
+
+import random
+from collections import Counter, defaultdict, deque
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from tests.form_walk import NOT_FOLLOWED, Page, kind_of
+from tests.simulation.council import Council, has_errors, opens
+from tests.simulation.files import name_for
+from tests.simulation.memory import ROW, UPSETTING, Memory
+from tests.simulation.offers import Offer
+from tests.simulation.people import CITIZEN, DEPARTMENT, REGULARS, Person
+from tests.simulation.routes import NOT_OPENED
+from tests.simulation.steps import Sending, Step
+from tests.simulation.values import Typist
+
+ROLES = {
+    "clerk": 40,
+    "administrator": 5,
+    "chair": 8,
+    "secretary": 3,
+    "technician": 1,
+    "committee head": 7,
+    "deputy": 4,
+    "delegate": 5,
+    "official": 4,
+    "guest": 1,
+    DEPARTMENT: 10,
+    CITIZEN: 10,
+}
+CONTENT = "//main//a | //*[contains(@class, 'next')]//a"
+NEW_LINKS = 2  # that are tried at each step, beside those that the person follows
+SENDINGS = 6  # in one step: corrections after a refusal, and confirmations
+# These change the whole office, so a later step puts them back.
+SWITCHES = ("/office/modules", "/office/council")
+SWITCHED_STEPS = 10
+
+
+class Choice(NamedTuple):
+    person: Person
+    page: Page
+    offer: Offer
+    related: tuple[str, ...] = ()  # the pages to look at afterwards
+
+
+class Walker:
+    def __init__(self, council: Council, chance: random.Random) -> None:
+        self._council, self._chance = council, chance
+        self._memory = Memory(council, chance)
+        self._options: dict[str, Counter[str]] = defaultdict(Counter)  # by route
+        self._recent: deque[tuple[Person, str]] = deque(maxlen=10)
+        self._undoing: deque[Step] = deque()
+
+    def act(self, step: Step) -> None:
+        """Let somebody send a form, and record it in the step."""
+        if self._undoing and self._undoing[0].number <= step.number:
+            undoing = self._undoing.popleft()
+            step.person, step.page, step.sendings = undoing.person, undoing.page, undoing.sendings
+            self._council.send_all(step)
+            return
+        for _ in range(NEW_LINKS):
+            if new := self._memory.take_new_link():
+                self._follow(*new)
+        ways = self._go_on, self._return_to_form, self._start_at_home, self._change_mind
+        for _ in range(3):
+            if choice := self._chance.choices(ways, (25, 45, 18, 12))[0]():
+                step.person, step.page = choice.person.id, choice.page.path
+                self._note_answer(choice, self._send(step, choice))
+                self._look_at(choice.person, choice.related)
+                return
+
+    def _start_at_home(self) -> Choice | None:
+        """Start from Today, My work, the portal's first page, or a link in a mail or notice."""
+        (role,) = self._chance.choices(list(ROLES), list(ROLES.values()))
+        people = [it for it in self._council.people.with_role(role) if it.mailed or it.homes]
+        if not people:
+            return None
+        person = self._chance.choice(people[:REGULARS] if self._chance.random() < 0.8 else people)
+        from_mail = person.mailed and (not person.homes or self._chance.random() < 0.4)
+        path = self._chance.choice(person.mailed[-12:] if from_mail else person.homes)
+        return self._browse(person, path, self._chance.randint(not from_mail, 3))
+
+    def _go_on(self) -> Choice | None:
+        """Return to a matter that was touched lately, as the same person or as a colleague."""
+        if not self._recent:
+            return None
+        person, path = self._chance.choice([*self._recent, *[self._recent[-1]] * 6])
+        if person.doors and self._chance.random() < 0.25:
+            colleagues = self._council.people.regulars("clerk", "clerk", "chair", "committee head")
+            person = self._chance.choice(colleagues)
+        return self._browse(person, path, self._chance.randint(0, 2), stays=True)
+
+    def _return_to_form(self) -> Choice | None:
+        """Open a page on which somebody has seen a form before."""
+        memory = self._memory
+        if not (kinds := [kind for kind, places in memory.places.items() if places]):
+            return None
+        (kind,) = self._chance.choices(kinds, list(map(memory.appeal, kinds)))
+        person, path = place = self._chance.choice(memory.places[kind])
+        page = self._open(person, path)
+        offers = [it for it in memory.offers(person, page) if memory.form_kind(person, it) == kind]
+        if not offers and place in memory.places[kind]:
+            memory.places[kind].remove(place)
+        return Choice(person, page, self._chance.choice(offers)) if offers else None
+
+    def _change_mind(self) -> Choice | None:
+        """Annul, move, merge or close something, preferably what is tied to other things."""
+        rows = self._memory.upsettable_rows(4)
+        opened = [(who, page) for path, who in rows if (page := self._open(who, path))]
+        if not opened:
+            return None
+        person, page = max(opened, key=lambda it: len(_related_rows(it[1])))
+        offers = [it for it in self._memory.offers(person, page) if UPSETTING.search(it.action)]
+        links = [link for link in page.links(CONTENT) if UPSETTING.search(link)]
+        related = (page.path, *_related_rows(page)[:2])
+        if links and (not offers or self._chance.random() < 0.5):
+            page = self._follow(person, page, self._chance.choice(links))
+            offers = self._memory.offers(person, page)
+        return Choice(person, page, self._chance.choice(offers), related) if offers else None
+
+    def _browse(self, person: Person, path: str, depth: int, stays: bool = False) -> Choice | None:
+        """Follow links, `depth` at least, until a page has a form that is worth sending."""
+        page = self._open(person, path)
+        for followed in range(depth + 3):
+            if page is None:
+                break
+            offers = self._memory.offers(person, page)
+            alike = Counter(offer.label for offer in offers)  # in the rows of a table
+            weights = [self._weigh(person, offer) / alike[offer.label] for offer in offers]
+            if followed >= depth and self._chance.random() < 4 * sum(weights):
+                return Choice(person, page, self._chance.choices(offers, weights)[0])
+            page = self._follow_one(person, page, path if stays else "")
+        return None
+
+    def _weigh(self, person: Person, offer: Offer) -> float:
+        appeal = self._memory.appeal(self._memory.form_kind(person, offer))
+        return appeal + 0.25 * _is_gold(offer.element)
+
+    def _follow_one(self, person: Person, page: Page, near: str) -> Page | None:
+        links = page.links(CONTENT if near else "//a")
+        paths = [it for it in links if not (NOT_FOLLOWED.search(it) or NOT_OPENED.match(it))]
+        kinds = [self._memory.link_kind(person, link) for link in paths]
+        alike, row = Counter(kinds), ROW.match(near)
+        weights = [
+            (1 + 3 * _is_gold(links[link]) + 5 * bool(row and row[0] in link))
+            * self._memory.novelty(kind)
+            / alike[kind] ** 0.7
+            for link, kind in zip(paths, kinds, strict=True)
+        ]
+        return self._follow(person, page, *self._chance.choices(paths, weights)) if paths else None
+
+    def _look_at(self, person: Person, paths: tuple[str, ...]) -> None:
+        """Open these pages, and a few of the links on each."""
+        for page in filter(None, (self._open(person, path) for path in paths)):
+            links = {kind_of(it): it for it in page.links(CONTENT) if not NOT_FOLLOWED.search(it)}
+            for link in list(links.values())[:4]:
+                self._follow(person, page, link)
+
+    def _open(self, person: Person, path: str) -> Page | None:
+        if person.id not in self._council.people.present:
+            return None
+        if not opens(page := self._council.open(person, path)):
+            return None
+        self._memory.read(person, page)
+        return page
+
+    def _follow(self, person: Person, source: Page, link: str) -> Page | None:
+        if person.id not in self._council.people.present:
+            return None
+        self._memory.note_followed(person, link)
+        if page := self._council.follow(person, source, link):
+            self._memory.read(person, page)
+        return page
+
+    def _send(self, step: Step, choice: Choice) -> Page | None:
+        """Send a form, correct it if it is refused, and confirm what the answer asks."""
+        council, (person, page, offer, _) = self._council, choice
+        kind = self._memory.form_kind(person, offer)
+        self._memory.tried[kind] += 1
+        typist = Typist(
+            self._chance,
+            step.number,
+            council.clock.today,
+            list(council.secrets.receipts),
+            self._options[kind.route],
+            eagerness=self._chance.choice((0.1, 0.5, 0.5, 0.9)),
+        )
+        if kind.route in SWITCHES and offer.form:
+            self._plan_undoing(step, offer, typist)
+        accepted, retries, corrections = council.accepted.total(), [0, 1], 1
+        for _ in range(SENDINGS):
+            step.sendings.append(self._fill(typist, offer))
+            answer = council.send(step, page, step.sendings[-1])
+            if answer is None or answer.status >= 500 or _was_led_to(answer):
+                break
+            again = self._next_offer(person, answer, offer)
+            if again and (corrections or not has_errors(answer)):
+                corrections -= has_errors(answer)
+                page, offer, typist.eagerness = answer, again, 0.05
+            elif council.accepted.total() == accepted and retries:
+                step.sendings.clear()  # nothing has changed: start again with less, then more
+                page, offer, corrections = choice.page, choice.offer, 1
+                typist.eagerness = retries.pop(0)
+            else:
+                break
+        return answer
+
+    def _plan_undoing(self, step: Step, offer: Offer, typist: Typist) -> None:
+        button = ("on", offer.button[1]) if offer.button[0] == "off" else offer.button
+        as_it_was = Sending(action=offer.action, button=button, values=typist.keep(offer.form))
+        number = step.number + SWITCHED_STEPS
+        self._undoing.append(replace(step, number=number, sendings=[as_it_was]))
+
+    def _next_offer(self, person: Person, answer: Page, sent: Offer) -> Offer | None:
+        """Return the form whose wrong fields are marked, or one that the answer goes on with."""
+        offers = self._memory.offers(person, answer)
+        same = [it for it in offers if (it.action, it.button) == (sent.action, sent.button)]
+        if has_errors(answer) and same:
+            return same[0]
+        gold = [it for it in offers if _is_gold(it.element)]
+        others = [it for it in gold or offers if it.label != sent.label]
+        return self._chance.choice(others) if others and answer.status in (200, 409) else None
+
+    def _fill(self, typist: Typist, offer: Offer) -> Sending:
+        sending = Sending(action=offer.action, button=offer.button, label=offer.label)
+        if offer.form is None:
+            sending.files = {"file": name_for("", self._chance)}
+            return sending
+        sending.values = typist.fill(offer.form)
+        for field in offer.file_fields:
+            if field.get("accept", "").startswith(".") or self._chance.random() < 0.4:
+                sending.files[field.get("name")] = name_for(field.get("accept", ""), self._chance)
+        return sending
+
+    def _note_answer(self, choice: Choice, answer: Page | None) -> None:
+        """Remember the matter that a form was about, and where the form has led."""
+        person, start = choice.person, choice.page.path
+        row = ROW.match(start)
+        self._recent.append((person, row[0] if row else start))
+        if not (answer and answer.text and opens(answer)):
+            return
+        if _was_led_to(answer):
+            self._memory.read(person, answer)
+            self._recent.append((person, answer.path))
+        if not person.doors:  # without a menu, these are the only ways back
+            onward = [answer.path] if _was_led_to(answer) else list(answer.links(CONTENT))[:3]
+            person.mailed += [path for path in onward if path not in person.mailed]
+
+
+def _related_rows(page: Page) -> list[str]:
+    """Return the other rows that a row's page links to, those of its own kind first."""
+    rows = [link for link in page.links(CONTENT) if ROW.fullmatch(link) and link != page.path]
+    return sorted(rows, key=lambda link: kind_of(link) != kind_of(page.path))
+
+
+def _is_gold(element) -> bool:
+    return "gold" in element.get("class", "")
+
+
+def _was_led_to(answer: Page) -> bool:
+    return answer.response.request.method == "GET"

@@ -1,0 +1,114 @@
+"""Plays a year's steps, or does recorded ones again."""
+
+import random
+from collections.abc import Iterator
+from datetime import datetime, time, timedelta
+
+from hub.meeting.base import SECOND
+from hub.meeting.rules.day_count import HALL_ZONE
+from tests.simulation.checks import Messages, audit
+from tests.simulation.council import Council
+from tests.simulation.meetings import Sitting, due_meetings
+from tests.simulation.server import seed_secrets
+from tests.simulation.steps import Fault, Step
+from tests.simulation.walker import Walker
+
+STEP_SECONDS = 3
+STEPS_A_DAY, VERIFIED_EVERY = 25, 100
+GAP_DAYS = (1, 1, 2, 3, 7, 13)  # between two working days, so that 2,000 steps are about a year
+OUTAGES, RESTARTS, MEETINGS = 0.05, 0.005, 0.015  # shares of the nights, and of the steps
+
+
+class Refusing(dict):
+    """What a mail server that is out of order answers for every mailbox."""
+
+    def __init__(self) -> None:
+        super().__init__(everybody="451 Try again later")
+
+    def get(self, _mailbox):
+        return self["everybody"]
+
+
+class Year:
+    def __init__(self, council: Council, seed: int) -> None:
+        self.council, self._seed = council, seed
+        self._messages = Messages(council)
+
+    def play(self, count: int, *, audits_each_step: bool) -> Iterator[Step]:
+        """Take so many random steps, and yield each when it has been checked."""
+        council, chance = self.council, random.Random(self._seed)
+        walker = Walker(council, chance)
+        for number in range(1, count + 1):
+            step = self._plan(number, chance)
+            before = self._begin(step)
+            if step.kind == "form":
+                walker.act(step)
+            else:
+                self._perform(step)
+            self._finish(step, before)
+            verifies = audits_each_step or number % VERIFIED_EVERY == 0 or number == count
+            if verifies or step.kind in ("night", "outage"):
+                audit(council, verifies=verifies)
+            yield step
+
+    def _plan(self, number: int, chance: random.Random) -> Step:
+        clock = self.council.clock
+        step = Step(number=number, kind="form", now=clock.now + STEP_SECONDS * SECOND)
+        if number % STEPS_A_DAY == 0:
+            day = clock.today + timedelta(days=chance.choice(GAP_DAYS))
+            step.now = int(datetime.combine(day, time(8), HALL_ZONE).timestamp()) * SECOND
+            step.kind = "outage" if chance.random() < OUTAGES else "night"
+        elif chance.random() < RESTARTS:
+            step.kind = "restart"
+        elif chance.random() < MEETINGS and (due := due_meetings(self.council)):
+            session = chance.choice(due)
+            # The council's own session stays open for long, since much work depends on that.
+            if self.council.server.schedule.outlines[session].host or chance.random() < 0.5:
+                step.kind, step.session = "meeting", session
+        return step
+
+    def replay(self, steps: list[Step], fault: Fault) -> bool:
+        """Do the steps again, and return whether the fault comes back."""
+        council = self.council
+        for step in steps:
+            council.restore_ids(step.last_ids)
+            before = self._begin(step)
+            self._perform(step)
+            self._finish(step, before)
+            if fault.title in council.faults:
+                return True
+        if person := council.people.present.get(fault.person):
+            page = council.open(person, fault.page) if fault.page else None
+            if page and fault.link in page.links():
+                council.follow(person, page, fault.link)
+        if fault.title not in council.faults:
+            audit(council)
+        return fault.title in council.faults
+
+    def _begin(self, step: Step) -> dict[str, int]:
+        seed_secrets(f"{self._seed} {step.number}")
+        self.council.clock.now = max(step.now, self.council.clock.now)
+        return self.council.last_ids()
+
+    def _perform(self, step: Step) -> None:
+        council, server = self.council, self.council.server
+        if step.kind == "form":
+            council.send_all(step)
+        elif step.kind == "meeting" and step.session in due_meetings(council):
+            Sitting(council, step, random.Random(f"{self._seed} {step.number}")).hold()
+        elif step.kind == "restart":
+            server.restart()
+        elif step.kind in ("night", "outage"):
+            server.postbox.refusing = Refusing() if step.kind == "outage" else {}
+
+    def _finish(self, step: Step, before: dict[str, int]) -> None:
+        council = self.council
+        seed_secrets(f"{self._seed} {step.number} jobs")
+        council.server.settle()
+        council.report_errors()
+        council.people.refresh()
+        self._messages.check()
+        after = council.last_ids()
+        council.secrets.note_rows(step.number, before, after)
+        grown = (table for table in after if after[table] != before.get(table))
+        step.last_ids = {table: before.get(table, 0) for table in grown if "change" not in table}
