@@ -9,11 +9,12 @@ import msgspec
 
 from tests.simulation.installation import STARTS
 from tests.simulation.routes import post_routes
-from tests.simulation.runs import Runs
+from tests.simulation.runs import Options, Runs
 from tests.simulation.shrinking import describe, shrink
 from tests.simulation.steps import Story
 
 EMPTY_EVERY = 4
+SHOWN_STEPS = 30
 
 
 def parse_arguments() -> Namespace:
@@ -24,6 +25,7 @@ def parse_arguments() -> Namespace:
     add("--start", choices=STARTS, help=f"by default, every {EMPTY_EVERY}th seed starts empty")
     add("--thorough", action="store_true", help="check the whole council after every step")
     add("--keep-going", action="store_true", help="go on after a fault, and report each kind once")
+    add("--strict", action="store_true", help="also report the known faults of waiting.py")
     add("--shrink", type=int, default=300, metavar="SECONDS", help="for shortening each fault")
     add("--routes", action="store_true", help="list the routes that no run got accepted")
     add("--replay", type=Path, metavar="FILE", help="do the steps of a saved fault again")
@@ -34,11 +36,11 @@ def parse_arguments() -> Namespace:
 
 def simulate(runs: Runs, arguments: Namespace) -> int:
     accepted, routes, faults = set(), post_routes(), 0
-    options = {"keep_going": arguments.keep_going, "thorough": arguments.thorough}
+    options = Options(arguments.steps, arguments.keep_going, arguments.thorough, arguments.strict)
     for seed in arguments.seed:
         start = arguments.start or ("demo" if seed % EMPTY_EVERY else "empty")
         print(f"Seed {seed}, on the {start} installation", flush=True)
-        outcome = runs.play(seed, start, arguments.steps, **options)
+        outcome = runs.play(seed, start, options)
         for number, story in enumerate(outcome.stories, start=1):
             file = arguments.save / f"seed-{seed}-fault-{number}.json"
             report(shrink(story, runs.repeats, arguments.shrink), file)
@@ -64,14 +66,18 @@ def report(story: Story, file: Path) -> None:
     file.parent.mkdir(parents=True, exist_ok=True)
     file.write_bytes(msgspec.json.encode(story))
     print(f"\nSeed {story.seed}: {story.fault.title}\n{story.fault.detail}\n")
-    print(*map(describe, story.steps), sep="\n")
+    if earlier := story.steps[:-SHOWN_STEPS]:
+        print(f"{len(earlier)} earlier steps are only in the file. A replay shortens it further.")
+    print(*map(describe, story.steps[-SHOWN_STEPS:]), sep="\n")
     print(f"\nTo repeat it: scripts/simulate --replay {file}\n", flush=True)
 
 
-def replay(runs: Runs, file: Path) -> int:
-    story = msgspec.json.decode(file.read_bytes(), type=Story)
+def replay(runs: Runs, arguments: Namespace) -> int:
+    story = msgspec.json.decode(arguments.replay.read_bytes(), type=Story)
     repeats = runs.repeats(story)
     print(f"{'Repeated' if repeats else 'Not repeated'}: {story.fault.title}")
+    if repeats and story.steps[SHOWN_STEPS:]:
+        report(shrink(story, runs.repeats, arguments.shrink), arguments.replay)
     return 1 if repeats else 0
 
 
@@ -81,7 +87,7 @@ def main() -> int:
         folder = (arguments.folder or Path(temporary)).absolute()
         folder.mkdir(parents=True, exist_ok=True)
         runs = Runs(folder)
-        return replay(runs, arguments.replay) if arguments.replay else simulate(runs, arguments)
+        return replay(runs, arguments) if arguments.replay else simulate(runs, arguments)
 
 
 if __name__ == "__main__":

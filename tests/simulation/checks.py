@@ -17,6 +17,7 @@ from office.documents.tables import documents, versions
 from office.invitations.tables import invitations
 from office.kit.jobs.tables import jobs
 from office.kit.notices.tables import mailbox, notice
+from office.tasks.store import COUNTED
 from office.tasks.tables import tasks
 from office.tasks.views.conditions import WAITING
 from tests.form_walk import Page, kind_of
@@ -27,6 +28,7 @@ TODOS = "//main//ul[contains(@class, 'rows')]//a"
 ADDRESSES = select(mailbox.c.address, mailbox.c.person).union(
     select(invitations.c.address, invitations.c.person).where(~invitations.c.by_link)
 )
+MAILED_LINKS = 20  # that are opened after one step
 SENT_TO_DELEGATES = "Gửi đại biểu, đã xong"
 
 
@@ -43,7 +45,7 @@ def _in_state(table: str, *states: str) -> Executable:
     return text(f"SELECT id FROM {table} WHERE state IN ({', '.join(map(repr, states))})")
 
 
-_TASKS, _PETITIONS = select(tasks.c.id, tasks.c.owner), "/office/petitions"
+_TASKS, _PETITIONS = select(tasks.c.id, tasks.c.owner).where(COUNTED), "/office/petitions"
 _UNSENT = text(
     "SELECT id FROM petition WHERE state = 'classified' AND id NOT IN"
     " (SELECT petition FROM petition_transfer_line line JOIN outgoing_paper paper"
@@ -84,26 +86,31 @@ class Messages:
                 council.follow_message(person, row.link, f"the notice {row.key}")
 
     def _check_mails(self) -> None:
-        council, tried = self._council, set()
-        server, present = council.server, council.people.present
-        with server.office.connect() as connection:
+        council, links = self._council, {}
+        with council.server.office.connect() as connection:
             owners = dict(connection.execute(ADDRESSES).all())
-        while not server.postbox.mails.empty():
-            mail = server.postbox.mails.get()
+        while not council.server.postbox.mails.empty():
+            mail = council.server.postbox.mails.get()
             words = f"{mail['Subject']} {mail.get_body(('plain',)).get_content()}"
-            owner = present.get(owners.get(mail["To"].addresses[0].addr_spec))
+            owner = council.people.present.get(owners.get(mail["To"].addresses[0].addr_spec))
             for mark, reason in council.secrets.leaked(words, "/office/" if owner else ""):
                 council.report(f"leak: {reason} in a mail", f"{mail['To']} reads {mark}: {words}")
-            readers = {
-                server.origin: owner or present[DEPARTMENT],
-                server.settings.portal_url: present[CITIZEN],
-            }
-            for origin, person in readers.items():
-                for link in re.findall(rf"{re.escape(origin)}(/[^\s>#]*)", words):
-                    kind = person.kind, link if person.role == DEPARTMENT else kind_of(link)
-                    if kind not in tried and len(tried) < 20:
-                        tried.add(kind)
-                        council.follow_message(person, link, "a mail")
+            for person, link in self._links_in(words, owner):
+                kind = link if person.role == DEPARTMENT else kind_of(link)
+                links.setdefault((person.kind, kind), (person, link))
+        for person, link in list(links.values())[:MAILED_LINKS]:
+            council.follow_message(person, link, "a mail")
+
+    def _links_in(self, words: str, owner: Person | None) -> Iterator[tuple[Person, str]]:
+        """Yield a mail's links to the office and the portal, each with who would open it."""
+        server, present = self._council.server, self._council.people.present
+        readers = {
+            server.origin: owner or present[DEPARTMENT],
+            server.settings.portal_url: present[CITIZEN],
+        }
+        for origin, person in readers.items():
+            for link in re.findall(rf"{re.escape(origin)}(/[^\s>#]*)", words):
+                yield person, link
 
     def _check_delivery(self) -> None:
         """A notice that is due has been mailed, or will be tried again, or Health says why not."""

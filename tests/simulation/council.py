@@ -10,7 +10,7 @@ from hub.auth.service import Door
 from tests.form_walk import Page, kind_of
 from tests.simulation import offers
 from tests.simulation.marks import Secrets
-from tests.simulation.people import CITIZEN, LEAVER, People, Person
+from tests.simulation.people import CITIZEN, DEPARTMENT, LEAVER, People, Person
 from tests.simulation.routes import NOT_OPENED, route_of
 from tests.simulation.server import Clock, Server
 from tests.simulation.steps import Fault, Sending, Step
@@ -18,6 +18,7 @@ from tests.startup import error_log
 
 MAX_REDIRECTS = 5
 SIGN_IN = re.compile(r"/(sign-in|pair)")
+SHARED_LINK = r"(/(?:answer|case|invitation|task)/[\w-]{30,})"
 LIST_TOTAL = re.compile(r"\d–[\d.]+ trong ([\d.]+)")
 OUR_FRAME = re.compile(r'File ".*?/((?:office|hub|portal|db)/.*?)", line \d+, in (\w+)')
 NUMBER = re.compile(r"(?<![\w/.-])\d+(?![\w/.-])")
@@ -137,6 +138,9 @@ class Council:
         if person.role == CITIZEN and (code := landed.words("//*[@id='receipt-code']")):
             self.secrets.hide_sender(step.number)
             self.secrets.receipts.setdefault(code, step.number)
+        for link in re.findall(re.escape(self.server.origin) + SHARED_LINK, landed.text):
+            if person.doors:  # a clerk passes it on
+                self.follow_message(self.people.present[DEPARTMENT], link, f"the form {route}")
         return landed
 
     def last_ids(self) -> dict[str, int]:

@@ -35,7 +35,7 @@ class FormKind(NamedTuple):
     route: str
     action: str
     button: str
-    is_citizens: bool
+    brings_work: bool  # a citizen writes something
 
 
 class Memory:
@@ -90,7 +90,9 @@ class Memory:
     def form_kind(self, person: Person, offer: Offer) -> FormKind:
         button = re.sub(r"\S*\d\S*|[:=].*", "", " ".join(offer.button))[:24]
         route = self._council.route(person, offer.action)
-        return FormKind(route, self._kind_of(offer.action), button, person.role == CITIZEN)
+        writes = offer.form is not None and bool(offer.form.element.xpath(".//textarea"))
+        brings_work = person.role == CITIZEN and writes
+        return FormKind(route, self._kind_of(offer.action), button, brings_work)
 
     def _kind_of(self, path: str) -> str:
         """Return what like addresses have in common. A regular's account is like no other."""
@@ -103,7 +105,7 @@ class Memory:
     def appeal(self, kind: FormKind) -> float:
         """Return how much a form is worth sending. Citizens never tire, since they bring work."""
         is_new = not self._council.accepted[kind.route]
-        return (15 if is_new else 1) / (1 + self.tried[kind]) ** 1.5 + 0.8 * kind.is_citizens
+        return (15 if is_new else 1) / (1 + self.tried[kind]) ** 1.5 + 3 * kind.brings_work
 
     def novelty(self, kind: LinkKind) -> float:
         return 1 / (1 + self._opened[kind]) ** 0.5

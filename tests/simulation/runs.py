@@ -26,6 +26,13 @@ RUN_SECONDS = 6 * 3600
 PROGRESS_STEPS = 100
 
 
+class Options(Struct):
+    steps: int
+    keep_going: bool
+    thorough: bool
+    strict: bool
+
+
 class Outcome(Struct):
     steps: int
     stories: list[Story]  # one for each kind of fault
@@ -44,8 +51,8 @@ class Runs:
         start_server()
         processes.FunctionChild = ForkedFunctionChild
 
-    def play(self, seed: int, start: str, count: int, **options: bool) -> Outcome:
-        return _in_child(_play, self._installed(start), seed, count, **options)
+    def play(self, seed: int, start: str, options: Options) -> Outcome:
+        return _in_child(_play, self._installed(start), seed, options)
 
     def repeats(self, story: Story) -> bool:
         """Return whether a story's steps lead to its fault."""
@@ -62,11 +69,11 @@ class Runs:
         return data
 
 
-def _in_child(function: Callable, *arguments, **options):
+def _in_child(function: Callable, *arguments):
     """Call a function in a forked process: a run sets the clock and fills the product's caches."""
     context = multiprocessing.get_context("fork")
     ours, theirs = context.Pipe(duplex=False)
-    child = context.Process(target=lambda: theirs.send(function(*arguments, **options)))
+    child = context.Process(target=lambda: theirs.send(function(*arguments)))
     child.start()
     theirs.close()
     try:
@@ -94,25 +101,23 @@ def _council(installed: Path) -> Iterator[Council]:
             yield council
 
 
-def _play(installed: Path, seed: int, count: int, *, keep_going: bool, thorough: bool) -> Outcome:
+def _play(installed: Path, seed: int, options: Options) -> Outcome:
     steps: list[Step] = []
     stories: dict[Fault, Story] = {}
     began = monotonic()
     with _council(installed) as council:
-        for step in Year(council, seed).play(count, audits_each_step=thorough):
+        for step in Year(council, seed).play(options.steps, audits_each_step=options.thorough):
             steps.append(step)
-            for fault in council.faults.values():
-                if fault not in stories and not is_waiting(fault):
-                    print(f"  step {step.number}: {fault.title}", flush=True)
-                    stories[fault] = Story(
-                        seed=seed, start=installed.name, steps=[*steps], fault=fault
-                    )
-            if stories and not keep_going:
+            counted = (it for it in council.faults.values() if options.strict or not is_waiting(it))
+            for fault in (it for it in counted if it not in stories):
+                print(f"  step {step.number}: {fault.title}", flush=True)
+                stories[fault] = Story(seed=seed, start=installed.name, steps=[*steps], fault=fault)
+            if stories and not options.keep_going:
                 break
             if step.number % PROGRESS_STEPS == 0:
                 seconds = monotonic() - began
                 print(f"  step {step.number}, {council.clock.today}, {seconds:.0f} s", flush=True)
-        waiting = [title for title, fault in council.faults.items() if is_waiting(fault)]
+        waiting = [title for title, fault in council.faults.items() if fault not in stories]
         return Outcome(len(steps), list(stories.values()), waiting, set(+council.accepted))
 
 

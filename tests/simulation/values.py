@@ -120,14 +120,14 @@ class Typist:
             return format(self._day(name), "%Y-%m-%d" if kind == "date" else "%d/%m/%Y")
         if re.fullmatch(r"\d+[:h]\d\d|hh:mm", hint) or kind == "time":
             return "16:00" if LATE.search(name) else "08:00"
-        if kind == "email" or "mail" in name:
+        if kind == "email" or re.search("mail|^contact$", name):
             return f"{text_mark(self.step)}.{self.chance.randrange(100)}@example.test"
         if kind == "tel" or "phone" in name:
             return f"09{self.chance.randrange(10**8):08}"
-        if kind in ("number", "numeric", "decimal"):
-            return str(self._number(control))
         if name == "code" and self.codes:
             return self.chance.choice(self.codes[-8:])
+        if kind in ("number", "numeric", "decimal"):
+            return str(self._number(control))
         if "notation" in name:
             return f"{self.chance.randint(1, 900)}/{self.today.year}/NQ-HĐND"
         if control.tag == "input" and BODY.search(name):

@@ -7,10 +7,11 @@ It knows no feature: all it has are the pages.
 import random
 from collections import Counter, defaultdict, deque
 from typing import NamedTuple
+from urllib.parse import urlencode, urlsplit
 
 from msgspec.structs import replace
 
-from tests.form_walk import NOT_FOLLOWED, Page, kind_of
+from tests.form_walk import NOT_FOLLOWED, Form, Page, kind_of
 from tests.simulation.council import Council, has_errors, opens
 from tests.simulation.files import name_for
 from tests.simulation.memory import ROW, UPSETTING, Memory
@@ -143,6 +144,9 @@ class Walker:
         return appeal + 0.25 * _is_gold(offer.element)
 
     def _follow_one(self, person: Person, page: Page, near: str) -> Page | None:
+        queries = page.tree.xpath("//main//form[not(@method) or @method='get']")
+        if queries and self._chance.random() < (0.6 if person.role == CITIZEN else 0.15):
+            return self._ask(person, Form(page.url, self._chance.choice(queries)))
         links = page.links(CONTENT if near else "//a")
         paths = [it for it in links if not (NOT_FOLLOWED.search(it) or NOT_OPENED.match(it))]
         kinds = [self._memory.link_kind(person, link) for link in paths]
@@ -154,6 +158,12 @@ class Walker:
             for link, kind in zip(paths, kinds, strict=True)
         ]
         return self._follow(person, page, *self._chance.choices(paths, weights)) if paths else None
+
+    def _ask(self, person: Person, form: Form) -> Page | None:
+        """Send a form that searches, filters or chooses, and so changes nothing."""
+        typist = Typist(self._chance, 0, self._council.clock.today, [], Counter(), eagerness=0.3)
+        query = urlencode(form.values() | typist.fill(form), doseq=True)
+        return self._open(person, f"{urlsplit(form.action).path}?{query}")
 
     def _look_at(self, person: Person, paths: tuple[str, ...]) -> None:
         """Open these pages, and a few of the links on each."""
