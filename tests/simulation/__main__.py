@@ -39,7 +39,7 @@ def simulate(runs: Runs, arguments: Namespace) -> int:
     options = Options(arguments.steps, arguments.keep_going, arguments.thorough, arguments.strict)
     for seed in arguments.seed:
         start = arguments.start or ("demo" if seed % EMPTY_EVERY else "empty")
-        print(f"Seed {seed}, on the {start} installation", flush=True)
+        print(f"Seed {seed}, on the {start} installation")
         outcome = runs.play(seed, start, options)
         for number, story in enumerate(outcome.stories, start=1):
             file = arguments.save / f"seed-{seed}-fault-{number}.json"
@@ -69,7 +69,7 @@ def report(story: Story, file: Path) -> None:
     if earlier := story.steps[:-SHOWN_STEPS]:
         print(f"{len(earlier)} earlier steps are only in the file. A replay shortens it further.")
     print(*map(describe, story.steps[-SHOWN_STEPS:]), sep="\n")
-    print(f"\nTo repeat it: scripts/simulate --replay {file}\n", flush=True)
+    print(f"\nTo repeat it: scripts/simulate --replay {file}\n")
 
 
 def replay(runs: Runs, arguments: Namespace) -> int:
@@ -83,6 +83,7 @@ def replay(runs: Runs, arguments: Namespace) -> int:
 
 def main() -> int:
     arguments = parse_arguments()
+    sys.stdout.reconfigure(line_buffering=True)
     with TemporaryDirectory(prefix="nt-simulation-") as temporary:
         folder = (arguments.folder or Path(temporary)).absolute()
         folder.mkdir(parents=True, exist_ok=True)

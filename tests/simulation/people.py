@@ -21,6 +21,8 @@ CITIZEN, DEPARTMENT = "citizen", "department"  # they have no account
 LEAVER = "leaver"  # has an open account, but no role or post any more
 STAFF = ("clerk", "administrator", "chair", "secretary", "technician")
 REGULARS = 3
+# The server may close an idle connection just as it is used again.
+ONE_REQUEST_EACH = httpx.Limits(max_keepalive_connections=0)
 SIGN_IN_LASTS = 8 * 3600 * SECOND
 LAST_POST = select(func.max(changed_rows.c.change)).where(changed_rows.c.table_name.in_(SOURCES))
 
@@ -56,7 +58,7 @@ class People:
 
     def __init__(self, server: Server) -> None:
         self._server = server
-        self._transport = httpx.HTTPTransport(verify=False)
+        self._transport = httpx.HTTPTransport(limits=ONE_REQUEST_EACH)
         self._known = {
             CITIZEN: Person(CITIZEN, CITIZEN, (), server.portal_client()),
             DEPARTMENT: Person(DEPARTMENT, DEPARTMENT, (), self._new_browser()),

@@ -61,7 +61,7 @@ class Runs:
     def _installed(self, start: str) -> Path:
         data = self._folder / start
         if not data.exists():
-            print(f"Making the {start} installation …", flush=True)
+            print(f"Making the {start} installation …")
             unfinished = data.with_suffix(".new")
             shutil.rmtree(unfinished, ignore_errors=True)
             _in_child(install, start, unfinished)
@@ -110,15 +110,19 @@ def _play(installed: Path, seed: int, options: Options) -> Outcome:
             steps.append(step)
             counted = (it for it in council.faults.values() if options.strict or not is_waiting(it))
             for fault in (it for it in counted if it not in stories):
-                print(f"  step {step.number}: {fault.title}", flush=True)
+                print(f"  step {step.number}: {fault.title}\n    {_last_line(fault)}")
                 stories[fault] = Story(seed=seed, start=installed.name, steps=[*steps], fault=fault)
             if stories and not options.keep_going:
                 break
             if step.number % PROGRESS_STEPS == 0:
                 seconds = monotonic() - began
-                print(f"  step {step.number}, {council.clock.today}, {seconds:.0f} s", flush=True)
+                print(f"  step {step.number}, {council.clock.today}, {seconds:.0f} s")
         waiting = [title for title, fault in council.faults.items() if fault not in stories]
         return Outcome(len(steps), list(stories.values()), waiting, set(+council.accepted))
+
+
+def _last_line(fault: Fault) -> str:
+    return fault.detail.strip().rpartition("\n")[2]
 
 
 def _replay(installed: Path, story: Story) -> bool:

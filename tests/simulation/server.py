@@ -13,6 +13,7 @@ from starlette.testclient import TestClient
 
 import hub.clock
 import nghitruong.app.server
+import nghitruong.app.session_cache
 from hub.meeting.base import SECOND
 from hub.settings import Settings
 from nghitruong.app.application import Application
@@ -72,6 +73,8 @@ class Server:
         self.origin = self.settings.public_origins[0]
         # A stopping hub ends its process after ten seconds, and this one goes on.
         nghitruong.app.server.schedule_forced_exit = lambda: None
+        # It unloads a session after real seconds without use, and here months pass in those.
+        nghitruong.app.session_cache.MAX_LOADED = 10_000
         self._start()
 
     def _start(self) -> None:

@@ -1,7 +1,8 @@
 """Plays a year's steps, or does recorded ones again."""
 
 import random
-from collections.abc import Iterator
+import traceback
+from collections.abc import Callable, Iterator
 from datetime import datetime, time, timedelta
 
 from hub.meeting.base import SECOND
@@ -40,12 +41,7 @@ class Year:
         walker = Walker(council, chance)
         for number in range(1, count + 1):
             step = self._plan(number, chance)
-            before = self._begin(step)
-            if step.kind == "form":
-                walker.act(step)
-            else:
-                self._perform(step)
-            self._finish(step, before)
+            self._take(step, walker.act if step.kind == "form" else self._perform)
             verifies = audits_each_step or number % VERIFIED_EVERY == 0 or number == count
             if verifies or step.kind in ("night", "outage"):
                 audit(council, verifies=verifies)
@@ -72,9 +68,7 @@ class Year:
         council = self.council
         for step in steps:
             council.restore_ids(step.last_ids)
-            before = self._begin(step)
-            self._perform(step)
-            self._finish(step, before)
+            self._take(step, self._perform)
             if fault.title in council.faults:
                 return True
         if person := council.people.present.get(fault.person):
@@ -85,10 +79,17 @@ class Year:
             audit(council)
         return fault.title in council.faults
 
-    def _begin(self, step: Step) -> dict[str, int]:
+    def _take(self, step: Step, perform: Callable[[Step], None]) -> None:
+        """Perform a step at its time, run the jobs, and check what has come of it."""
+        council = self.council
         seed_secrets(f"{self._seed} {step.number}")
-        self.council.clock.now = max(step.now, self.council.clock.now)
-        return self.council.last_ids()
+        council.clock.now = max(step.now, council.clock.now)
+        before = council.last_ids()
+        try:
+            perform(step)
+            self._finish(step, before)
+        except Exception as error:  # from the portal, the hub's own tasks, or the simulation
+            council.report(f"failed: {type(error).__name__} in a step", traceback.format_exc())
 
     def _perform(self, step: Step) -> None:
         council, server = self.council, self.council.server
