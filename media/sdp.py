@@ -45,13 +45,16 @@ class Section(Struct):
 
     def payload_type(self, name: str) -> int | None:
         """Return the first payload type that is written this way."""
-        result = (value for value in self.formats if value in self.codecs)
-        return next((value for value in result if self.codecs[value].name == name), None)
+        return next((value for value, codec in self._listed() if codec.name == name), None)
 
     def repeating(self, payload_type: int) -> int | None:
         """Return the payload type under which packets of another are sent again."""
-        pairs = self.codecs.items()
+        pairs = self._listed()
         return next((value for value, codec in pairs if codec.repeats == payload_type), None)
+
+    def _listed(self) -> Iterator[tuple[int, Codec]]:
+        """Yield the codecs of the `m=` line, whose payload types are known to fit a packet."""
+        return ((value, self.codecs[value]) for value in self.formats if value in self.codecs)
 
 
 class Description(Struct):

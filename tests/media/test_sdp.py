@@ -101,6 +101,13 @@ def changed(before: str, after: str) -> str:
     return BROWSER.replace(before, after)
 
 
+@pytest.mark.parametrize("number", ["-1", "128", "999"])
+def test_a_payload_type_that_fits_no_packet_is_not_used_to_send_again(number: str) -> None:
+    offer = read(changed("97", number))
+    assert offer.sections[1].repeating(96) is None
+    assert read(write_answer(offer, TRACKS, END)).sections[1].formats == (96,)
+
+
 @pytest.mark.parametrize(
     "text",
     [
