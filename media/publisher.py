@@ -124,7 +124,8 @@ class Publisher:
         for track, ssrc in self._sources.items():
             clock, heard = self._heard.get(ssrc, (0, now))
             one = self.tracks[track].arrived(ssrc)
-            arrived.append(one._replace(clock=clock, delay=int((now - heard) * 65536)))
+            delay = min(int((now - heard) * 65536), 0xFFFFFFFF)  # the field ends at 18 hours
+            arrived.append(one._replace(clock=clock, delay=delay))
         self._estimate.allow(sum(RATES[track] for track in self.tracks))
         rate = self._estimate.after(max((entry.fraction_lost for entry in arrived), default=0))
         said = borrowed.receiver_report(OUR_SSRC, arrived)
