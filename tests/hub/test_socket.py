@@ -2,6 +2,7 @@
 
 import asyncio
 import random
+from contextlib import asynccontextmanager
 from itertools import pairwise
 from types import SimpleNamespace
 
@@ -40,8 +41,8 @@ class Transport(asyncio.Transport):
     resume_reading = pause_reading
 
 
-@pytest.fixture
-async def protocol():
+@asynccontextmanager
+async def accepted_protocol():
     accepted = asyncio.Event()
 
     async def app(scope, receive, send):
@@ -60,6 +61,12 @@ async def protocol():
     yield protocol
     protocol.connection_lost(None)
     await asyncio.wait_for(asyncio.gather(*protocol.tasks), PATIENCE)
+
+
+@pytest.fixture
+async def protocol():
+    async with accepted_protocol() as protocol:
+        yield protocol
 
 
 async def test_messages_and_pings_in_any_pieces(protocol):

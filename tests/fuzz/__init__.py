@@ -1,0 +1,1 @@
+"""Fuzzing of the project's own parsers; `scripts/fuzz` runs it."""

@@ -1,0 +1,24 @@
+"""A browser's SDP offer, and the answer made from it."""
+
+from contextlib import suppress
+
+from media import sdp
+from tests.fuzz import mutations
+from tests.media.test_sdp import BROWSER, END, SLOTS, TRACKS
+
+MUTATIONS = mutations.TEXT
+
+
+def seeds() -> list[bytes]:
+    return [BROWSER.encode(), sdp.write_offer(SLOTS, END).encode()]
+
+
+def parse(data: bytes) -> bool:
+    with suppress(sdp.BadDescription):
+        offer = sdp.read(data.decode(errors="replace"))
+        for section in sdp.declared(offer, TRACKS).values():
+            first = section.payload_type(sdp.written_as(section.kind))
+            assert {first, section.repeating(first)} <= {None, *range(128)}, "RTP has seven bits"
+        sdp.write_answer(offer, TRACKS, END)
+        return True
+    return False
