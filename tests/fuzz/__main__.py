@@ -4,7 +4,6 @@ import argparse
 import hashlib
 import os
 import resource
-import signal
 import sys
 import time
 import traceback
@@ -15,6 +14,7 @@ from types import ModuleType
 import atheris
 
 from tests.fuzz import mutations, targets
+from tests.fuzz.limits import TooSlow, processor_limit
 
 ROOT = Path(__file__).parents[2]
 PACKAGES = ["hub", "media", "office"]
@@ -22,10 +22,6 @@ SECONDS_LIMIT = 3  # processor time for one input; tracing makes Python several 
 MEMORY_LIMIT = 512 << 20  # beyond what the imports take
 LONGEST_INPUT = 100_000
 STRETCH_SHARE = 0.2  # of the time
-
-
-class TooSlow(BaseException):
-    """It is no `Exception`, so that no parser takes it for bad input."""
 
 
 class Run:
@@ -45,11 +41,8 @@ class Run:
     def attempt(self, data: bytes) -> None:
         self.tried += 1
         try:
-            signal.setitimer(signal.ITIMER_PROF, SECONDS_LIMIT)
-            try:
+            with processor_limit(SECONDS_LIMIT):
                 self.accepted += self.target.parse(data)
-            finally:
-                signal.setitimer(signal.ITIMER_PROF, 0)
         except (Exception, TooSlow) as error:
             self._record(error, data)
         if self.elapsed > self.seconds:
@@ -88,12 +81,7 @@ class Run:
         os._exit(bool(self.findings))  # libFuzzer never returns
 
 
-def _too_slow(*_: object) -> None:
-    raise TooSlow
-
-
-def _set_limits() -> None:
-    signal.signal(signal.SIGPROF, _too_slow)
+def _limit_memory() -> None:
     used = int(Path("/proc/self/statm").read_text().split()[0]) * resource.getpagesize()
     resource.setrlimit(resource.RLIMIT_AS, (used + MEMORY_LIMIT, resource.RLIM_INFINITY))
 
@@ -106,11 +94,12 @@ def _fuzz(name: str, seconds: float, seed_files: list[Path]) -> None:
     (corpus := folder / "corpus").mkdir(parents=True, exist_ok=True)
     for seed in [*target.seeds(), *(unpack(file.read_bytes()) for file in seed_files)]:
         (corpus / hashlib.sha256(seed).hexdigest()).write_bytes(seed)
-    _set_limits()
+    _limit_memory()
     run = Run(target, folder, seconds)
     for earlier in sorted(folder.glob("*.input")):
         run.attempt(earlier.read_bytes())
     options = [f"-max_len={LONGEST_INPUT}", f"-artifact_prefix={folder}/", "-verbosity=0"]
+    options += ["-entropic_scale_per_exec_time=1"]  # prefer the inputs that are quick to read
     options += ["-rss_limit_mb=0"]  # its thread would need memory beyond the limit
     atheris.Setup([sys.argv[0], *options, str(corpus)], run.attempt, custom_mutator=run.mutate)
     atheris.Fuzz()

@@ -7,6 +7,7 @@ FILE_LIMIT = 10 * MB
 INFLATED_LIMIT = 128 * MB
 CONTENT_LIMIT = 24 * MB
 PARTS_LIMIT = 2000
+DEPTH_LIMIT = 256
 # Counts each non-empty row up to its last filled cell.
 CELLS_LIMIT = 4_000_000
 MERGED_LIMIT = 500_000

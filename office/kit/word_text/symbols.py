@@ -4,6 +4,7 @@
 from office.kit.word_text import gaps
 
 _PRIVATE = 0xF000  # Word stores a sign under its code, or under its code plus this
+_SURROGATES = range(0xD800, 0xE000)
 
 
 def _table(rows: dict[int, str]) -> dict[int, str]:
@@ -67,6 +68,8 @@ def _sign(letter: str, table: dict[int, str] | None) -> str:
     code = ord(letter)
     if _PRIVATE <= code <= _PRIVATE + 0xFF:
         return (table or {}).get(code - _PRIVATE, gaps.SYMBOL)
+    if code in _SURROGATES:  # half a letter, which no text can hold
+        return gaps.SYMBOL
     if table is None or code > 0xFF or letter.isspace():
         return letter
     return table.get(code, gaps.SYMBOL)

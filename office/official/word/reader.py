@@ -167,7 +167,8 @@ class Reader:
             {cell.column: join_spans(lines_of(cell.blocks), "\n") for cell in row} for row in rows
         ]
         widths = [max(0, int(entry.get("w", "0"))) for entry in element.iterfind("tblGrid/gridCol")]
-        shares = [round(width / (sum(widths) or 1), 3) for width in widths]
+        total = sum(widths) or 1
+        shares = [round(width / total, 3) for width in widths]
         return Grid(
             [[_unstruck(row.get(column, [])) for column in range(count)] for row in cells],
             tuple(shares) if len(shares) == count else (),

@@ -15,7 +15,9 @@ from docx.oxml.ns import qn
 from hub.meeting.base import UserError
 from office.official.document import Paragraph, Picture, Style, Table
 from office.official.files import official_docx, read_blocks, read_returned
+from tests.fuzz.limits import processor_limit
 from tests.machine import needs
+from tests.office.kit.tables.formats import test_docx as bare
 from tests.office.official.papers import BLOCKS, minutes, png
 
 ONE, TWO, THREE = (Paragraph(f"Đoạn {word}.", key=word) for word in ("một", "hai", "ba"))
@@ -202,3 +204,10 @@ def test_a_file_that_cannot_be_read_is_refused_with_its_cause(reason):
     with pytest.raises(UserError) as refused:
         read_returned(BROKEN[reason]())
     assert refused.value.reason == reason
+
+
+def test_a_table_that_declares_thousands_of_columns_is_read_in_time():
+    columns = '<gridCol w="1000"/>' * 60_000
+    file = bare.word(f"<tbl><tblGrid>{columns}</tblGrid><tr>{bare.cell('Phí')}</tr></tbl>")
+    with processor_limit():
+        assert read_blocks(file) == [Table(("Phí",), ())]

@@ -76,7 +76,7 @@ def _row(row: Element, above: dict[int, TableCell], paragraphs: Paragraphs) -> d
             cells[column] = above[column]
             cells[column].height += 1
         elif _continues(element, "tcPr/hMerge") and cells:
-            left = cells[max(cells)]
+            left = next(reversed(cells.values()))
             left.width = column + width - left.column
         else:
             cells[column] = TableCell(column, list(_blocks(element, paragraphs)), width)

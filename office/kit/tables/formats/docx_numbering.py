@@ -17,6 +17,8 @@ _SERIES = {
 }
 _ROMAN = {"C": 100, "XC": 90, "L": 50, "XL": 40, "X": 10, "IX": 9, "V": 5, "IV": 4, "I": 1}
 _LAST_IN_LETTERS = 399
+# Each paragraph of a list goes through these. Word has nine levels, and LibreOffice ten.
+_MOST_LEVELS, _LONGEST_PATTERN = 10, 255
 
 
 class Numbering:
@@ -31,7 +33,10 @@ class Numbering:
         for entry in root.findall("num"):
             name = entry.get("numId", "")
             definition = definitions.get(setting(entry, "abstractNumId"), Element(""))
-            levels = (*definition.findall("lvl"), *entry.findall("lvlOverride/lvl"))
+            levels = (
+                *definition.findall("lvl")[:_MOST_LEVELS],
+                *entry.findall("lvlOverride/lvl")[:_MOST_LEVELS],
+            )
             self._levels[name] = {int(level.get("ilvl", 0)): level for level in levels}
             self._counts[name] = counts.setdefault(definition, {})
             for override in entry.findall("lvlOverride"):
@@ -56,13 +61,16 @@ class Numbering:
             own = self._levels[name].get(deeper, Element(""))
             if depth < int(setting(own, "lvlRestart", str(deeper))):
                 del counts[deeper]
-        pattern = setting(level, "lvlText")
+        pattern = setting(level, "lvlText")[:_LONGEST_PATTERN]
         legal = is_on(level, "isLgl")
         if setting(level, "numFmt") == "bullet":
             # Offices put "+" one level below "-".
             return "+" if pattern in {"+", "\uf02b"} else "-"
         return re.sub(
-            r"%(\d)", lambda match: self._numeral(name, int(match[1]) - 1, legal), pattern
+            r"%(\d)",
+            lambda match: self._numeral(name, int(match[1]) - 1, legal),
+            pattern,
+            count=_MOST_LEVELS,
         )
 
     def _numeral(self, name: str, depth: int, legal: bool) -> str:

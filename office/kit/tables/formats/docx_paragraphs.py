@@ -26,6 +26,7 @@ _TICKS = {**dict.fromkeys("✓✗☑☒√", "x"), "☐": ""}
 _EQUATIONS = ("oMath", "oMathPara")
 _FIGURE = re.compile(r"[-+]?\d{1,2} ?")
 _LEAST_SHIFT = 4  # half points
+_LONGEST_CHAIN = 20  # of styles; it is walked for every run
 
 
 def find_nearest(parent: Element, *tags: str) -> Iterator[Element]:
@@ -116,7 +117,7 @@ class Paragraphs:
     def _inherited(self, name: str) -> list[Element]:
         """Return a style chain, base style first."""
         styles: dict[str, Element] = {}
-        while name in self._styles and name not in styles:
+        while name in self._styles and name not in styles and len(styles) < _LONGEST_CHAIN:
             styles[name] = self._styles[name]
             name = setting(styles[name], "basedOn")
         return list(reversed(styles.values()))

@@ -6,20 +6,32 @@ from functools import cache
 from xml.etree.ElementTree import Element, TreeBuilder
 from xml.parsers import expat
 
+from office.kit.tables.limits import DEPTH_LIMIT
+
 
 def parse(xml: bytes) -> Element:
     """Return the root element. A DOCTYPE is rejected, to prevent entity expansion."""
     tree = TreeBuilder()
     parser = expat.ParserCreate()
     local = cache(_local)
+    depth = 0
 
     def start(tag: str, attributes: dict[str, str]) -> None:
+        nonlocal depth
+        depth += 1
+        if depth > DEPTH_LIMIT:
+            raise ValueError("no office program nests like this, and readers walk each level anew")
         tree.start(local(tag), {local(name): value for name, value in attributes.items()})
+
+    def end(tag: str) -> None:
+        nonlocal depth
+        depth -= 1
+        tree.end(local(tag))
 
     parser.buffer_text = True
     parser.StartDoctypeDeclHandler = _refuse
     parser.StartElementHandler = start
-    parser.EndElementHandler = lambda tag: tree.end(local(tag))
+    parser.EndElementHandler = end
     parser.CharacterDataHandler = tree.data
     parser.Parse(xml, True)
     return tree.close()

@@ -6,6 +6,9 @@ import pytest
 
 from office.kit.tables.formats import open_file
 from office.kit.tables.grid import Area, GridRow
+from office.kit.tables.limits import DEPTH_LIMIT
+from office.kit.word_text import gaps
+from tests.fuzz.limits import processor_limit
 from tests.office.documents.pipeline.unclean import report
 from tests.office.kit.tables.formats.made import document, package, refusal, saved, values
 
@@ -129,3 +132,42 @@ def test_a_style_takes_the_level_that_names_it() -> None:
     body = "".join(f'<p><pPr><pStyle val="{name}"/></pPr></p>' for name in ("Dieu", "Dam"))
     data = word(body, chapters_and_articles('<pStyle val="Dieu"/>'), styles)
     assert values(data) == [("Điều 1",), ("Điều 2",)]
+
+
+def test_nesting_is_limited() -> None:
+    def nested(depth: int) -> bytes:
+        more = depth - len(["document", "body", "p", "r", "t"])
+        return word("<p>" + "<ins>" * more + run("Phí") + "</ins>" * more + "</p>")
+
+    assert values(nested(DEPTH_LIMIT)) == [("Phí",)]
+    assert refusal(nested(DEPTH_LIMIT + 1)) == "damaged"
+
+
+def test_a_symbol_that_is_half_a_letter_leaves_a_note() -> None:
+    assert values(word('<p><r><sym font="Arial" char="D800"/></r></p>')) == [(gaps.SYMBOL,)]
+
+
+@pytest.mark.slow
+@pytest.mark.no_cover
+def test_a_row_of_thousands_of_merged_cells_is_read_in_time() -> None:
+    row = "<tc/>" * 50_000 + "<tc><tcPr><hMerge/></tcPr></tc>" * 50_000
+    with processor_limit(15):
+        assert values(word(table(cell("Phí") + row))) == [("Phí",)]
+
+
+def test_thousands_of_styles_based_on_each_other_are_read_in_time() -> None:
+    styles = (f'<style styleId="{n}"><basedOn val="{n + 1}"/></style>' for n in range(10_000))
+    paragraph = f'<p><pPr><pStyle val="0"/></pPr>{run("Phí")}</p>'
+    with processor_limit():
+        assert values(word(paragraph * 200, styles="".join(styles))) == [("Phí",)] * 200
+
+
+def test_a_list_of_thousands_of_levels_is_read_in_time_and_has_short_labels() -> None:
+    levels = f'<lvl ilvl="0"><lvlText val="{"%1" * 5000}"/></lvl>'
+    levels += "".join(f'<lvl ilvl="{n}"/>' for n in range(1, 20_000))
+    numbering = f'<abstractNum abstractNumId="1">{levels}</abstractNum>'
+    numbering += '<num numId="1"><abstractNumId val="1"/></num>'
+    with processor_limit():
+        rows = values(word('<p><pPr><numPr><numId val="1"/></numPr></pPr></p>' * 900, numbering))
+    assert len(rows) == 900
+    assert all(len(label) < 300 for (label,) in rows)
