@@ -48,7 +48,11 @@ class Block:
         return f"t{self.row_id(self.top)}"
 
     def row_id(self, row: int) -> str:
-        return f"{self.sheet.id}.{column_letter(min(self.headings, default=0))}{row}"
+        return f"{self.sheet.id}.{self._first_letter}{row}"
+
+    @cached_property
+    def _first_letter(self) -> str:
+        return column_letter(min(self.headings, default=0))
 
     def column_id(self, column: int) -> str:
         return f"{self.id}.{column_letter(column)}"
@@ -84,17 +88,18 @@ class Block:
 
 def find_blocks(sheet: Sheet, schema: Schema) -> list[Block]:
     numbers = list(sheet.rows)
-    tops = [index for index, row in enumerate(numbers) if _is_headings(sheet, row, schema)]
+    headed = {index for index, row in enumerate(numbers) if _is_headings(sheet, row, schema)}
     tops = [
         index
-        for index in tops
-        if not (index - 1 in tops and _continues(sheet, numbers[index - 1], 1))
+        for index in sorted(headed)
+        if not (index - 1 in headed and _continues(sheet, numbers[index - 1], 1))
     ]
     head = numbers[: tops[0]] if tops else numbers
     is_list = not tops or sum(bool(classify_row(sheet, row)) for row in head) > RUN + 1
     blocks = _blocks_without_header(sheet, split_lists(sheet, head), schema) if is_list else []
     for index, end in pairwise([*tops, len(numbers)]):
-        above = head if index == tops[0] and not is_list else _caption_rows(sheet, numbers[:index])
+        before = numbers[max(index - CAPTION_ROWS, 0) : index]
+        above = head if index == tops[0] and not is_list else _caption_rows(sheet, before)
         table_rows, *others = table_and_rest(sheet, numbers[index:end])
         if (
             schema.unbroken
@@ -167,7 +172,7 @@ def _caption_rows(sheet: Sheet, body: list[int]) -> list[int]:
         is_bullet = sheet.rows[row].prose and texts and split_marker(texts[0])[0][:1] in ("-", "+")
         return not is_bullet and (len(texts) < 2 or (len(texts) == 2 and not is_data(texts)))
 
-    return sorted(takewhile(is_title, reversed(body[-CAPTION_ROWS:])))
+    return sorted(takewhile(is_title, reversed(body)))
 
 
 def _side_by_side(block: Block) -> list[Block]:
@@ -178,10 +183,11 @@ def _side_by_side(block: Block) -> list[Block]:
     repeats = [
         column for column, text in texts.items() if firsts[text] < column and column + 1 in texts
     ]
+    leftmost = min(texts, default=0)
     repeats = [
         column
         for column in repeats
-        if firsts[texts[column]] == min(texts) or column - 1 not in block.headings
+        if firsts[texts[column]] == leftmost or column - 1 not in block.headings
     ]
     titles = sheet.texts(block.top - 1)
     halves = []
@@ -192,7 +198,9 @@ def _side_by_side(block: Block) -> list[Block]:
             if len(titles) > 1 and not left <= column < right
         ]
         headings = {
-            column: heading for column, heading in block.headings.items() if left <= column < right
+            column: block.headings[column]
+            for column in range(left, right)
+            if column in block.headings
         }
         caption = [line for line in block.caption if not (repeats and line in beside)]
         halves.append(Block(sheet, block.top, headings, block.body, caption))

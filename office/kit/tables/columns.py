@@ -23,18 +23,18 @@ if TYPE_CHECKING:
 
 def match_headings(block: Block, table: Table, without: Container[int] = ()) -> dict[int, str]:
     """Map columns to fields by heading. Among duplicates, prefer visible and exact matches."""
-    hidden = block.sheet.grid.hidden_columns
+    hidden = set(block.sheet.grid.hidden_columns)
     fields: dict[int, str] = {}
+    firsts: dict[str, int] = {}
     for index in sorted(
         block.headings,
         key=lambda column: (column in hidden, not table.exact(block.heading(column))),
     ):
         field = None if index in without else _field(table, block, index)
-        duplicates = [column for column in fields if fields[column] == field]
-        if field and (
-            not duplicates
-            or (index not in hidden and _joins(block, table, field, duplicates[0], index))
-        ):
+        if not field:
+            continue
+        first = firsts.setdefault(field, index)
+        if first == index or (index not in hidden and _joins(block, table, field, first, index)):
             fields[index] = field
     for index in block.headings:
         if table.joined.get(fields.get(index - 1, "")) == " " and _spills(block, index):

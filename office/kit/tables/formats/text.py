@@ -136,24 +136,26 @@ def _is_tight(line: str, separator: str) -> bool:
 def _records(lines: list[str], separator: str) -> Iterator[_Record]:
     if separator == "|":
         lines = _unframed(lines)
-    position = 0
+    position = failed_at = 0
     while position < len(lines):
-        fields, line_count = _quoted(lines, position, separator) or (
-            _split(lines[position], separator),
-            1,
-        )
+        # A quotation that is open before the line where another has failed would fail there too.
+        end = position + 1 if position < failed_at else len(lines)
+        fields, line_count = _quoted(lines, range(position, end), separator)
+        if fields is None:
+            failed_at = max(failed_at, position + line_count - 1)
+            fields, line_count = _split(lines[position], separator), 1
         yield _Record("\n".join(lines[position : position + line_count]), fields)
         position += line_count
 
 
-def _quoted(lines: list[str], position: int, separator: str) -> tuple[list[str], int] | None:
-    """Return the fields of a well-quoted record and how many lines it takes.
+def _quoted(lines: list[str], within: range, separator: str) -> tuple[list[str] | None, int]:
+    """Return the fields of a well-quoted record, or else None, and how many lines were read.
 
     Each record is tried by itself, so that a stray quotation mark swallows no rows.
     """
-    if '"' not in lines[position] or separator == _SPACES:
-        return None
-    following = (lines[index] + "\n" for index in range(position, len(lines)))
+    if '"' not in lines[within.start] or separator == _SPACES:
+        return None, 1
+    following = (lines[index] + "\n" for index in within)
     if separator:  # the csv module takes no space after a closing quotation mark
         gap = re.compile(f'(?<=[^"{re.escape(separator)}]") +(?={re.escape(separator)})')
         following = (gap.sub("", line) for line in following)
@@ -161,7 +163,7 @@ def _quoted(lines: list[str], position: int, separator: str) -> tuple[list[str],
     try:
         fields = next(reader)
     except csv.Error:
-        return None
+        return None, reader.line_num
     return fields if separator else [" ".join(fields)], reader.line_num
 
 

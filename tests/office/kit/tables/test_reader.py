@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import msgspec
+import pytest
 
 from office.kit.tables.findings import Findings
 from office.kit.tables.formats import open_file
 from office.kit.tables.reader import read_tables
 from office.kit.tables.review import Decisions
 from office.kit.tables.schema import Schema
+from tests.fuzz.limits import processor_limit
 from tests.office.session.reading.office_files import real
 from tests.office.session.reading.typed import grid
 
@@ -37,3 +39,12 @@ def test_other_tables_get_ditto_marks_merged_cells_sums_and_signatures_for_free(
 def test_a_year_s_petitions_are_read_whole() -> None:
     (table,) = read_tables(open_file(real("petitions.csv")), Findings(PETITIONS, Decisions()))
     assert sum(bool(row.key and row.date("received") and not row.why) for row in table.rows) == 264
+
+
+@pytest.mark.slow
+@pytest.mark.no_cover
+def test_a_heading_that_is_repeated_over_thousands_of_columns_is_read_in_time() -> None:
+    grids = open_file(("STT,Nội dung" + ",Nội dung" * 20_000 + "\n1,Sửa cầu\n").encode())
+    with processor_limit(10):
+        (table,) = read_tables(grids, Findings(PETITIONS, Decisions()))
+    assert [row.key for row in table.rows] == ["Sửa cầu"]

@@ -8,6 +8,7 @@ import io
 import pytest
 
 from office.kit.tables.formats import open_file
+from tests.fuzz.limits import processor_limit
 from tests.office.kit.tables.formats.made import values
 
 ROWS = [("STT", "Nội dung"), ("1", 'Chào cờ, khai mạc;\n"Quốc ca"'), ("2", "Kinh tế, xã hội")]
@@ -82,3 +83,10 @@ def test_a_stray_quotation_mark_swallows_no_rows() -> None:
 def test_spaces_that_align_columns_keep_empty_cells() -> None:
     text = "STT  Giờ   Nội dung\n1    7h30  Chào cờ\n2          Báo cáo\n     9h00  Giải lao"
     assert values(text.encode())[2:] == [("2", None, "Báo cáo"), (None, "9h00", "Giải lao")]
+
+
+def test_a_quotation_that_opens_on_each_line_and_never_closes_is_read_in_time() -> None:
+    text = "sep=,\nSTT,Nội dung\n" + 'a","b\n' * 5000 + '1,"Phí,\nlệ phí"\n'
+    with processor_limit():
+        rows = values(text.encode())
+    assert rows[1:] == [('a"', '"b')] * 5000 + [("1", "Phí,\nlệ phí")]
