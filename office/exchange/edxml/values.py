@@ -1,7 +1,6 @@
 """How single values are spelled: many ways in, one way out. A reader raises ValueError."""
 
 import re
-import unicodedata
 from collections.abc import Callable
 from datetime import date, datetime
 from typing import Any, NamedTuple
@@ -9,8 +8,10 @@ from typing import Any, NamedTuple
 from hub.meeting.rules.day_count import HALL_ZONE
 from office.exchange.edxml.messages import Purpose
 from office.exchange.edxml.statuses import StatusCode
+from office.kit.old_fonts.encodings import to_nfc
 
-_DAY = re.compile(r"(\d{1,4})[-/.](\d\d?)[-/.](\d{1,4})(?:Z|[+-]\d\d:\d\d|[T\s]+(.*))?")
+_DAY = re.compile(r"(\d{1,4})[-/.](\d\d?)[-/.](\d{1,4})(?:Z|[+-]\d\d:\d\d|[T\s]++(.*))?")
+_BREAK = re.compile(r"(?<!\s)\s*\n\s*")  # tried once for each run of spaces
 _NOT_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 YEARS = range(1900, 2200)  # .NET writes the years 1 and 9999 for "no date"
 
@@ -23,7 +24,7 @@ class Spelling(NamedTuple):
 
 def tidy(text: str) -> str:
     """Return NFC without the control characters that come along from Word."""
-    return unicodedata.normalize("NFC", _NOT_XML.sub(" ", text)).strip()
+    return to_nfc(_NOT_XML.sub(" ", text)).strip()
 
 
 def _moment(text: str) -> datetime:
@@ -66,7 +67,7 @@ def up_to(most: int) -> Spelling:
 
 
 TEXT = Spelling(str, tidy)
-LINE = Spelling(lambda text: re.sub(r"\s*\n\s*", " ", text), tidy)  # which an editor may wrap
+LINE = Spelling(lambda text: _BREAK.sub(" ", text), tidy)  # which an editor may wrap
 IDENTIFIER = Spelling(str.upper, tidy)
 COUNT = up_to(1_000_000)
 DAY = Spelling(_day, "{:%Y/%m/%d}".format)

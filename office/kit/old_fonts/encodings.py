@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
+from itertools import groupby
 
 UNICODE = ""
 TCVN3 = "TCVN3"
@@ -14,10 +15,20 @@ DECODED = "(decoded)"
 
 # Grave, acute, hook, tilde, dot below.
 TONES = "\u0300\u0301\u0309\u0303\u0323"
+MOST_MARKS = 30  # on one letter, as in Unicode's stream-safe text
+_MANY_SIGNS = re.compile(rf"[^\x00-\u02ff\w]{{{MOST_MARKS + 1},}}")
 
 
 def to_nfc(text: str) -> str:
+    """Compose a text. Marks beyond `MOST_MARKS` are dropped: sorting them takes quadratic time."""
+    if len(text) > MOST_MARKS and not text.isascii():
+        text = _MANY_SIGNS.sub(_without_excess_marks, text)
     return unicodedata.normalize("NFC", text)
+
+
+def _without_excess_marks(signs: re.Match[str]) -> str:
+    runs = groupby(signs[0], lambda sign: unicodedata.category(sign).startswith("M"))
+    return "".join("".join(run)[: MOST_MARKS if marks else None] for marks, run in runs)
 
 
 # The code of each vowel, then its codes with the five tones.

@@ -80,9 +80,10 @@ def independent_clauses(sentence: str) -> Iterator[str]:
     """Part "A tiếp tục có hiệu lực; B hết hiệu lực", but not "A; B hết hiệu lực"."""
     start = 0
     for semicolon in re.finditer("; ", sentence) if _PASSIVE.search(sentence) else ():
+        if not _PASSIVE.search(sentence[semicolon.end() :].partition(";")[0]):
+            continue  # asked first, since the clause before grows with each semicolon
         clause = sentence[start : semicolon.start()]
-        complete = order_in(clause)[0] or _KEPT.search(clause) or _PASSIVE.search(clause)
-        if complete and _PASSIVE.search(sentence[semicolon.end() :].partition(";")[0]):
+        if order_in(clause)[0] or _KEPT.search(clause) or _PASSIVE.search(clause):
             yield clause
             start = semicolon.end()
     yield sentence[start:]

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import csv
 import re
-import unicodedata
 from collections import Counter
 from typing import TYPE_CHECKING, NamedTuple
 
+from office.kit.old_fonts.encodings import to_nfc
 from office.kit.tables.formats.book import Book, cell_of
 from office.kit.tables.words import normalize_text
 
@@ -42,7 +42,7 @@ class _Record(NamedTuple):
 
 
 def read_text(text: str, book: Book) -> None:
-    text = unicodedata.normalize("NFC", re.sub(r"\r+\n?", "\n", text))
+    text = to_nfc(re.sub(r"\r+\n?", "\n", text))
     declared = _DECLARED.match(text)
     lines = text[declared.end() if declared else 0 :].split("\n")
     separator = declared[1] if declared else _separator(lines)

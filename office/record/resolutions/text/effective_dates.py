@@ -22,7 +22,7 @@ _VERB = re.compile(
     r"|truy lĩnh|chi trả"
     r"|(?:(?<=được )|(?<=thời gian )|(?<=thời điểm ))(?:tính|thu|hỗ trợ|miễn|giảm|điều chỉnh))"
     rf"(?: {PROVISION}(?: (?!cho |đối |của |đã |từ |ngày )[\w.%/]*[\w%]){{0,8}}?(?= kể | từ ))?)"
-    r"(?:(?: và)?(?: được)? (?:thi hành|thực hiện|áp dụng|pháp luật|pháp lý))*[,:]?"
+    r"(?:(?: và)?(?: được)? (?:thi hành|thực hiện|áp dụng|pháp luật|pháp lý)){0,6}[,:]?"
     r"(?: (?:kể|bắt đầu|tính|là))*(?: ngay)?(?: từ| vào|(?= sau | ngày| khi | cùng ngày)|(?<=ngay))"
     r":? ?|(?:được )?áp dụng (?:cho|trong|đối với) (?=năm học|học k)"
     rf"|(?:^|(?<=[.;:)] ))(?:kể )?từ (?=[^,;]{{1,40}}\d,? (?:áp dụng|(?:thực hiện )?{PROVISION}))",

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import unicodedata
 from collections import defaultdict
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
@@ -13,6 +12,7 @@ from msgspec.structs import replace
 
 from office.documents.compare.clauses import MARKS, Place
 from office.documents.compare.quotations import quoted_positions
+from office.kit.old_fonts.encodings import to_nfc
 from office.official.document import Block, Paragraph, Picture, Style, Table
 
 if TYPE_CHECKING:
@@ -55,7 +55,7 @@ class Unit(NamedTuple):
 
 
 def tidy(text: str) -> str:
-    return " ".join(unicodedata.normalize("NFC", text.replace("\0", "")).split())
+    return " ".join(to_nfc(text.replace("\0", "")).split())
 
 
 def paragraph(text: str, like: Paragraph | None = None) -> Paragraph:

@@ -8,6 +8,7 @@ from office.exchange.edxml.faults import CHUNK
 from office.exchange.edxml.parser import NAMESPACE
 from office.exchange.edxml.reader import read
 from office.exchange.edxml.writer import serialize_message
+from tests.fuzz.limits import processor_limit
 from tests.office.exchange.edxml.samples import (
     BASE64,
     DOCUMENT,
@@ -187,3 +188,23 @@ def test_a_whole_code_in_the_number_does_not_get_its_notation_twice():
 def test_every_identifier_in_one_recipient_is_a_recipient():
     given = varied("<edXML:To>", r"\g<0><edXML:OrganId>000.77.00.H99</edXML:OrganId>")
     assert {it.id for it in read(given).to} == {"000.77.00.H99", *(it.id for it in DOCUMENT.to)}
+
+
+def with_text(name, text):
+    return varied(f"(<edXML:{name}>)[^<]*", rf"\g<1>{text}")
+
+
+def test_long_runs_of_spaces_are_read_in_time():
+    spaces = " " * 100_000
+    with processor_limit():
+        subject = read(with_text("Subject", f"Về{spaces}phí \n {spaces}chợ")).subject
+        undated = read(with_text("PromulgationDate", f"2020/01/01{spaces}a\nb"))
+    assert subject == f"Về{spaces}phí chợ"
+    assert (undated.issued, undated.warnings) == (None, ("edxml.value_dropped",))
+
+
+def test_a_letter_keeps_no_more_than_thirty_marks():
+    rule = "…" * 40
+    assert read(with_text("Subject", "q" + "\u0301" * 99 + rule)).subject == (
+        "q" + "\u0301" * 30 + rule
+    )

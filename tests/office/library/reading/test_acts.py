@@ -8,6 +8,8 @@ import pytest
 from office.library.reading.acts import read_act
 from office.library.reading.paragraphs import paragraphs_of
 from office.record.resolutions.text.pieces import Piece, paragraph, units_of
+from tests.fuzz.limits import processor_limit
+from tests.office.library.act_import.samples import resolution
 
 LETTERHEAD = """| **HỘI ĐỒNG NHÂN DÂN<br>TỈNH SƠN LA** | CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM |
 |---|---|
@@ -110,3 +112,17 @@ def test_a_quotation_hides_only_what_it_quotes(quotation, stray):
     lines = ["Điều 1. Sửa đổi:", *quotation.split("\n"), "Điều 2. Giao", f"Điều 3. Hết{stray}"]
     units = units_of([Piece(line, paragraph(line)) for line in lines])
     assert [line for line in lines if units[line].level] == [lines[0], *lines[-2:]]
+
+
+@pytest.mark.parametrize(
+    "repeats",
+    [
+        pytest.param("Nghị quyết này " + "thực hiện " * 10_000, id="verbs"),
+        pytest.param(("a; " * 2600 + "hết hiệu lực. B") * 3, id="semicolons"),
+        pytest.param("a" + "\u0301" * 40_000 + "\u0323" * 40_000, id="marks"),
+    ],
+)
+def test_a_text_that_repeats_itself_is_read_in_time(repeats):
+    with processor_limit():
+        act = read(resolution(7, f"{repeats}hết."))
+    assert (act.number, act.effective) == ("07/2024/NQ-HĐND", date(2024, 8, 1))

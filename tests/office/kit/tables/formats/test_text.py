@@ -90,3 +90,9 @@ def test_a_quotation_that_opens_on_each_line_and_never_closes_is_read_in_time() 
     with processor_limit():
         rows = values(text.encode())
     assert rows[1:] == [('a"', '"b')] * 5000 + [("1", "Phí,\nlệ phí")]
+
+
+def test_a_letter_with_thousands_of_marks_is_read_in_time() -> None:
+    with processor_limit():
+        rows = values(("Phí q" + "\u0301" * 40_000 + "\u0323" * 40_000).encode())
+    assert rows == [("Phí q" + "\u0301" * 30,)]
