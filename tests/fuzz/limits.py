@@ -11,7 +11,7 @@ class TooSlow(BaseException):
 
 @contextmanager
 def processor_limit(seconds: float = 5) -> Iterator[None]:
-    """Raise `TooSlow` in a block that computes for longer, even inside a regular expression."""
+    """Raise `TooSlow` in a block that computes for longer. A long search can delay that."""
     signal.signal(signal.SIGPROF, _interrupt)
     signal.setitimer(signal.ITIMER_PROF, seconds)
     try:

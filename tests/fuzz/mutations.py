@@ -98,7 +98,7 @@ def stretch(data: bytes, random: Random) -> bytes:
     text = data[within]
     start = _find(_WORD, text, random).start
     words = b"".join(_WORD.findall(text, start, start + 200)[: random.choice([1, 1, 2, 3, 6, 20])])
-    piece = random.choice([words, words, random.choice(LETTERS).encode()])
+    piece = random.choice([words, words, b" ", random.choice(LETTERS).encode()])
     return _put(data, slice(within.start + start, within.start + start), _repeated(piece))
 
 

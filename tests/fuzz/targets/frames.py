@@ -4,6 +4,7 @@ import asyncio
 from collections import Counter
 from contextlib import suppress
 from functools import cache
+from itertools import chain
 from random import Random
 
 import msgspec
@@ -25,6 +26,7 @@ from tests.hub.test_socket import accepted_protocol
 
 MUTATIONS = mutations.JSON
 ID = "0" * 32
+JOURNALS = ("v3-000", "v3-personnel", "v3-procedure", "v3-questioning", "v4-groups")
 SIGNALLING = [
     Publish(ID, ID, {"0": Track.VOICE}, "v=0"),
     Subscribe(ID, ID),
@@ -37,15 +39,18 @@ SIGNALLING = [
 def _examples() -> dict[type[Command], tuple[Meeting, CommandContext, Command]]:
     """Return the commands of random play, each with a meeting and a sender that it fits."""
     crowd, examples = Crowd(Random(0), Counter()), {}
-    for name in ("v3-000", "v3-personnel", "v3-procedure", "v3-questioning", "v4-groups"):
-        meetings = [meeting for _, meeting in steps(lines_of(FOLDER / f"{name}.jsonl"))]
-        for meeting in meetings[2 :: len(meetings) // 20 + 1]:
-            for _ in range(8):
-                if asked := crowd.ask(meeting, meeting.at + SECOND):
-                    context, command, *_ = asked
-                    examples[type(command)] = meeting, context, command
-                    meeting = _decide(meeting, context, command)
+    for meeting in chain.from_iterable(map(_some_states, JOURNALS)):
+        for _ in range(8):
+            if asked := crowd.ask(meeting, meeting.at + SECOND):
+                context, command, *_ = asked
+                examples[type(command)] = meeting, context, command
+                meeting = _decide(meeting, context, command)
     return examples
+
+
+def _some_states(journal: str) -> list[Meeting]:
+    meetings = [meeting for _, meeting in steps(lines_of(FOLDER / f"{journal}.jsonl"))]
+    return meetings[2 :: len(meetings) // 20 + 1]
 
 
 def seeds() -> list[bytes]:
