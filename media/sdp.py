@@ -110,7 +110,8 @@ def _take_of_section(section: Section, name: str, value: str) -> None:
         payload_type, codec = value.split()[:2]
         section.codecs[int(payload_type)] = Codec(codec.lower())
     elif name == "fmtp":
-        _take_parameters(section, *value.split(maxsplit=1))
+        payload_type, *parameters = value.split(maxsplit=1)
+        _take_parameters(section, payload_type, *parameters)
     elif name == "extmap":
         number, uri = value.split()[:2]
         section.extensions[uri] = int(number.partition("/")[0])

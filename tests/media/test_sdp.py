@@ -125,6 +125,7 @@ def test_a_payload_type_that_fits_no_packet_is_not_used_to_send_again(number: st
         changed("a=fingerprint:sha-256 aa:bb:cc", "a=fingerprint:md5 aa"),
         changed("a=rtpmap:96 VP8/90000", "a=rtpmap:96"),
         changed("m=video 0 UDP/TLS/RTP/SAVPF 96", "m=video"),
+        changed("a=fmtp:97 apt=96", "a=fmtp:"),
     ],
 )
 def test_what_is_no_browsers_word_is_refused(text: str) -> None:
