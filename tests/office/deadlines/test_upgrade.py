@@ -41,7 +41,7 @@ def test_a_supervision_keeps_its_notice_date(backoffice):
     shop, days = Workshop(backoffice), {"formed_on": "23/11/2026", "first_day": "14/1/2027"}
     plan(shop, **days)
     upgrade_on(backoffice.office, shop.today)
-    plan(shop, **days)
+    plan(shop, **days, title="Một cuộc giám sát khác")
     with backoffice.office.connect() as connection:
         dues = [status.notice_by for status in load_statuses(connection, shop.today)]
     assert dues == [date(2027, 1, 7), date(2026, 12, 23)]
