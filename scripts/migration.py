@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 
 from alembic.autogenerate import produce_migrations, render_python_code
 from alembic.migration import MigrationContext
-from alembic.operations.ops import UpgradeOps
+from alembic.operations.ops import CreateTableOp, UpgradeOps
 from sqlalchemy import NullPool, create_engine
 
 from office.kit.database.migrate import find_migrations, load_metadata, migrations, upgrade
@@ -45,6 +45,8 @@ def missing_operations(connection: Connection) -> str:
         return ""
     by_table: dict[str, UpgradeOps] = {}
     for entry in operations.ops:
+        if isinstance(entry, CreateTableOp):
+            entry.info = {}  # it is for the kit, and no part of the schema
         by_table.setdefault(getattr(entry, "table_name", "rest"), UpgradeOps()).ops.append(entry)
     if len(by_table) == 1:
         return _code(operations)

@@ -82,7 +82,11 @@ def check_new_row(connection: Connection, table: Table, row: RowMapping) -> None
     text = next((name for name in sameness.texts if wording(row[name]) in typed), None)
     if text is None:
         return
-    worded = [text, *(name for name in sameness.columns if isinstance(row[name], str))]
+    # PostgreSQL cannot compare JSON, so that is compared as a text.
+    worded = [
+        text,
+        *(name for name in sameness.columns if isinstance(row[name], str | dict | list)),
+    ]
     query = select(*table.c[tuple(worded)]).where(
         table.c.id != row["id"],
         *(table.c[name] == row[name] for name in sameness.columns if name not in worded),

@@ -204,5 +204,5 @@ def test_the_page_that_gives_tasks_warns_if_nobody_will_be_told(council):
     instruct(council.house.clerk, said)
     assert "Không ai được báo" not in council.house.clerk.page
     set_account(council, "close")
-    instruct(council.house.clerk, said)
+    instruct(council.house.clerk, f"{said} Báo cáo Thường trực.")
     assert "Không ai được báo" in council.house.clerk.page
