@@ -112,6 +112,21 @@ def is_resolution_term(table, row):
     return table == "search_terms" and row[1] in ("resolution_text", "resolution_entered")
 
 
+def names_its_workspace(table, row):
+    """A job's workspace moves from its arguments to a column."""
+    return table == "job" and "workspace" in json.loads(row[2])
+
+
+def delegation_jobs(file):
+    """Return each one's kind, and its arguments as 0.3.0 stored them."""
+    query = "SELECT id, kind, args, workspace FROM job WHERE workspace = 'delegation'"
+    with closing(sqlite3.connect(file)) as database:
+        return {
+            id: (kind, json.loads(args) | {"workspace": workspace})
+            for id, kind, args, workspace in database.execute(query)
+        }
+
+
 def assert_shown(client, pages):
     for path, known in pages.items():
         page = html.fromstring(client.get(path).raise_for_status().text)
@@ -134,7 +149,12 @@ def assert_rows_survive(data, now):
     with opened(data, now):
         for file, rows in before.items():
             lost = rows - rows_of(file, columns[file])
-            assert set(lost) == {it for it in rows if is_resolution_term(*it)}
+            moved = {it for it in rows if names_its_workspace(*it)}
+            assert set(lost) == {it for it in rows if is_resolution_term(*it)} | moved
+            if moved:
+                assert delegation_jobs(file) == {
+                    row[0]: (row[1], json.loads(row[2])) for _, row in moved
+                }
 
 
 def assert_verifies_as_then(data, capsys):
