@@ -87,6 +87,8 @@ MAY_REPEAT = re.compile(
     r"/(petitions/new|voter-meetings/typing/\d+|voter-questions/new|feedback/counter"
     # Each is a further step, a logged look, a key in place of a lost one, or a call.
     r"|letters/\d+/do|reception/visits/\d+/edit|feedback/\d+/contact|centre/keys|meet-now"
+    # These correct the one entry of their subject or person, and add none.
+    r"|settings/cite|questioning/act/holder"
     # A fresh form proposes the following session, with another number.
     r"|next-session)\b"
 )

@@ -20,6 +20,7 @@ from office.documents.dossiers.paths import item_path
 from office.kit.acts import run_idempotent
 from office.kit.changes import change
 from office.kit.council.profile import module_on
+from office.kit.doubles import wording
 from office.kit.download import download, make_file
 from office.kit.edit_conflicts import merged_text
 from office.kit.formats import parse_id
@@ -120,9 +121,10 @@ def _add_proposal(tx: Change, topics: Topics, request: PageRequest) -> None:
     words = one_line(within(request.form.get("proposal", ""), LONGEST_PROPOSAL).replace("\0", ""))
     if not (author and words):
         raise UserError("questioning_plan.proposal_incomplete")
-    row = {"session": topics.session, "author": author, "text": words}
-    if not tx.connection.scalar(select(proposals.c.id).filter_by(**row).limit(1)):
-        tx.insert(proposals, **row)
+    listed = select(proposals.c.author, proposals.c.text).filter_by(session=topics.session)
+    known = {tuple(map(wording, row)) for row in tx.connection.execute(listed)}
+    if (wording(author), wording(words)) not in known:
+        tx.insert(proposals, session=topics.session, author=author, text=words)
 
 
 def _remove_proposal(tx: Change, topics: Topics, request: PageRequest) -> None:

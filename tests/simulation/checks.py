@@ -22,7 +22,7 @@ from office.tasks.tables import tasks
 from office.tasks.views.conditions import WAITING
 from tests.form_walk import Page, kind_of
 from tests.simulation.council import Council, announced_count, list_total, opens
-from tests.simulation.people import CITIZEN, DEPARTMENT, LEAVER, STAFF, Person
+from tests.simulation.people import CITIZEN, DEPARTMENT, LEAVER, STAFF, UNLISTED, Person
 
 TODOS = "//main//ul[contains(@class, 'rows')]//a"
 ADDRESSES = select(mailbox.c.address, mailbox.c.person).union(
@@ -157,7 +157,7 @@ def check_work(council: Council) -> None:
                 is_left = owner and owner[0] not in council.people.present
                 name = f"{work.name}, of a closed account" if is_left else work.name
                 unseen[f"{work.register}/{id}"] = work._replace(name=name)
-    people = council.people.with_role(*STAFF, "committee head", "deputy", LEAVER)
+    people = council.people.with_role(*STAFF, "committee head", "deputy", UNLISTED, LEAVER)
     for person in people:
         if unseen and Door.DESK in person.doors:
             _discard_seen(council, person, unseen)

@@ -10,7 +10,7 @@ from hub.auth.service import Door
 from tests.form_walk import Page, kind_of
 from tests.simulation import offers
 from tests.simulation.marks import Secrets
-from tests.simulation.people import CITIZEN, DEPARTMENT, LEAVER, People, Person
+from tests.simulation.people import CITIZEN, DEPARTMENT, LEAVER, UNLISTED, People, Person
 from tests.simulation.routes import NOT_OPENED, route_of
 from tests.simulation.server import Clock, Server
 from tests.simulation.steps import Fault, Sending, Step
@@ -90,7 +90,7 @@ class Council:
         target = self.open(person, link)
         if link in source.links() and (mismatch := _mismatch(source, link, target)):
             names = (self.route(person, path) or kind_of(path) for path in (source.path, link))
-            who = _handicap(person) if person.role == LEAVER else ""
+            who = _handicap(person) if person.role in (LEAVER, UNLISTED) else ""
             title = "{}{}: from {} to {}".format(mismatch, who, *names)
             label = " ".join(source.links()[link].text_content().split())[:80]
             shown = target.words("//*[@class='pager']" if opens(target) else "//main")[:200]
@@ -156,8 +156,8 @@ class Council:
 
 
 def _handicap(person: Person) -> str:
-    if person.role == LEAVER:
-        return " for somebody without a post"
+    if person.role in (LEAVER, UNLISTED):
+        return f" for the {person.role}"
     return " with a PIN" if person.doors == (Door.SEAT,) else ""
 
 

@@ -19,6 +19,7 @@ from tests.simulation.server import Server
 
 CITIZEN, DEPARTMENT = "citizen", "department"  # they have no account
 LEAVER = "leaver"  # has an open account, but no role or post any more
+UNLISTED = "unlisted delegate"  # is on the roster, but not among the people of the session
 STAFF = ("clerk", "administrator", "chair", "secretary", "technician")
 REGULARS = 3
 # The server may close an idle connection just as it is used again.
@@ -105,6 +106,8 @@ class People:
                 return role, both if "delegate" in roles else desk
         # Some of the others have a password, and the rest only their card and PIN.
         doors = both if crc32(account.person.encode()) % 2 else seat
+        if "delegate" not in roles and any(post.startswith("group_") for post in posts):
+            return UNLISTED, doors
         if "committee_head" in posts:
             return "committee head", doors
         if any(post.startswith("delegation") for post in posts):

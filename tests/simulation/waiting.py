@@ -10,7 +10,8 @@ from tests.simulation.steps import Fault
 # A pattern for the fault's title, and the change.
 WAITING = {
     r"dead link with a PIN: from .* to /office": "Delegates do their own work with card and PIN.",
-    r"dead link for somebody without a post: ": "Leaving ends what a person holds.",
+    r"dead link for the leaver: ": "Leaving ends what a person holds.",
+    r"dead link for the unlisted delegate: ": "Rights are derived from today's posts and roster.",
     r"unseen work: a (task's report|request for time), of a closed account": (
         "Work without an owner goes to the head of its unit."
     ),

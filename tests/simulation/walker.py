@@ -16,7 +16,7 @@ from tests.simulation.council import Council, has_errors, opens
 from tests.simulation.files import name_for
 from tests.simulation.memory import ROW, UPSETTING, Memory
 from tests.simulation.offers import Offer
-from tests.simulation.people import CITIZEN, DEPARTMENT, REGULARS, Person
+from tests.simulation.people import CITIZEN, DEPARTMENT, REGULARS, UNLISTED, Person
 from tests.simulation.routes import NOT_OPENED
 from tests.simulation.steps import Sending, Step
 from tests.simulation.values import Typist
@@ -30,6 +30,7 @@ ROLES = {
     "committee head": 7,
     "deputy": 4,
     "delegate": 5,
+    UNLISTED: 4,
     "official": 4,
     "guest": 1,
     DEPARTMENT: 10,
