@@ -103,6 +103,8 @@ def may_see(site: Site, user: User, path: str) -> bool:
     if "{session}" in path and (current_rule := site.pages.rule_for(user.path)):
         # Fill the pattern with the current page's session.
         session = current_rule.session_in(user.path)
+    if session and session in site.sessions.schedule().deleted:
+        return False
     at_seat = user.session is not None and user.session.door is Door.SEAT
     if at_seat and rule.doors == STAFF_DOOR and not opens_for_leader(site, user, rule, session):
         return False

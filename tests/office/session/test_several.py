@@ -7,6 +7,7 @@ from datetime import date
 
 import pytest
 from lxml import html
+from msgspec import to_builtins
 from playwright.sync_api import expect
 from websockets.asyncio.client import connect
 from websockets.exceptions import ConnectionClosed
@@ -24,6 +25,8 @@ from office.convening.tables import issues
 from office.documents.dossiers.paths import READ
 from office.kit.changes import change
 from office.kit.database.engine import open_office
+from office.kit.jobs import Outcome
+from office.kit.jobs.tables import jobs
 from office.outgoing import operations
 from office.outgoing.slice import OUT
 from office.publishing import editions
@@ -255,6 +258,18 @@ def test_screens_leave_a_deleted_meeting(chromium, office: Secretariat) -> None:
         for page in pages.values():
             page.locator("body[data-served='1']").wait_for(state="attached")
     assert where(office.visitor("A12", Door.SEAT).open("/tablet?session=2")) == "/tablet"
+
+
+def test_a_job_offers_no_result_in_a_deleted_session(office: Secretariat) -> None:
+    clerk, link = office.opens(session_on(day_ahead(9))).visitor(CLERK), "/office/sessions/1/seats"
+    outcome = to_builtins(Outcome("notices.trial_sent", link=link))
+    job = {"kind": "notices.trial", "args": {}, "state": "done", "owner": CLERK, "outcome": outcome}
+    with office.tables() as tables, tables.begin() as connection:
+        connection.execute(jobs.insert().values(**job, updated_at=office.hub.clock.now()))
+    assert f'href="{link}" aria-describedby' in clerk.open("/office/jobs").text
+    clerk.open("/office/sessions/1/delete")
+    clerk.follow(clerk.send("/office/sessions/1/delete"))
+    assert link not in clerk.open("/office/jobs").raise_for_status().text
 
 
 def test_the_preview_names_who_left_and_who_joined(office: Secretariat) -> None:
