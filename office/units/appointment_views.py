@@ -14,11 +14,11 @@ from office.kit.changes import Change
 from office.kit.lists import ListColumn
 from office.kit.register.history import format_history
 from office.kit.rendering import render
-from office.kit.rights import require
+from office.kit.rights import actor_of, may, require
 from office.units import appointments
 from office.units.appointments import DEPUTY, POST, Kind, Values
 from office.units.forms import AppointmentForm
-from office.units.permissions import in_own_right
+from office.units.permissions import SEE_UNIT, in_own_right
 from office.units.queries import accounts_by_name, colleagues, row_of
 
 
@@ -89,6 +89,9 @@ def undo(request: PageRequest) -> Response:
 
 
 def _to_unit(request: PageRequest, unit: int | None) -> Response:
+    # One's own post in that unit may not have begun, or be over.
+    if not may(actor_of(request), SEE_UNIT, {"id": unit}):
+        return request.redirect("/office")
     return request.redirect(f"/office/units/{unit}?done={submission_key(request)}")
 
 

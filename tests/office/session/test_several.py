@@ -261,6 +261,7 @@ def test_screens_leave_a_deleted_meeting(chromium, office: Secretariat) -> None:
 
 
 def test_a_job_offers_no_result_in_a_deleted_session(office: Secretariat) -> None:
+    office.hub.prepare(session_on(day_ahead(30)))
     clerk, link = office.opens(session_on(day_ahead(9))).visitor(CLERK), "/office/sessions/1/seats"
     outcome = to_builtins(Outcome("notices.trial_sent", link=link))
     job = {"kind": "notices.trial", "args": {}, "state": "done", "owner": CLERK, "outcome": outcome}

@@ -104,6 +104,19 @@ def test_an_outside_official_sees_their_own_while_the_post_lasts(backoffice, adm
 
 @pytest.mark.slow
 @on_sqlite
+def test_naming_a_deputy_for_a_coming_post_leads_to_a_page_that_opens(backoffice, admin) -> None:
+    assert send(admin, "/new", name="Sở Tài chính", kind="department") == 303
+    coming = {"title": "Chuyên viên", "rank": "member", "first_day": "1/1/2027"}
+    for person in ("mai", "khoi"):
+        assert send(admin, "/2/posts/new", person=person, **coming) == 303
+    mai, path = backoffice.signed_in("mai", Door.DESK), f"{UNITS}/posts/4/deputies/new"
+    mai.open(path)
+    answer = mai.fill_in(path, person="khoi", first_day="4/1/2027", last_day="9/1/2027")
+    assert mai.open(where(answer)).status_code == 200
+
+
+@pytest.mark.slow
+@on_sqlite
 def test_holder_and_head_name_a_colleague_who_cannot_pass_it_on(backoffice, admin) -> None:
     lam, khoi = (backoffice.signed_in(it, Door.DESK) for it in ("lam", "khoi"))
     name = partial(send, lam, "/posts/1/deputies/new", person="khoi", last_day="9/12/2026")
