@@ -118,7 +118,8 @@ def _play(installed: Path, seed: int, options: Options) -> Outcome:
                 seconds = monotonic() - began
                 print(f"  step {step.number}, {council.clock.today}, {seconds:.0f} s")
         waiting = [title for title, fault in council.faults.items() if fault not in stories]
-        return Outcome(len(steps), list(stories.values()), waiting, set(+council.accepted))
+        reported = list(stories.values())[: None if options.keep_going else 1]
+        return Outcome(len(steps), reported, waiting, set(+council.accepted))
 
 
 def _last_line(fault: Fault) -> str:
