@@ -88,7 +88,7 @@ class Draft:
 
     @property
     def to_accept(self) -> Request | None:
-        """The request whose report waits for the office. A task that is done takes corrections."""
+        """Return the request whose report, or later correction, waits for the office."""
         requests = (owed.request for owed in self.owed.values() if owed.request)
         waiting = (
             request

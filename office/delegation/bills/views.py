@@ -120,7 +120,7 @@ def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """The Office owes each report; a deputy is asked until they comment or the day has passed."""
+    """Yield a to-do for each report that the Office owes, or each comment that a deputy owes."""
     in_office = request.user.path.startswith("/office")
     if not (serves_delegation(request) if in_office else request.user.may(DEPUTIES)):
         return

@@ -60,7 +60,7 @@ class WordingContext:
 
     @property
     def text(self) -> str:
-        """The saved text, or else the proposed one."""
+        """Return the saved text, or else the proposed one."""
         return as_typed(
             self.kept or propose_amended_text(self.before, self.it.notation, self.orders)
         )
