@@ -24,7 +24,7 @@ from office.kit.council.store import last_profile, load_profile
 from office.kit.formats import parse_id
 from office.kit.forms.safety import handle_safely
 from office.kit.meeting_pages import for_meeting
-from office.kit.refusal_page import link_from_lost_preview
+from office.kit.refusal_page import explain_lost_page
 from office.kit.registry import pages, slices
 from office.kit.rendering import STATIC
 from office.kit.shortcuts import or_404
@@ -99,7 +99,7 @@ def serve_page(request: PageRequest, url: str) -> Response:
 def _route(page: Page) -> Route:
     endpoints = dict(page.raw)
     if page.get:
-        get = partial(link_from_lost_preview, page.get)
+        get = partial(explain_lost_page, page.get)
         endpoints["GET"] = endpoints["HEAD"] = get_endpoint(partial(_serve, page, get))
     if page.post:
         safe_post = partial(handle_safely, partial(confirm_dependents, page.post))

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from hub.meeting.base import UserError
 from hub.web.rendering import may_see
 from hub.web.requests import error_status
+from office.kit.notices.inbox import NOTICE_CLOSED, has_notice
 from office.kit.registry import pages
 
 if TYPE_CHECKING:
@@ -20,13 +21,24 @@ if TYPE_CHECKING:
 PREVIEW_GONE = {"office.upload_gone": "upload", "parts.draft_gone": "draft"}
 
 
-def link_from_lost_preview(handler: Handler, request: PageRequest) -> Response:
+def explain_lost_page(handler: Handler, request: PageRequest) -> Response:
+    """Run a handler, and say why if an import's preview or a notice's page is gone."""
     try:
         return handler(request)
     except UserError as error:
-        if error.reason not in PREVIEW_GONE:
-            raise
-        return render_refusal(request, error)
+        if error.reason in PREVIEW_GONE:
+            return render_refusal(request, error)
+        if error_status(error) in (403, 404) and _was_notified_of(request):
+            return request.redirect(NOTICE_CLOSED)
+        raise
+
+
+def _was_notified_of(request: PageRequest) -> bool:
+    user = request.user
+    if not user.path.startswith("/office/") or not may_see(request.site, user, NOTICE_CLOSED):
+        return False
+    with request.site.office.connect() as connection:
+        return has_notice(connection, request.session.person, user.path)
 
 
 def render_refusal(request: PageRequest, error: UserError, origin: str = "") -> Response:

@@ -8,12 +8,13 @@ from sqlalchemy import Connection, Row, Select, delete, insert, select, update
 
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.modules import topics_off
-from office.kit.notices.mail import schedule_mail, sending_time
+from office.kit.notices.mail import PATH, schedule_mail, sending_time
 from office.kit.notices.tables import notice
 from office.kit.zalo.consent import person_recipient
 from office.kit.zalo.outbox import queue_message
 
 MAX_NOTICES = 200  # per person; older notices are deleted
+NOTICE_CLOSED = f"{PATH}?closed"  # says that a notice's page no longer opens
 
 
 def notify(
@@ -64,3 +65,9 @@ def mark_read(connection: Connection, person: str, first: int, last: int, now: i
     """Mark a person's notices with ids from `first` to `last` as read."""
     chosen = update(notice).where(notice.c.person == person, notice.c.id.between(first, last))
     connection.execute(chosen.where(notice.c.read_at.is_(None)).values(read_at=now))
+
+
+def has_notice(connection: Connection, person: str, link: str) -> bool:
+    """Return whether one of a person's notices leads to this path."""
+    query = select(notice.c.id).filter_by(person=person, link=link)
+    return connection.execute(query).first() is not None

@@ -16,7 +16,7 @@ from office.kit.council.modules import topics_off
 from office.kit.forms import EmailField, Form
 from office.kit.lists.page import parse_ids
 from office.kit.notices.formatting import format_notice, topics
-from office.kit.notices.inbox import list_notices, mark_read
+from office.kit.notices.inbox import NOTICE_CLOSED, list_notices, mark_read
 from office.kit.notices.mail import PATH, enqueue_trial, get_mailbox
 from office.kit.notices.tables import mailbox, notice
 from office.kit.rendering import render
@@ -66,7 +66,7 @@ def follow(request: PageRequest) -> Response:
     is_closed = row.link.startswith("/office/") and not may_see(
         request.site, request.user, row.link
     )
-    return request.redirect(f"{PATH}?closed" if is_closed else row.link)
+    return request.redirect(NOTICE_CLOSED if is_closed else row.link)
 
 
 def settings(request: PageRequest) -> Response:

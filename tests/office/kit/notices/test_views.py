@@ -48,6 +48,16 @@ def test_a_notice_whose_page_has_been_closed_to_the_reader_says_so(backoffice: B
     assert "không còn mở được" in backoffice.clerk.text()
 
 
+def test_a_notice_whose_matter_is_gone_says_so_to_its_reader_only(backoffice: BackOffice) -> None:
+    gone = "/office/units/999"
+    with write(backoffice.office) as connection:
+        notify(connection, ADMIN, "jobs.notice_done", 0, link=gone, title="")
+    assert backoffice.clerk.open(gone).status_code == 404
+    with write(backoffice.office) as connection:
+        notify(connection, CLERK, "jobs.notice_done", 0, link=gone, title="")
+    assert where(backoffice.clerk.open(gone)) == f"{NOTICES}?closed"
+
+
 def test_a_notice_that_leads_into_a_module_that_is_off_is_not_mailed(office_db) -> None:
     profile = replace(current_profile(), modules_off=frozenset({"tasks"}))
     with office_db.connect() as connection:
