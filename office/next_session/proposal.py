@@ -22,7 +22,9 @@ from office.roster.rules import Roster
 from office.session.access import SessionContext, accessible_sessions, get_session_by_number
 from office.session.clerks import office_clerks, with_clerks
 from office.session.importing.by_hand import with_people_of, without_home
+from office.session.importing.operations import council_session
 from office.session.importing.placement import lists_offered
+from office.session.importing.rules import retained_staff
 from office.session.membership.plans import with_roster
 
 
@@ -119,6 +121,8 @@ def _plan(request: PageRequest, previous: SessionContext | None, roster: Roster 
         plan = replace(
             plan, people=tuple(person for person in plan.people if not person.represents)
         )
+    elif current := council_session(request):  # or the office would lock itself out
+        plan = replace(plan, people=retained_staff(plan, current))
     if roster:
         plan = with_roster(plan, roster)
     return replace(plan, people=with_clerks(plan.people, office_clerks(request).values()))

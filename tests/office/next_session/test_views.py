@@ -7,8 +7,11 @@ from lxml.html import fromstring
 from msgspec.structs import replace
 
 from hub.auth import accounts
+from hub.meeting.base import HUB_ACTOR
+from hub.meeting.kinds import Convener
 from hub.meeting.people import Role
 from hub.meeting.rules.settings import Settings
+from hub.meeting.sitting.session_changes import SetConvener
 from office.deadlines.calculator import Deadlines
 from office.kit.changes import change
 from office.kit.council.store import save
@@ -98,6 +101,16 @@ def test_a_day_in_the_next_term_takes_its_roster_and_begins_at_one(office):
     notice = words_of(clerk.browser.get(f"{TWO}/convening/file?person=A5").content)
     for words in ("Tân Phú, ngày", "Nhà văn hóa", "Hà Văn Mới", "Đại biểu Nguyễn Văn A5\n"):
         assert words in notice
+
+
+@pytest.mark.slow
+def test_the_clerks_stay_when_the_only_session_was_another_bodys(office):
+    other = HUB_ACTOR, SetConvener(convener=Convener.OTHER)
+    clerk = office.opens(council(day_ahead(2)), other).visitor("C1")
+    add_term(office, day_ahead(0))
+    clerk.open(PATH)
+    assert clerk.follow(clerk.fill_in(PATH, starts=day_ahead(30))) == f"{TWO}?saved"
+    assert Role.CLERK in office.meeting(2).people["C1"].roles
 
 
 @pytest.mark.slow
