@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from msgspec import json
 from sqlalchemy import select
@@ -26,7 +26,7 @@ from office.petitions.triage.tables import questions
 from office.registers.secrecy import erase_entry
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection
+    from sqlalchemy import Connection, Select
 
     from hub.settings import Settings
     from office.kit.changes import Change
@@ -51,13 +51,14 @@ def petitions_behind(connection: Connection, letter: int) -> set[int]:
     return {id for petition in (*moved, *merged.all()) for id in with_parents(connection, petition)}
 
 
-def close_as_moved(tx: Change, petition: int, letter: int) -> None:
+def close_as_moved(tx: Change, petition: int, letter: int | None) -> None:
     erase_subjects(tx, [f"petition:{petition}"])
     store.move(tx, petition, State.MOVED)
-    tx.insert(from_petitions, petition=petition, letter=letter)
+    if letter:
+        tx.insert(from_petitions, petition=petition, letter=letter)
 
 
-def recall_to_letter(tx: Change, petition: int, letter: int) -> None:
+def recall_to_letter(tx: Change, petition: int, letter: int | None) -> None:
     """Move a denouncer's petition to their letter, also if it was merged, split or sent on."""
     row = store.read(tx.connection, petition)
     if row["state"] == State.SPLIT:
@@ -96,28 +97,53 @@ def seal_petitions(tx: Change, settings: Settings, letter: int) -> set[str]:
     unlisted = [row for row in rows if not row["commune"]]
     texts = {row["text"] for row in rows} | {row["place"] for row in unlisted}
     texts |= set(connection.scalars(select(answers.c.text).where(answers.c.petition.in_(ids))))
+    _move_files(tx, settings, ids, letter)
+    _erase_words(tx, ids, struck)
+    return texts - {struck, ""}
+
+
+def erase_secret_petition(tx: Change, petition: int) -> None:
+    """Take a petition and its parts out of the work, and erase them. Others' petitions go on."""
+    ids = _with_parts(tx.connection, petition)
+    merged = select(petitions.c.id).where(petitions.c.merged_into.in_(ids))
+    for other in tx.connection.scalars(merged).all():
+        lineage.unmerge(tx, other)
+    recall_to_letter(tx, petition, None)
+    _erase_words(tx, _with_rejoined_parts(tx.connection, ids), text(LANGUAGES[0], "triage.erased"))
+
+
+def _with_parts(connection: Connection, petition: int) -> set[int]:
+    parts = connection.scalars(select(petitions.c.id).filter_by(parent=petition)).all()
+    return {petition}.union(*(_with_parts(connection, part) for part in parts))
+
+
+def _erase_words(tx: Change, ids: set[int], placeholder: str) -> None:
+    connection = tx.connection
+    places = select(petitions.c.id, petitions.c.commune).where(petitions.c.id.in_(ids))
+    unlisted = [row.id for row in connection.execute(places) if not row.commune]
     erase_subjects(tx, [f"petition:{id}" for id in ids])
-    redact_rows(tx, petitions.c.id, ids, text=struck)
-    redact_rows(tx, petitions.c.id, [row["id"] for row in unlisted], place="", place_order="")
+    redact_rows(tx, petitions.c.id, ids, text=placeholder)
+    redact_rows(tx, petitions.c.id, unlisted, place="", place_order="")
     redact_rows(tx, answers.c.petition, ids, text="", claim_reason="", verdict="")
     redact_rows(tx, declined.c.petition, ids, reason="")
-    _move_files(tx, settings, ids, letter)
+    for id in {int(file.row_id) for file in connection.execute(_files_of(ids)).all()}:
+        erase_entry(tx, petitions, id)
     for table in (compared, vectors, questions):
         connection.execute(table.delete().where(table.c.petition.in_(ids)))
     for path in (f"{store.PATH}/{id}" for id in ids):
         about = (notice.c.link == path) | notice.c.link.startswith(f"{path}/")
         connection.execute(notice.delete().where(about))
-    return texts - {struck, ""}
+
+
+def _files_of(ids: set[int]) -> Select[Any]:
+    query = select(attachments).filter_by(table_name=petitions.name).order_by(attachments.c.id)
+    return query.where(attachments.c.row_id.in_([*map(str, ids)]))
 
 
 def _move_files(tx: Change, settings: Settings, ids: set[int], letter: int) -> None:
-    query = select(attachments).filter_by(table_name=petitions.name).order_by(attachments.c.id)
-    files = tx.connection.execute(query.where(attachments.c.row_id.in_([*map(str, ids)]))).all()
-    for file in files:
+    for file in tx.connection.execute(_files_of(ids)).all():
         if not file.removed_at:
             scans.take_over(tx, settings, letter, file.file, file.name)
-    for id in {int(file.row_id) for file in files}:
-        erase_entry(tx, petitions, id)
 
 
 def _with_rejoined_parts(connection: Connection, ids: set[int]) -> set[int]:

@@ -12,6 +12,7 @@ from office.documents.pipeline.traces import overwrite_deleted
 from office.feedback import identity, store
 from office.feedback.rules import Channel, Reason, State, Step
 from office.feedback.screening.tables import moved
+from office.feedback.screening.to_petition import petition_of
 from office.feedback.store import PATH, WORK
 from office.feedback.tables import TYPED, answers, cases, photos, reporters, steps
 from office.kit.changes import history, revisions
@@ -23,6 +24,7 @@ from office.kit.registry import erase_subjects
 from office.kit.zalo.consent import stop
 from office.letters import scans
 from office.letters import store as letters
+from office.letters.earlier_petitions import erase_secret_petition
 from office.letters.identity import Identities, Writer
 from office.letters.rules import PROTECTED, Source, first_eligibility
 from office.letters.sealing import letter_entered
@@ -49,6 +51,8 @@ def erase_secret(tx: Change, case: RowMapping) -> None:
     _erase_words(tx, case["id"])
     _close(tx, case["id"], Reason.SECRET, "screening.told_secret")
     erase_subjects(tx, [f"case:{case['id']}"])
+    if petition := petition_of(tx.connection, case):
+        erase_secret_petition(tx, petition)
 
 
 def move_to_letters(

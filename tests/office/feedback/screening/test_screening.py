@@ -6,6 +6,7 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import select
 
+from hub.auth.audit import ActingUser
 from hub.auth.service import DAY
 from office.feedback import answers, dispatch, switches
 from office.feedback.identity import Contact
@@ -14,10 +15,13 @@ from office.feedback.screening.conditions import marks
 from office.feedback.screening.jobs import end_waits
 from office.feedback.screening.mergers import on_unit_merged
 from office.feedback.tables import cases, limits, looks, photos, reporters
+from office.kit.changes import change
 from office.kit.database.tables import changed_rows
 from office.kit.files.tables import files
 from office.kit.rights.tables import post, unit
 from office.letters.tables import letters, scans, writers
+from office.petitions.likeness import lineage
+from office.petitions.tables import petitions
 from tests.hub.auth.hall import CLERK, SON
 from tests.hub.web.guests import forms_of
 
@@ -128,6 +132,22 @@ def test_letters_and_secrets_leave_nothing_here(street):
         log = str(connection.execute(select(changed_rows)).all())
     assert not any(it in log for it in ("Ổ gà", '"Kho"', "16.41", "Thị Hoa"))
     assert house.clerk.open(f"{PATH}/{denounced}/restore").status_code == 400
+
+
+@pytest.mark.slow
+def test_a_secret_also_leaves_the_petition_that_was_made_of_it(street):
+    house = street.house
+    for said in ("Kho đạn ở đồi Sim.", "Cầu treo bị mục."):
+        assert act(street, street.reported(said=said), "petition", place="Thôn 5") == 303
+    with change(house.office, ActingUser("thuky", ""), house.now) as tx:
+        lineage.merge(tx, 2, 1)
+    assert act(street, 1, "secret", sure="yes") == 303
+    house.work()
+    assert house.rows(petitions, "state") == [("moved",), ("received",)]
+    assert house.rows(petitions, "text")[1] == ("Cầu treo bị mục.",)
+    assert "Nội dung đã bị xóa" in house.clerk.open("/office/petitions/1").text
+    with house.office.connect() as connection:
+        assert "Kho đạn" not in str(connection.execute(select(changed_rows)).all())
 
 
 @pytest.mark.slow
