@@ -70,6 +70,8 @@ def propose(tx: Change, programme: Programme, **values: Any) -> int:
 def change_line(tx: Change, programme: Programme, line: Line, **values: Any) -> int:
     """Move or drop a line with the next paper. This replaces a change that waits for it."""
     check_unlocked(tx.connection, programme)
+    if not programme.round:
+        raise UserError("year.adopt_first")
     for earlier in programme.pending:
         if earlier["target"] == line.proposal["id"]:
             tx.delete(proposals, earlier["id"])

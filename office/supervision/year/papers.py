@@ -68,8 +68,8 @@ def describe_change(programme: Programme, row: Mapping[Any, Any]) -> str:
 
 
 def _numbered(programme: Programme, number: int) -> Iterator[str]:
-    describe = describe_change if number else _describe
     for at, row in enumerate(programme.in_round(number), 1):
+        describe = _describe if row["action"] == Action.ADD and not number else describe_change
         yield f"{at}. {describe(programme, row)}"
 
 

@@ -194,6 +194,25 @@ def test_the_standing_committee_follows_the_council_and_changes_its_programme(ho
     assert house.rows(supervisions, "closed_on") == [(None,)]
 
 
+@pytest.mark.slow
+def test_a_programme_whose_adoption_was_taken_back_cannot_be_amended(house):
+    clerk = go_to(house, 2026, 12, 10)
+    propose(clerk, COUNCIL)
+    decide(clerk, COUNCIL, 1)
+    send(clerk, f"{COUNCIL}/issued", notation="54/NQ-HĐND", day="9/12/2026")
+    propose(clerk, COUNCIL, title="Chợ dân sinh")
+    decide(clerk, COUNCIL, 2)
+    issue_paper(house, "programme:2027-council-1")
+    clerk.open(change := f"{COUNCIL}/proposals/2/change")
+    form = clerk.page
+    clerk.open(COUNCIL)
+    clerk.fill_in(f"{COUNCIL}/unrecord")
+    assert change not in clerk.open(COUNCIL).text
+    clerk.page = form
+    assert clerk.fill_in(change, change="drop", reason="Bão số 3").status_code == 400
+    assert "chưa được thông qua" in clerk.text()
+
+
 def test_reports_list_issued_findings_and_answered_questions(backoffice):
     shop, clerk = Asking(backoffice), backoffice.clerk
     shop.ask()
