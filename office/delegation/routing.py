@@ -128,7 +128,7 @@ def _choose(page: Page, request: PageRequest) -> str:
     if chosen not in offered:
         raise UserError("doors.no_page")
     if DELEGATION_WORK in offered:
-        request.user.workspaces = (chosen,) if fixed else tuple(offered)
+        request.user.workspaces = (chosen,) if fixed or request.path else tuple(offered)
         _remember(request, chosen)
         if "switch" in request.query and not request.form:
             request.user.menu_workspace = chosen

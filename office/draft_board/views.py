@@ -190,7 +190,7 @@ def show(request: PageRequest) -> Response:
         revision=revision,
         board=notice.BOARD.format(session=target) if target else "",
         session_name=schedule.outlines[target].session.name if target else "",
-        dossier=item_path(row.session, row.item) if outline and row.item else "",
+        dossier=item_path(row.session, row.item) if items and row.item in items else "",
         notice_path=paper_path(next_notice),
         may_change=may_change,
         actions=possible_actions(draft) if may_change else [],

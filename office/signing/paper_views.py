@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
+from urllib.parse import urlsplit
 
 from msgspec.structs import asdict
 
@@ -58,7 +59,20 @@ def _show(request: PageRequest, row: Row[Any]) -> Response:
                 response.status_code = error_status(request.refusal)
                 return response
     issuing = or_404(load_issuing(request, row.id))
-    return render(request, "signing/paper.html", issuing=issuing, refusal=issuing.refusal)
+    values = {"issuing": issuing, "source_link": _source_link(request, row)}
+    return render(request, "signing/paper.html", refusal=issuing.refusal, **values)
+
+
+def _source_link(request: PageRequest, row: Row[Any]) -> str:
+    """Return the paper's link to its matter, unless the module says that the user has lost it."""
+    rule = request.site.pages.rule_for(urlsplit(row.link).path)
+    if rule is None or not may_see(request.site, request.user, row.link):
+        return ""
+    for entry in active_slices():
+        if entry.paper_page and any(page.path == rule.path for page in entry.pages):
+            path = call_in_workspace(workspace_of(row.series), entry.paper_page, request, row)
+            return str(row.link) if path else ""
+    return str(row.link)
 
 
 def _drafting_page(request: PageRequest, row: Row[Any]) -> str | None:

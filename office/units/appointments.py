@@ -9,6 +9,7 @@ from hub.clock import localtime
 from office.kit.changes import Change
 from office.kit.notices import notify
 from office.kit.rights import Policy
+from office.kit.rights.actors import deputy_in_force, post_in_force
 from office.kit.rights.tables import deputy, post, unit
 from office.units.forms import AppointmentForm, DeputyForm, PostForm
 from office.units.permissions import KEEP, NAME_DEPUTY
@@ -34,19 +35,23 @@ def appoint(tx: Change, kind: Kind, values: Values) -> int:
     """Add an appointment and tell the person; at once by mail if it holds from today."""
     its_post = values if kind is POST else row_of(tx.connection, post, values["post"])
     first, last = values["first_day"], values.get("last_day")
-    begun = first <= localtime(tx.now).date()
+    id, today = int(tx.insert(kind.table, **values)), localtime(tx.now).date()
+    holds = select(post.c.id).join(unit).where(post_in_force(today))
+    if kind is DEPUTY:
+        holds = holds.join(deputy, deputy.c.post == post.c.id).where(deputy_in_force(today))
+    opens_unit = tx.connection.scalar(holds.where(kind.table.c.id == id))
     notify(
         tx.connection,
         values["person"],
         f"units.{kind.table.name}_given",
         tx.now,
-        link=f"/office/units/{its_post['unit']}" if begun else "/office/units",
+        link=f"/office/units/{its_post['unit']}" if opens_unit else "/office/units",
         due=first,
         title=its_post["title"],
         unit=row_of(tx.connection, unit, its_post["unit"])["name"],
         days=" – ".join(f"{day:%d/%m/%Y}" for day in (first, last) if day),
     )
-    return int(tx.insert(kind.table, **values))
+    return id
 
 
 def remove(tx: Change, kind: Kind, id: int) -> None:

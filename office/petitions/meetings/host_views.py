@@ -40,7 +40,8 @@ def ask_commune(tx: Change, row: Row[Any]) -> None:
     if row.day < today or row.state == Stage.HELD:
         return
     key = "meetings.notice_off" if row.state == Stage.CANCELLED else "meetings.notice_host"
-    own = post.c.unit == _host(Directory(tx.connection), row), post_is_staffed(today)
+    host = _host(Directory(tx.connection), row)
+    own = post.c.unit == host, unit.c.kind == "commune", post_is_staffed(today)
     for person in set(tx.connection.scalars(select(post.c.person).join(unit).where(*own))):
         notify(
             tx.connection, person, key, tx.now, link=HOSTING, due=row.day, when=store.when_of(row)

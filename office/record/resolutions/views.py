@@ -10,11 +10,12 @@ import msgspec
 from db.engine import write
 from hub.clock import localtime
 from hub.meeting.base import UserError
-from office.documents.access import findable, reader_of
+from office.documents.access import findable, reader_of, select_versions
 from office.documents.compare.rules import ClauseDiff, diff_words
 from office.documents.compare.summary import encoded_lines
 from office.documents.compare.table import fate_told, label, stretches
 from office.documents.dossiers.paths import item_path, read_path
+from office.documents.tables import versions
 from office.documents.word_files import is_docx
 from office.kit.download import download, make_file
 from office.kit.hooks import Slot
@@ -104,14 +105,15 @@ def _beside(request: PageRequest, resolution: Resolution) -> dict[str, object]:
         return {"version": None, "from_pages": False}
     with request.site.office.connect() as connection:
         version = sources.version_of(connection, resolution.row.version)
+        readable = findable(reader_of(request))
+        own = select_versions(readable & (versions.c.id == resolution.row.version))
         return {
             "version": version,
+            "opens_version": connection.execute(own).first() is not None,
             "from_pages": version and not is_docx(connection, version.source),
             "read_path": read_path,
             "relations": Effects(connection, [str(resolution.row.id)]).of(resolution.row.id),
-            "annexes": available_annexes(
-                connection, resolution.row, resolution.decided, findable(reader_of(request))
-            ),
+            "annexes": available_annexes(connection, resolution.row, resolution.decided, readable),
         }
 
 

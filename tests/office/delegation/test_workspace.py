@@ -174,6 +174,7 @@ def test_an_import_adds_to_the_delegations_petitions(house) -> None:
     clerk.open("/office/petitions/import?workspace=delegation")
     content = "Nội dung kiến nghị,Địa bàn,Ngày tiếp nhận\nTăng lương hưu,xã Ưu Lộc,05/01/2025\n"
     draft = clerk.follow(clerk.hand_in("/office/petitions/import", "a.csv", content.encode()))
+    assert "switch=1" not in clerk.open(draft).text  # the other body has no such file
     clerk.fill_in(draft)
     house.work()
     assert house.rows(petitions, "text", "workspace")[-1] == ("Tăng lương hưu", "delegation")

@@ -139,6 +139,7 @@ def test_the_note_follows_a_postponed_draft_until_it_is_appraised_again(filed):
     council.watch()
     assert "Ban đã thẩm tra một bản trước" in council.said("/office/sessions/2/drafts")
     council.send("/office/drafts/1/withdraw", reason="Không trình nữa")
+    assert "Mở hồ sơ của nội dung này" not in council.said("/office/drafts/1")
     assert "Nhiệm vụ này đã kết thúc" in council.said(link)
     assert "Gửi bản chỉnh lý" not in council.clerk.text()
 

@@ -64,6 +64,15 @@ def test_a_paper_is_edited_issued_and_corrected(backoffice, record):
     assert "Có 2 phiếu tán thành. Đề nghị <b>thực hiện." in said(clerk, PATH)
 
 
+def test_a_paper_links_to_its_matter_only_while_that_opens(backoffice, record, monkeypatch):
+    paper = issue_paper(backoffice, SUBJECT)
+    annul_paper(backoffice, SUBJECT)
+    assert f'href="{PATH}"' in backoffice.clerk.open(f"/office/signing/{paper.id}").text
+    monkeypatch.setattr(drafts, "active_slices", list)
+    page = backoffice.clerk.open(f"/office/signing/{paper.id}")
+    assert (page.status_code, f'href="{PATH}"' in page.text) == (200, False)
+
+
 @pytest.mark.parametrize("name", ["Thường trực", "Thường trực HĐND tỉnh"])
 def test_a_resolution_begins_with_the_body_that_enacts_it(record, name):
     issuer = Issuer("standing", name, "HĐND tỉnh Nghệ An")

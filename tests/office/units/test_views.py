@@ -104,6 +104,16 @@ def test_an_outside_official_sees_their_own_while_the_post_lasts(backoffice, adm
 
 @pytest.mark.slow
 @on_sqlite
+def test_the_notice_of_a_post_leads_to_its_unit_only_while_it_holds(backoffice, admin) -> None:
+    assert send(admin, "/new", name="Sở Tài chính", kind="department") == 303
+    for last_day in ("1/2/2026", ""):
+        days = {"first_day": "1/1/2026", "last_day": last_day}
+        send(admin, "/2/posts/new", person="mai", title=f"Đến {last_day}", rank="member", **days)
+    assert backoffice.rows(notice, "link")[-2:] == [(UNITS,), (f"{UNITS}/2",)]
+
+
+@pytest.mark.slow
+@on_sqlite
 def test_naming_a_deputy_for_a_coming_post_leads_to_a_page_that_opens(backoffice, admin) -> None:
     assert send(admin, "/new", name="Sở Tài chính", kind="department") == 303
     coming = {"title": "Chuyên viên", "rank": "member", "first_day": "1/1/2027"}

@@ -117,6 +117,13 @@ def test_a_commune_declines_until_the_meeting_is_moved(backoffice, clerk):
     assert backoffice.rows(meetings, "state") == [("planned",)]
 
 
+@pytest.mark.slow
+def test_only_a_commune_is_asked_to_host(backoffice, clerk):
+    official(backoffice, SON, "UBND xã Ưu Lộc", kind="peoples_committee")
+    plan(clerk, day="ngày mai")
+    assert backoffice.rows(notice, "key") == []
+
+
 def test_a_meeting_is_not_planned_twice_in_one_venue(backoffice, clerk):
     plan(clerk)
     assert "đã có một buổi" in plan(clerk, place="Ưu Điềm (cũ)").text

@@ -12,7 +12,7 @@ from db.engine import write
 from nghitruong.demo.screen import Refusal
 from office.documents.access import select_versions
 from office.documents.pipeline import erase
-from office.documents.tables import documents, recipients, renditions
+from office.documents.tables import documents, recipients, renditions, versions
 from office.kit.database.tables import changed_rows
 from office.kit.files.content import save_file, storage_key
 from office.kit.files.store import open_store
@@ -262,6 +262,17 @@ def test_what_loses_its_vote_is_returned_and_a_secret_leaves_nothing(office, pap
     logged = select(changed_rows.c.after).filter_by(table_name="outgoing_paper")
     assert not re.search("hỗ trợ|ho tro|tên đường", str(found(papers, logged)))
     assert "aid" not in stages(secretary)
+
+
+def test_the_draft_is_linked_only_for_those_who_can_open_it(office, papers, secretary):
+    chair, link = office.visitor("A1"), "/office/documents/versions/"
+    settled(chair, page_of("aid"))
+    assert link in chair.page
+    with write(papers.office) as connection:
+        connection.execute(documents.update().values(to_all=False))
+        connection.execute(versions.update().values(state="draft"))
+    settled(chair, page_of("aid"))
+    assert link not in chair.page
 
 
 def test_another_draft_is_chosen_or_uploaded_and_nothing_is_applied_to_it(papers, secretary):
