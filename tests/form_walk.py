@@ -46,13 +46,13 @@ class Form:
     def action(self) -> str:
         return urljoin(self.url, self.element.get("action", "")).partition("#")[0]
 
-    @property
+    @cached_property
     def controls(self) -> list[HtmlElement]:
         """The enabled controls, with those that stand outside the form."""
         named = "[self::input or self::textarea or self::select or self::button][not(@disabled)]"
-        return self.element.xpath(
-            f".//*{named}[not(@form)] | //*[@form=$id]{named}", id=self.element.get("id", "")
-        )
+        id = self.element.get("id", "")
+        outside = f" | //*[@form=$id]{named}" if id else ""  # this searches the whole page
+        return self.element.xpath(f".//*{named}[not(@form)]{outside}", id=id)
 
     @property
     def buttons(self) -> list[HtmlElement]:

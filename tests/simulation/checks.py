@@ -1,6 +1,7 @@
 """The invariants that take more than one page to check. `Council` checks single pages."""
 
 import re
+from collections import Counter
 from collections.abc import Iterator
 from contextlib import redirect_stderr, redirect_stdout
 from io import StringIO
@@ -28,6 +29,7 @@ TODOS = "//main//ul[contains(@class, 'rows')]//a"
 ADDRESSES = select(mailbox.c.address, mailbox.c.person).union(
     select(invitations.c.address, invitations.c.person).where(~invitations.c.by_link)
 )
+WORKERS = (*STAFF, "committee head", "deputy", "specialist", UNLISTED, LEAVER)
 MAILED_LINKS = 20  # that are opened after one step
 SENT_TO_DELEGATES = "Gửi đại biểu, đã xong"
 
@@ -88,13 +90,17 @@ class Messages:
     def _check_mails(self) -> None:
         council, links = self._council, {}
         with council.server.office.connect() as connection:
-            owners = dict(connection.execute(ADDRESSES).all())
+            pairs = connection.execute(ADDRESSES).all()
+        owners, users = dict(pairs), Counter(address for address, _ in pairs)
         while not council.server.postbox.mails.empty():
             mail = council.server.postbox.mails.get()
             words = f"{mail['Subject']} {mail.get_body(('plain',)).get_content()}"
-            owner = council.people.present.get(owners.get(mail["To"].addresses[0].addr_spec))
+            address = mail["To"].addresses[0].addr_spec
+            owner = council.people.present.get(owners.get(address))
             for mark, reason in council.secrets.leaked(words, "/office/" if owner else ""):
                 council.report(f"leak: {reason} in a mail", f"{mail['To']} reads {mark}: {words}")
+            if users[address] > 1:  # nothing tells which of them it is for
+                continue
             for person, link in self._links_in(words, owner):
                 kind = link if person.role == DEPARTMENT else kind_of(link)
                 links.setdefault((person.kind, kind), (person, link))
@@ -157,7 +163,7 @@ def check_work(council: Council) -> None:
                 is_left = owner and owner[0] not in council.people.present
                 name = f"{work.name}, of a closed account" if is_left else work.name
                 unseen[f"{work.register}/{id}"] = work._replace(name=name)
-    people = council.people.with_role(*STAFF, "committee head", "deputy", UNLISTED, LEAVER)
+    people = council.people.with_role(*WORKERS)
     for person in people:
         if unseen and Door.DESK in person.doors:
             _discard_seen(council, person, unseen)
@@ -205,7 +211,7 @@ def check_readiness(council: Council) -> None:
         path = f"/shelf/versions/{draft.version}"
         refused = [voter for voter in tried if not opens(council.open(voter, path))]
         item = f"/office/sessions/{draft.session}/documents/items/{draft.item}"
-        clerk = council.people.with_role("clerk")[0]
+        clerk = council.people.with_role(*STAFF)[0]
         if refused and SENT_TO_DELEGATES in council.open(clerk, item).words():
             detail = f"{item} says “{SENT_TO_DELEGATES}”, but {refused[0]} cannot open {path}"
             council.report("not ready: a draft for a vote", detail)

@@ -1,7 +1,7 @@
 """A running council: it carries out steps, and checks every page and answer on the way."""
 
 import re
-from collections import Counter
+from collections import Counter, deque
 from pathlib import Path
 
 from sqlalchemy import text
@@ -18,9 +18,14 @@ from tests.startup import error_log
 
 MAX_REDIRECTS = 5
 SIGN_IN = re.compile(r"/(sign-in|pair)")
+RECEIPT_CODE = "//*[@id='receipt-code'] | //p[@class='code']"
+OLD_NOTICE, NOTICE_CLOSED = re.compile(r"/office/notices/\d+"), "/office/notices?closed"
+MODULE_OFF = "thuộc một phân hệ đang tắt"  # its notices are hidden until it is on again
 SHARED_LINK = r"(/(?:answer|case|invitation|task)/[\w-]{30,})"
 LIST_TOTAL = re.compile(r"\d–[\d.]+ trong ([\d.]+)")
 OUR_FRAME = re.compile(r'File ".*?/((?:office|hub|portal|db)/.*?)", line \d+, in (\w+)')
+# A test mail is tried only once, and its page shows the mail server's answer.
+GIVEN_UP_MAIL = re.compile(r"\.trial\) is given up: notices\.mail_refused")
 NUMBER = re.compile(r"(?<![\w/.-])\d+(?![\w/.-])")
 
 
@@ -32,6 +37,7 @@ class Council:
         self.secrets = Secrets()
         self.faults: dict[str, Fault] = {}  # the first of each title
         self.accepted: Counter[str] = Counter()  # by route
+        self.delivered: deque[tuple[Person, Page]] = deque(maxlen=50)  # what messages have led to
         self._errors = errors
 
     def report(self, title: str, detail: str, person: Person | None = None, **seen: str) -> None:
@@ -41,6 +47,8 @@ class Council:
     def report_errors(self, person: Person | None = None, **seen: str) -> None:
         """Report what was logged since the last call."""
         for error in error_log.take(self._errors):
+            if self.server.postbox.refusing and GIVEN_UP_MAIL.search(error.summary):
+                continue
             place = OUR_FRAME.findall(error.details)
             summary = re.sub(r"\d+|'[^']*'", "…", error.summary)[:120]
             where = " in {} {}".format(*place[-1]) if place else ""
@@ -81,7 +89,7 @@ class Council:
 
     def follow(self, person: Person, source: Page, link: str) -> Page | None:
         """Open a page's link, and return what it leads to unless that is a fault."""
-        if NOT_OPENED.match(link):
+        if NOT_OPENED.match(link) or source.path.startswith("/join/"):  # it offers the sign-in
             return None
         target = self.open(person, link)
         if not _mismatch(source, link, target):
@@ -104,7 +112,8 @@ class Council:
             return
         if opens(page := self.open(person, link)):
             person.mailed.append(link)
-        else:
+            self.delivered.append((person, page))
+        elif not (about.startswith("the notice") and MODULE_OFF in page.words()):
             route = self.route(person, link) or kind_of(link)
             title = f"dead link{_handicap(person)}: from {about} to {route}"
             self.report(title, f"{person} gets {link}: {page.status} {page.words()[:200]}")
@@ -135,7 +144,7 @@ class Council:
             if landed.status > 400:  # a form may lead to its refusal
                 detail = f"{person} is led to {landed.path}: {landed.status} {landed.words()[:200]}"
                 self.report(f"dead link: from the form {route}", detail)
-        if person.role == CITIZEN and (code := landed.words("//*[@id='receipt-code']")):
+        if person.role == CITIZEN and (code := landed.words(RECEIPT_CODE)):
             self.secrets.hide_sender(step.number)
             self.secrets.receipts.setdefault(code, step.number)
         for link in re.findall(re.escape(self.server.origin) + SHARED_LINK, landed.text):
@@ -164,7 +173,8 @@ def _handicap(person: Person) -> str:
 def opens(page: Page) -> bool:
     """Return whether a page is there for this person. A refusal with a way on counts."""
     has_way_on = page.status == 400 and page.tree.xpath("//main//form[@method='post']")
-    return bool(page.status < 400 or has_way_on) and not SIGN_IN.match(page.path)
+    is_turned_away = SIGN_IN.match(page.path) or page.path == NOTICE_CLOSED
+    return bool(page.status < 400 or has_way_on) and not is_turned_away
 
 
 def is_accepted(answer: Page) -> bool:
@@ -194,7 +204,8 @@ def announced_count(anchor) -> int | None:
 
 
 def _mismatch(source: Page, link: str, target: Page) -> str:
-    if not opens(target):
-        return "dead link"
+    if not opens(target):  # a notice outlives its matter, and then says so
+        is_old_notice = OLD_NOTICE.match(link) and target.path == NOTICE_CLOSED
+        return "" if is_old_notice else "dead link"
     counts = announced_count(source.links()[link]), list_total(target)
     return "wrong count" if "?" in link and None not in counts and len(set(counts)) > 1 else ""

@@ -13,13 +13,13 @@ from tests.office.roster.lists import FIRST
 from tests.simulation.values import SENTENCES
 
 TITLES = {"to-trinh": "TỜ TRÌNH", "du-thao-nghi-quyet": "NGHỊ QUYẾT", "bao-cao": "BÁO CÁO"}
+SUFFIXES = ("xlsx", "pdf", "docx", "png", "json")
 ARTICLES = [f"Điều {number}. {sentence}." for number, sentence in enumerate(SENTENCES, start=1)]
 
 
 def name_for(accepted: str, chance: random.Random) -> str:
     """Return the name of a file that a field with this `accept` attribute takes."""
-    suffixes = {"xlsx": "xlsx", "pdf": "pdf", "docx": "docx", "image": "png", "png": "png"}
-    suffix = next((suffix for word, suffix in suffixes.items() if word in accepted), "pdf")
+    suffix = next((it for it in SUFFIXES if it in accepted.replace("image", "png")), "pdf")
     return f"{chance.choice(list(TITLES))}-{chance.randrange(10**4)}.{suffix}"
 
 
@@ -29,7 +29,7 @@ def content_of(name: str, action: str, offered: bytes = b"") -> bytes:
     lines = [title, f"Về {name}", *ARTICLES]
     if name.endswith(".xlsx"):
         return _table(action, offered, name)
-    if name.endswith(".docx"):
+    if name.endswith((".docx", ".json")):
         return offered or _word(lines)
     return _picture(name) if name.endswith(".png") else _pdf(lines)
 

@@ -3,11 +3,15 @@
 from contextlib import closing
 from pathlib import Path
 
+from sqlalchemy import select
+
 from hub.auth import accounts
 from hub.auth.audit import ActingUser
 from hub.auth.service import Door
 from hub.meeting.people import Role
 from nghitruong.cli.demo import open_demonstration
+from office.kit.changes import change
+from office.kit.notices.tables import mailbox
 from tests.office.roster.lists import import_list
 from tests.office.secretariat import Visitor
 from tests.simulation.people import People
@@ -39,6 +43,7 @@ def install(start: str, data: Path) -> None:
     with closing(Server(data, clock)) as server:
         if start == "empty":
             _add_people(server)
+        _add_mailboxes(server)
         server.settle()
 
 
@@ -52,3 +57,14 @@ def _add_people(server: Server) -> None:
     clerk.browser = people.present["lan"].browser
     clerk.browser.cookies.update(people.sign_in("lan", Door.DESK))
     import_list(clerk, ROSTER)
+
+
+def _add_mailboxes(server: Server) -> None:
+    """Give a mail address to everybody who has more to do than to attend."""
+    people = People(server).present.values()
+    with change(server.office, ActingUser("admin", ""), server.clock.now) as tx:
+        known = set(tx.connection.scalars(select(mailbox.c.person)))
+        for person in people:
+            if person.doors and person.role not in ("delegate", "guest") and person.id not in known:
+                address = f"{person.id.lower()}@example.test"
+                tx.insert(mailbox, person=person.id, address=address, language="vi", muted="")

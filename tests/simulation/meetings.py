@@ -13,7 +13,7 @@ from websockets.sync.client import ClientConnection, connect
 from hub.auth.service import Door
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.base import HUB_ACTOR, SECOND, Command
-from hub.meeting.kinds import AttendanceKind, Choice, ItemStage, Stage, VoteStage
+from hub.meeting.kinds import AttendanceKind, Choice, Form, ItemStage, Stage, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.notes import WriteNote
@@ -33,6 +33,7 @@ from tests.simulation.steps import Step
 from tests.simulation.values import BODIES, SENTENCES
 
 ITEMS, WHIMS = 3, 4  # in one sitting, and after each item
+PAUSES = 0.3  # the share of sittings that go on in a later step
 
 
 def due_meetings(council: Council) -> list[int]:
@@ -65,6 +66,8 @@ class Sitting:
                 self._chance.shuffle(planned)
                 for item in sorted(planned, key=lambda it: not it.resolution)[:ITEMS]:
                     self._take_up(item.id)
+                if self._chance.random() < PAUSES and self._hand_out_paper():
+                    return
                 for vote in undecided(self.meeting):
                     self._lead(AnnulVote(vote=vote, reason="Hết giờ"))
                 self._lead(CloseSitting(sitting=sitting))
@@ -96,6 +99,11 @@ class Sitting:
             told = self._crowd.ask(self.meeting, max(self.meeting.at, self._council.clock.now))
             if told and told[0].actor != HUB_ACTOR:
                 self._ask(told[0].actor, told[1])
+
+    def _hand_out_paper(self) -> bool:
+        """Open a vote on paper, whose count the office enters while the sitting goes on."""
+        prepared = self._lead(PrepareVote(title=SENTENCES[-1], form=Form.PAPER))
+        return prepared and self._lead(OpenVote(vote=list(self.meeting.votes)[-1]))
 
     def _vote(self, vote: str) -> None:
         if not self._lead(OpenVote(vote=vote)):

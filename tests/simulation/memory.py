@@ -21,7 +21,8 @@ UPSETTING = re.compile(
 )
 # These leave few people with a post, so they wait for the end of the year.
 ENDS_THE_TERM = re.compile(r"/office/roster/(close|terms|import)")
-TERM_LASTS = 300 * DAY
+TERM_LASTS = 270 * DAY
+BUSY_PEOPLE = 5
 PLACES = 12  # that are remembered for each kind of form
 
 
@@ -35,6 +36,7 @@ class FormKind(NamedTuple):
     route: str
     action: str
     button: str
+    workspace: str
     brings_work: bool  # a citizen writes something
 
 
@@ -44,7 +46,9 @@ class Memory:
         self._opened: Counter[LinkKind] = Counter()
         self._new_links: dict[LinkKind, tuple[Person, Page, str]] = {}
         self._rows: dict[LinkKind, dict[str, Person]] = defaultdict(dict)  # each with a reader
-        self._upsettable: dict[LinkKind, None] = {}  # in the order of discovery
+        # By the route that annuls or moves them, in the order of discovery.
+        self._upsettable: dict[str, dict[LinkKind, None]] = defaultdict(dict)
+        self.forms_sent: Counter[str] = Counter()  # by person
         self.places: dict[FormKind, deque[tuple[Person, str]]] = {}
         self.tried: Counter[FormKind] = Counter()
         # Without these two, nobody could go on or undo anything.
@@ -52,19 +56,27 @@ class Memory:
 
     def read(self, person: Person, page: Page) -> None:
         """Remember a page's forms, its rows, and its links of new kinds."""
-        for offer in self.offers(person, page):
+        for offer in self._offers_ever(person, page):
             places = self.places.setdefault(self.form_kind(person, offer), deque(maxlen=PLACES))
-            if (person, page.path) not in places:
-                places.append((person, page.path))
+            if (place := (person, _in_workspace(page.path, offer))) not in places:
+                places.append(place)
         for link in page.links():
             if not self._opened[kind := self.link_kind(person, link)]:
                 self._new_links[kind] = person, page, link
             if ROW.fullmatch(link) or kind.page == link != kind_of(link):
                 self._rows[kind][link] = person
-        targets = [*page.links("//main//a"), *(form.action for form in page.forms)]
-        kind = self.link_kind(person, page.path)
-        if kind in self._rows and any(map(UPSETTING.search, targets)):
-            self._upsettable[kind] = None
+        if (kind := self.link_kind(person, page.path)) in self._rows:
+            for target in self.upsetting_targets(person, page):
+                self._upsettable[self._council.route(person, target)][kind] = None
+
+    def upsetting_targets(self, person: Person, page: Page, route: str = "") -> list[str]:
+        """Return a page's links and actions that annul or move something, or those of one route."""
+        targets = [*page.links("//main//a"), *(it.action for it in self.offers(person, page))]
+        return [
+            target
+            for target in dict.fromkeys(targets)
+            if UPSETTING.search(target) and route in ("", self._council.route(person, target))
+        ]
 
     def note_followed(self, person: Person, link: str) -> None:
         reader, route, page = kind = self.link_kind(person, link)
@@ -72,17 +84,21 @@ class Memory:
         self._opened.update(LinkKind(who, route, it) for who in (reader, "") for it in (page, ""))
 
     def offers(self, person: Person, page: Page | None) -> list[Offer]:
-        """Return what may be sent from a page."""
+        """Return what may be sent from a page today."""
+        offers = self._offers_ever(person, page) if page else ()
+        return [offer for offer in offers if not self._is_too_early(offer.action)]
+
+    def _offers_ever(self, person: Person, page: Page) -> list[Offer]:
         return [
             offer
-            for offer in (offers_on(page) if page else ())
-            if self._council.route(person, offer.action) and self._may_send(offer.action)
+            for offer in offers_on(page)
+            if self._council.route(person, offer.action)
+            and not (NOT_SENT.match(offer.action) or _account_in(offer.action) in self._kept)
         ]
 
-    def _may_send(self, action: str) -> bool:
-        if ENDS_THE_TERM.match(action):
-            return self._council.clock.now >= FIRST_DAY + TERM_LASTS
-        return not (NOT_SENT.match(action) or _account_in(action) in self._kept)
+    def _is_too_early(self, action: str) -> bool:
+        is_early = self._council.clock.now < FIRST_DAY + TERM_LASTS
+        return is_early and bool(ENDS_THE_TERM.match(action))
 
     def link_kind(self, person: Person, link: str) -> LinkKind:
         return LinkKind(person.kind, self._council.route(person, link), self._kind_of(link))
@@ -92,20 +108,22 @@ class Memory:
         route = self._council.route(person, offer.action)
         writes = offer.form is not None and bool(offer.form.element.xpath(".//textarea"))
         brings_work = person.role == CITIZEN and writes
-        return FormKind(route, self._kind_of(offer.action), button, brings_work)
+        return FormKind(route, self._kind_of(offer.action), button, _workspace(offer), brings_work)
 
     def _kind_of(self, path: str) -> str:
-        """Return what like addresses have in common. A regular's account is like no other."""
+        """Return what like addresses have in common. A busy person's account is like no other."""
         if account := _account_in(path):
-            regulars = self._council.people.regulars("clerk", "chair", "committee head", "deputy")
-            is_regular = account in {person.id for person in regulars}
-            return path.partition("?")[0] if is_regular else kind_of(path.replace(account, "0"))
+            is_busy = account in dict(self.forms_sent.most_common(BUSY_PEOPLE))
+            return path.partition("?")[0] if is_busy else kind_of(path.replace(account, "0"))
         return kind_of(path)
 
     def appeal(self, kind: FormKind) -> float:
         """Return how much a form is worth sending. Citizens never tire, since they bring work."""
+        if self._is_too_early(kind.route):
+            return 0
         is_new = not self._council.accepted[kind.route]
-        return (15 if is_new else 1) / (1 + self.tried[kind]) ** 1.5 + 3 * kind.brings_work
+        weight = 15 if is_new else 1 + 4 * bool(kind.workspace)
+        return weight / (1 + self.tried[kind]) ** 1.5 + 3 * kind.brings_work
 
     def novelty(self, kind: LinkKind) -> float:
         return 1 / (1 + self._opened[kind]) ** 0.5
@@ -124,13 +142,27 @@ class Memory:
             return None
         return self._new_links.pop(self._chance.choices(kinds, list(map(weight, kinds)))[0])
 
-    def upsettable_rows(self, count: int) -> list[tuple[str, Person]]:
-        """Return a few rows of one kind that can be annulled, moved, merged or closed."""
-        if not (kinds := list(self._upsettable)):
-            return []
-        (kind,) = self._chance.choices(kinds, [min(40, 4 + len(self._rows[it])) for it in kinds])
-        rows = list(self._rows[kind].items())
-        return self._chance.sample(rows, min(count, len(rows)))
+    def upsettable_rows(self, count: int) -> tuple[str, list[tuple[str, Person]]]:
+        """Return a route that annuls, moves, merges or closes, and a few rows that it may take."""
+        if not (routes := list(self._upsettable)):
+            return "", []
+        sizes = (sum(len(self._rows[kind]) for kind in self._upsettable[it]) for it in routes)
+        (route,) = self._chance.choices(routes, [min(20, 2 + size) for size in sizes])
+        rows = list(self._rows[self._chance.choice(list(self._upsettable[route]))].items())
+        return route, self._chance.sample(rows, min(count, len(rows)))
+
+
+def _workspace(offer: Offer) -> str:
+    """Return the other body for which the office sends a form, or "" for the council."""
+    named = offer.form.element.xpath("input[@name='workspace']/@value") if offer.form else []
+    return "".join(named[:1]).replace("council", "")
+
+
+def _in_workspace(path: str, offer: Offer) -> str:
+    """Return an address of the page that does not depend on the browser's last choice of body."""
+    if not (workspace := _workspace(offer)) or "workspace=" in path:
+        return path
+    return f"{path}{'&' if '?' in path else '?'}workspace={workspace}"
 
 
 def _account_in(path: str) -> str:

@@ -1,5 +1,6 @@
 """What a page offers to send: each button of each form, and each place that takes uploads."""
 
+import re
 from dataclasses import dataclass
 from urllib.parse import urlsplit
 
@@ -11,6 +12,7 @@ from tests.simulation.people import Person
 from tests.simulation.steps import Sending
 
 UPLOAD = ("upload", "")
+DOWNLOADS = {"xlsx": "template", "docx": "docx|word|template", "json": "json|plan"}
 TUS = {"tus-resumable": "1.0.0", "upload-offset": "0"}
 
 
@@ -80,9 +82,9 @@ def _upload(person: Person, offer: Offer, name: str, content: bytes) -> Page:
 
 def _offered_file(person: Person, page: Page, name: str) -> bytes:
     """Fetch the template or the draft that the page offers for this kind of file."""
-    word = {"xlsx": "template", "docx": "docx"}.get(name.rpartition(".")[2])
-    for link in (link for link in page.links() if word and word in link):
-        if (content := person.browser.get(link).content).startswith(b"PK"):
+    words = DOWNLOADS.get(name.rpartition(".")[2])
+    for link in (link for link in page.links("//main//a") if words and re.search(words, link)):
+        if (content := person.browser.get(link).content).startswith((b"PK", b"{")):
             return content
     return b""
 

@@ -8,6 +8,7 @@ from sqlalchemy import func, select
 
 from db.engine import write
 from hub.auth import accounts, sessions
+from hub.auth.posts import OUTSIDE
 from hub.auth.service import Door
 from hub.meeting.base import SECOND
 from hub.web.users import cookie_name
@@ -115,7 +116,7 @@ class People:
         if "delegate" in roles:
             return "delegate", seat
         if posts:
-            return "official", desk
+            return "official" if posts <= OUTSIDE else "specialist", desk
         return ("guest", seat) if "invitee" in roles else (LEAVER, both)
 
     def _new_browser(self) -> httpx.Client:

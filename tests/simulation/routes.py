@@ -15,7 +15,9 @@ NOT_SENT = re.compile(
     r"|/office/(sharing|maps)$"
 )
 # The hub's own pages, the live screens, and what is no page of ours.
-NOT_OPENED = re.compile(r"/(manual|help|static|choose|sign-|pair|display|certificate|account|api)")
+NOT_OPENED = re.compile(
+    r"/(manual|help|static|choose|sign-|pair|display|certificate|account|api|call)"
+)
 PORTAL = "portal:"
 
 

@@ -31,6 +31,7 @@ ROLES = {
     "deputy": 4,
     "delegate": 5,
     UNLISTED: 4,
+    "specialist": 2,
     "official": 4,
     "guest": 1,
     DEPARTMENT: 10,
@@ -38,6 +39,8 @@ ROLES = {
 }
 CONTENT = "//main//a | //*[contains(@class, 'next')]//a"
 NEW_LINKS = 2  # that are tried at each step, beside those that the person follows
+RELATED_LINKS = 8  # that are tried on each page near something that was annulled or moved
+QUERY_FORMS = "//form[ancestor::main or .//main][not(@method) or @method='get']"
 SENDINGS = 6  # in one step: corrections after a refusal, and confirmations
 # These change the whole office, so a later step puts them back.
 SWITCHES = ("/office/modules", "/office/council")
@@ -57,6 +60,7 @@ class Walker:
         self._memory = Memory(council, chance)
         self._options: dict[str, Counter[str]] = defaultdict(Counter)  # by route
         self._recent: deque[tuple[Person, str]] = deque(maxlen=10)
+        self._changed_rows: deque[tuple[str, Person]] = deque(maxlen=4)
         self._undoing: deque[Step] = deque()
 
     def act(self, step: Step) -> None:
@@ -69,13 +73,23 @@ class Walker:
         for _ in range(NEW_LINKS):
             if new := self._memory.take_new_link():
                 self._follow(*new)
+        self._read_mail()
         ways = self._go_on, self._return_to_form, self._start_at_home, self._change_mind
         for _ in range(3):
             if choice := self._chance.choices(ways, (25, 45, 18, 12))[0]():
                 step.person, step.page = choice.person.id, choice.page.path
+                accepted = self._council.accepted.total()
                 self._note_answer(choice, self._send(step, choice))
-                self._look_at(choice.person, choice.related)
+                if self._council.accepted.total() > accepted:
+                    self._memory.forms_sent[choice.person.id] += 1
+                    self._look_around(choice)
                 return
+
+    def _read_mail(self) -> None:
+        """Read the pages that new mails and notices lead to, and so learn of their forms."""
+        while self._council.delivered:
+            person, page = self._council.delivered.popleft()
+            self._memory.read(person, page)
 
     def _start_at_home(self) -> Choice | None:
         """Start from Today, My work, the portal's first page, or a link in a mail or notice."""
@@ -113,17 +127,19 @@ class Walker:
 
     def _change_mind(self) -> Choice | None:
         """Annul, move, merge or close something, preferably what is tied to other things."""
-        rows = self._memory.upsettable_rows(4)
+        memory = self._memory
+        again = self._changed_rows and self._chance.random() < 0.35
+        route, rows = ("", [self._changed_rows.pop()]) if again else memory.upsettable_rows(4)
         opened = [(who, page) for path, who in rows if (page := self._open(who, path))]
-        if not opened:
+        if not (opened := [it for it in opened if memory.upsetting_targets(*it, route)]):
             return None
         person, page = max(opened, key=lambda it: len(_related_rows(it[1])))
-        offers = [it for it in self._memory.offers(person, page) if UPSETTING.search(it.action)]
-        links = [link for link in page.links(CONTENT) if UPSETTING.search(link)]
+        target = self._chance.choice(memory.upsetting_targets(person, page, route))
+        offers = [it for it in memory.offers(person, page) if it.action == target]
         related = (page.path, *_related_rows(page)[:2])
-        if links and (not offers or self._chance.random() < 0.5):
-            page = self._follow(person, page, self._chance.choice(links))
-            offers = self._memory.offers(person, page)
+        if not offers and target in page.links():
+            page = self._follow(person, page, target)
+            offers = memory.offers(person, page)
         return Choice(person, page, self._chance.choice(offers), related) if offers else None
 
     def _browse(self, person: Person, path: str, depth: int, stays: bool = False) -> Choice | None:
@@ -145,7 +161,7 @@ class Walker:
         return appeal + 0.25 * _is_gold(offer.element)
 
     def _follow_one(self, person: Person, page: Page, near: str) -> Page | None:
-        queries = page.tree.xpath("//main//form[not(@method) or @method='get']")
+        queries = page.tree.xpath(QUERY_FORMS)
         if queries and self._chance.random() < (0.6 if person.role == CITIZEN else 0.15):
             return self._ask(person, Form(page.url, self._chance.choice(queries)))
         links = page.links(CONTENT if near else "//a")
@@ -166,11 +182,18 @@ class Walker:
         query = urlencode(form.values() | typist.fill(form), doseq=True)
         return self._open(person, f"{urlsplit(form.action).path}?{query}")
 
-    def _look_at(self, person: Person, paths: tuple[str, ...]) -> None:
-        """Open these pages, and a few of the links on each."""
-        for page in filter(None, (self._open(person, path) for path in paths)):
+    def _look_around(self, choice: Choice) -> None:
+        """After something was annulled or moved, open it, what it is tied to, and their links."""
+        person, start = choice.person, choice.page
+        if not UPSETTING.search(choice.offer.action):
+            return
+        for path in choice.related or (start.path, *_related_rows(start)[:2]):
+            if (page := self._open(person, path)) is None:
+                continue
+            if ROW.fullmatch(path):
+                self._changed_rows.appendleft((path, person))
             links = {kind_of(it): it for it in page.links(CONTENT) if not NOT_FOLLOWED.search(it)}
-            for link in list(links.values())[:4]:
+            for link in list(links.values())[:RELATED_LINKS]:
                 self._follow(person, page, link)
 
     def _open(self, person: Person, path: str) -> Page | None:

@@ -18,6 +18,8 @@ STEP_SECONDS = 3
 STEPS_A_DAY, VERIFIED_EVERY = 25, 100
 GAP_DAYS = (1, 1, 2, 3, 7, 13)  # between two working days, so that 2,000 steps are about a year
 OUTAGES, RESTARTS, MEETINGS = 0.05, 0.005, 0.015  # shares of the nights, and of the steps
+# Much work is possible only before the council's session ends, and much only after it.
+SESSION_PACES = (0.15, 0.6, 0.3)
 
 
 class Refusing(dict):
@@ -34,6 +36,7 @@ class Year:
     def __init__(self, council: Council, seed: int) -> None:
         self.council, self._seed = council, seed
         self._messages = Messages(council)
+        self._session_pace = SESSION_PACES[seed % len(SESSION_PACES)]
 
     def play(self, count: int, *, audits_each_step: bool) -> Iterator[Step]:
         """Take so many random steps, and yield each when it has been checked."""
@@ -58,8 +61,8 @@ class Year:
             step.kind = "restart"
         elif chance.random() < MEETINGS and (due := due_meetings(self.council)):
             session = chance.choice(due)
-            # The council's own session stays open for long, since much work depends on that.
-            if self.council.server.schedule.outlines[session].host or chance.random() < 0.5:
+            is_bodys = self.council.server.schedule.outlines[session].host
+            if is_bodys or chance.random() < self._session_pace:
                 step.kind, step.session = "meeting", session
         return step
 
