@@ -13,6 +13,7 @@ from jinja2 import BaseLoader, Environment, PackageLoader, StrictUndefined
 from markupsafe import Markup, escape
 from starlette.responses import HTMLResponse, Response
 
+from hub.auth.posts import DELEGATION_POSTS
 from hub.auth.service import Door
 from hub.catalogue import LANGUAGES, catalogue, text
 from hub.clock import localtime
@@ -108,7 +109,11 @@ def may_see(site: Site, user: User, path: str) -> bool:
     at_seat = user.session is not None and user.session.door is Door.SEAT
     if at_seat and rule.doors == STAFF_DOOR and not opens_for_leader(site, user, rule, session):
         return False
-    return user.may(rule.allowed, session) and page_exists(site, user, rule, session)
+    allowed = rule.allowed
+    is_councils_row = user.workspaces == ("council",) and path.startswith(f"{user.path}/")
+    if is_councils_row and isinstance(allowed, frozenset):
+        allowed = type(allowed)(allowed - DELEGATION_POSTS)  # they count for the delegation's rows
+    return user.may(allowed, session) and page_exists(site, user, rule, session)
 
 
 def translate_name(language: str, kind: str, name: str) -> str:

@@ -13,12 +13,13 @@ from hub.meeting.state.meeting import Meeting
 from hub.settings import Settings
 from hub.web.users import Site
 from office.invitations import mail
-from office.invitations.paths import OWN
+from office.invitations.paths import MEETINGS, OWN
 from office.invitations.queries import INVITED, get_announcement, invitations_to, invitees
 from office.invitations.rules import OUTSIDE_PREFIX, Reply
 from office.invitations.tables import announcements, invitations, keys
 from office.kit.changes import Change
 from office.kit.notices import notify
+from office.kit.notices.inbox import delete_notices
 from office.kit.notices.mail import receiving_mailbox
 from office.kit.zalo.consent import person_recipient
 from office.kit.zalo.outbox import queue_message
@@ -114,6 +115,8 @@ def announce_cancellation(
             continue
         version = {"sequence": before.sequence + 1, "changed_at": tx.now}
         tx.update(announcements, before.id, cancelled=True, reason=reason, **version)
+        for home in (MEETINGS, OWN):
+            delete_notices(tx.connection, f"{home}/{number}")
         rows = invitations_to(tx.connection, number).values()
         messages.extend((mail.CANCELLED, row.id) for row in rows if not row.withdrawn)
     send(tx, settings, messages)

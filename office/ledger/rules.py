@@ -112,6 +112,7 @@ class Work(Struct, frozen=True, kw_only=True):
     status: str
     due: date
     first_due: date
+    session: int | None = None  # the meeting that gave it
     done: date | None = None
     amount: int | None = None
     amount_done: int | None = None

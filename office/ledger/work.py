@@ -42,7 +42,7 @@ def work_for(connection: Connection, subjects: Collection[str]) -> list[Work]:
     for word in connection.execute(select(words).join(tasks).where(chosen).order_by(words.c.id)):
         heard[word.task].append(word)
     query = select(
-        *tasks.c[(*_SHOWN, "amount", "amount_done", "amount_of")],
+        *tasks.c[(*_SHOWN, "session", "amount", "amount_done", "amount_of")],
         tasks.c.done_on.label("done"),
         store.TO_EXTEND.label("asks_time"),
         store.TO_JUDGE.label("awaits_acceptance"),

@@ -10,7 +10,7 @@ from sqlalchemy import select
 from hub.catalogue import LANGUAGES, text
 from office.kit.database.tables import changed_rows
 from office.kit.files.tables import attachments
-from office.kit.notices.tables import notice
+from office.kit.notices.inbox import delete_notices
 from office.kit.redaction import redact_rows
 from office.kit.registry import erase_subjects
 from office.letters import scans
@@ -130,9 +130,8 @@ def _erase_words(tx: Change, ids: set[int], placeholder: str) -> None:
         erase_entry(tx, petitions, id)
     for table in (compared, vectors, questions):
         connection.execute(table.delete().where(table.c.petition.in_(ids)))
-    for path in (f"{store.PATH}/{id}" for id in ids):
-        about = (notice.c.link == path) | notice.c.link.startswith(f"{path}/")
-        connection.execute(notice.delete().where(about))
+    for id in ids:
+        delete_notices(connection, f"{store.PATH}/{id}")
 
 
 def _files_of(ids: set[int]) -> Select[Any]:

@@ -71,3 +71,9 @@ def has_notice(connection: Connection, person: str, link: str) -> bool:
     """Return whether one of a person's notices leads to this path."""
     query = select(notice.c.id).filter_by(person=person, link=link)
     return connection.execute(query).first() is not None
+
+
+def delete_notices(connection: Connection, path: str) -> None:
+    """Delete everybody's notices that lead to a page, or to a page below it."""
+    about = (notice.c.link == path) | notice.c.link.startswith(f"{path}/")
+    connection.execute(delete(notice).where(about))

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
+from hub.auth.posts import DELEGATION_POSTS
 from hub.clock import localtime
 from hub.meeting.base import UserError
 from office.kit.acts import run_idempotent
@@ -33,7 +34,7 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
 
-REPLYING = KEEP.allowed | GROUPS
+REPLYING = KEEP.allowed | GROUPS | DELEGATION_POSTS
 
 
 def question_of(connection: Connection, petition: int) -> Row[Any] | None:

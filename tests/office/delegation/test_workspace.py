@@ -25,10 +25,13 @@ from office.kit.rights.tables import post
 from office.letters.tables import letters
 from office.outgoing import operations
 from office.outgoing.tables import outgoing, signers
+from office.petitions import store
 from office.petitions.tables import petitions
 from office.publishing.petitions.drafts import SENT
+from tests.hub.auth.hall import CLERK
 from tests.hub.web.guests import HA
 from tests.office.registers.desk import do
+from tests.office.tasks.workshop import Workshop
 
 THEIRS = {
     "/office/petitions": "danh mục thuốc",
@@ -193,6 +196,30 @@ def test_a_supervision_has_the_delegations_number_and_tasks(house) -> None:
     assert head.open("/office/tasks/1").status_code == 200
     assert "nhà ở xã hội" in head.open("/office/tasks").text
     assert "nhà ở xã hội" not in house.clerk.open("/office/tasks?workspace=council").text
+
+
+@pytest.mark.slow
+def test_a_deputy_answers_a_question_about_the_delegations_petition(house) -> None:
+    with change(house.office, ActingUser("VP01", ""), house.now) as tx:
+        meeting = tx.connection.scalar(select(petitions.c.meeting).filter_by(id=1))
+        row = {"text": "Chưa rõ", "received": localtime(tx.now).date(), "source": "meeting"}
+        id = call_in_workspace(DELEGATION_WORK, lambda: store.add(tx, **row, meeting=meeting))
+    house.clerk.open(path := f"/office/petitions/{id}/ask-back")
+    assert house.clerk.fill_in(path, question="Thôn nào?").status_code == 303
+    member = house.signed_in("QH02", Door.DESK)
+    member.open(path := f"/office/petitions/{id}/reply")
+    assert member.fill_in(path, reply="Thôn 5").status_code == 303
+
+
+@pytest.mark.slow
+def test_a_deputys_post_offers_nothing_on_the_councils_task(house) -> None:
+    shop = Workshop(house)
+    shop.found("Tổ đại biểu số 1", "QH02", kind="group")
+    path = f"/office/tasks/{shop.give(days=1)}"
+    house.later(5 * 24 * 3600)
+    for person, offered in ((CLERK, True), ("QH02", False)):
+        page = house.signed_in(person, Door.DESK).open(path)
+        assert (page.status_code, f"{path}/escalate/steps/" in page.text) == (200, offered)
 
 
 @pytest.mark.slow

@@ -21,6 +21,7 @@ from office.invitations.tables import announcements, mails
 from office.kit.changes import change
 from office.kit.files.content import save_file
 from office.kit.jobs import Job
+from office.kit.notices.tables import notice
 from office.kit.rights.tables import post
 from office.kit.zalo.tables import messages
 from office.members.addresses import keep_address
@@ -84,6 +85,8 @@ def test_mails_follow_the_meeting(office: Secretariat, postbox: Postbox) -> None
     assert guest.fill_in(link, reply="accepted").status_code == 400
     assert "Chưa trả lời" in guest.page
     send(head, f"{MEETING}/cancel", reason="Bão số 3")
+    with office.tables() as engine, engine.connect() as connection:
+        assert set(connection.scalars(select(notice.c.link))) == {"/my/invitations"}
     events = [invitation_in(box["A12"]) for box in (invited, moved, postbox.take(2))]
     assert [(event["METHOD"], event["SEQUENCE"], event["DTEND"]) for event in events] == [
         ("REQUEST", "0", "03-26 10:00"),
