@@ -113,7 +113,7 @@ class Council:
         if opens(page := self.open(person, link)):
             person.mailed.append(link)
             self.delivered.append((person, page))
-        elif not (about.startswith("the notice") and MODULE_OFF in page.words()):
+        elif not _is_explained(page, is_mail=about == "a mail"):
             route = self.route(person, link) or kind_of(link)
             title = f"dead link{_handicap(person)}: from {about} to {route}"
             self.report(title, f"{person} gets {link}: {page.status} {page.words()[:200]}")
@@ -162,6 +162,14 @@ class Council:
                 row = {"name": name, "last": last}
                 connection.execute(text("DELETE FROM sqlite_sequence WHERE name = :name"), row)
                 connection.execute(text("INSERT INTO sqlite_sequence VALUES (:name, :last)"), row)
+
+
+def _is_explained(refusal: Page, *, is_mail: bool) -> bool:
+    """Return whether a message's link may be refused in this way.
+
+    A notice's link is tried when the notice is made. Its matter may be gone when it is mailed.
+    """
+    return refusal.path == NOTICE_CLOSED if is_mail else MODULE_OFF in refusal.words()
 
 
 def _handicap(person: Person) -> str:

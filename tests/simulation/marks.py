@@ -58,9 +58,10 @@ class Secrets:
         self._erasures: dict[int, int] = {}  # the sender's step, by the request's id
 
     def note_rows(self, step: int, before: dict[str, int], after: dict[str, int]) -> None:
+        """Remember the step that made a row, unless it made several, which then share its mark."""
         for table, last in after.items():
-            for id in range(before.get(table, 0) + 1, last + 1):
-                self._created_in.setdefault((table, id), step)
+            if last == before.get(table, 0) + 1:
+                self._created_in.setdefault((table, last), step)
 
     def hide_sender(self, step: int) -> None:
         self.hidden.setdefault(name_mark(step), Restriction("a citizen's name", STAFF_ONLY))

@@ -142,6 +142,16 @@ class Memory:
             return None
         return self._new_links.pop(self._chance.choices(kinds, list(map(weight, kinds)))[0])
 
+    def upsetting_places(self, row: str) -> dict[FormKind, tuple[Person, str]]:
+        """Return where this row would have the forms that annul or move others of its kind."""
+        other_row = re.compile(re.escape(row.rpartition("/")[0]) + r"/\d+")
+        return {
+            kind: (person, other_row.sub(row, path))
+            for kind, places in self.places.items()
+            for person, path in list(places)[-1:]
+            if UPSETTING.search(kind.action) and other_row.match(path)
+        }
+
     def upsettable_rows(self, count: int) -> tuple[str, list[tuple[str, Person]]]:
         """Return a route that annuls, moves, merges or closes, and a few rows that it may take."""
         if not (routes := list(self._upsettable)):
@@ -150,6 +160,12 @@ class Memory:
         (route,) = self._chance.choices(routes, [min(20, 2 + size) for size in sizes])
         rows = list(self._rows[self._chance.choice(list(self._upsettable[route]))].items())
         return route, self._chance.sample(rows, min(count, len(rows)))
+
+
+def rows_in(action: str) -> list[str]:
+    """Return the paths of the rows that an action names: two where one is set against another."""
+    found = re.match(r"([^?]*?)/(\d+)(?:/[a-z]+/(\d+)$)?", action)
+    return [f"{found[1]}/{id}" for id in found.groups()[1:] if id] if found else []
 
 
 def _workspace(offer: Offer) -> str:

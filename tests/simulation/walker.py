@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from tests.form_walk import NOT_FOLLOWED, Form, Page, kind_of
 from tests.simulation.council import Council, has_errors, opens
 from tests.simulation.files import name_for
-from tests.simulation.memory import ROW, UPSETTING, Memory
+from tests.simulation.memory import ROW, UPSETTING, FormKind, Memory, rows_in
 from tests.simulation.offers import Offer
 from tests.simulation.people import CITIZEN, DEPARTMENT, REGULARS, UNLISTED, Person
 from tests.simulation.routes import NOT_OPENED
@@ -41,6 +41,7 @@ CONTENT = "//main//a | //*[contains(@class, 'next')]//a"
 NEW_LINKS = 2  # that are tried at each step, beside those that the person follows
 RELATED_LINKS = 8  # that are tried on each page near something that was annulled or moved
 QUERY_FORMS = "//form[ancestor::main or .//main][not(@method) or @method='get']"
+SECOND_THOUGHTS = 2  # about each row that was annulled or moved
 SENDINGS = 6  # in one step: corrections after a refusal, and confirmations
 # These change the whole office, so a later step puts them back.
 SWITCHES = ("/office/modules", "/office/council")
@@ -51,7 +52,11 @@ class Choice(NamedTuple):
     person: Person
     page: Page
     offer: Offer
-    related: tuple[str, ...] = ()  # the pages to look at afterwards
+
+
+class Changed(NamedTuple):
+    by: FormKind
+    row: str  # its path
 
 
 class Walker:
@@ -60,7 +65,8 @@ class Walker:
         self._memory = Memory(council, chance)
         self._options: dict[str, Counter[str]] = defaultdict(Counter)  # by route
         self._recent: deque[tuple[Person, str]] = deque(maxlen=10)
-        self._changed_rows: deque[tuple[str, Person]] = deque(maxlen=4)
+        self._changed: deque[Changed] = deque(maxlen=2 * SECOND_THOUGHTS)
+        self._pairs: Counter[tuple[FormKind, FormKind]] = Counter()
         self._undoing: deque[Step] = deque()
 
     def act(self, step: Step) -> None:
@@ -75,8 +81,11 @@ class Walker:
                 self._follow(*new)
         self._read_mail()
         ways = self._go_on, self._return_to_form, self._start_at_home, self._change_mind
-        for _ in range(3):
-            if choice := self._chance.choices(ways, (25, 45, 18, 12))[0]():
+        ways += (self._change_again,)
+        for _ in range(4):
+            if choice := self._chance.choices(ways, (25, 45, 18, 12, 60 * bool(self._changed)))[
+                0
+            ]():
                 step.person, step.page = choice.person.id, choice.page.path
                 accepted = self._council.accepted.total()
                 self._note_answer(choice, self._send(step, choice))
@@ -128,19 +137,32 @@ class Walker:
     def _change_mind(self) -> Choice | None:
         """Annul, move, merge or close something, preferably what is tied to other things."""
         memory = self._memory
-        again = self._changed_rows and self._chance.random() < 0.35
-        route, rows = ("", [self._changed_rows.pop()]) if again else memory.upsettable_rows(4)
+        route, rows = memory.upsettable_rows(4)
         opened = [(who, page) for path, who in rows if (page := self._open(who, path))]
         if not (opened := [it for it in opened if memory.upsetting_targets(*it, route)]):
             return None
         person, page = max(opened, key=lambda it: len(_related_rows(it[1])))
         target = self._chance.choice(memory.upsetting_targets(person, page, route))
         offers = [it for it in memory.offers(person, page) if it.action == target]
-        related = (page.path, *_related_rows(page)[:2])
         if not offers and target in page.links():
             page = self._follow(person, page, target)
             offers = memory.offers(person, page)
-        return Choice(person, page, self._chance.choice(offers), related) if offers else None
+        return Choice(person, page, self._chance.choice(offers)) if offers else None
+
+    def _change_again(self) -> Choice | None:
+        """Do to a row that was just merged or moved what was done to another row of its kind."""
+        first, row = self._changed.pop()
+        if not (known := self._memory.upsetting_places(row)):
+            return None
+        buttons = Counter(kind.route for kind in known)
+        weights = [(1 + self._pairs[first, it]) ** -3 / buttons[it.route] for it in known]
+        (kind,) = self._chance.choices(list(known), weights)
+        self._pairs[first, kind] += 1
+        person, path = known[kind]
+        page = self._open(person, path)
+        offers = self._memory.offers(person, page)
+        offers = [it for it in offers if self._memory.form_kind(person, it) == kind]
+        return Choice(person, page, self._chance.choice(offers)) if offers else None
 
     def _browse(self, person: Person, path: str, depth: int, stays: bool = False) -> Choice | None:
         """Follow links, `depth` at least, until a page has a form that is worth sending."""
@@ -187,11 +209,13 @@ class Walker:
         person, start = choice.person, choice.page
         if not UPSETTING.search(choice.offer.action):
             return
-        for path in choice.related or (start.path, *_related_rows(start)[:2]):
-            if (page := self._open(person, path)) is None:
-                continue
-            if ROW.fullmatch(path):
-                self._changed_rows.appendleft((path, person))
+        kind = self._memory.form_kind(person, choice.offer)
+        rows = rows_in(choice.offer.action)
+        if self._chance.random() < (1 + self._memory.tried[kind]) ** -0.5:  # or it never ends
+            self._changed.extend(Changed(kind, row) for row in rows * SECOND_THOUGHTS)
+        pages = [self._open(person, path) for path in rows or [start.path]]
+        tied = [path for page in pages[:1] if page for path in _related_rows(page)[:2]]
+        for page in filter(None, [*pages, *(self._open(person, path) for path in tied)]):
             links = {kind_of(it): it for it in page.links(CONTENT) if not NOT_FOLLOWED.search(it)}
             for link in list(links.values())[:RELATED_LINKS]:
                 self._follow(person, page, link)
@@ -214,7 +238,7 @@ class Walker:
 
     def _send(self, step: Step, choice: Choice) -> Page | None:
         """Send a form, correct it if it is refused, and confirm what the answer asks."""
-        council, (person, page, offer, _) = self._council, choice
+        council, (person, page, offer) = self._council, choice
         kind = self._memory.form_kind(person, offer)
         self._memory.tried[kind] += 1
         typist = Typist(
