@@ -99,7 +99,8 @@ class Messages:
             owner = council.people.present.get(owners.get(address))
             for mark, reason in council.secrets.leaked(words, "/office/" if owner else ""):
                 council.report(f"leak: {reason} in a mail", f"{mail['To']} reads {mark}: {words}")
-            if users[address] > 1:  # nothing tells which of them it is for
+            # Nothing tells whom a shared address is for, and a test mail has somebody else's links.
+            if users[address] > 1 or mail["Subject"].startswith("Gửi thử"):
                 continue
             for person, link in self._links_in(words, owner):
                 kind = link if person.role == DEPARTMENT else kind_of(link)

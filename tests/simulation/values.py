@@ -128,6 +128,8 @@ class Typist:
             return self.chance.choice(self.codes[-8:])
         if kind in ("number", "numeric", "decimal"):
             return str(self._number(control))
+        if name == "round":  # many rows share it, so it is nobody's own words
+            return f"Sau kỳ họp thứ {self.chance.randint(3, 5)}"
         if "notation" in name:
             return f"{self.chance.randint(1, 900)}/{self.today.year}/NQ-HĐND"
         if control.tag == "input" and BODY.search(name):
