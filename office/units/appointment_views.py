@@ -44,6 +44,7 @@ def edit(kind: Kind, request: PageRequest) -> Response:
     if request.form:
         form.accepted()
     values = {"what": kind.table.name, "story": story, "names": accounts.names(request.site.auth)}
+    values["origin"] = _unit_path(request, opened.unit["id"])
     return render(request, "units/appointment.html", None, **opened._asdict(), **values)
 
 
@@ -89,10 +90,13 @@ def undo(request: PageRequest) -> Response:
 
 
 def _to_unit(request: PageRequest, unit: int | None) -> Response:
-    # One's own post in that unit may not have begun, or be over.
-    if not may(actor_of(request), SEE_UNIT, {"id": unit}):
-        return request.redirect("/office")
-    return request.redirect(f"/office/units/{unit}?done={submission_key(request)}")
+    return request.redirect(_unit_path(request, unit, f"?done={submission_key(request)}"))
+
+
+def _unit_path(request: PageRequest, unit: int | None, query: str = "") -> str:
+    """Return the unit's page, or Today if one's own post there has not begun or is over."""
+    is_open = may(actor_of(request), SEE_UNIT, {"id": unit})
+    return f"/office/units/{unit}{query}" if is_open else "/office"
 
 
 def _open(connection: Connection, kind: Kind, request: PageRequest) -> AppointmentContext:

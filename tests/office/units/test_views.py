@@ -120,7 +120,7 @@ def test_naming_a_deputy_for_a_coming_post_leads_to_a_page_that_opens(backoffice
     for person in ("mai", "khoi"):
         assert send(admin, "/2/posts/new", person=person, **coming) == 303
     mai, path = backoffice.signed_in("mai", Door.DESK), f"{UNITS}/posts/4/deputies/new"
-    mai.open(path)
+    assert f'href="{UNITS}/2"' not in mai.open(path).text
     answer = mai.fill_in(path, person="khoi", first_day="4/1/2027", last_day="9/1/2027")
     assert mai.open(where(answer)).status_code == 200
 
