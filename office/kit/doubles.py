@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 from sqlalchemy import select
 
-from office.kit.tables.words import canonical_words
+from office.kit.tables.words import canonical_words, normalize_text
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping
@@ -95,4 +95,10 @@ def check_new_row(connection: Connection, table: Table, row: RowMapping) -> None
         query = query.where(~sameness.unless(table))
     new = [wording(row[name]) for name in worded]
     others = connection.execute(query).all()
-    ask_if_listed(row[text], any(list(map(wording, other)) == new for other in others))
+    ask_if_listed(row[text], any(all(map(is_alike, map(wording, it), new)) for it in others))
+
+
+def is_alike(first: str, second: str) -> bool:
+    """Compare two wordings. One that has no accents at all may stand for one that has."""
+    is_bare = first.isascii() != second.isascii()
+    return first == second or (is_bare and normalize_text(first) == normalize_text(second))

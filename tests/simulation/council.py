@@ -169,7 +169,9 @@ def _is_explained(refusal: Page, *, is_mail: bool) -> bool:
 
     A notice's link is tried when the notice is made. Its matter may be gone when it is mailed.
     """
-    return refusal.path == NOTICE_CLOSED if is_mail else MODULE_OFF in refusal.words()
+    has_moved_on = refusal.status == 400 and refusal.path.startswith("/office/")
+    is_gone = refusal.path == NOTICE_CLOSED or has_moved_on
+    return is_gone if is_mail else MODULE_OFF in refusal.words()
 
 
 def _handicap(person: Person) -> str:

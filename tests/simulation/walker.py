@@ -66,6 +66,7 @@ class Walker:
         self._options: dict[str, Counter[str]] = defaultdict(Counter)  # by route
         self._recent: deque[tuple[Person, str]] = deque(maxlen=10)
         self._changed: deque[Changed] = deque(maxlen=2 * SECOND_THOUGHTS)
+        self._tied: dict[FormKind, list[str]] = {}  # the two rows that such a form named last
         self._pairs: Counter[tuple[FormKind, FormKind]] = Counter()
         self._undoing: deque[Step] = deque()
 
@@ -83,7 +84,7 @@ class Walker:
         ways = self._go_on, self._return_to_form, self._start_at_home, self._change_mind
         ways += (self._change_again,)
         for _ in range(4):
-            if choice := self._chance.choices(ways, (25, 45, 18, 12, 60 * bool(self._changed)))[
+            if choice := self._chance.choices(ways, (25, 45, 18, 12, 60 if self._changed else 4))[
                 0
             ]():
                 step.person, step.page = choice.person.id, choice.page.path
@@ -150,8 +151,14 @@ class Walker:
         return Choice(person, page, self._chance.choice(offers)) if offers else None
 
     def _change_again(self) -> Choice | None:
-        """Do to a row that was just merged or moved what was done to another row of its kind."""
-        first, row = self._changed.pop()
+        """Do to a row that was merged or moved what was done to another row of its kind."""
+        if self._changed:
+            first, row = self._changed.pop()
+        elif self._tied:
+            first = self._chance.choice(list(self._tied))
+            row = self._chance.choice(self._tied[first])
+        else:
+            return None
         if not (known := self._memory.upsetting_places(row)):
             return None
         buttons = Counter(kind.route for kind in known)
@@ -211,6 +218,8 @@ class Walker:
             return
         kind = self._memory.form_kind(person, choice.offer)
         rows = rows_in(choice.offer.action)
+        if rows[1:]:
+            self._tied[kind] = rows
         if self._chance.random() < (1 + self._memory.tried[kind]) ** -0.5:  # or it never ends
             self._changed.extend(Changed(kind, row) for row in rows * SECOND_THOUGHTS)
         pages = [self._open(person, path) for path in rows or [start.path]]

@@ -89,6 +89,14 @@ def test_only_the_switch_changes_where_the_menu_leads(house) -> None:
         assert shows_delegation(clerk, link(clerk, menu)) != chosen
 
 
+def test_a_list_adds_to_its_own_body_after_another_tab_showed_the_other(house) -> None:
+    clerk = house.clerk
+    clerk.open("/office/petitions?workspace=council")
+    add = link(clerk, "//main//a[normalize-space()='Thêm kiến nghị']")
+    clerk.open("/office/petitions?workspace=delegation")
+    assert 'name="workspace" value="council"' in clerk.open(add).text
+
+
 @pytest.mark.slow
 def test_without_a_delegation_nothing_names_it(backoffice) -> None:
     assert "workspace" not in backoffice.clerk.open("/office/petitions").text

@@ -2,7 +2,7 @@
 
 import pytest
 
-from office.kit.doubles import same_name
+from office.kit.doubles import is_alike, same_name
 from office.kit.edit_conflicts import Clash, EditConflict, merged_text, merged_ticks
 from office.kit.fingerprints import fingerprint_of
 
@@ -28,3 +28,8 @@ def test_a_text_clashes_only_if_both_editors_changed_it() -> None:
     with pytest.raises(EditConflict) as raised:
         merged("của tôi", "của bạn")
     assert raised.value.clashes == [Clash("text", "của tôi", "của bạn")]
+
+
+def test_a_text_without_any_accent_may_repeat_one_with_accents():
+    assert is_alike("nguyen van thu", "nguyễn văn thử")
+    assert not is_alike("nguyễn văn thư", "nguyễn văn thử")

@@ -145,7 +145,8 @@ def test_a_secret_also_leaves_the_petition_that_was_made_of_it(street):
     house.work()
     assert house.rows(petitions, "state") == [("moved",), ("received",)]
     assert house.rows(petitions, "text")[1] == ("Cầu treo bị mục.",)
-    assert "Nội dung đã bị xóa" in house.clerk.open("/office/petitions/1").text
+    page = house.clerk.open("/office/petitions/1").text
+    assert ("đã xóa nội dung" in page, "chuyển sang sổ đơn thư" in page) == (True, False)
     with house.office.connect() as connection:
         assert "Kho đạn" not in str(connection.execute(select(changed_rows)).all())
 
