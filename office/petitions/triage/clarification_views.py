@@ -86,7 +86,7 @@ def _note(request: PageRequest, words: str, tx: Change) -> int:
     row, asked = _get_petition(tx.connection, request)
     tx.connection.execute(questions.update().filter_by(petition=row["id"]).values(reply=words))
     if asked.owner != tx.by.actor:
-        link = f"{store.PATH}/{row['id']}/triage"
+        link = f"{store.PATH}/{row['id']}{'/triage' if is_free(row) else '/reply'}"
         notify(
             tx.connection, asked.owner, "triage.notice_reply", tx.now, link=link, code=row["code"]
         )
