@@ -59,7 +59,10 @@ def close_as_moved(tx: Change, petition: int, letter: int | None) -> None:
 
 
 def recall_to_letter(tx: Change, petition: int, letter: int | None) -> None:
-    """Move a denouncer's petition to their letter, also if it was merged, split or sent on."""
+    """Close a petition as moved, also if it was merged, split or sent on.
+
+    `letter` is the denouncer's letter that it becomes, or None if it is only erased.
+    """
     row = store.read(tx.connection, petition)
     if row["state"] == State.SPLIT:
         for part in lineage.family(tx.connection, petition).parts:

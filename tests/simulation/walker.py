@@ -41,7 +41,7 @@ CONTENT = "//main//a | //*[contains(@class, 'next')]//a"
 NEW_LINKS = 2  # that are tried at each step, beside those that the person follows
 RELATED_LINKS = 8  # that are tried on each page near something that was annulled or moved
 QUERY_FORMS = "//form[ancestor::main or .//main][not(@method) or @method='get']"
-SECOND_THOUGHTS = 2  # about each row that was annulled or moved
+FURTHER_CHANGES = 2  # to each row that was annulled or moved
 SENDINGS = 6  # in one step: corrections after a refusal, and confirmations
 # These change the whole office, so a later step puts them back.
 SWITCHES = ("/office/modules", "/office/council")
@@ -65,7 +65,7 @@ class Walker:
         self._memory = Memory(council, chance)
         self._options: dict[str, Counter[str]] = defaultdict(Counter)  # by route
         self._recent: deque[tuple[Person, str]] = deque(maxlen=10)
-        self._changed: deque[Changed] = deque(maxlen=2 * SECOND_THOUGHTS)
+        self._changed: deque[Changed] = deque(maxlen=2 * FURTHER_CHANGES)
         self._tied: dict[FormKind, list[str]] = {}  # the two rows that such a form named last
         self._pairs: Counter[tuple[FormKind, FormKind]] = Counter()
         self._undoing: deque[Step] = deque()
@@ -82,11 +82,9 @@ class Walker:
                 self._follow(*new)
         self._read_mail()
         ways = self._go_on, self._return_to_form, self._start_at_home, self._change_mind
-        ways += (self._change_again,)
         for _ in range(4):
-            if choice := self._chance.choices(ways, (25, 45, 18, 12, 60 if self._changed else 4))[
-                0
-            ]():
+            weights = 25, 45, 18, 12, 60 if self._changed else 4
+            if choice := self._chance.choices((*ways, self._change_again), weights)[0]():
                 step.person, step.page = choice.person.id, choice.page.path
                 accepted = self._council.accepted.total()
                 self._note_answer(choice, self._send(step, choice))
@@ -221,7 +219,7 @@ class Walker:
         if rows[1:]:
             self._tied[kind] = rows
         if self._chance.random() < (1 + self._memory.tried[kind]) ** -0.5:  # or it never ends
-            self._changed.extend(Changed(kind, row) for row in rows * SECOND_THOUGHTS)
+            self._changed.extend(Changed(kind, row) for row in rows * FURTHER_CHANGES)
         pages = [self._open(person, path) for path in rows or [start.path]]
         tied = [path for page in pages[:1] if page for path in _related_rows(page)[:2]]
         for page in filter(None, [*pages, *(self._open(person, path) for path in tied)]):

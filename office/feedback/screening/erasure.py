@@ -18,7 +18,7 @@ from office.feedback.tables import TYPED, answers, cases, photos, reporters, ste
 from office.kit.changes import history, revisions
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import FilesArgs
-from office.kit.notices.tables import notice
+from office.kit.notices.inbox import delete_notices
 from office.kit.redaction import redact_rows
 from office.kit.registry import erase_subjects
 from office.kit.zalo.consent import stop
@@ -149,9 +149,8 @@ def _erase_words(tx: Change, case: int) -> None:
     stop(tx.connection, map(identity.zalo_recipient, tx.connection.scalars(erased).all()))
     taken = photos.delete().filter_by(feedback=case).returning(photos.c.file, photos.c.covered)
     files = {digest for row in tx.connection.execute(taken) for digest in row if digest}
-    tx.connection.execute(
-        notice.delete().where(notice.c.link.in_([f"{value}/{case}" for value in (PATH, WORK)]))
-    )
+    for register in (PATH, WORK):
+        delete_notices(tx.connection, f"{register}/{case}")
     enqueue(tx.connection, FINISH, FilesArgs(tuple(sorted(files))))
 
 

@@ -10,7 +10,7 @@ from sqlalchemy import select
 from hub.clock import localtime
 from office.incoming import book
 from office.incoming import tables as arrivals
-from office.kit.notices.tables import notice
+from office.kit.notices.inbox import delete_notices
 from office.kit.rights.bodies import Body
 from office.tasks.giving.sheet import State
 from office.tasks.giving.tables import drafts
@@ -62,8 +62,9 @@ def undo(tx: Change, change: int) -> None:
 
 
 def forget_notices(tx: Change, gone: Iterable[int]) -> None:
-    links = [f"{below}/{task}" for task in gone for below in (PATH, WORK)]
-    tx.connection.execute(notice.delete().where(notice.c.link.in_(links)))
+    for task in gone:
+        for register in (PATH, WORK):
+            delete_notices(tx.connection, f"{register}/{task}")
 
 
 def bodies_in(raw_value: str) -> list[str]:
