@@ -98,7 +98,6 @@ def test_a_plan_is_withheld_once_its_matter_is_a_secret(office, send):
         assert clerk.open(pdf).status_code == 404
         if paper.number:
             assert clerk.open(f"{PLAN}/file").status_code == 400
-            assert f"{PLAN}/file" not in clerk.open(PLAN).text
         else:
             after = last_edition(house, "hearing-plan:2")
             assert (after.state, after.pdf, after.docx) == ("returned", None, None)

@@ -226,6 +226,8 @@ def test_a_hearing_feeds_the_ledger_without_closed_or_secret_words(clerk, office
     for table in (tasks, duties, editions, edits):
         assert "trụ sở" not in str([tuple(row) for row in clerk.rows(table)])
     assert clerk.web.browser.get(f"{path}/file").is_client_error
+    page = clerk.web.open(path)
+    assert (page.status_code, f"{path}/file" in page.text) == (200, False)
     minutes = clerk.rows(outgoing)[-1]
     assert (minutes.state, minutes.pdf) == ("returned", None)
     with clerk.change() as tx:
