@@ -9,7 +9,7 @@ from sqlalchemy import select
 from hub.auth import accounts
 from office.kit.changes import change
 from office.kit.formats import parse_id
-from office.kit.notices import notify
+from office.kit.notices import NOTICES_PATH, notify
 from office.kit.paging import paginate
 from office.kit.rendering import render
 from office.letters.permissions import has_permit
@@ -56,7 +56,7 @@ def grant(request: PageRequest) -> Response:
         has, wanted = has_permit(tx.connection, person), "revoke" not in request.form
         if wanted and not has:
             tx.insert(permits, id=person, granted_by=request.session.person, at=request.now)
-            notify(tx.connection, person, "letters.granted", tx.now, link=PATH)
+            notify(tx.connection, person, "letters.granted", tx.now, link=NOTICES_PATH)
         elif has and not wanted:
             tx.delete(permits, person)
     return request.redirect(LOOKS)

@@ -7,7 +7,7 @@ from sqlalchemy import Connection, Table, select
 
 from hub.clock import localtime
 from office.kit.changes import Change
-from office.kit.notices import notify
+from office.kit.notices import NOTICES_PATH, notify
 from office.kit.rights import Policy
 from office.kit.rights.actors import deputy_in_force, post_in_force
 from office.kit.rights.tables import deputy, post, unit
@@ -45,7 +45,7 @@ def appoint(tx: Change, kind: Kind, values: Values) -> int:
         values["person"],
         f"units.{kind.table.name}_given",
         tx.now,
-        link=f"/office/units/{its_post['unit']}" if opens_unit else "/office/units",
+        link=f"/office/units/{its_post['unit']}" if opens_unit else NOTICES_PATH,
         due=first,
         title=its_post["title"],
         unit=row_of(tx.connection, unit, its_post["unit"])["name"],
@@ -64,9 +64,7 @@ def remove(tx: Change, kind: Kind, id: int) -> None:
 
 def notify_of_change(tx: Change, person: str, its_unit: Values) -> None:
     """Tell somebody that what they were given is no longer as they were told."""
-    notify(
-        tx.connection, person, "units.changed", tx.now, link="/office/units", unit=its_unit["name"]
-    )
+    notify(tx.connection, person, "units.changed", tx.now, link=NOTICES_PATH, unit=its_unit["name"])
 
 
 def unit_of(connection: Connection, kind: Kind, parent: Values) -> Values:

@@ -70,6 +70,7 @@ class Messages:
 
     def __init__(self, council: Council) -> None:
         self._council, self._last = council, 0
+        self._stopped: set[tuple[str, int]] = set()  # mails that an administrator did not want
 
     def check(self) -> None:
         self._check_notices()
@@ -122,12 +123,15 @@ class Messages:
     def _check_delivery(self) -> None:
         """A notice that is due has been mailed, or will be tried again, or Health says why not."""
         server = self._council.server
-        late = select(notice).where(notice.c.mail_at <= server.clock.now).limit(1)
+        late = select(notice).where(notice.c.mail_at <= server.clock.now)
+        stopped = select(jobs.c.args).filter_by(kind="notices.mail", state="cancelled")
         retry = select(jobs).where(
             jobs.c.kind == "notices.mail", jobs.c.attempts > 0, jobs.c.due_at > 0
         )
         with server.office.connect() as connection:
-            row, is_retried = connection.execute(late).first(), connection.execute(retry).first()
+            rows, is_retried = connection.execute(late).all(), connection.execute(retry).first()
+            self._stopped |= {(it["person"], it["at"]) for it in connection.scalars(stopped)}
+        row = next((it for it in rows if (it.person, it.mail_at) not in self._stopped), None)
         if row is None or (is_retried and not server.postbox.refusing):
             return
         findings = check_site(server.site, "vi", {"mail"})["mail"]

@@ -25,7 +25,7 @@ SHARED_LINK = r"(/(?:answer|case|invitation|task)/[\w-]{30,})"
 LIST_TOTAL = re.compile(r"\d–[\d.]+ trong ([\d.]+)")
 OUR_FRAME = re.compile(r'File ".*?/((?:office|hub|portal|db)/.*?)", line \d+, in (\w+)')
 # A test mail is tried only once, and its page shows the mail server's answer.
-GIVEN_UP_MAIL = re.compile(r"\.trial\) is given up: notices\.mail_refused")
+GIVEN_UP_MAIL = re.compile(r"\.(trial|trying)\) is given up: notices\.mail_refused")
 NUMBER = re.compile(r"(?<![\w/.-])\d+(?![\w/.-])")
 
 

@@ -23,6 +23,7 @@ UPSETTING = re.compile(
 ENDS_THE_TERM = re.compile(r"/office/roster/(close|terms|import)")
 TERM_LASTS = 270 * DAY
 BUSY_PEOPLE = 5
+MAX_BRANCHES = 6  # a longer radio group is a list of rows
 PLACES = 12  # that are remembered for each kind of form
 
 
@@ -51,13 +52,17 @@ class Memory:
         self.forms_sent: Counter[str] = Counter()  # by person
         self.places: dict[FormKind, deque[tuple[Person, str]]] = {}
         self.tried: Counter[FormKind] = Counter()
+        self._branches: dict[FormKind, int] = {}
         # Without these two, nobody could go on or undo anything.
         self._kept = {council.people.with_role(role)[-1].id for role in ("clerk", "administrator")}
 
     def read(self, person: Person, page: Page) -> None:
         """Remember a page's forms, its rows, and its links of new kinds."""
         for offer in self._offers_ever(person, page):
-            places = self.places.setdefault(self.form_kind(person, offer), deque(maxlen=PLACES))
+            form = self.form_kind(person, offer)
+            if form not in self._branches:
+                self._branches[form] = _count_branches(offer)
+            places = self.places.setdefault(form, deque(maxlen=PLACES))
             if (place := (person, _in_workspace(page.path, offer))) not in places:
                 places.append(place)
         for link in page.links():
@@ -123,7 +128,10 @@ class Memory:
             return 0
         is_new = not self._council.accepted[kind.route]
         weight = 15 if is_new else 1 + 4 * bool(kind.workspace)
-        return weight / (1 + self.tried[kind]) ** 1.5 + 3 * kind.brings_work
+        branches = self._branches.get(kind, 1)
+        if branches > max(1, self.tried[kind]):
+            weight += 4
+        return weight / (1 + self.tried[kind] / branches) ** 1.5 + 3 * kind.brings_work
 
     def novelty(self, kind: LinkKind) -> float:
         return 1 / (1 + self._opened[kind]) ** 0.5
@@ -166,6 +174,12 @@ def rows_in(action: str) -> list[str]:
     """Return the paths of the rows that an action names: two where one is set against another."""
     found = re.match(r"([^?]*?)/(\d+)(?:/[a-z]+/(\d+)$)?", action)
     return [f"{found[1]}/{id}" for id in found.groups()[1:] if id] if found else []
+
+
+def _count_branches(offer: Offer) -> int:
+    """Return the size of a form's largest radio group. Each choice may lead somewhere else."""
+    names = offer.form.element.xpath(".//input[@type='radio']/@name") if offer.form else []
+    return min(MAX_BRANCHES, max(Counter(names).values(), default=1))
 
 
 def _workspace(offer: Offer) -> str:

@@ -57,6 +57,7 @@ class Choice(NamedTuple):
 class Changed(NamedTuple):
     by: FormKind
     row: str  # its path
+    side: int  # which of the rows that the form named
 
 
 class Walker:
@@ -67,7 +68,7 @@ class Walker:
         self._recent: deque[tuple[Person, str]] = deque(maxlen=10)
         self._changed: deque[Changed] = deque(maxlen=2 * FURTHER_CHANGES)
         self._tied: dict[FormKind, list[str]] = {}  # the two rows that such a form named last
-        self._pairs: Counter[tuple[FormKind, FormKind]] = Counter()
+        self._pairs: Counter[tuple[FormKind, int, FormKind]] = Counter()
         self._undoing: deque[Step] = deque()
 
     def act(self, step: Step) -> None:
@@ -83,7 +84,7 @@ class Walker:
         self._read_mail()
         ways = self._go_on, self._return_to_form, self._start_at_home, self._change_mind
         for _ in range(4):
-            weights = 25, 45, 18, 12, 60 if self._changed else 4
+            weights = 25, 45, 18, 12, 60 if self._changed else 10
             if choice := self._chance.choices((*ways, self._change_again), weights)[0]():
                 step.person, step.page = choice.person.id, choice.page.path
                 accepted = self._council.accepted.total()
@@ -151,18 +152,18 @@ class Walker:
     def _change_again(self) -> Choice | None:
         """Do to a row that was merged or moved what was done to another row of its kind."""
         if self._changed:
-            first, row = self._changed.pop()
+            first, row, side = self._changed.pop()
         elif self._tied:
             first = self._chance.choice(list(self._tied))
-            row = self._chance.choice(self._tied[first])
+            side, row = self._chance.choice(list(enumerate(self._tied[first])))
         else:
             return None
         if not (known := self._memory.upsetting_places(row)):
             return None
         buttons = Counter(kind.route for kind in known)
-        weights = [(1 + self._pairs[first, it]) ** -3 / buttons[it.route] for it in known]
+        weights = [(1 + self._pairs[first, side, it]) ** -3 / buttons[it.route] for it in known]
         (kind,) = self._chance.choices(list(known), weights)
-        self._pairs[first, kind] += 1
+        self._pairs[first, side, kind] += 1
         person, path = known[kind]
         page = self._open(person, path)
         offers = self._memory.offers(person, page)
@@ -219,7 +220,11 @@ class Walker:
         if rows[1:]:
             self._tied[kind] = rows
         if self._chance.random() < (1 + self._memory.tried[kind]) ** -0.5:  # or it never ends
-            self._changed.extend(Changed(kind, row) for row in rows * FURTHER_CHANGES)
+            self._changed.extend(
+                [Changed(kind, row, side) for side, row in enumerate(rows)] * FURTHER_CHANGES
+            )
+        partners = [it for pair in self._tied.values() if set(pair) & set(rows) for it in pair]
+        rows = list(dict.fromkeys(rows + partners))
         pages = [self._open(person, path) for path in rows or [start.path]]
         tied = [path for page in pages[:1] if page for path in _related_rows(page)[:2]]
         for page in filter(None, [*pages, *(self._open(person, path) for path in tied)]):

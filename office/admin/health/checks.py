@@ -9,7 +9,7 @@ from time import monotonic
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.audit import audit
@@ -334,6 +334,8 @@ def check_mail(installation: Installation) -> Iterator[Finding]:
         yield problem("sending_failed", SERVER_JOBS_PATH, count=count)
     if answers := _mail_refusals(installation):
         yield warning("sending_refused", SERVER_JOBS_PATH, count=len(answers), answer=answers[0])
+    if count := _count_stopped_mail_jobs(installation):
+        yield warning("sending_stopped", SERVER_JOBS_PATH, count=count)
     yield ok("mail_ok")
 
 
@@ -351,14 +353,22 @@ def _mail_refusals(installation: Installation) -> list[str]:
 def _count_failing_mail_jobs(installation: Installation) -> int:
     """Count the jobs whose mail is held up by the software, or was given up after all attempts."""
     reason = jobs.c.outcome["key"].as_string()
-    is_mail_job = jobs.c.kind.in_([name for name, kind in job_kinds().items() if kind.needs_mail])
     has_failed = reason.in_(JOB_FAULTS) | (jobs.c.state == State.GIVEN_UP)
     # An owner is told when their job ends, and nobody else could dismiss it.
     is_the_servers = jobs.c.owner.is_(None) | jobs.c.state.in_(ACTIVE)
     query = select(jobs.c.id).where(
-        (reason == MAIL_FAULT) | (is_mail_job & has_failed), is_the_servers
+        (reason == MAIL_FAULT) | (_is_mail_job() & has_failed), is_the_servers
     )
     return len(installation.office_rows(jobs, query.where(jobs.c.state != State.CANCELLED)))
+
+
+def _count_stopped_mail_jobs(installation: Installation) -> int:
+    query = select(jobs.c.id).filter_by(state=State.CANCELLED, owner=None).where(_is_mail_job())
+    return len(installation.office_rows(jobs, query))
+
+
+def _is_mail_job() -> ColumnElement[bool]:
+    return jobs.c.kind.in_([name for name, kind in job_kinds().items() if kind.needs_mail])
 
 
 def check_connections(installation: Installation) -> Iterator[Finding]:

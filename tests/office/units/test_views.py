@@ -109,7 +109,7 @@ def test_the_notice_of_a_post_leads_to_its_unit_only_while_it_holds(backoffice, 
     for last_day in ("1/2/2026", ""):
         days = {"first_day": "1/1/2026", "last_day": last_day}
         send(admin, "/2/posts/new", person="mai", title=f"Đến {last_day}", rank="member", **days)
-    assert backoffice.rows(notice, "link")[-2:] == [(UNITS,), (f"{UNITS}/2",)]
+    assert backoffice.rows(notice, "link")[-2:] == [("/office/notices",), (f"{UNITS}/2",)]
 
 
 @pytest.mark.slow
@@ -150,6 +150,7 @@ def test_removing_is_undone_whole_and_a_unit_in_use_stays(backoffice, admin) -> 
     admin.follow(admin.fill_in(f"{UNITS}/posts/1?remove"))
     assert backoffice.rows(post, "id") == [(2,), (3,)]
     assert backoffice.rows(notice, "person", "key")[-1] == ("lam", "units.changed")
+    assert backoffice.rows(notice, "link")[-1] == ("/office/notices",)  # the list needs a post
     admin.follow(admin.fill_in(f"{UNITS}/undo?undo"))
     assert holders(backoffice, "khoi", "02 00:00") == ["khoi", "lam"]
     admin.open(UNITS)

@@ -194,7 +194,8 @@ def test_a_failing_mail_job_is_a_fault_of_the_server(house):
         configure(house, **{name: values[name] for name in values if name.startswith("smtp")})
         fine, refused, failed = "ok mail_ok", "warning sending_refused", "problem sending_failed"
         for kind, state, reason, expected in (
-            ("notices.mail", "cancelled", "jobs.fault", fine),
+            ("files.attach", "cancelled", "jobs.fault", fine),
+            ("notices.mail", "cancelled", "jobs.fault", "warning sending_stopped"),
             ("notices.mail", "refused", "notices.mail_refused", refused),  # one wrong address
             ("notices.mail", "waiting", "notices.mail_refused", refused),
             ("files.attach", "given_up", "jobs.fault", fine),
