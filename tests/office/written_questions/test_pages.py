@@ -5,6 +5,7 @@ import re
 import pytest
 
 from hub.auth.service import Door
+from hub.catalogue import text
 from office.kit.rights.tables import unit
 from office.tasks.tables import tasks
 from office.written_questions import hooks
@@ -63,4 +64,5 @@ def test_a_merged_bodys_heir_gets_its_question(backoffice):
     with shop.change() as tx:
         health, roads = tx.connection.execute(unit.select().order_by(unit.c.id)).all()
         assert hooks.merged(tx, health, roads) == {"written_questions.moved": 1}
+    assert text("vi", "written_questions.moved") == "Chất vấn bằng văn bản"  # beside its count
     assert "Kính gửi: Giám đốc Sở Xây dựng" in read(shop.clerk, "/office/papers/question-letter/1")
