@@ -33,6 +33,9 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
 
+# The delegation's posts give no right to the council's register.
+READING_KINDS = frozenset(INSIDE_KINDS) - {"delegation"}
+
 
 def has_open_work() -> ColumnElement[bool]:
     """Match papers with open tasks. Such a paper is a to-do again only when they have ended."""
@@ -94,7 +97,7 @@ def _readers(connection: Connection, request: PageRequest) -> dict[str, str]:
     """Return the names of those who could open a paper that is given to them."""
     query = select(post.c.person, unit.c.kind).join_from(post, unit)
     posts = connection.execute(query.where(post_is_staffed(localtime(request.now).date())))
-    inside = {person for person, kind in posts if kind in INSIDE_KINDS}
+    inside = {person for person, kind in posts if kind in READING_KINDS}
     open = [account for account in accounts.list_accounts(request.site.auth) if not account.closed]
     return {
         account.person: account.name

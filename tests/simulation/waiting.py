@@ -9,7 +9,9 @@ from tests.simulation.steps import Fault
 
 # A pattern for the fault's title, and the change.
 WAITING = {
-    r"dead link with a PIN: from .* to /office": "Delegates do their own work with card and PIN.",
+    r"dead link with a PIN: from .* to /(office|my/visits)": (
+        "Delegates do their own work with card and PIN."
+    ),
     r"dead link for the leaver: ": "Leaving ends what a person holds.",
     r"dead link for the unlisted delegate: ": "Rights are derived from today's posts and roster.",
     r"dead link( with a PIN)?: from a mail to /my/invitations/": (
