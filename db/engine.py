@@ -9,9 +9,8 @@ the transaction reads is still true at its commit. Never hash a password inside 
 
 import os
 import sqlite3
-import time
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import closing, contextmanager, suppress
+from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import TypeVar
 
@@ -19,12 +18,12 @@ from sqlalchemy import URL, Connection, Engine, NullPool, create_engine, event
 
 from db import postgres
 from db.locks import folder_lock
+from db.wal import WalConnection, clear_wal
 
 LIVE_FILE = "live.sqlite3"
 OFFICE_FILE = "office.sqlite3"
 BUSY_SECONDS = 5
 READER_SECONDS = 0.2
-CHECKPOINT_RETRY_SECONDS = 0.02
 POOL_SECONDS = 10
 CACHED_STATEMENTS = 1500  # the office has more than either default holds
 CHUNK_SIZE = 500
@@ -115,20 +114,7 @@ def locked(connection: Connection, lock: int = DEFAULT_LOCK) -> Iterator[None]:
 
 def truncate_wal(engine: Engine, seconds: float = READER_SECONDS) -> bool:
     """Truncate SQLite's WAL, which still holds deleted rows. Return False if it stays in use."""
-    if engine.dialect.name != "sqlite":
-        return True
-    deadline = time.monotonic() + seconds
-    with (
-        suppress(sqlite3.OperationalError),
-        closing(sqlite3.connect(str(engine.url.database), timeout=seconds)) as connection,
-    ):
-        # SQLite waits for readers and writers, but gives up at once beside another checkpoint.
-        while connection.execute("PRAGMA wal_checkpoint(TRUNCATE)").fetchone()[0]:
-            if time.monotonic() >= deadline:
-                return False
-            time.sleep(CHECKPOINT_RETRY_SECONDS)
-        return True
-    return False
+    return engine.dialect.name != "sqlite" or clear_wal(str(engine.url.database), seconds)
 
 
 def chunked(values: Iterable[T]) -> Iterator[list[T]]:
@@ -146,7 +132,7 @@ def _sqlite_engine(file: Path) -> Engine:
         pool_timeout=POOL_SECONDS,
         pool_use_lifo=True,  # the connection that was used last has the warmest caches
         query_cache_size=CACHED_STATEMENTS,
-        connect_args={"cached_statements": CACHED_STATEMENTS},
+        connect_args={"cached_statements": CACHED_STATEMENTS, "factory": WalConnection},
     )
     event.listen(engine, "connect", _prepare)
     event.listen(engine, "begin", _begin)
@@ -167,7 +153,6 @@ def _enable_wal(file: Path) -> None:
 
 
 def _prepare(connection: sqlite3.Connection, _record: object) -> None:
-    connection.isolation_level = None  # the driver must not open transactions by itself
     for pragma in _PRAGMAS:
         connection.execute(pragma)
 

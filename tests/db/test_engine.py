@@ -13,8 +13,8 @@ from sqlalchemy.exc import IntegrityError
 from db.accounts import account, device
 from db.engine import LIVE_FILE, live_engine, office_engine, truncate_wal, write
 from db.migrate import upgrade
+from db.wal import WAL_BYTES
 from tests.pace import PATIENCE
-from tests.servers import wait_until
 
 ROW = {"person": "A1", "name": "An", "login": "a1", "created_at": 1}
 
@@ -91,18 +91,42 @@ def test_readers_are_not_held_up_by_a_writer(tmp_path: Path) -> None:
     assert names(engine) == ["An"]
 
 
-def test_truncating_the_wal_waits_for_another_checkpoint(tmp_path):
-    engine = opened(tmp_path)
+def test_truncating_the_wal_waits_for_a_reader_and_leaves_no_deleted_row(tmp_path):
+    engine, wal = opened(tmp_path), tmp_path / f"{LIVE_FILE}-wal"
     with write(engine) as connection:
-        connection.execute(account.insert().values(ROW))
-    with ThreadPoolExecutor() as pool, closing(sqlite3.connect(tmp_path / LIVE_FILE)) as probe:
+        connection.execute(account.insert().values(ROW | {"name": "Bi Mat"}))
+    with ThreadPoolExecutor() as pool:
         with engine.connect() as reader:
             reader.execute(select(account)).all()
+            with write(engine) as connection:
+                connection.execute(account.delete())
             assert not truncate_wal(engine, 0.01)
-            first = pool.submit(truncate_wal, engine, PATIENCE)
-            wait_until(lambda: probe.execute("PRAGMA wal_checkpoint").fetchone()[0], PATIENCE)
-            second = pool.submit(truncate_wal, engine, PATIENCE)
-            assert not wait([first, second], 0.1).done
-        assert first.result()
-        assert second.result()
-    assert (tmp_path / f"{LIVE_FILE}-wal").stat().st_size == 0
+            assert b"Bi Mat" in wal.read_bytes()
+            both = [pool.submit(truncate_wal, engine, PATIENCE) for _ in range(2)]
+            assert not wait(both, 0.1).done
+        assert [each.result() for each in both] == [True, True]
+    assert wal.stat().st_size <= 32 + 24 + 4096
+    assert b"Bi Mat" not in wal.read_bytes() + (tmp_path / LIVE_FILE).read_bytes()
+
+
+def test_nobody_can_write_during_a_checkpoint_and_the_wal_stays_short(tmp_path):
+    engine, locked_out = opened(tmp_path), []
+
+    def on_statement(statement):
+        if "wal_checkpoint" in statement:
+            with closing(sqlite3.connect(tmp_path / LIVE_FILE, timeout=0)) as other:
+                try:
+                    other.execute("BEGIN IMMEDIATE")
+                    locked_out.append(False)
+                except sqlite3.OperationalError:
+                    locked_out.append(True)
+
+    with write(engine) as connection:
+        assert connection.exec_driver_sql("PRAGMA wal_autocheckpoint").scalar() == 0
+        connection.exec_driver_sql("CREATE TABLE filler (content)")
+    for _ in range(14):
+        with write(engine) as connection:
+            connection.connection.driver_connection.set_trace_callback(on_statement)
+            connection.exec_driver_sql("INSERT INTO filler VALUES (zeroblob(1000000))")
+    assert locked_out == [True] * 3
+    assert (tmp_path / f"{LIVE_FILE}-wal").stat().st_size <= WAL_BYTES
