@@ -323,6 +323,6 @@ async def serve_socket(websocket: WebSocket, conversation: Conversation, build: 
     conversation.begin(build)
     try:
         while (await websocket.receive())["type"] != "websocket.disconnect":
-            conversation.dismiss("bad_frame", INVALID_DATA)  # a binary or fragmented message
+            conversation.dismiss("bad_frame", INVALID_DATA)  # binary, or in too many fragments
     finally:
         conversation.end()

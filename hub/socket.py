@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     from hub.connection import FrameTransport
 
 MAX_FRAME_BYTES = 64 * 1024
+MAX_FRAGMENTS = 256  # of one message; empty ones would otherwise cost their sender nothing
 HIGH_WATER = 64 * 1024
 KERNEL_BUFFER = 64 * 1024  # small, or the kernel hides thousands of stale events per dead tablet
 CLOSE_SECONDS = 0.5
@@ -113,7 +114,12 @@ class LiveProtocol(WebSocketsSansIOProtocol):
                 super().data_received(data[start:])
             elif end > len(data):
                 break
-            elif data[start] == TEXT_FRAME and data[start + 1] & MASKED and self.on_text:
+            elif (
+                data[start] == TEXT_FRAME
+                and data[start + 1] & MASKED
+                and self.on_text
+                and not self.frames
+            ):
                 self.on_text(apply_mask(data[payload:end], data[payload - 4 : payload]))
             else:
                 super().data_received(data[start:end])
@@ -121,8 +127,18 @@ class LiveProtocol(WebSocketsSansIOProtocol):
         self._partial = b"" if self.transport.is_closing() else data[start:]
 
     def handle_text(self, event: Frame) -> None:
-        """Reject a message that is fragmented, or that nobody listens for."""
-        self.handle_bytes(event)
+        """Begin a message that comes in fragments (RFC 6455, 5.4)."""
+        self.frames = []
+        self.handle_cont(event)
+
+    def handle_cont(self, event: Frame) -> None:
+        """Add a fragment, and pass the message on after its last. The library limits its size."""
+        self.frames.append(bytes(event.data))
+        if self.on_text is None or len(self.frames) > MAX_FRAGMENTS:
+            self.handle_bytes(event)
+        elif event.fin:
+            message, self.frames = b"".join(self.frames), []
+            self.on_text(message)
 
     def handle_bytes(self, event: Frame) -> None:
         """Pass an empty message to the application, which closes the connection."""

@@ -13,6 +13,7 @@ from db import journal
 from hub.meeting.kinds import SceneKind
 from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.sitting.session import OpenSitting
+from hub.socket import MAX_FRAGMENTS
 from nghitruong.demo.screen import Refusal
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, SECRETARY
@@ -53,9 +54,9 @@ def notice(words: str) -> dict[str, Any]:
 
 
 CUT_OFF = {
-    "a text in parts": (text("{", fin=False), WRONG_DATA),
+    "broken JSON in parts": (text("{", fin=False) + frame(Opcode.CONT, b"["), WRONG_DATA),
     "a part that never ends": (
-        text(b"", fin=False) + frame(Opcode.CONT, b"", fin=False),
+        text(b"", fin=False) + frame(Opcode.CONT, b"", fin=False) * MAX_FRAGMENTS,
         WRONG_DATA,
     ),
     "bytes": (frame(Opcode.BINARY, b"\0\1"), WRONG_DATA),

@@ -84,6 +84,14 @@ async def test_messages_and_pings_in_any_pieces(protocol):
             assert protocol.transport.written == frame(Opcode.PONG, b"?", masked=False)
 
 
+async def test_a_fragmented_message_arrives_whole_with_a_ping_in_between(protocol):
+    word = "biểu".encode()  # cut inside a letter
+    parts = text(word[:3], fin=False), frame(Opcode.PING, b"?"), frame(Opcode.CONT, word[3:])
+    protocol.data_received(b"".join(parts) * 2 + text("next"))
+    assert protocol.messages == [word, word, b"next"]
+    assert protocol.transport.written.endswith(frame(Opcode.PONG, b"?", masked=False) * 2)
+
+
 @pytest.mark.parametrize(
     ("data", "code"),
     [
@@ -91,6 +99,11 @@ async def test_messages_and_pings_in_any_pieces(protocol):
         pytest.param(b"\xc1" + text("hello")[1:], 1002, id="reserved bit"),
         pytest.param(text("hel", fin=False), 1002, id="unfinished message"),
         pytest.param(text(bytes(MAX_FRAME_BYTES + 1))[:10], 1009, id="too long"),
+        pytest.param(
+            text(bytes(MAX_FRAME_BYTES), fin=False) + frame(Opcode.CONT, b"1"),
+            1009,
+            id="too long in fragments",
+        ),
         pytest.param(frame(Opcode.CLOSE, (1001).to_bytes(2)), 1001, id="closed"),
     ],
 )
