@@ -20,6 +20,7 @@ from hub.app.connection_limits import MAX_PER_ADDRESS, ConnectionLimiter
 from hub.app.listener import Listener
 from hub.settings import raise_descriptor_limit
 from hub.socket import MAX_FRAME_BYTES, LiveProtocol
+from nghitruong.app.paced_bodies import PacedBodies
 from nghitruong.app.sockets import BACKLOG, bind_sockets
 
 if TYPE_CHECKING:
@@ -81,6 +82,8 @@ class Server(uvicorn.Server):
 
     async def startup(self, sockets: list[socket.socket] | None = None) -> None:
         config = self.config
+        if config.ssl:
+            config.loaded_app = PacedBodies(config.loaded_app)
         choose = partial(self._reachable.choose_context, config.ssl) if config.ssl else None
         try:
             sockets = sockets or bind_sockets(config.host, config.port)
