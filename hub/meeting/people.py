@@ -50,6 +50,7 @@ class Person(Struct, frozen=True, kw_only=True):
     represents: str | None = None
     sex: Sex | None = None
     constituency: str | None = None
+    born: str | None = None  # an ISO day, for a tie in an election; no screen gets it
 
 
 class Group(Struct, frozen=True, kw_only=True):

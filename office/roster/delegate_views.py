@@ -1,6 +1,7 @@
 """One delegate: joining, changes from a day, posts, and leaving."""
 
 from collections.abc import Callable
+from datetime import date
 from typing import Any
 from urllib.parse import urlencode
 
@@ -83,6 +84,7 @@ def edit(request: PageRequest) -> Response:
         groups = queries.bodies_on(connection, request.today, "group")
     day = rules.clamp(request.today, mandate.first_day, mandate.last_day)
     stored = asdict(shown) | {"group": shown.group, "role": shown.role, "day": day}
+    stored["born"] = date.fromisoformat(shown.born) if shown.born else None
     form = DelegateForm(request.user.language, request.form or None, stored)
     _limit_days(form, request, mandate)
     # A successor typed over a leaver would inherit the card and the PIN.
@@ -107,6 +109,8 @@ def _apply(tx: Change, form: DelegateForm, shown: Delegate, delegate: Delegate) 
         for field in ("name", "sex", "title", "constituency", "group", "role")
         if form.data[field] != getattr(shown, field)
     }
+    if (born := str(form.born.data or "")) != shown.born:
+        changed["born"] = born
     bodies = queries.body_kinds(tx.connection, form.day.data)
     if "group" in changed:
         groups = [name for name, kind in bodies.items() if kind == "group"]

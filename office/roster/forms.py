@@ -63,6 +63,7 @@ class DatedForm(Form):
 class DelegateForm(DatedForm):
     name = TextField("roster.field_name", required=True)
     sex = ChoiceField("roster.field_sex", {sex: f"roster.sex_{sex}" for sex in ("male", "female")})
+    born = DateField("roster.field_born")
     person = OfferedField("roster.who")
     title = TextField("roster.field_title", width=6, longest=300)
     constituency = TextField("roster.field_constituency", longest=300)

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from office.kit.tables.words import normalize_text, parse_numeral
 
-DETAILS = ("title", "constituency", "secretary")
+DETAILS = ("title", "constituency", "secretary", "born")
 BODY_KINDS = ("standing", "committee", "group")  # a post in one ends with its holder's mandate
 ROLES = ("delegate", "chair", "vice_chair", "secretary")
 STANDING_COMMITTEE = "Thường trực HĐND"
@@ -57,6 +57,7 @@ class Delegate(Struct, frozen=True, kw_only=True):
     person: str
     name: str
     sex: str = ""
+    born: str = ""  # an ISO day
     title: str = ""
     constituency: str = ""
     secretary: str = ""  # "yes" for the usual secretary of sessions

@@ -91,7 +91,8 @@ def known_person(meeting: Meeting, person: str) -> Person:
 def completed(person: Person, known: Person) -> Person:
     """Keep what a form or an older client leaves out."""
     constituency = known.constituency if person.constituency is None else person.constituency
-    return replace(person, sex=person.sex or known.sex, constituency=constituency)
+    born = known.born if person.born is None else person.born
+    return replace(person, sex=person.sex or known.sex, constituency=constituency, born=born)
 
 
 def without_mandate(person: Person) -> Person:

@@ -24,6 +24,7 @@ def delegate_of(person: Person, plan: Plan) -> Delegate:
         sex=person.sex.value if person.sex else "",
         title=person.title,
         constituency=person.constituency or "",
+        born=person.born or "",
     )
     group = next((group.name for group in plan.groups if group.id == person.group), "")
     return rules.with_role(rules.with_group(delegate, group), _role(person, plan), {})
@@ -57,7 +58,9 @@ def merge_list(
     result = []
     for row in listed:
         before = stored.get(row.person, Delegate(person=row.person, name=row.name))
-        stated = {key: getattr(row, key) for key in ("name", "sex", "title", "constituency")}
+        stated = {
+            key: getattr(row, key) for key in ("name", "sex", "born", "title", "constituency")
+        }
         after = replace(before, **{key: value for key, value in stated.items() if value})
         if row.group:
             after = rules.with_group(after, rules.find_group(row.group, groups, redrawn=redrawn))

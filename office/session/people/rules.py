@@ -79,6 +79,7 @@ def parse_person_form(
         represents=form.get("represents") or None,
         sex=person.sex if person else None,
         constituency=person.constituency if person else None,
+        born=person.born if person else None,
     )
 
 

@@ -157,6 +157,7 @@ def _delegate(row: Row, key: str, role: DelegateRole, rooms: dict[str, str]) -> 
         name=_name(row),
         sex=_sex(row),
         birth_year=row.year("birth_year"),
+        born=row.text("born"),
         delegation_no=number,
         delegation=delegation,
         district=district,

@@ -148,6 +148,7 @@ def _delegate(delegate: PlannedDelegate) -> Person:
         room=delegate.room or HALL,
         sex=_SEXES.get(delegate.sex),
         constituency=delegate.district or None,
+        born=delegate.born or None,
     )
 
 

@@ -101,6 +101,7 @@ class PlannedDelegate(Struct, frozen=True, kw_only=True):
     name: str
     sex: str = ""
     birth_year: int | None = None
+    born: str = ""  # an ISO day, where the list gives more than the year
     delegation_no: int | None = None
     delegation: str = ""
     district: str = ""

@@ -146,12 +146,14 @@ def _carry(rows: list[Row], field: str) -> None:
 
 
 def complete_details(rows: list[Row]) -> None:
-    """Read sex and year of birth; neither is a reason to refuse a list."""
+    """Read sex and date of birth; neither is a reason to refuse a list."""
     for row in rows:
         for field, sex in (("male", "Nam"), ("female", "Nữ")):
             if row.written(field).strip("-0"):
                 row.fill("sex", sex)
                 row.fill("birth_year", _year(row, field))
+                row.fill("born", _full_date(row, field))
+        row.fill("born", _full_date(row, "birth_year"))
         if as_year(row.value("birth_year"))[1]:
             year = _year(row, "birth_year")
             if year is None:
@@ -159,6 +161,11 @@ def complete_details(rows: list[Row]) -> None:
                     "office.import.year_unread", "birth_year", value=row.written("birth_year")
                 )
             row.put("birth_year", year)
+
+
+def _full_date(row: Row, field: str) -> str | None:
+    day, problem = as_date(row.value(field))
+    return day.isoformat() if day and not problem else None
 
 
 def _year(row: Row, field: str) -> int | None:
