@@ -1,4 +1,4 @@
-/** The forms of an election: its posts, a nomination, the closed list, a ballot, an approval. */
+/** The forms of an election: its posts, a nomination, a ballot, an approval. */
 
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
@@ -7,10 +7,9 @@ import { sayBallot } from "../../hub/client/sheet-words.ts";
 import { ballotTitle } from "./ballot-title.ts";
 import { formOf, isTimed, nextRoundTaking } from "./box/taking.ts";
 import { Takings } from "./box/Takings.tsx";
-import { openVotes } from "./committee.ts";
 import { DayField } from "./DayField.tsx";
 import type { Desk } from "./desk.ts";
-import { type ElectionForm, postsIn } from "./election-acts.ts";
+import { type ElectionForm, postLines, postsIn } from "./election-acts.ts";
 import { itemOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
 import { Namesakes, unchosen } from "./Namesakes.tsx";
@@ -22,7 +21,6 @@ export function ElectionForms({ desk, opened }: { desk: Desk; opened: ElectionFo
   switch (opened.form) {
     case "plan": return <Plan desk={desk} item={opened.item ?? desk.facts.value.agenda?.under_way} />;
     case "nominate": return <Nominating desk={desk} election={opened.election} />;
-    case "close": return <Closing desk={desk} election={opened.election} />;
     case "ballot": return <Ballot desk={desk} election={opened.election} />;
     case "approve": return <Approving desk={desk} opened={opened} />;
   }
@@ -34,13 +32,13 @@ export function useFields<T extends object>(begun: () => T): readonly [T, (chang
   return [fields, (changes) => write({ ...fields, ...changes })];
 }
 
-interface TextProps { word: string; value: string; required?: boolean; onText: (text: string) => void; type?: "text" | "number" }
+interface TextProps { word: string; value: string; required?: boolean; onText: (text: string) => void; list?: string; type?: "text" | "number" }
 
-export function Text({ word, value, required, onText, type }: TextProps): JSX.Element {
+export function Text({ word, value, required, onText, list, type }: TextProps): JSX.Element {
   const shared = { value, required: required === true, onInput: (event: { currentTarget: HTMLInputElement }) => onText(event.currentTarget.value) };
   return (
     <label class="inp"><span>{word}</span>
-      {type === "number" ? <input type="number" min={1} max={60} {...shared} /> : <input type="text" data-chars={300} {...shared} />}
+      {type === "number" ? <input type="number" min={1} max={60} {...shared} /> : <input type="text" data-chars={300} list={list} {...shared} />}
     </label>
   );
 }
@@ -52,8 +50,11 @@ function LongText({ word, value, onText }: Pick<TextProps, "word" | "value" | "o
 
 function Plan({ desk, item }: { desk: Desk; item: string | undefined }): JSX.Element {
   const f = desk.facts.value;
-  const [at, change] = useFields(() => ({ title: itemOf(f, item)?.title ?? "", posts: "", style: "tick" as SheetStyle, own: false }));
-  const command = (): Command => ({ do: "PlanElection", title: at.title, posts: postsIn(at.posts, at.own), style: at.style, ...(item === undefined ? {} : { item }) });
+  const planned = Object.values(f.elections?.elections ?? {}).filter((election) => election.item === item).flatMap(({ posts }) => posts);
+  const proposed = (f.desk?.ahead?.posts ?? []).filter(({ name }) => !planned.some((post) => post.name === name));
+  const allOwn = proposed.length > 0 && proposed.every((post) => post.delegates_only);
+  const [at, change] = useFields(() => ({ title: itemOf(f, item)?.title ?? "", posts: postLines(proposed), style: "tick" as SheetStyle, own: allOwn }));
+  const command = (): Command => ({ do: "PlanElection", title: at.title, posts: postsIn(at.posts, at.own, allOwn ? [] : proposed), style: at.style, ...(item === undefined ? {} : { item }) });
   return (
     <FormFrame desk={desk} title={sayBallot("ballots.election.plan")} submit={say("desk.record")} onSubmit={() => desk.ask(command())} wide>
       <LongText word={sayBallot("ballots.election.title")} value={at.title} onText={(title) => change({ title })} />
@@ -86,35 +87,26 @@ function Nominating({ desk, election }: { desk: Desk; election: ElectionShape })
   const named = Object.values(election.candidates).filter(({ withdrawn }) => withdrawn === undefined);
   const first = election.posts.find(({ id, seats }) => named.filter(({ post }) => post === id).length < seats) ?? election.posts[0];
   const [at, change] = useFields(() => ({ post: first?.id ?? "", name: "", other: "", posts: "", born: "", how: "proposer" as Nomination, by: first?.proposer ?? "" }));
+  const personNamed = (name: string) => f.people?.people[personsIn(name, f.people)[0]?.person ?? ""];
+  // The post comes from the list of people, unless somebody has typed another.
+  const rename = (name: string): void => change({ name, ...(at.posts === (personNamed(at.name)?.title ?? "") ? { posts: personNamed(name)?.title ?? "" } : {}) });
   const [candidates, nominators] = [meant(at.name, f.people, [at.other]), at.how === "delegate" ? meant(at.by, f.people) : []];
   return (
     <FormFrame desk={desk} title={sayBallot("ballots.election.nominate")} about={election.title} submit={say("desk.record")} lacks={unchosen([...candidates, ...nominators])} onSubmit={() => desk.ask(nomination(election, at, f.people))}>
       <label class="inp"><span>{sayBallot("ballots.election.post")}</span>
         <select value={at.post} onChange={(event) => change({ post: event.currentTarget.value, ...(at.how === "proposer" ? { by: election.posts.find(({ id }) => id === event.currentTarget.value)?.proposer ?? "" } : {}) })}>{election.posts.map((post) => <option key={post.id} value={post.id}>{post.name}</option>)}</select>
       </label>
-      <Text word={sayBallot("ballots.election.name")} value={at.name} required onText={(name) => change({ name })} />
-      <Namesakes some={candidates} onText={(name) => change({ name })} onOther={(other) => change({ other })} />
+      <Text word={sayBallot("ballots.election.name")} value={at.name} required list="session-people" onText={rename} />
+      <datalist id="session-people">{Object.values(f.people?.people ?? {}).map(({ id, name }) => <option key={id} value={name} />)}</datalist>
+      <Namesakes some={candidates} onText={rename} onOther={(other) => change({ other })} />
       <Text word={sayBallot("ballots.election.now")} value={at.posts} onText={(posts) => change({ posts })} />
       <DayField word={sayBallot("ballots.election.born")} value={at.born} onDay={(born) => change({ born })} />
+      {personNamed(at.name) && at.born === "" && <p class="sub">{say("desk.born_from_list")}</p>}
       <fieldset class="picks"><legend>{sayBallot("ballots.election.how")}</legend>
         {HOW.map((how) => <label class="pick" key={how}><input type="radio" name="how" checked={at.how === how} onChange={() => change({ how })} /><span>{sayBallot(`ballots.election.how.${how}`)}</span></label>)}
       </fieldset>
       {at.how !== "self" && <Text word={sayBallot("ballots.election.by")} value={at.by} required onText={(text) => change({ by: text })} />}
       <Namesakes some={nominators} onText={(by) => change({ by })} />
-    </FormFrame>
-  );
-}
-
-function Closing({ desk, election }: { desk: Desk; election: ElectionShape }): JSX.Element {
-  const f = desk.facts.value;
-  const votes = openVotes(f);
-  const [vote, choose] = useState((votes.find(({ about }) => about?.of === election.id) ?? votes[0])?.id ?? "");
-  return (
-    <FormFrame desk={desk} title={sayBallot("ballots.election.close")} about={sayBallot("ballots.election.close_then")} submit={say("desk.record")} onSubmit={() => desk.ask({ do: "CloseCandidates", election: election.id, vote })}>
-      <label class="inp"><span>{sayBallot("ballots.election.closed_by")}</span>
-        <select required value={vote} onChange={(event) => choose(event.currentTarget.value)}>{votes.map((one) => <option key={one.id} value={one.id}>{one.title}</option>)}</select>
-      </label>
-      {election.posts.map((post) => <Undated key={post.id} f={f} election={election} post={post} />)}
     </FormFrame>
   );
 }

@@ -5,6 +5,7 @@ import { Key } from "../../hub/client/parts/Key.tsx";
 import type { CandidateShape, ElectionShape, PostShape } from "../../hub/client/protocol.ts";
 import { day } from "../../hub/client/questioning.ts";
 import { outcomeShort, sayBallot } from "../../hub/client/sheet-words.ts";
+import { voteOnList, voteOnResolution } from "./confirming.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, nameOf } from "./facts.ts";
 import { Side } from "./Side.tsx";
@@ -45,13 +46,14 @@ function One({ desk, election }: OneProps): JSX.Element {
 function Steps({ desk, election }: OneProps): JSX.Element | null {
   const f = desk.facts.value;
   if (!f.fresh || !f.may("PlanElection")) return null;
-  const opens = (form: "nominate" | "close" | "ballot") => (): void => desk.run({ open: { is: "election", form, election } });
+  const opens = (form: "nominate" | "ballot") => (): void => desk.run({ open: { is: "election", form, election } });
   const open = election.closed_by === undefined;
   const left = election.posts.some(({ free }) => free > 0);
   return (
     <div class="ctl">
       {open && <Key icon="plus" onPress={opens("nominate")}>{sayBallot("ballots.election.nominate")}</Key>}
-      {open && <Key icon="lock" onPress={opens("close")}>{sayBallot("ballots.election.close")}</Key>}
+      {open && <Key icon="vote" onPress={() => desk.run(voteOnList(f, election, f.agenda?.under_way))}>{say("desk.step.close_list")}</Key>}
+      {f.desk?.ahead?.unconfirmed?.includes(election.id) && <Key icon="vote" onPress={() => desk.run(voteOnResolution(f, election))}>{say("desk.step.confirm_election")}</Key>}
       {!open && left && <Key icon="vote" onPress={opens("ballot")}>{sayBallot(election.ballots.length === 0 ? "ballots.election.ballot" : "ballots.election.next_round")}</Key>}
     </div>
   );

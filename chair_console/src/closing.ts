@@ -7,6 +7,7 @@ import { outcomeWord } from "../../hub/client/sheet-words.ts";
 import { starts } from "./act.ts";
 import { adopting } from "./agenda-vote.ts";
 import type { Doing } from "./asking.ts";
+import { confirmingTitle, unconfirmed, voteOnResolution } from "./confirming.ts";
 import { type Facts, isLastSitting, itemOf, nextToSpeak, numberOf, plannedHour } from "./facts.ts";
 import { nextAct } from "./next-act.ts";
 import { phaseOf } from "./phase.ts";
@@ -35,7 +36,7 @@ export function openMatters(f: Facts): readonly Matter[] {
   const programme = ofProgramme(f);
   const listed = [...current ? [current] : [], ...rest].filter(({ title }) => title !== programme[0]?.title);
   const others = [...programme, ...listed].filter(({ title }) => title !== vote?.title);
-  return [...vote ? [vote] : [], ...others, ...ofRatings(f), ...ofQuestions(f)].sort((a, b) => (a.number ?? 0) - (b.number ?? 0));
+  return [...vote ? [vote] : [], ...others, ...ofElections(f), ...ofRatings(f), ...ofQuestions(f)].sort((a, b) => (a.number ?? 0) - (b.number ?? 0));
 }
 
 /** Questions wait with an interrupted item, but not beyond the session. */
@@ -48,6 +49,12 @@ function ofProgramme(f: Facts): readonly Matter[] {
   const vote = f.votes?.votes[f.desk?.ahead?.failed_programme ?? ""];
   if (vote === undefined) return [];
   return [{ number: numberOf(f.agenda, vote.item), title: vote.title, state: ["desk.left.programme"], key: ["desk.prepare"], does: prepares(adopting()) }];
+}
+
+function ofElections(f: Facts): readonly Matter[] {
+  return unconfirmed(f).map((election) => ({
+    number: numberOf(f.agenda, election.item), title: confirmingTitle(f, election), state: ["desk.left.unconfirmed"], key: ["desk.prepare"], does: voteOnResolution(f, election),
+  }));
 }
 
 /** The law leaves these to this session or the next: before it closes, the chair is reminded. */

@@ -90,7 +90,7 @@ export function isLastSitting(f: Shown): boolean {
 
 /** How many items wait beside the one under way. */
 export function itemsLeft({ desk }: Shown): number {
-  return (desk?.ahead?.items.length ?? 0) + (desk?.ahead?.in_groups.length ?? 0);
+  return (desk?.ahead?.items.length ?? 0) + (desk?.ahead?.in_groups.length ?? 0) + (desk?.ahead?.unconfirmed?.length ?? 0);
 }
 
 /** Absent, gone or shut out; told of those who wait and those who can be questioned. */

@@ -1,6 +1,5 @@
 /** The usual next step, as the hub works it out: on the gold key where nothing presses more, and never forced. */
 
-import { forRecord } from "../../hub/client/catalogue.ts";
 import { fold } from "../../hub/client/names.ts";
 import type { StepKind, StepShape } from "../../hub/client/protocol.ts";
 import { type NextAct, DUE, NOT_DUE, STEP } from "./act.ts";
@@ -8,11 +7,12 @@ import { adopting, changing } from "./agenda-vote.ts";
 import { type Doing, annul } from "./asking.ts";
 import { presentGuests } from "./body/acts.ts";
 import { board } from "./committee.ts";
+import { voteOnList, voteOnResolution } from "./confirming.ts";
 import { type Facts, itemOf, nameOf } from "./facts.ts";
 import { withProposedForm } from "./hands.ts";
 import { groupsFor, voteOnIssues } from "./issue-decision.ts";
 import { prepares } from "./series.ts";
-import { type Phrase, say } from "./words.ts";
+import type { Phrase } from "./words.ts";
 
 /** One step on one matter: the name under which the desk passes it over. */
 export function stepName(step: StepShape): string {
@@ -59,8 +59,9 @@ function does(f: Facts, step: StepShape): Doing | undefined {
 function inElection(f: Facts, step: StepShape): Doing | undefined {
   const election = f.elections?.elections[step.of ?? ""];
   if (election === undefined) return undefined;
-  if (step.kind !== "close_list") return { open: { is: "election", form: step.kind === "nominate" ? "nominate" : "ballot", election } };
-  return prepares({ title: forRecord(() => say("desk.close_list_title")), about: { kind: "procedure", part: "candidates", of: election.id }, item: step.item });
+  if (step.kind === "close_list") return voteOnList(f, election, step.item);
+  if (step.kind === "confirm_election") return voteOnResolution(f, election, step.item);
+  return { open: { is: "election", form: step.kind === "nominate" ? "nominate" : "ballot", election } };
 }
 
 type Said = StepKind | "record_close_list" | "record_counting_board";

@@ -5,6 +5,7 @@ import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import type { CommandName } from "../../hub/client/protocol.ts";
 import { type Doing, annul, annulWord, decidePrivacy, openPrivately } from "./asking.ts";
 import type { Errand, Panel } from "./desk.ts";
+import { board } from "./committee.ts";
 import { type Facts, inGroup, sittingOf } from "./facts.ts";
 import { type Phase, isVoting } from "./phase.ts";
 import { mayPrint } from "./printing.ts";
@@ -96,7 +97,7 @@ function ofVotes(f: Facts, phase: Phase): Listed {
     !inGroup(f) && panel("series", "desk.series", "vote"),
     prepares && f.may("PrepareRating") && act("personnel", "desk.prepare_personnel", "lock", preparing(f, { open: { is: "personnel" } })),
     panel("elections", "desk.elections", "people"),
-    prepares && f.may("ChooseCommittee") && act("committee", "desk.record_board", "people", preparing(f, { open: { is: "committee" } })),
+    prepares && f.may("ChooseCommittee") && act("committee", "desk.step.counting_board", "people", preparing(f, board(f.agenda?.under_way))),
     (prepares || decides(f, "EnterFigures")) && act("count", "desk.enter_count", "page", or(counted && f.may("EnterFigures") && { open: { is: "count" } }, counted ? "desk.off.secretary" : "desk.off.no_count")),
     f.box?.sealing !== undefined && !inGroup(f) && panel("keys", "desk.box.keys", "lock"),
     panel("votes", "desk.past_votes", "agenda"),

@@ -123,7 +123,7 @@ export type SheetStyle = "tick" | "strike";
 export type Stage = "planned" | "open" | "suspended" | "closed";
 
 /** The kind of action suggested to the chair. */
-export type StepKind = "adopt_agenda" | "next_item" | "discuss" | "explain" | "amendment" | "issue" | "consent" | "vote" | "counting_board" | "secret_vote" | "close_list" | "election_ballot" | "end_discussion" | "summary" | "plan_election" | "nominate" | "name_persons" | "relief" | "repeat" | "put_away" | "change_agenda" | "to_groups" | "end_groups" | "hear_guests" | "hear_members" | "conclude" | "decide_issues" | "hand_over";
+export type StepKind = "adopt_agenda" | "next_item" | "discuss" | "explain" | "amendment" | "issue" | "consent" | "vote" | "counting_board" | "secret_vote" | "close_list" | "election_ballot" | "confirm_election" | "end_discussion" | "summary" | "plan_election" | "nominate" | "name_persons" | "relief" | "repeat" | "put_away" | "change_agenda" | "to_groups" | "end_groups" | "hear_guests" | "hear_members" | "conclude" | "decide_issues" | "hand_over";
 
 /** What a vote is about, where it is one of several that belong together. */
 export type SubjectKind = "procedure" | "issue" | "whole" | "consent" | "amendment" | "agenda";
@@ -1798,6 +1798,20 @@ export interface StepShape {
 }
 
 /**
+ * A post to be filled: how many seats, who is entitled to propose, who has to approve.
+ *
+ * `delegates_only`: only a delegate in office can hold it. Approved by nobody is left empty.
+ */
+export interface Post {
+  readonly id: string;
+  readonly name: string;
+  readonly seats?: number;
+  readonly proposer?: string;
+  readonly approved_by?: string;
+  readonly delegates_only?: boolean;
+}
+
+/**
  * The business that remains for a room in this sitting.
  *
  * `steps` are the suggestions that follow if the chair skips the desk's `step`. `items` are the
@@ -1809,7 +1823,9 @@ export interface StepShape {
  * or annulled vote that leaves the session without an adopted programme. `opening_vote` is the id
  * of the item that adopts the programme, if the desk may offer its vote with the first opening.
  * `excluded` are those whom a closed sitting excludes now, as `person/ID` or `room/ID`. A room's
- * key stands for its displays and its sound.
+ * key stands for its displays and its sound. `posts` are those that the title of the current
+ * item's election names. `unconfirmed` are the ids of elections that still need a confirming
+ * resolution, for which the programme has no item.
  */
 export interface AheadShape {
   readonly steps: readonly StepShape[];
@@ -1822,6 +1838,8 @@ export interface AheadShape {
   readonly failed_programme?: string;
   readonly opening_vote?: string;
   readonly excluded?: readonly string[];
+  readonly posts?: readonly Post[];
+  readonly unconfirmed?: readonly string[];
 }
 
 /** Who counts the ballots, the head first, and the open vote that chose them. */
@@ -1970,6 +1988,7 @@ export interface Person {
   readonly represents?: string;
   readonly sex?: Sex;
   readonly constituency?: string;
+  readonly born?: string;
 }
 
 /** Let somebody take part who was not planned: an invitee, a by-elected delegate, a helper. */
@@ -2388,7 +2407,11 @@ export interface CheckInCard {
   readonly room?: string;
 }
 
-/** Record who counts the ballots: the first of the members is its head, by this open vote. */
+/**
+ * Record who counts the ballots: the first of the members is its head, by this open vote.
+ *
+ * Declaring a vote on the committee does this by itself if its title ends in `: name; name; …`.
+ */
 export interface ChooseCommittee {
   readonly do: "ChooseCommittee";
   readonly members: readonly string[];
@@ -2396,7 +2419,11 @@ export interface ChooseCommittee {
   readonly room?: string;
 }
 
-/** Close the list as the council has decided in an open vote: nobody comes or goes any more. */
+/**
+ * Close the list as the council has decided in an open vote: nobody comes or goes any more.
+ *
+ * Declaring a vote that is about the list does this by itself. Sending it afterwards is harmless.
+ */
 export interface CloseCandidates {
   readonly do: "CloseCandidates";
   readonly election: string;
@@ -3001,7 +3028,7 @@ export interface MoveRequest {
  * Put somebody's name forward: by the entitled proposer, by a delegate, or by oneself.
  *
  * At the desk `by` says who did; a delegate at a tablet nominates under their own name, and whom
- * the roll knows by the name that stands there.
+ * the roll knows by the name that stands there. Without `born`, the list of people gives it.
  */
 export interface Nominate {
   readonly do: "Nominate";
@@ -3073,20 +3100,6 @@ export interface PauseClock {
   readonly do: "PauseClock";
   readonly speech: string;
   readonly room?: string;
-}
-
-/**
- * A post to be filled: how many seats, who is entitled to propose, who has to approve.
- *
- * `delegates_only`: only a delegate in office can hold it. Approved by nobody is left empty.
- */
-export interface Post {
-  readonly id: string;
-  readonly name: string;
-  readonly seats?: number;
-  readonly proposer?: string;
-  readonly approved_by?: string;
-  readonly delegates_only?: boolean;
 }
 
 /** Put posts up for election; one ballot may hold several of them. */

@@ -8,13 +8,15 @@ from msgspec import to_builtins
 
 from hub.meeting.agenda.advice_shapes import AheadShape, StepShape
 from hub.meeting.agenda.agenda_tree import belongs
+from hub.meeting.agenda.confirmations import unconfirmed
 from hub.meeting.agenda.guidance import next_steps
 from hub.meeting.agenda.next_items import ahead, turn_of_groups, waiting
-from hub.meeting.agenda.progress import failed_programme, progress, undecided_drafts
+from hub.meeting.agenda.progress import ballot_item, failed_programme, progress, undecided_drafts
 from hub.meeting.agenda.purposes import Purpose
 from hub.meeting.base import HALL
 from hub.meeting.conditions import has_begun
 from hub.meeting.media.gates import excluded
+from hub.meeting.personnel.offices import parse_posts
 from hub.meeting.personnel.sheet_views import committee_shape
 from hub.meeting.shapes import DeskPart
 from hub.meeting.sitting.discussion import group_rooms
@@ -34,6 +36,7 @@ from hub.meeting.votes.vote_views import preparing
 if TYPE_CHECKING:
     from hub.meeting.agenda.steps import Step
     from hub.meeting.base import Command
+    from hub.meeting.state.election_state import Post
     from hub.meeting.state.meeting import Meeting
 
 
@@ -73,7 +76,14 @@ def _ahead(meeting: Meeting, room: str, steps: list[StepShape]) -> AheadShape:
         failed_programme=failed.id if failed else None,
         opening_vote=_opening_vote(meeting, room),
         excluded=tuple(party.key for party in excluded(meeting)) or None,
+        posts=_posts(meeting, room) or None,
+        unconfirmed=tuple(dict.fromkeys(each.election for each in unconfirmed(meeting))) or None,
     )
+
+
+def _posts(meeting: Meeting, room: str) -> tuple[Post, ...]:
+    item = meeting.items.get(ballot_item(progress(meeting), meeting.rooms[room].item or ""))
+    return parse_posts(item.title) if item else ()
 
 
 def _opening_vote(meeting: Meeting, room: str) -> str | None:

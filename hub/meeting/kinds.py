@@ -216,6 +216,7 @@ class StepKind(StrEnum):
     SECRET_VOTE = "secret_vote"
     CLOSE_LIST = "close_list"
     ELECTION_BALLOT = "election_ballot"
+    CONFIRM_ELECTION = "confirm_election"
     END_DISCUSSION = "end_discussion"
     SUMMARY = "summary"
     PLAN_ELECTION = "plan_election"

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from hub.catalogue import text
 from hub.meeting.agenda.agenda_versions import ProposeAgendaChange
 from hub.meeting.agenda.programme import InsertItem
 from hub.meeting.base import HALL
 from hub.meeting.kinds import Form, SeriesKind, SubjectKind
 from hub.meeting.personnel.election_ballots import PrepareElection
-from hub.meeting.personnel.elections import CloseCandidates, Nominate, PlanElection
+from hub.meeting.personnel.elections import Nominate, PlanElection
 from hub.meeting.personnel.sheet_counts import ConfirmSheets, EnterSheets
 from hub.meeting.personnel.sheet_setup import PrepareRating
 from hub.meeting.personnel.sheets import LineTally, SheetLine, SheetMark
@@ -149,7 +150,6 @@ class Procedure:
             title=told.list, item=item, form=Form.HANDS, about=of_candidates(election)
         )
         self._by_hands(put, told.against)
-        self._ask(self._clerk, CloseCandidates(election=election, vote=self._vote()), 10)
 
     def _elect(self, item: Item) -> None:
         told = self._told.election
@@ -166,6 +166,11 @@ class Procedure:
                 LineTally(counts={yes: chosen, no: valid - chosen}) for yes, no, chosen in counts
             ),
         )
+        held = self._meeting.elections[election]
+        names = ", ".join(held.candidates[key].name for key in held.elected)
+        posts = text("vi", "desk.confirming_post", post=told.post, names=names)
+        title = text("vi", "desk.confirming_title", posts=posts)
+        self._by_hands(PrepareVote(title=title, item=item.id, form=Form.HANDS), 0)
 
     def _rate(self, item: Item) -> None:
         rating, people = self._told.rating, self._meeting.people

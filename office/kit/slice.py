@@ -15,6 +15,7 @@ from starlette.websockets import WebSocket
 
 from hub.auth.service import Door
 from hub.meeting.state.host_state import Body
+from hub.meeting.state.meeting import Meeting
 from hub.settings import Settings
 from hub.web.access import STAFF_DOOR, Allowed, OwnPage
 from hub.web.requests import MAX_FIELDS, Endpoint, PageRequest
@@ -168,6 +169,9 @@ class Slice(Struct, frozen=True, kw_only=True):
     changed: Callable[[Change], None] | None = None
     # Called with a session by its questioning page and report. Only the first slice's is used.
     promise_results: Callable[[PageRequest, int], PromiseResults] | None = None
+    # Called with a meeting, a vote and the secret items, if a resolution was adopted without a
+    # draft. Returns its `Official` text, or None. Only the first slice's is used.
+    compose_resolution: Callable[[Meeting, str, Collection[str]], Any] | None = None
     # Called with the first and the last day of a report on supervision.
     supervision_work: Callable[[Connection, date, date], Iterable[SupervisionWork]] | None = None
     # Selects one column: the subjects, such as `document:12`, on which the slice has open work.

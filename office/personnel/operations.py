@@ -39,7 +39,7 @@ def file_resolution(
 ) -> None:
     """File the draft under an item. A second one there becomes a new version of the first."""
     office, settings = request.site.office, request.site.auth.settings
-    paper = build_resolution(business, decisions, request.now)
+    paper = build_resolution(business.meeting, decisions, request.now)
     digest = save_file(office, settings, io.BytesIO(make_file(official_pdf, paper)), request.now)
     own = {"session": business.number, "source": decisions[0].item, "item": item}
     subject = paper.title[0].lower() + paper.title[1:]

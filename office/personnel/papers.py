@@ -1,9 +1,12 @@
 """Words the confirming resolution and the request for ratification."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
+from hub.meeting.agenda.confirmations import confirmations
+from hub.meeting.personnel.offices import COUNCIL_OFFICES, Office, abbreviated
 from hub.meeting.rules.thresholds import percent
-from hub.meeting.state.meeting import Session
+from hub.meeting.sitting.namesakes import apart, group_of
+from hub.meeting.state.meeting import Meeting, Session
 from office.kit.rendering import format_percent
 from office.kit.text import capfirst
 from office.official.document import Official, Signer
@@ -11,7 +14,8 @@ from office.official.prose import blocks_of
 from office.official.texts import dated, place_of
 from office.paperwork.drafts import say
 from office.personnel.queries import Business, Request
-from office.personnel.rules import Action, Decision, Office
+from office.personnel.rules import Action, Decision, read_decisions
+from office.roster.rules import parse_term
 
 
 def council_of(session: Session) -> str:
@@ -31,14 +35,31 @@ def resolution_title(decisions: Sequence[Decision]) -> str:
     return say("personnel.paper_about", subject=subject_of(decisions, say("personnel.confirming")))
 
 
-def build_resolution(business: Business, decisions: Sequence[Decision], now: int) -> Official:
+def compose_resolution(meeting: Meeting, vote: str, secret: Collection[str]) -> Official | None:
+    """Return the text for a vote that has confirmed elections without a draft."""
+    confirmed = {
+        (each.election, meeting.elections[each.election].post(each.post).name)
+        for each in confirmations(meeting)
+        if each.vote == vote
+    }
+    decisions = [
+        decision
+        for decision in read_decisions(meeting)[0]
+        if decision.stands and (decision.election, decision.post) in confirmed
+    ]
+    if not decisions or any(decision.item in secret for decision in decisions):
+        return None
+    return build_resolution(meeting, decisions, 0)
+
+
+def build_resolution(meeting: Meeting, decisions: Sequence[Decision], now: int) -> Official:
     """Return the draft. The clause of adoption is added when the resolution is certified."""
-    council = council_of(business.meeting.session)
-    session, day = business.meeting.session.name, dated(decisions[-1].day)
-    articles = [_article(decision) for decision in decisions]
+    council = council_of(meeting.session)
+    session, day = meeting.session.name, dated(decisions[-1].day)
+    articles = [_article(meeting, decision) for decision in decisions]
     articles.append(say("personnel.paper_carried_out", council=council))
     lines = (
-        *_bases(business),
+        *_bases(meeting.session),
         say("personnel.paper_basis_result", council=council, session=session, day=day),
         "QUYẾT NGHỊ:",
         *(f"Điều {number}. {article}" for number, article in enumerate(articles, 1)),
@@ -46,7 +67,7 @@ def build_resolution(business: Business, decisions: Sequence[Decision], now: int
     return Official(
         kind=say("resolutions.paper_kind"),
         title=resolution_title(decisions),
-        council=business.meeting.session.council,
+        council=meeting.session.council,
         place=place_of(council),
         blocks=blocks_of("\n".join(lines)),
         signers=(Signer("chair", "CHỦ TỊCH", ""),),
@@ -61,14 +82,14 @@ def request_title(request: Request) -> str:
 
 def request_facts(business: Business, request: Request) -> str:
     session = business.meeting.session
-    lines = [say("personnel.request_to", authority=request.authority), *_bases(business)]
+    lines = [say("personnel.request_to", authority=request.authority), *_bases(session)]
     lines.append(say("personnel.request_held", session=session.name, council=council_of(session)))
     for number, decision in enumerate(request.decisions, 1):
         verb = say("personnel.verb_elect") if decision.action is Action.ELECT else _verb(decision)
         result = say(
             "personnel.request_result",
             decided=f"{capfirst(verb)} {decision.post}",
-            who=_who(decision),
+            who=_who(business.meeting, decision),
             count=decision.in_favour,
             total=decision.total,
             share=format_percent(percent(decision.in_favour, decision.total), "vi"),
@@ -84,8 +105,8 @@ def request_text(business: Business, request: Request) -> str:
     return f"{asking}\n{say('personnel.request_enclosed')}"
 
 
-def _bases(business: Business) -> tuple[str, str]:
-    council = council_of(business.meeting.session)
+def _bases(session: Session) -> tuple[str, str]:
+    council = council_of(session)
     return say("personnel.paper_basis_law"), say("personnel.paper_basis_rules", council=council)
 
 
@@ -95,16 +116,35 @@ def _verb(decision: Decision) -> str:
     return verb if has_noun else say("personnel.verb_of_post", verb=verb)
 
 
-def _who(decision: Decision) -> str:
-    """The sex is never guessed from a name. The words that tell namesakes apart are left out."""
+def _who(meeting: Meeting, decision: Decision) -> str:
+    """Name a person with the present post. A namesake also gets the date of birth and the group."""
     person = decision.person
     honorific = say(f"personnel.honorific_{person.sex if person and person.sex else 'unknown'}")
-    name = person.name if person else decision.name
-    return ", ".join(filter(None, (f"{honorific} {name}", decision.present_posts)))
+    if person is None:
+        return ", ".join(filter(None, (f"{honorific} {decision.name}", decision.present_posts)))
+    born, group = "", ""
+    if words := apart(meeting).get(person.id):
+        day = "/".join(reversed((person.born or "").split("-")))
+        born = day and say("personnel.paper_born", day=day)
+        group = group_of(meeting, person) or ("" if born else words)
+    usual = say("personnel.paper_delegate") if person.mandate else ""
+    posts = decision.present_posts or (usual if decision.action is Action.ELECT else "")
+    return ", ".join(filter(None, (f"{honorific} {person.name}", born, posts, group)))
 
 
-def _article(decision: Decision) -> str:
-    values = {"post": decision.post, "who": _who(decision)}
+def _with_term(session: Session, decision: Decision) -> str:
+    """Return a post with its term. Only the council numbers its terms."""
+    name, years = parse_term(session.term)
+    words, post = f" {abbreviated(decision.post)} ", decision.post
+    if name and decision.office in COUNCIL_OFFICES and " khoa " not in words:
+        post = say("personnel.paper_term", post=post, name=name)
+    if years and " nhiem ky " not in words:
+        post = say("personnel.paper_years", post=post, years=years)
+    return post
+
+
+def _article(meeting: Meeting, decision: Decision) -> str:
+    values = {"post": _with_term(meeting.session, decision), "who": _who(meeting, decision)}
     if decision.action is Action.ELECT:
         return say("personnel.paper_elected", **values)
     return say("personnel.paper_relieved", verb=capfirst(_verb(decision)), **values)

@@ -8,8 +8,10 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from sqlalchemy import select
 
 from hub.meeting.agenda.agenda_tree import with_parts
+from hub.meeting.agenda.confirmations import Confirmation, confirmations
 from hub.meeting.agenda.purposes import CANDIDATES, RESOLUTION, TOLD, says
 from hub.meeting.kinds import Stage
+from hub.meeting.personnel.offices import abbreviated
 from hub.meeting.public_record import public_record
 from hub.meeting.votes.effective_results import is_adopted, results_of
 from office.deadlines.calculator import Deadlines
@@ -126,6 +128,7 @@ class Business:
         self.withheld = len(self.decisions) < len(decisions)
         self.unclear = [vote for vote in unclear if vote.id in shown]
         self.answers = self._load_answers(connection)
+        self._confirmations = confirmations(meeting)
         self.matters = self._load_matters(connection)
         rows = connection.execute(select(entries).filter_by(session=number))
         self.entered = {row.decision: row.change for row in rows}
@@ -140,6 +143,19 @@ class Business:
     def wrongly_entered(self) -> list[Decision]:
         """The decisions in the roster whose result has fallen, or was refused ratification."""
         return [one for one in self.decisions if one.key in self.entered and not self.holds(one)]
+
+    def lacks_resolution(self, matter: Matter) -> bool:
+        """Say whether a matter has an election that no adopted resolution confirms."""
+        return bool(self._confirmations_of(matter)) and not self.is_confirmed(matter)
+
+    def is_confirmed(self, matter: Matter) -> bool:
+        """Say whether a matter has elections, and the council has adopted their resolutions."""
+        votes = [each.vote for each in self._confirmations_of(matter)]
+        return bool(votes) and all(vote and is_adopted(self.meeting, vote) for vote in votes)
+
+    def _confirmations_of(self, matter: Matter) -> list[Confirmation]:
+        elections = {decision.election for decision in matter.decisions}
+        return [each for each in self._confirmations if each.election in elections]
 
     def holds(self, decision: Decision) -> bool:
         answer = self.answers.get(decision.key)
@@ -204,12 +220,16 @@ class Business:
                 )
         if self.meeting.session.stage is Stage.CLOSED:
             return
-        posts = [rules.abbreviated(decision.post) for decision in matter.decisions]
+        posts = [
+            abbreviated(decision.post) for decision in matter.decisions if not decision.election
+        ]
+        planned = {each.item for each in self._confirmations_of(matter)}
 
         def rank(item: Item) -> int:
             if item.id == matter.item:
                 return 1
-            return 0 if any(post in rules.abbreviated(item.title) for post in posts) else 2
+            named = any(post in abbreviated(item.title) for post in posts)
+            return 0 if item.id in planned or named else 2
 
         possible = (
             item

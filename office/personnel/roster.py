@@ -9,10 +9,11 @@ from sqlalchemy import Connection, Row, select
 
 from hub.catalogue import text
 from hub.meeting.base import UserError
+from hub.meeting.personnel.offices import Office, abbreviated, office_of
 from office.kit.changes import Change, Stale
 from office.kit.rights.actors import covers
 from office.kit.rights.tables import post
-from office.personnel.rules import Action, Decision, Office, abbreviated, office_of
+from office.personnel.rules import Action, Decision
 from office.personnel.tables import entries
 from office.roster import operations, queries
 from office.roster.rules import LEADER_TITLES, Delegate, with_positions, with_role

@@ -12,6 +12,7 @@ from msgspec import Struct
 
 from hub.meeting.agenda.purposes import RELIEF, RESOLUTION, plain, says
 from hub.meeting.people import Person
+from hub.meeting.personnel.offices import Office, abbreviated, office_of
 from hub.meeting.personnel.sheet_results import Standing
 from hub.meeting.personnel.sheets import SheetMark
 from hub.meeting.rules.day_count import day_of
@@ -34,19 +35,6 @@ class Action(StrEnum):
     RESIGN = auto()  # cho từ chức
     RETIRE = auto()  # cho thôi giữ chức vụ
     RELEASE = auto()  # cho thôi làm nhiệm vụ đại biểu
-
-
-class Office(StrEnum):
-    """The kinds of post that the law or the roster treats differently."""
-
-    CHAIR = auto()
-    VICE_CHAIR = auto()
-    COMMITTEE_HEAD = auto()
-    EXECUTIVE_CHAIR = auto()  # these three are of the People's Committee
-    EXECUTIVE_VICE_CHAIR = auto()
-    EXECUTIVE_MEMBER = auto()
-    DELEGATE = auto()
-    OTHER = auto()
 
 
 class Decision(Struct, frozen=True, kw_only=True):
@@ -79,15 +67,6 @@ class Relief(Struct, frozen=True):
     names: tuple[str, ...]
 
 
-_OFFICES = {
-    Office.CHAIR: "chu tich hdnd",
-    Office.VICE_CHAIR: "pho chu tich (thuong truc )?hdnd",
-    Office.COMMITTEE_HEAD: "truong ban",
-    Office.EXECUTIVE_CHAIR: "chu tich ubnd",
-    Office.EXECUTIVE_VICE_CHAIR: "pho chu tich (thuong truc )?ubnd",
-    Office.EXECUTIVE_MEMBER: "uy vien ubnd",
-    Office.DELEGATE: "(tu cach )?dai bieu",
-}
 _ACTIONS = {
     "miễn nhiệm": Action.RELIEVE,
     "bãi nhiệm": Action.REMOVE,
@@ -130,16 +109,6 @@ OPTIONAL_PARTS = {
     "release": (),
     "unseating": ("front", "group"),
 }
-
-
-def abbreviated(words: str) -> str:
-    return plain(words).replace("hoi dong nhan dan", "hdnd").replace("uy ban nhan dan", "ubnd")
-
-
-def office_of(post: str) -> Office:
-    words = re.sub("^chuc (vu|danh) ", "", abbreviated(post))
-    offices = (office for office, start in _OFFICES.items() if re.match(rf"{start}\b", words))
-    return next(offices, Office.OTHER)
 
 
 def files_for(title: str) -> list[str]:

@@ -2,7 +2,7 @@
 
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.slice import SESSION, Area, Entry, Page, Slice
-from office.personnel import operations, today, views
+from office.personnel import operations, papers, today, views
 from office.personnel.queries import SUBJECT
 from office.roster.permissions import KEEPERS
 
@@ -31,6 +31,7 @@ SLICE = Slice(
     ],
     jobs=[operations.ERASE],
     papers={SUBJECT: views.load_request},
+    compose_resolution=papers.compose_resolution,
     today=today.today,
     checklist=today.checklist,
     made_secret=operations.made_secret,

@@ -55,7 +55,8 @@ def next_steps(request: PageRequest, business: Business) -> Iterator[Todo]:
 def _resolution_steps(request: PageRequest, business: Business, matter: Matter) -> Iterator[Todo]:
     is_open = business.meeting.session.stage is not Stage.CLOSED
     anchor = f"m{matter.key}"
-    if matter.undrafted and matter.targets:
+    # An election's resolution needs no draft: its text follows from the result.
+    if matter.targets and any(not decision.election for decision in matter.undrafted):
         yield _todo(request, business, "draft", f"form-{matter.key}")()
     elif is_open and any(filing.outdated for filing in matter.filings):
         yield _todo(request, business, "outdated", anchor)()

@@ -147,13 +147,13 @@ def file_draft(request: PageRequest, context: SessionContext, business: Business
 def download_draft(request: PageRequest) -> Response:
     _, business = load(request)
     decisions = or_404(_get_matter(request, business).decisions or None)
-    paper = papers.build_resolution(business, decisions, request.now)
+    paper = papers.build_resolution(business.meeting, decisions, request.now)
     return download(request, make_file(official_docx, paper), "du-thao-nghi-quyet.docx")
 
 
 @page_action
 def prepare_vote(request: PageRequest, context: SessionContext, business: Business) -> None:
-    """The desk offers no vote on a resolution under the election's own item."""
+    """Put a filed draft before the hall. After an election, the desk offers this by itself."""
     filings = _get_matter(request, business).filings
     filing = next((one for one in filings if one.item.id == request.form.get("item")), None)
     if filing is None or filing.outdated or filing.adopted:

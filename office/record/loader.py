@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from db.engine import read_only_engine
 from hub.meeting.base import UserError
-from hub.record.folder import LEFT_BEHIND, RecordLocation, verify_session
+from hub.record.folder import LEFT_BEHIND, RecordLocation, VerifiedSession, verify_session
 from hub.record.replay import VerificationError
 from office.documents.tables import paper_items
 from office.kit.processes import apart
@@ -18,10 +18,12 @@ from office.record.account import Account, Part
 from office.record.account_builder import Teller
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
     from pathlib import Path
 
     from sqlalchemy import Engine
 
+    from hub.meeting.state.meeting import Meeting
     from hub.settings import Settings
     from hub.web.requests import PageRequest
 
@@ -80,13 +82,15 @@ def _read_apart(wanted: ReadOptions, head: str) -> Account:
     return apart(Account, _read, wanted)
 
 
-def _read(wanted: ReadOptions) -> Account:
-    place, teller = (
-        RecordLocation(read_only_engine(wanted.data, wanted.database), wanted.keys),
-        Teller(),
-    )
+def meeting_in(settings: Settings, office: Engine, session: int) -> Meeting:
+    """Return a session's whole state. As `account_in`, this is not for a hub."""
+    return _prove(_wanted(settings, office, session, Part.WHOLE), lambda *_: None).meeting
+
+
+def _prove(wanted: ReadOptions, see: Callable[..., None]) -> VerifiedSession:
+    place = RecordLocation(read_only_engine(wanted.data, wanted.database), wanted.keys)
     try:
-        proven = verify_session(place, wanted.session, teller.see)
+        proven = verify_session(place, wanted.session, see)
     except VerificationError as misfit:
         if misfit.what in LEFT_BEHIND:  # a serving hub is burning an annulled vote's ballots
             raise UserError("record.in_a_moment") from misfit
@@ -97,6 +101,12 @@ def _read(wanted: ReadOptions) -> Account:
         place.engine.dispose()
     if not proven.head.number:
         raise UserError("record.no_session", session=wanted.session)
+    return proven
+
+
+def _read(wanted: ReadOptions) -> Account:
+    teller = Teller()
+    proven = _prove(wanted, teller.see)
     if wanted.strict:
         closing = replace(proven.meeting.settings, closed_stops_export=True)
         proven = proven._replace(meeting=replace(proven.meeting, settings=closing))

@@ -6,6 +6,7 @@ from typing import Any
 
 from hub.meeting.kinds import StepKind
 from hub.meeting.shape import Shape
+from hub.meeting.state.election_state import Post
 
 
 class StepShape(Shape, frozen=True):
@@ -35,7 +36,9 @@ class AheadShape(Shape, frozen=True):
     or annulled vote that leaves the session without an adopted programme. `opening_vote` is the id
     of the item that adopts the programme, if the desk may offer its vote with the first opening.
     `excluded` are those whom a closed sitting excludes now, as `person/ID` or `room/ID`. A room's
-    key stands for its displays and its sound.
+    key stands for its displays and its sound. `posts` are those that the title of the current
+    item's election names. `unconfirmed` are the ids of elections that still need a confirming
+    resolution, for which the programme has no item.
     """
 
     steps: tuple[StepShape, ...]
@@ -48,3 +51,5 @@ class AheadShape(Shape, frozen=True):
     failed_programme: str | None = None
     opening_vote: str | None = None
     excluded: tuple[str, ...] | None = None
+    posts: tuple[Post, ...] | None = None
+    unconfirmed: tuple[str, ...] | None = None

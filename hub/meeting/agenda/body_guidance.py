@@ -61,7 +61,7 @@ def _discussion(at: Place, host: Host) -> Iterator[Step]:
         yield Step(StepKind.HEAR_GUESTS, at.item.id)
     if not members_heard:
         yield Step(StepKind.HEAR_MEMBERS, at.item.id, OpenRegistration(room=at.room))
-    answered = members_heard and speakers[-1] in guests
+    answered = speakers and speakers[-1] in guests
     if hearing and guests and not answered:
         yield Step(StepKind.EXPLAIN, at.item.id)
     elif guests_wait and not guests_first:

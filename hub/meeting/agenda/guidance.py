@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.agenda.back_to_ballot import back_to_ballot, prepared_again
 from hub.meeting.agenda.body_guidance import body_steps
+from hub.meeting.agenda.confirmations import unconfirmed
 from hub.meeting.agenda.next_items import next_item, turn_of_groups
 from hub.meeting.agenda.progress import (
     THE_BOARD,
@@ -345,6 +346,9 @@ def _steps(meeting: Meeting, room: str) -> Iterator[Step]:
     if vote and vote.stage is VoteStage.PREPARED:
         yield from _before_opening(meeting, vote)
         return
+    owed = list(_confirming(meeting)) if room == HALL else []
+    # The outgoing chair puts the resolution on the new chair's election, and then hands over.
+    yield from (step for step in owed if step.item == here.item)
     if room == HALL and (chair := successor(meeting)):
         yield Step(StepKind.HAND_OVER, here.item or "", HandOverPresiding(to=chair))
     if vote:
@@ -353,7 +357,14 @@ def _steps(meeting: Meeting, room: str) -> Iterator[Step]:
         yield Step(StepKind.DECIDE_ISSUES, item.id)
     if item and not next_to_speak(meeting, room):
         yield from _on_item(Place(meeting, room, item))
+    yield from (step for step in owed if step.item != here.item)
     yield from _between_items(meeting) if room == HALL else _sum_up(meeting, room)
+
+
+def _confirming(meeting: Meeting) -> Iterator[Step]:
+    """One resolution confirms all the elections of an item."""
+    for item, election in {each.item: each.election for each in unconfirmed(meeting)}.items():
+        yield Step(StepKind.CONFIRM_ELECTION, item, of=election)
 
 
 def _issues_undecided(meeting: Meeting, item: Item) -> bool:

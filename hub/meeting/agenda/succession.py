@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from hub.meeting.agenda.confirmations import confirmations
 from hub.meeting.agenda.purposes import COUNCIL_CHAIR, says
 from hub.meeting.base import HALL
 from hub.meeting.people import Role
@@ -11,6 +12,7 @@ from hub.meeting.sitting.attendance import present_delegates
 
 if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
+    from hub.meeting.state.vote_state import Vote
 
 
 def elected_chair(meeting: Meeting) -> str | None:
@@ -32,12 +34,19 @@ def successor(meeting: Meeting) -> str | None:
     """Return the new chair, if present, while presiding has yet to be handed over.
 
     A new chair may let another member of the presidium preside, so one who is in the presidium
-    is proposed only right after an election's ballot.
+    is proposed only right after an election's ballot or resolution.
     """
     chair = elected_chair(meeting)
     if chair is None or chair not in present_delegates(meeting):
         return None
     vote = meeting.votes.get(meeting.rooms[HALL].vote or "")
     lines = vote.sheet.lines if vote and vote.election and vote.sheet else ()
-    just_elected = any(line.person == chair for line in lines)
+    just_elected = any(line.person == chair for line in lines) or _confirms(meeting, vote, chair)
     return chair if just_elected or Role.PRESIDIUM not in meeting.people[chair].roles else None
+
+
+def _confirms(meeting: Meeting, vote: Vote | None, person: str) -> bool:
+    """Say whether a vote was the resolution on an election in which a person stood."""
+    confirmed = (each for each in confirmations(meeting) if vote and each.vote == vote.id)
+    elections = (meeting.elections[each.election] for each in confirmed)
+    return any(entry.person == person for each in elections for entry in each.candidates.values())

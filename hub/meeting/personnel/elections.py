@@ -21,6 +21,8 @@ from hub.meeting.rules.day_count import day_of, read_day
 from hub.meeting.sitting.namesakes import with_apart
 from hub.meeting.state.election_state import Candidate, Election, Nomination, Post
 from hub.meeting.votes.effective_results import is_adopted
+from hub.meeting.votes.vote_subjects import of_candidates, vote_about
+from hub.meeting.votes.votes import UNDECIDED
 
 if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
@@ -83,7 +85,7 @@ class Nominate(Command, frozen=True):
     """Put somebody's name forward: by the entitled proposer, by a delegate, or by oneself.
 
     At the desk `by` says who did; a delegate at a tablet nominates under their own name, and whom
-    the roll knows by the name that stands there.
+    the roll knows by the name that stands there. Without `born`, the list of people gives it.
     """
 
     allowed: ClassVar = DESK | {Role.DELEGATE}
@@ -99,7 +101,7 @@ class Nominate(Command, frozen=True):
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
         refuse_outside_hall(self.room)
         election = find_election(meeting, self.election)
-        _refuse_closed(meeting, election)
+        _refuse_changing(meeting, election)
         if not any(post.id == self.post for post in election.posts):
             raise UserError("unknown_post")
         at_desk = bool(DESK & context.roles(meeting, self.room))
@@ -114,11 +116,15 @@ class Nominate(Command, frozen=True):
             name=with_apart(meeting, self.person, name),
             person=self.person,
             posts=self.posts.strip()[:MAX_TITLE_LENGTH],
-            born=_birthday(self.born, meeting.hours.of(context.now)),
+            born=_birthday(self.born, meeting.hours.of(context.now))
+            or self._listed_birthday(meeting),
             how=self.how,
             by=by,
         )
         return [nominated]
+
+    def _listed_birthday(self, meeting: Meeting) -> str:
+        return (meeting.people[self.person].born or "") if self.person else ""
 
     def _told_by(self, meeting: Meeting) -> str:
         """Return who nominates, as the desk says it."""
@@ -171,6 +177,14 @@ def _refuse_closed(meeting: Meeting, election: Election) -> None:
         raise UserError("list_closed")
 
 
+def _refuse_changing(meeting: Meeting, election: Election) -> None:
+    """Raise UserError once the list is closed, and while the council votes on it."""
+    _refuse_closed(meeting, election)
+    vote = vote_about(meeting, of_candidates(election.id))
+    if vote and vote.stage in UNDECIDED:
+        raise UserError("list_closed")
+
+
 def _refuse_standing(election: Election, post: str, name: str, person: str | None) -> None:
     for candidate in election.candidates.values():
         same = (
@@ -218,7 +232,7 @@ class WithdrawCandidate(Command, frozen=True):
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
         refuse_outside_hall(self.room)
         election = find_election(meeting, self.election)
-        _refuse_closed(meeting, election)
+        _refuse_changing(meeting, election)
         candidate = election.candidates.get(self.candidate)
         if candidate is None or candidate.withdrawn:
             raise UserError("unknown_candidate")
@@ -248,7 +262,10 @@ class CandidateWithdrawn(Event, frozen=True):
 
 
 class CloseCandidates(Command, frozen=True):
-    """Close the list as the council has decided in an open vote: nobody comes or goes any more."""
+    """Close the list as the council has decided in an open vote: nobody comes or goes any more.
+
+    Declaring a vote that is about the list does this by itself. Sending it afterwards is harmless.
+    """
 
     allowed: ClassVar = DESK
     election: str
@@ -257,7 +274,10 @@ class CloseCandidates(Command, frozen=True):
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
         refuse_outside_hall(self.room)
         election = find_election(meeting, self.election)
-        _refuse_closed(meeting, election)
+        if election.closed_by == self.vote and not election.ballots:
+            refuse_closed_session(meeting)
+        else:
+            _refuse_closed(meeting, election)
         for post in election.posts:
             if not election.standing(post.id):
                 raise UserError("nobody_stands", post=post.name)

@@ -27,7 +27,10 @@ LEAST, MOST = 3, 15
 
 
 class ChooseCommittee(Command, frozen=True):
-    """Record who counts the ballots: the first of the members is its head, by this open vote."""
+    """Record who counts the ballots: the first of the members is its head, by this open vote.
+
+    Declaring a vote on the committee does this by itself if its title ends in `: name; name; …`.
+    """
 
     allowed: ClassVar = DESK
     members: tuple[str, ...]
@@ -36,18 +39,9 @@ class ChooseCommittee(Command, frozen=True):
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
         refuse_closed_session(meeting)
         refuse_open_vote(meeting)
-        if len(set(self.members)) != len(self.members):
-            raise UserError("member_twice")
-        if not LEAST <= len(self.members) <= MOST:
-            raise UserError("committee_size", least=LEAST, most=MOST)
-        for member in self.members:
-            person = meeting.people.get(member)
-            if person is None or not person.mandate:
-                raise UserError("member_no_delegate")
+        _check_delegates(meeting, self.members)
         self._refuse_vote(meeting)
-        chosen = Committee(members=self.members, vote=self.vote)
-        for sheet in sheets_to_come(meeting):
-            refuse_candidates(meeting, chosen, sheet)
+        _refuse_standing(meeting, self.members)
         return [CommitteeChosen(room=self.room, members=self.members, vote=self.vote)]
 
     def _refuse_vote(self, meeting: Meeting) -> None:
@@ -57,6 +51,28 @@ class ChooseCommittee(Command, frozen=True):
             raise UserError("unknown_vote")
         if vote.form not in OPEN_FORMS or not is_adopted(meeting, vote.id):
             raise UserError("not_chosen_openly")
+
+
+def check_members(meeting: Meeting, members: tuple[str, ...]) -> None:
+    """Raise UserError unless these people may count the ballots that are prepared."""
+    _check_delegates(meeting, members)
+    _refuse_standing(meeting, members)
+
+
+def _check_delegates(meeting: Meeting, members: tuple[str, ...]) -> None:
+    if len(set(members)) != len(members):
+        raise UserError("member_twice")
+    if not LEAST <= len(members) <= MOST:
+        raise UserError("committee_size", least=LEAST, most=MOST)
+    for member in members:
+        person = meeting.people.get(member)
+        if person is None or not person.mandate:
+            raise UserError("member_no_delegate")
+
+
+def _refuse_standing(meeting: Meeting, members: tuple[str, ...]) -> None:
+    for sheet in sheets_to_come(meeting):
+        refuse_candidates(meeting, Committee(members=members, vote=""), sheet)
 
 
 class CommitteeChosen(Event, frozen=True):

@@ -11,6 +11,7 @@ from hub.meeting.base import Command, CommandContext, Event, Stamp, UserError
 from hub.meeting.conditions import refuse_closed_session, require_text
 from hub.meeting.kinds import VoteStage
 from hub.meeting.people import Role
+from hub.meeting.personnel.adoptions import personnel_adoption
 from hub.meeting.personnel.election_results import elected, with_election
 from hub.meeting.personnel.sheet_results import as_told, declared_sheet
 from hub.meeting.rules.thresholds import breaks_tie, passes
@@ -49,7 +50,8 @@ class DeclareResult(Command, frozen=True):
         if vote.tally and wins_tie(meeting, vote, vote.tally):
             result = replace(result, passed=True, needed=result.in_favour)
         revoked = revocations(meeting, vote.id, result, context.now)
-        return [result, *adoption(meeting, vote, passed=result.passed), *revoked]
+        adopted = personnel_adoption(meeting, vote, passed=result.passed)
+        return [result, *adoption(meeting, vote, passed=result.passed), *revoked, *adopted]
 
 
 def wins_tie(meeting: Meeting, vote: Vote, tally: Tally) -> bool:

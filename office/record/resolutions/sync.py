@@ -24,6 +24,7 @@ from office.record.loader import account_in
 from office.record.minutes.adoption import notify_secretaries
 from office.record.resolutions import sources
 from office.record.resolutions.annexes import follow_annexes, is_unread, read_annexes
+from office.record.resolutions.composed import compose_texts, store_composed
 from office.record.resolutions.decided import draft_decisions
 from office.record.resolutions.secrecy import forget, forget_secrets
 from office.record.resolutions.store import (
@@ -43,6 +44,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection, Engine, Row
 
     from hub.settings import Settings
+    from office.official.document import Official
     from office.record.resolutions.decided import DraftDecision
 
 DECIDING = ("ResultDeclared", "SheetDeclared", "VoteAnnulled", "ItemReopened")
@@ -82,6 +84,7 @@ def follow(office: Engine, settings: Settings, account: Account, now: int) -> No
         }
         for part in (account, told)
     )
+    composed = compose_texts(office, settings, account, adopted.values())
     with change(office, HUB, now) as tx:
         for row in rows_in(tx.connection, account.session).values():
             if row.item in account.secret:
@@ -91,7 +94,7 @@ def follow(office: Engine, settings: Settings, account: Account, now: int) -> No
         for decided in adopted.values():
             row = get_or_create_row(tx, account.session, decided.item)
             _veil(tx, row, decided, known.get(decided.item))
-            _note(tx, row, decided)
+            _note(tx, row, decided, composed.get(decided.vote))
             find_voted(tx.connection, account.session, decided)
         notify_secretaries(tx, told)
         forget_secrets(tx)  # marked since the account was read
@@ -137,7 +140,7 @@ def _check(tx: Change, row: Row[Any], decided: DraftDecision | None) -> None:
         notify(tx.connection, row.owner, "resolutions.fell", tx.now, link=list_path(row.session))
 
 
-def _note(tx: Change, row: Row[Any], decided: DraftDecision) -> None:
+def _note(tx: Change, row: Row[Any], decided: DraftDecision, composed: Official | None) -> None:
     if row.basis == decided.basis:
         return
     store_text(
@@ -162,6 +165,8 @@ def _note(tx: Change, row: Row[Any], decided: DraftDecision) -> None:
         store_text(
             tx.connection, row.id, version=version, issued_at=issued_at, edits=edits, **unread
         )
+    if composed and not rows:
+        store_composed(tx.connection, row.id, composed)
 
 
 def _read_waiting(office: Engine, settings: Settings, session: int) -> None:

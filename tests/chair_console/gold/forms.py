@@ -5,21 +5,23 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 import msgspec
+from msgspec.structs import replace
 
-from hub.meeting.agenda.guidance import next_steps
 from hub.meeting.agenda.progress import THE_BOARD
 from hub.meeting.kinds import Form
 from hub.meeting.personnel.election_ballots import PrepareElection
 from hub.meeting.personnel.elections import Nominate, PlanElection
+from hub.meeting.personnel.offices import parse_posts
 from hub.meeting.personnel.sheet_counts import EnterSheets
 from hub.meeting.personnel.sheet_setup import PrepareRating
 from hub.meeting.personnel.sheets import LineTally, SheetLine, SheetMark
 from hub.meeting.questioning.question_groups import AdoptGroups, ChangeGroup
+from hub.meeting.sitting.notes import WriteNote
 from hub.meeting.sitting.sittings import CloseSitting
 from hub.meeting.sitting.summaries import SendSummary
 from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.state.election_state import Post
-from hub.meeting.votes.committee import ChooseCommittee
+from hub.meeting.state.host_state import NoteKind
 from hub.meeting.votes.vote_start import PrepareVote
 from hub.meeting.votes.votes import frozen_of, sheet_of
 
@@ -38,14 +40,15 @@ RELIEF = "Miễn nhiệm chức vụ Ủy viên UBND tỉnh đối với ông H�
 def filled_in(form: Json, meeting: Meeting, room: str) -> Command:
     """Return the command of a form in which only what is empty was typed."""
     item = meeting.rooms[room].item
-    if "proposing" in form:
-        return PrepareVote(title="Ban kiểm phiếu", item=item, about=THE_BOARD)
     delegates = tuple(key for key, one in meeting.people.items() if one.mandate)
-    agreed = next((step.vote for step in next_steps(meeting, room) if step.vote), "")
+    if "proposing" in form:
+        names = "; ".join(meeting.people[key].name for key in delegates[10:13])
+        return PrepareVote(title=f"Ban kiểm phiếu gồm: {names}", item=item, about=THE_BOARD)
+    question = form.get("question") or {"title": meeting.items[item].title if item else ""}
     forms: dict[str, Callable[[], Command]] = {
-        "prepare": lambda: msgspec.convert({"item": item, **form["question"]}, PrepareVote),
+        "prepare": lambda: msgspec.convert({"item": item, **question}, PrepareVote),
         "closing": lambda: CloseSitting(sitting=form["sitting"]["id"]),
-        "committee": lambda: ChooseCommittee(members=delegates[10:13], vote=agreed),
+        "conclude": lambda: WriteNote(item=item, kind=NoteKind.CONCLUSION, text="Thống nhất"),
         "issueDecision": lambda: _issue_decision(form["item"], meeting),
         "explain": lambda: GiveFloorTo(person=delegates[3]),
         "summary": lambda: SendSummary(room=room, item=form["item"], points=("Ý",), opinions=1),
@@ -68,12 +71,22 @@ def _issue_decision(item: str, meeting: Meeting) -> Command:
 
 def _of_election(form: Json, meeting: Meeting) -> Command:
     if form["form"] == "plan":
-        post = Post(id="p1", name="Ủy viên", seats=2, proposer="Chủ tịch")
-        return PlanElection(title="Bầu", posts=(post,), item=form["item"])
-    key, item = form["election"]["id"], form["election"]["item"]
-    if form["form"] == "nominate":
-        return Nominate(election=key, post="p1", name=f"Lê Văn {meeting.number}", by="Chủ tịch")
-    return PrepareElection(title="Bầu", election=key, parts=("p1",), item=item)
+        title = meeting.items[form["item"]].title
+        typed = (Post(id="p1", name="Ủy viên", seats=2, proposer="Chủ tịch"),)
+        posts = parse_posts(title) if "xã" in title else typed
+        return PlanElection(title="Bầu", posts=posts, item=form["item"])
+    election = meeting.elections[form["election"]["id"]]
+    if form["form"] == "ballot":
+        parts = tuple(post.id for post in election.posts if election.free(post.id))
+        return PrepareElection(title="Bầu", election=election.id, parts=parts, item=election.item)
+    post = next(one for one in election.posts if len(election.standing(one.id)) < one.seats)
+    nomination = Nominate(election=election.id, post=post.id, name=f"Lê Văn {meeting.number}")
+    if not post.delegates_only:
+        return nomination
+    person = meeting.people[
+        f"A{20 + sum(len(one.candidates) for one in meeting.elections.values())}"
+    ]
+    return replace(nomination, name=person.name, person=person.id)
 
 
 def counted(vote: Vote, chance: Random) -> EnterSheets:

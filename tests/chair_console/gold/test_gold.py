@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.agenda.confirmations import confirmations
 from hub.meeting.agenda.progress import THE_BOARD, THE_PROGRAMME, decided_ahead
 from hub.meeting.base import HALL
 from hub.meeting.kinds import ItemStage, SubjectKind, VoteStage
@@ -35,6 +36,7 @@ def declared(meeting: Meeting) -> list[Vote]:
 
 def judge(meeting: Meeting, voted: set[str], handed_out: frozenset[str] = frozenset()) -> None:
     votes = [vote for vote in declared(meeting) if not vote.election and vote.title != ASIDE]
+    votes = [vote for vote in votes if "về việc xác nhận kết quả" not in vote.title]
     votes = [
         one for one in votes if one.about != THE_PROGRAMME or (one.result and one.result.passed)
     ]
@@ -42,6 +44,7 @@ def judge(meeting: Meeting, voted: set[str], handed_out: frozenset[str] = frozen
     once = [one.about for one in votes if one.about and one.about.kind is not SubjectKind.PROCEDURE]
     assert len(once) == len(set(once))
     assert all(one.free("p1") == 0 for one in meeting.elections.values())
+    assert all(one.vote for one in confirmations(meeting))
     unfinished = {key for key, one in meeting.items.items() if one.stage is not ItemStage.FINISHED}
     assert unfinished - decided_ahead(meeting) <= handed_out
 

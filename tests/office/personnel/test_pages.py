@@ -56,7 +56,7 @@ def test_an_election_gives_the_request_and_the_roster_and_an_annulment_takes_the
     assert (chairs(backoffice, date(2026, 11, 29)), chairs(backoffice)) == (["A1"], ["A7"])
     assert [roster_of(backoffice)[id].title for id in ("A1", "A7")] == ["", "Chủ tịch HĐND"]
     clerk.open(paper_path(REQUEST))
-    assert "Chủ tịch HĐND tỉnh đối với bà Lê Thị Hoa: 70/85 đại biểu tán thành" in clerk.text()
+    assert "đối với bà Lê Thị Hoa, đại biểu Hội đồng nhân dân: 70/85 đại biểu" in clerk.text()
     [outsider] = backoffice.committee("NA001")
     assert outsider.open(paper_path(REQUEST)).status_code == 404
     hall.annuls()

@@ -86,7 +86,7 @@ def test_list_board_and_ballot_follow_each_other_until_every_seat_is_filled() ->
     hall.ballot_on("pct").result(yxx=50, xyx=20)
     assert (hall.elected(), hall.step()) == (["An"], StepKind.ELECTION_BALLOT)
     hall.ballot_on("pct").result(yx=50)
-    assert (hall.elected(), hall.step()) == (["An", "Bình"], None)
+    assert (hall.elected(), hall.step()) == (["An", "Bình"], "confirm_election")
 
 
 def test_a_post_that_is_postponed_is_not_offered_again() -> None:

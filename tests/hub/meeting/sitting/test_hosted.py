@@ -176,7 +176,7 @@ def test_a_body_may_hear_members_first_and_always_vote() -> None:
 
 def test_at_a_hearing_the_guest_answers_the_members() -> None:
     room = quote(meet(hosted(body(), purpose=MeetingPurpose.HEARING)), "K1")
-    assert advice(room) == ["hear_members", "explain", "conclude"]
+    assert advice(room) == ["hear_members", "conclude"]
     assert advice(quote(room, "A2")) == ["explain", "conclude"]
     assert advice(quote(room, "K1")) == ["conclude"]
 

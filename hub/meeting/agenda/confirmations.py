@@ -1,0 +1,133 @@
+"""Which resolution confirms each elected post, and which are still owed.
+
+The programme may have an item for that resolution. Otherwise it is put under the election's own.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING, NamedTuple
+
+from hub.meeting.agenda.progress import goes_on, progress
+from hub.meeting.agenda.purposes import RESOLUTION, TEXTS, says
+from hub.meeting.kinds import VoteStage
+from hub.meeting.personnel.offices import Office, abbreviated, office_of, parse_posts
+from hub.meeting.votes.effective_results import results_of
+from hub.meeting.votes.votes import sheet_of
+
+if TYPE_CHECKING:
+    from hub.meeting.state.election_state import Election, Post
+    from hub.meeting.state.meeting import Meeting
+    from hub.meeting.state.vote_state import Vote
+
+ON_AN_ELECTION = re.compile(r"\bnghi quyet\b.*\b(ket qua bau|bau(?!$)|nhan su)\b")
+BODY_WORDS = re.compile(r"\b(cua )?(hdnd|ubnd)\b.*")
+
+
+class Confirmation(NamedTuple):
+    """The resolution on one post of an election.
+
+    `vote` has decided it. Without one, `planned` says that `item` will put it to the vote.
+    """
+
+    election: str
+    post: str
+    item: str
+    vote: str | None = None
+    planned: bool = False
+
+
+def confirmations(meeting: Meeting) -> list[Confirmation]:
+    """Return one for each post to which the council has elected somebody."""
+    if meeting.host:
+        return []
+    return [
+        _confirmation(meeting, election, post)
+        for election in meeting.elections.values()
+        for post in election.posts
+        if election.free(post.id) < post.seats
+    ]
+
+
+def unconfirmed(meeting: Meeting) -> list[Confirmation]:
+    """Return the owed resolutions that no item brings up, after their item's last ballot."""
+    busy = {each.item for each in meeting.elections.values() if _has_ballots_ahead(meeting, each)}
+    return [
+        confirmation
+        for confirmation in confirmations(meeting)
+        if not (confirmation.vote or confirmation.planned)
+        and meeting.elections[confirmation.election].item not in busy
+    ]
+
+
+def _has_ballots_ahead(meeting: Meeting, election: Election) -> bool:
+    """An election that nobody stands in holds nothing up: it cannot be deleted."""
+    return bool(election.candidates) and goes_on(meeting, election)
+
+
+def _confirmation(meeting: Meeting, election: Election, post: Post) -> Confirmation:
+    ballot = _last_ballot(meeting, election, post)
+    own, results = election.item or ballot.item or "", results_of(meeting)
+    planned = _planned_item(meeting, own, post)
+    for vote in reversed(meeting.votes.values()):
+        # A resolution from before the last ballot confirms another result.
+        if int(vote.id) < int(ballot.id) or not (vote.result and results.counts(vote.id)):
+            continue
+        if planned and results.drafts.get(planned) == vote.id:
+            return Confirmation(election.id, post.id, planned, vote.id)
+        if not vote.about and _confirms(vote, own, post):
+            return Confirmation(election.id, post.id, vote.item or "", vote.id)
+    if planned and planned not in results.drafts:
+        return Confirmation(election.id, post.id, planned, planned=True)
+    return Confirmation(election.id, post.id, own)
+
+
+def _last_ballot(meeting: Meeting, election: Election, post: Post) -> Vote:
+    """Return the last standing ballot that has elected somebody to a post."""
+    ballots = (meeting.votes[key] for key in reversed(election.ballots))
+    return next(
+        vote
+        for vote in ballots
+        if vote.stage is VoteStage.DECLARED
+        for line in sheet_of(vote).lines
+        if line.part == post.id and line.candidate in election.elected
+    )
+
+
+def _planned_item(meeting: Meeting, own: str, post: Post) -> str | None:
+    """Return the item that names the post's resolution, or the next one that names no post."""
+    now = progress(meeting)
+    if now.purposes.get(own) in TEXTS and says(RESOLUTION, meeting.items[own].title):
+        return own
+    items = [
+        meeting.items[key]
+        for key in meeting.agenda
+        if (now.purposes.get(key) in TEXTS or key in now.voted_under)
+        and says(ON_AN_ELECTION, meeting.items[key].title)
+    ]
+    later = meeting.agenda[meeting.agenda.index(own) :] if own in meeting.items else meeting.agenda
+    naming = [item.id for item in items if _names(item.title, post)]
+    general = [item.id for item in items if item.id in later and not parse_posts(item.title)]
+    return next(iter([key for key in naming if key in later] or naming or general), None)
+
+
+def _confirms(vote: Vote, own: str, post: Post) -> bool:
+    if not says(ON_AN_ELECTION, vote.title):
+        return False
+    return (vote.item or "") == own or _names(vote.title, post)
+
+
+def _names(title: str, post: Post) -> bool:
+    """Say whether a title names a post. "Trưởng các Ban" names the head of every committee."""
+    office, name = office_of(post.name), _without_body(post.name)
+    for named in parse_posts(title):
+        words = _without_body(named.name)
+        if office is Office.COMMITTEE_HEAD and words in (name, "truong cac ban", "truong ban"):
+            return True
+        if office_of(named.name) is office and name[: len(words)] == words[: len(name)]:
+            return True
+    return False
+
+
+def _without_body(post: str) -> str:
+    return BODY_WORDS.sub("", abbreviated(post)).strip()

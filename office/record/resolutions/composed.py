@@ -1,0 +1,41 @@
+"""The text of a resolution that was adopted without a draft, where the results alone give it."""
+
+from collections.abc import Iterable
+
+from sqlalchemy import Connection, Engine
+
+from hub.meeting.agenda.confirmations import ON_AN_ELECTION
+from hub.meeting.agenda.purposes import says
+from hub.settings import Settings
+from office.kit.registry import slices
+from office.official.document import Official
+from office.record.account import Account
+from office.record.loader import meeting_in
+from office.record.resolutions.decided import DraftDecision
+from office.record.resolutions.store import rows_in, store_text
+from office.record.resolutions.text.extraction import extract_draft
+
+
+def compose_texts(
+    office: Engine, settings: Settings, account: Account, adopted: Iterable[DraftDecision]
+) -> dict[str, Official]:
+    """Return the texts of newly adopted resolutions on elections, by the ids of their votes."""
+    with office.connect() as connection:
+        known = {item: row.basis for item, row in rows_in(connection, account.session).items()}
+    votes = [
+        decided.vote
+        for decided in adopted
+        if known.get(decided.item) != decided.basis
+        and says(ON_AN_ELECTION, f"nghị quyết {decided.title}")
+    ]
+    compose = next(filter(None, (entry.compose_resolution for entry in slices())), None)
+    if not (votes and compose):
+        return {}
+    meeting = meeting_in(settings, office, account.session)
+    return {vote: paper for vote in votes if (paper := compose(meeting, vote, account.secret))}
+
+
+def store_composed(connection: Connection, id: int, paper: Official) -> None:
+    """Nobody has read this text, so the clerk is asked to check it."""
+    _, draft = extract_draft(list(paper.blocks))
+    store_text(connection, id, title=paper.title, draft=draft, doubts=["composed"], details=None)
