@@ -65,6 +65,7 @@ class Declared(Struct, frozen=True, kw_only=True):
     box_code: str = ""  # of a verifiable vote, in groups
     unissued: int = 0  # got no ballot in it; the tally's `not_voted` includes them
     partly_replaced: bool = False
+    unreached: dict[str, int] = {}  # by `Unreached`; `not_voted` includes these too
 
 
 class Business(Struct, frozen=True, kw_only=True):

@@ -47,6 +47,11 @@ class Bus:
         """Whether messages currently reach the other hubs."""
         return False
 
+    @property
+    def is_down(self) -> bool:
+        """Whether there may be other hubs, and messages do not reach them."""
+        return False
+
     def publish(self, meeting: int, rows: Sequence[Row]) -> None:
         """Publish newly committed rows. Called in the meeting's writer thread."""
 

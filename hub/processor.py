@@ -18,6 +18,7 @@ from functools import partial
 from time import perf_counter
 from typing import TYPE_CHECKING, TypeVar
 
+from msgspec.structs import replace
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.batch import EMPTY_CHECKPOINT, Batch, BrokenJournal, PendingCommand, replay_rows
@@ -68,6 +69,7 @@ class MeetingProcessor:
     _writing = False
     _unblock: Callable[[PendingCommand], None] | None = None
     ready_at = 0.0  # perf_counter() when the current state became ready to publish
+    _lost: frozenset[str] | None = frozenset()
 
     def __init__(
         self,
@@ -140,10 +142,16 @@ class MeetingProcessor:
         self._checkpoint = self._writer.read(checkpoint).checkpoint
         self.clock.resume_at(resumed(self.meeting, self._wall_clock.now()))
 
+    def set_lost(self, people: frozenset[str] | None) -> None:
+        """Set `CommandContext.lost` for the commands that are submitted from now on."""
+        self._lost = people
+
     def submit(
         self, context: CommandContext, command_id: str, command: Command, callback: OutcomeCallback
     ) -> None:
         """Queue a command. `callback` receives its outcome on the loop, after the commit."""
+        if context.lost != self._lost:
+            context = replace(context, lost=self._lost)
         pending = PendingCommand(context, command_id, command, callback)
         if command.frees_record and self._unblock is not None and self._would_accept(pending):
             self._unblock(pending)

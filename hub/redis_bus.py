@@ -69,6 +69,11 @@ class RedisBus(Bus):
         """Whether this hub has recently received its own heartbeat."""
         return self._connected
 
+    @property
+    def is_down(self) -> bool:
+        """Whether Redis does not carry this hub's heartbeat."""
+        return not self._connected
+
     def publish(self, meeting: int, rows: Sequence[Row]) -> None:
         """Publish committed rows. If that fails, other hubs read them from the journal."""
         if not self._connected:

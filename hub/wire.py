@@ -87,10 +87,12 @@ class Presence(FromHub, frozen=True, tag="presence"):
     """Every screen the hub knows of, for desk and technician; the newest replaces, none is kept.
 
     `lost` says whose tablet was there and has been gone for more than a moment, and since when.
+    With `unknown`, this hub cannot reach the others: `lost` is empty and `screens` may be stale.
     """
 
     screens: dict[str, ScreenShape]
     lost: dict[str, int] = msgspec.field(default_factory=dict)
+    unknown: bool = False
 
 
 class Beat(FromHub, frozen=True, tag="beat"):

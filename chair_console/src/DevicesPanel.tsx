@@ -21,8 +21,9 @@ export function DevicesPanel({ desk }: { desk: Desk }): JSX.Element {
   const trouble = recordingTrouble(desk.live.media.link.value);
   const trip = desk.live.trip.value;
   return (
-    <Side desk={desk} title={say("desk.devices")} note={say("desk.devices_count", { count: list.length, troubled })}>
+    <Side desk={desk} title={say("desk.devices")} note={f.connectionsUnknown ? say("desk.connections_unknown") : say("desk.devices_count", { count: list.length, troubled })}>
       <ol class="rows" tabIndex={0}>{list.map((line) => <DeviceRow key={line.key} f={f} line={line} />)}</ol>
+      {f.connectionsUnknown && <p class="foot note">{say("desk.connections_unknown_why")}</p>}
       {trouble && <p class="foot note loss">{say(trouble.why)}</p>}
       {oneCopy(f) && <p class="foot note">{oneCopy(f)}</p>}
       {trip !== undefined && <p class="foot note">{say("desk.trip", { ms: Math.round(trip) })}</p>}
@@ -33,7 +34,7 @@ export function DevicesPanel({ desk }: { desk: Desk }): JSX.Element {
 function DeviceRow({ f, line }: { f: Facts; line: DeviceLine }): JSX.Element {
   const kind = say(KINDS[line.kind] ?? "desk.device.tablet");
   const lost = line.state === "lost";
-  const state = say(lost ? "words.lost_since" : line.state === "slow" ? "desk.device.slow" : "desk.device.live", { time: moment(line.since / 1000) });
+  const state = f.connectionsUnknown ? say("desk.connections_unknown") : say(lost ? "words.lost_since" : line.state === "slow" ? "desk.device.slow" : "desk.device.live", { time: moment(line.since / 1000) });
   return (
     <PersonLine
       lead={<span class={lost ? "loss" : undefined}><Icon name={lost ? "lost" : line.kind === "tablet" ? "link" : "screen"} /></span>}

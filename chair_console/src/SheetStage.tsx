@@ -54,7 +54,7 @@ export function SheetFigures({ desk, vote }: { desk: Desk; vote: VotePart }): JS
   return (
     <div class="sheet-scroll" tabIndex={0} role="region" aria-label={sayBallot("ballots.result")}>
       {provisional && <p class="sub">{sayBallot("ballots.counted_desk")}</p>}
-      <SheetTable sheet={sheet} result={result} provisional={provisional} />
+      <SheetTable sheet={sheet} result={result} unreached={vote.unreached} provisional={provisional} />
       {why && <Key look="plain" class="asks" onPress={() => desk.tellWhy(why)}>{text("words.why")}</Key>}
     </div>
   );

@@ -14,6 +14,7 @@ import { standingNotes } from "../../hub/client/results.ts";
 import { ballotWords } from "../../hub/client/scenes/box-facts.ts";
 import { cited, explainFailed } from "../../hub/client/why.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
+import { unreachedNote } from "../../hub/client/unreached.ts";
 import { withOwnTexts } from "../../hub/client/vote-texts.ts";
 import { counterAt } from "./counter.ts";
 import { InlineHandsForm } from "./CountForms.tsx";
@@ -25,7 +26,7 @@ import { matterOf } from "../../hub/client/matter.ts";
 import { type Facts, delegatesOf, isHere, nameOf, numberOf } from "./facts.ts";
 import { countsInline } from "./hands.ts";
 import { Interrupted } from "./Interrupted.tsx";
-import { cutOff } from "./lists.ts";
+import { connectionWarning } from "./lists.ts";
 import { fillsMiddle, takesFigures, whoSees } from "./middle.ts";
 import { OwnBallot } from "./OwnBallot.tsx";
 import { QuorumLost } from "./QuorumLost.tsx";
@@ -53,6 +54,7 @@ export function Voting({ desk }: { desk: Desk }): JSX.Element | null {
       {vote.verifiable && <p class="unreviewed">{say("words.unreviewed")}</p>}
       <TextWarnings f={f} vote={vote} />
       {vote.departed && vote.stage !== "annulled" && <p class="sub why"><b>{say("desk.voters_left", { count: vote.departed })}</b></p>}
+      {vote.unreached && vote.stage === "closed" && !vote.sheet && <p class="sub why"><b>{unreachedNote(vote)}</b></p>}
       {counterAt(vote) === undefined && <Drafts desk={desk} vote={vote} />}
       <Body desk={desk} f={f} vote={vote} />
       <OwnBallot desk={desk} vote={vote} />
@@ -138,7 +140,7 @@ function Open(props: VoteProps): JSX.Element {
   const { desk, vote } = props;
   if (byPeople(vote)) return <Counted {...props}><p class="sub">{say(`desk.counting_${vote.form === "hands" ? "hands" : "paper"}`)}</p></Counted>;
   const live = vote.form === "named" && vote.visibility === "live" && vote.tally !== undefined;
-  const away = cutOff(props.f).length;
+  const warning = connectionWarning(props.f);
   return (
     <div class="now">
       <Clock {...props} />
@@ -147,7 +149,7 @@ function Open(props: VoteProps): JSX.Element {
           <div class="fg"><b>{vote.pressed}</b><b class="of">/{issuedIn(vote)}</b></div>
           <div class="sub">
             {say(vote.verifiable ? "desk.box.holders_of_ballots" : "desk.delegates_present", { count: issuedIn(vote) })}<br /><b>{say(vote.form === "secret" ? "desk.have_cast" : "desk.have_pressed", { count: vote.pressed })}</b>
-            {away > 0 && <div class="loss" role="alert">{say("desk.cut_off_count", { count: away })}</div>}
+            {warning && <div class={props.f.connectionsUnknown ? undefined : "loss"} role="alert">{told(warning)}</div>}
           </div>
           {live && <Extend desk={desk} vote={vote} />}
         </div>

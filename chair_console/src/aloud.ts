@@ -9,6 +9,7 @@ import { standingNotes } from "../../hub/client/results.ts";
 import { boxOf, objectionWords } from "../../hub/client/scenes/box-facts.ts";
 import { aboutOf } from "../../hub/client/series.ts";
 import { language } from "../../hub/client/theme.ts";
+import { unreachedNote } from "../../hub/client/unreached.ts";
 import { differenceWords, versionsOf } from "../../hub/client/versions.ts";
 import { textNames, textNamesOfItem } from "../../hub/client/vote-texts.ts";
 import { type Aloud, sheetAloud, uncapped, withHonorific } from "./aloud-sheet.ts";
@@ -39,7 +40,7 @@ export function aloud(f: Shown, vote: VotePart): Aloud | undefined {
   if (annulment !== undefined) return { opening: annulment, list: [], closing: [] };
   const said = resultAloud(f, vote);
   const without = vote.unissued ? [say("desk.box.unissued_count", { count: vote.unissued })] : [];
-  const remarks = [...without, ...objectionWords(boxOf(f.box, vote), f.people)].map((one) => `${one}.`);
+  const remarks = [...without, unreachedNote(vote), ...objectionWords(boxOf(f.box, vote), f.people)].filter(Boolean).map((one) => `${one}.`);
   return said && { ...said, closing: [...said.closing, ...replacements(f, vote), ...remarks] };
 }
 

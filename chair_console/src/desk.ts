@@ -78,6 +78,7 @@ function factsOf(live: Live, passedOver: ReadonlySignal<ReadonlySet<string>>, re
     ...shown.value,
     screens: live.presence.value,
     lost: live.lost.value,
+    connectionsUnknown: live.connectionsUnknown.value,
     now: second.value,
     fresh: isFresh(live.link.value),
     rests: restsFor(live.link.value),

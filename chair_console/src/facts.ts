@@ -9,6 +9,8 @@ export interface Facts extends Shown {
   readonly screens: Presence["screens"];
   /** Whose tablet was there and is not any more, and since when (µs). */
   readonly lost: Readonly<Record<string, number>>;
+  /** The hub cannot reach the other hubs: `lost` is empty, and `screens` may be stale. */
+  readonly connectionsUnknown?: boolean;
   /** The hub's time (µs), in whole seconds. */
   readonly now: number;
   /** Whether what is shown is what is. */

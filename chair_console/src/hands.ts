@@ -16,7 +16,8 @@ function countDevices(f: Facts): { count: number; present: number } {
   const owners = new Set([...Object.values(f.screens).map(({ person }) => person), ...Object.keys(f.lost)]);
   const present = delegatesOf(f).filter(({ id }) => isHere(f, id));
   // A live desk always finds itself. A replay knows of no devices, and must claim nothing about them.
-  return { count: present.filter(({ id }) => owners.size === 0 || owners.has(id)).length, present: present.length };
+  const unknown = owners.size === 0 || f.connectionsUnknown === true;
+  return { count: present.filter(({ id }) => unknown || owners.has(id)).length, present: present.length };
 }
 
 /** The last result is the desk's memory, so that every desk agrees and a reload forgets nothing. */
@@ -57,9 +58,13 @@ export function withProposedForm(f: Facts, command: Command): Command {
   return command;
 }
 
+export function byHandsStep(vote: VotePart): string {
+  return `${STEP}hands:${vote.id}`;
+}
+
 /** Offered before declaring a vote in which too few could take part. The chair may skip it. */
 export function repeatByHands(f: Facts, vote: VotePart): NextAct | undefined {
-  const act = `${STEP}hands:${vote.id}`;
+  const act = byHandsStep(vote);
   const warning = deviceWarning(f, vote);
   if (warning === undefined || f.passedOver?.has(act) === true) return undefined;
   const reason = forRecord(() => say("desk.few_devices_reason"));

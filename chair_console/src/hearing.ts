@@ -80,6 +80,8 @@ export function wallTrouble(f: Facts): readonly [what: Phrase, cure: Phrase] | u
     return remoteAllowed ? [["desk.wall_excluded"], ["desk.wall_excluded_cure"]] : undefined;
   }
   const { loudspeaker, frozen = [] } = audibility;
+  // The display may be reporting to a hub that this one cannot reach.
+  if (loudspeaker === "unknown" && f.connectionsUnknown) return undefined;
   if (loudspeaker !== "plays") return [[loudspeaker === "unknown" ? "words.wall_unproven" : "words.wall_silent"], [`words.wall_cure_${loudspeaker}`]];
   return frozen.length > 0 ? [["words.wall_frozen"], ["words.wall_cure_unconnected"]] : undefined;
 }

@@ -159,6 +159,24 @@ export function cutOff(f: Facts): readonly string[] {
   return roll.filter((person) => person in f.lost && isHere(f, person));
 }
 
+/** During a vote on devices: how many are cut off, or that the hub does not know. */
+export function connectionWarning(f: Facts): Phrase | undefined {
+  if (f.connectionsUnknown) return ["desk.connections_unknown"];
+  const count = cutOff(f).length;
+  return count > 0 ? ["desk.cut_off_count", { count }] : undefined;
+}
+
+/** Those whom a named vote did not reach, in one group for each reason. */
+function unreached(f: Facts, { unreached_people: people = {} }: VotePart): Group[] {
+  return [...new Set(Object.values(people))].map((why) => {
+    const own = Object.keys(people).filter((person) => people[person] === why);
+    return {
+      title: [`words.unreached.${why}`], note: ["words.delegates", { count: own.length }],
+      rows: rows(f, own, (person) => ({ lead: { icon: "lost", loss: true }, facts: [place(f, person)] })),
+    };
+  });
+}
+
 function open(f: Facts): List {
   const { vote } = f;
   if (vote?.halt?.missing) return { groups: [departed(f), ...corrections(f)] };
@@ -169,13 +187,13 @@ function open(f: Facts): List {
     return { groups: [...corrections(f), ...filled([away]), absent(f)], foot: ["desk.secret_note"] };
   }
   const { voted } = vote;
-  const not = vote.roll.filter((person) => voted[person] === undefined && !boxOf(f.box, vote)?.unissued.includes(person));
+  const not = vote.roll.filter((person) => voted[person] === undefined && !vote.unreached_people?.[person] && !boxOf(f.box, vote)?.unissued.includes(person));
   const running = vote.stage === "open";
   const still = vote.interrupted_at === undefined ? "desk.ballot_open" : "desk.ballot_halted";
   const foot: Phrase = vote.form === "secret" ? ["desk.secret_note"] : [running ? "desk.named_note" : "words.revealed_after"];
   const title: Phrase = running ? ["desk.not_pressed"] : ["words.silent"];
   const away = waitingFor(f, cutOff(f).filter((person) => voted[person] !== undefined), ["desk.cut_off_voted"], [still]);
-  return { groups: [...corrections(f), waitingFor(f, not, title, [running ? still : "desk.ballot_closed"]), ...filled([away])], foot };
+  return { groups: [...corrections(f), ...unreached(f, vote), waitingFor(f, not, title, [running ? still : "desk.ballot_closed"]), ...filled([away])], foot };
 }
 
 const keyHolders = (f: Facts): Group => ({ title: ["desk.box.keys"], rows: holders(f) });
@@ -207,7 +225,11 @@ export function answered(f: Facts, answer: Answer): readonly Row[] | undefined {
     ? delegatesOf(f).map(({ id }) => id).filter((id) => !roll.includes(id) && !isShutOut(f.attendance, id))
     : roll.filter((id) => (choices[id] ?? "silent") === answer);
   const lead: Lead = answer === "silent" || answer === "absent" ? { seat: answer } : { mark: answer };
-  return rows(f, people, (person) => ({ lead, facts: [shortGroup(f, person), ...(vote.corrected?.includes(person) ? [["desk.by_correction"] as const] : [])] }));
+  return rows(f, people, (person) => {
+    const why = vote.unreached_people?.[person];
+    if (why) return { lead: { icon: "lost", loss: true }, facts: [shortGroup(f, person), [`words.unreached.${why}`]] };
+    return { lead, facts: [shortGroup(f, person), ...(vote.corrected?.includes(person) ? [["desk.by_correction"] as const] : [])] };
+  });
 }
 
 function planned(f: Facts): List {

@@ -5,6 +5,7 @@ import { isShutOut } from "../../hub/client/shut-out.ts";
 import { type Shown, type Facts, inGroup, isHere, waitingOf } from "./facts.ts";
 import type { Phase } from "./phase.ts";
 import { membersOf, rollOf } from "./room.ts";
+import { say } from "./words.ts";
 
 /** What the seats tell in this phase; who has dropped a secret ballot is not told to everybody at the desk. */
 export function seatPhase(f: Shown, phase: Phase): SeatPhase {
@@ -37,6 +38,7 @@ function factsOf(f: Facts, person: string, places: ReadonlyMap<string, number>):
     pressed: vote?.voted?.[person] !== undefined,
     ...(asking === undefined ? {} : { asking }),
     ...(choice ? { choice } : {}),
+    unreached: vote?.unreached_people?.[person] === "cut_off",
   };
 }
 
@@ -64,7 +66,7 @@ const LEGENDS: Readonly<Record<SeatPhase, readonly SeatKind[]>> = {
 
 export interface Legend {
   readonly state: SeatState;
-  readonly count?: number;
+  readonly count?: number | string;
 }
 
 /** Counts the room's delegates, with a seat or without, and no guests. Who speaks or asks is present all the same; whose device is lost too. */
@@ -74,11 +76,13 @@ export function legendOf(f: Facts, phase: Phase): readonly Legend[] {
   const count = (kind: SeatKind): number => states.filter((one) => one === kind).length;
   const { present = 0, absent = 0 } = inGroup(f) ? { present: rollOf(f).present, absent: count("absent") } : f.attendance ?? {};
   const known: Partial<Record<SeatKind, number>> = shown === "talk" ? { present, absent, asking: waitingOf(f).length } : {};
-  const kinds: readonly SeatKind[] = count("shut_out") > 0 ? [...LEGENDS[shown], "shut_out"] : LEGENDS[shown];
+  const usual = LEGENDS[shown];
+  const kinds = [...usual, ...(["lost", "shut_out"] as const).filter((kind) => !usual.includes(kind) && count(kind) > 0)];
   return kinds.map((kind): Legend => {
     const state = (kind === "asking" ? { kind, place: 1 } : { kind }) as SeatState;
     // The counts of a result stand above, with their shares.
     if (kind === "speaking" || shown === "declared") return { state };
+    if (kind === "lost" && f.connectionsUnknown) return { state, count: say("desk.unknown_count") };
     return { state, count: known[kind] ?? count(kind) };
   });
 }

@@ -15,13 +15,16 @@ import { type Counter, counterAt } from "./counter.ts";
 import { awaited, untyped } from "./counting.ts";
 import { type Facts, SECOND, nameOf } from "./facts.ts";
 import { countsInline, deviceWarning, repeatByHands } from "./hands.ts";
-import { cutOff } from "./lists.ts";
+import { connectionWarning } from "./lists.ts";
 import { whoSees } from "./middle.ts";
 import type { Phase } from "./phase.ts";
+import { voteAgainOrWarn } from "./vote-again.ts";
 import type { Phrase } from "./words.ts";
 
 export function votingAct(f: Facts, phase: Phase): NextAct | undefined {
-  return boxLead(f, phase)?.act ?? usualAct(f, phase);
+  const act = boxLead(f, phase)?.act ?? usualAct(f, phase);
+  const declares = act?.does !== undefined && act.act.startsWith("declare:");
+  return (declares && f.vote && voteAgainOrWarn(f, f.vote, act)) || act;
 }
 
 /** A verifiable vote has steps of its own around the usual ones. */
@@ -84,10 +87,9 @@ function closing(f: Facts, vote: VotePart): NextAct {
   if (left <= 0) {
     return { mode: "now", act: `close:${vote.id}:all`, icon: "lock", label: ["desk.close_vote"], reason: ["desk.all_pressed"], small: DUE, bold: ["desk.all_pressed_short"], does };
   }
-  const away = cutOff(f).length;
   return {
     mode: "allowed", act: `close:${vote.id}`, label: ["words.close_early"], does,
-    reason: ["desk.left_people_seconds", { count: left, seconds }], small: away > 0 ? ["desk.cut_off_count", { count: away }] : NOT_DUE, bold: ["words.closes_itself"],
+    reason: ["desk.left_people_seconds", { count: left, seconds }], small: connectionWarning(f) ?? NOT_DUE, bold: ["words.closes_itself"],
   };
 }
 

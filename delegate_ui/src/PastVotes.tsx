@@ -90,10 +90,10 @@ export function PastVote({ tablet, id }: { tablet: Tablet; id: string }): JSX.El
             <Facts tablet={tablet} past={past} />
             <Asked tablet={tablet} vote={past} id="title" />
           </div>
-          {past.sheet && past.sheet_result && stands(past) ? <SheetTable sheet={past.sheet} result={past.sheet_result} /> : <End past={past} />}
+          {past.sheet && past.sheet_result && stands(past) ? <SheetTable sheet={past.sheet} result={past.sheet_result} unreached={past.unreached} /> : <End past={past} />}
           <Mine tablet={tablet} past={past} />
           <WhyFold why={stands(past) ? explainOutcome(past) : undefined} />
-          {past.tally && <Counts form={past.form} tally={past.tally} />}
+          {past.tally && <Counts past={past} tally={past.tally} />}
           <Receipt tablet={tablet} vote={id} />
           {past.result && <p class="l k">{text("words.journal_digest", { digest: digest(past.result.digest) })}</p>}
           {past.repeat_reason && <p class="l">{repeatReason(past)}</p>}
@@ -115,9 +115,9 @@ function End({ past }: { past: PastVoteShape }): JSX.Element {
   );
 }
 
-function Counts({ form, tally }: { form: PastVoteShape["form"]; tally: TallyShape }): JSX.Element {
+function Counts({ past, tally }: { past: PastVoteShape; tally: TallyShape }): JSX.Element {
   // The list of past votes does not tell how many were absent.
-  const by = countsOf({ form, absent: 0 }, tally);
+  const by = countsOf({ ...past, absent: 0 }, tally);
   return (
     <ul class="counts">
       {CHOICES.map((choice) => (

@@ -67,7 +67,7 @@ export function SeatsView({ tablet }: { tablet: Tablet }): JSX.Element {
           />
         )}
       </div>
-      <div class="keys"><SeatLegend entries={(revealed(shown) ? REVEALED : LEGEND).concat(counts?.shut_out ? [{ kind: "shut_out" }] : []).map((entry) => ({ state: entry }))} /></div>
+      <div class="keys"><SeatLegend entries={(revealed(shown) ? REVEALED.concat(current?.unreached?.cut_off ? [{ kind: "lost" }] : []) : LEGEND).concat(counts?.shut_out ? [{ kind: "shut_out" }] : []).map((entry) => ({ state: entry }))} /></div>
     </Panel>
   );
 }

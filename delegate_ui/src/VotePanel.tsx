@@ -78,7 +78,7 @@ function Closed({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Eleme
   const wait = box && waitText(box);
   if (wait) return <p class="st" role="status">{wait}</p>;
   const counts = countsSeen(vote);
-  if (vote.sheet && vote.sheet_result) return <SheetTable sheet={vote.sheet} result={vote.sheet_result} provisional />;
+  if (vote.sheet && vote.sheet_result) return <SheetTable sheet={vote.sheet} result={vote.sheet_result} unreached={vote.unreached} provisional />;
   return (
     <>
       <p class="st">{say(vote.stage === "counting" ? "tablet.vote_counting" : "tablet.vote_closed")}</p>
@@ -90,7 +90,7 @@ function Closed({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Eleme
 function Declared({ vote }: { vote: VotePart }): JSX.Element | null {
   const { result, tally } = vote;
   const counts = countsSeen(vote);
-  if (vote.sheet && vote.sheet_result) return <SheetTable sheet={vote.sheet} result={vote.sheet_result} />;
+  if (vote.sheet && vote.sheet_result) return <SheetTable sheet={vote.sheet} result={vote.sheet_result} unreached={vote.unreached} />;
   if (result === undefined || tally === undefined || counts === undefined) return <p class="l">{say("tablet.vote_unseen")}</p>;
   return (
     <>

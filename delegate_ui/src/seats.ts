@@ -33,5 +33,6 @@ function talking(person: string, { attendance, floor }: Shown): SeatFacts {
 /** Present is who was on the vote's roll, whoever has come or gone since. */
 function voted(person: string, { vote }: Shown): SeatFacts {
   const choice = vote?.choices?.[person];
-  return { present: vote?.roll?.includes(person) ?? choice !== undefined, ...(choice ? { choice } : {}) };
+  const unreached = vote?.unreached_people?.[person] === "cut_off";
+  return { present: vote?.roll?.includes(person) ?? choice !== undefined, unreached, ...(choice ? { choice } : {}) };
 }

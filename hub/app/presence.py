@@ -18,6 +18,8 @@ from hub.meeting.shapes import ScreenShape
 from hub.meeting.viewers import ViewerKind
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from hub.bus import Bus
     from hub.fanout import Fanout
     from hub.screens import Screen
@@ -41,16 +43,26 @@ class PresenceReport(NamedTuple):
 
 
 class Presence:
-    """One meeting's screens on all hubs."""
+    """One meeting's screens on all hubs.
 
-    def __init__(self, meeting: int, fanout: Fanout, bus: Bus) -> None:
+    `on_lost` gets the people whom the desks are shown as lost, or None while that is unknown.
+    """
+
+    def __init__(
+        self,
+        meeting: int,
+        fanout: Fanout,
+        bus: Bus,
+        on_lost: Callable[[frozenset[str] | None], None],
+    ) -> None:
+        self._on_lost = on_lost
         self._meeting = meeting
         self._fanout = fanout
         self._bus = bus
         self._links: dict[str, bool] = {}  # every screen here, and whether it is live
         self._published_at = 0.0
         self._others: dict[str, PresenceReport] = {}
-        self._lost: dict[str, int] = {}
+        self._lost: dict[str, int] | None = {}
         self._changed = False
         self._pinged: dict[str, tuple[float, int]] = {}  # when, by the loop's and the hub's clock
         self._silent: dict[str, int] = {}  # screens that owe a pong, and since when
@@ -84,21 +96,22 @@ class Presence:
         self._changed = self._changed or silent != self._silent
         self._silent = silent
 
-    def frame(self) -> bytes:
-        """Encode the presence frame."""
+    def _message(self) -> wire.Presence:
         screens = self._local_screens()
         for report in self._others.values():
             screens |= report.screens
-        connected = {screen.person for screen in self._fanout.screens if screen.kind == "tablet"}
-        lost = {person: since for person, since in self._lost.items() if person not in connected}
         silent = {it.person: it.since for it in screens.values() if it.link == "lost"}
         screens = {key: it for key, it in screens.items() if it.link != "lost"}
+        if self._lost is None:  # a tablet that has gone from here may be at another hub
+            return wire.Presence(screens=screens, unknown=True)
+        connected = {screen.person for screen in self._fanout.screens if screen.kind == "tablet"}
+        lost = {person: since for person, since in self._lost.items() if person not in connected}
         answering = {it.person for it in screens.values() if it.kind == "tablet"}
         lost |= {person: since for person, since in silent.items() if person not in answering}
-        return wire.frame(wire.encode(wire.Presence(screens=screens, lost=lost)))
+        return wire.Presence(screens=screens, lost=lost)
 
-    def set_lost(self, lost: dict[str, int]) -> None:
-        """Set whose tablets are lost, and since when."""
+    def set_lost(self, lost: dict[str, int] | None) -> None:
+        """Set whose tablets are lost, and since when; None if that is unknown."""
         self._changed = self._changed or lost != self._lost
         self._lost = lost
 
@@ -111,7 +124,9 @@ class Presence:
             self._bus.send(Topic.PRESENCE, _encode((self._meeting, self._local_screens())))
         if self._expire(now) or changed or self._changed:
             self._changed = False
-            self._fanout.broadcast(self.frame(), MONITORING_VIEWERS)
+            message = self._message()
+            self._on_lost(None if message.unknown else frozenset(message.lost))
+            self._fanout.broadcast(wire.frame(wire.encode(message)), MONITORING_VIEWERS)
 
     def on_bus_message(self, hub: str, screens: Screens) -> None:
         """Store another hub's report."""

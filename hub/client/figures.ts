@@ -1,7 +1,7 @@
 /** Every figure that stands on two screens is worked out here: an item's number, a vote's counts, what a clock has left. */
 
 import { type Language, percent } from "./format.ts";
-import type { Counts } from "./parts/bars.ts";
+import { type Counts, unreachedIn } from "./parts/bars.ts";
 import type { DrumState } from "./parts/drum.ts";
 import type { AgendaPart, AttendancePart, SpeechShape, TallyShape, VotePart } from "./protocol.ts";
 
@@ -14,9 +14,10 @@ export function numberOf(agenda: AgendaPart | undefined, id: string | undefined)
 }
 
 /** Whoever gave an invalid ballot was present, and belongs to the base of every share. */
-export function countsOf({ absent, shut_out: shutOut, unissued = 0, form = "named" }: Pick<VotePart, "absent"> & Partial<VotePart>, tally: TallyShape): Counts {
+export function countsOf({ absent, shut_out: shutOut, unissued = 0, unreached, form = "named" }: Pick<VotePart, "absent"> & Partial<VotePart>, tally: TallyShape): Counts {
   return {
-    for: tally.in_favour, against: tally.against, abstain: tally.abstain, silent: tally.not_voted - unissued, absent,
+    for: tally.in_favour, against: tally.against, abstain: tally.abstain, silent: tally.not_voted - unissued - unreachedIn({ unreached }), absent,
+    ...(unreached ? { unreached } : {}),
     ...(unissued ? { unissued } : {}),
     ...(tally.invalid ? { invalid: tally.invalid } : {}),
     ...(shutOut ? { shutOut } : {}),

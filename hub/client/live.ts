@@ -38,6 +38,7 @@ export interface Live {
   readonly parts: PartSignals;
   readonly presence: ReadonlySignal<Presence["screens"]>;
   readonly lost: ReadonlySignal<NonNullable<Presence["lost"]>>;
+  readonly connectionsUnknown: ReadonlySignal<boolean>;
   readonly link: ReadonlySignal<Link>;
   /** Open, and a word heard within the last five seconds. */
   fresh(): boolean;
@@ -212,6 +213,7 @@ export function startLive(options: Options = pageOptions()): Live {
     parts: store.parts,
     presence: store.presence,
     lost: store.lost,
+    connectionsUnknown: store.connectionsUnknown,
     link: connection.link,
     fresh,
     now: clock.now,

@@ -140,6 +140,15 @@ export type Track = "voice" | "thumbnail" | "full" | "screen";
 /** The unit of a clock difference. */
 export type Unit = "seconds" | "minutes" | "hours" | "days" | "years";
 
+/**
+ * Why a delegate who was present has no vote in the count, although they did not decline.
+ *
+ * `cut_off`: their device had no connection when the vote ended. `maybe_cut_off`: at most so
+ * many were cut off; the ballot is secret, or the hub did not know. `unreported`: their remote
+ * room never reported its hands.
+ */
+export type Unreached = "cut_off" | "maybe_cut_off" | "unreported";
+
 /** When the hall and the tablets may see counts by choice of a named vote. */
 export type Visibility = "live" | "after_close" | "when_declared";
 
@@ -1204,7 +1213,9 @@ export interface AdoptedShape {
  * `departed` of those `present` at the opening had left when the vote ended.
  *
  * The box of a `verifiable` vote is in the part `box`. `unissued` of those present got no ballot
- * in it; `not_voted` includes them.
+ * in it; `not_voted` includes them. It also includes those in `unreached`, whom
+ * `unreached_people` names in a named vote. Until the result is declared, the desk gets
+ * `unreached_decide` if they could change the outcome.
  * Once declared, the vote `replaces` these earlier results on its matter, for `repeat_reason`.
  * While it is prepared, and once it is annulled, `standing` has the results that count, by vote.
  * A final vote is on its `texts` as changed by `amendments`. A vote that is over is `left_behind`
@@ -1269,6 +1280,9 @@ export interface VotePart {
   readonly departed?: number;
   readonly amendments?: readonly AdoptedShape[];
   readonly left_behind?: boolean;
+  readonly unreached?: { readonly [K in Unreached]?: number };
+  readonly unreached_people?: Readonly<Record<string, Unreached>>;
+  readonly unreached_decide?: boolean;
 }
 
 /**
@@ -1416,6 +1430,7 @@ export interface PastVoteShape {
   readonly verifiable?: boolean;
   readonly unissued?: number;
   readonly amendments?: readonly AdoptedShape[];
+  readonly unreached?: { readonly [K in Unreached]?: number };
 }
 
 /** Part `votes`: the declared and annulled votes of the session. */
@@ -1914,12 +1929,17 @@ export interface MyQuestionShape {
   readonly received?: string;
 }
 
-/** What I did in a vote that is over and had me on its roll; of a secret one only `cast`. */
+/**
+ * What I did in a vote that is over and had me on its roll; of a secret one only `cast`.
+ *
+ * `cut_off`: I cast nothing, and my device had no connection when the vote ended.
+ */
 export interface PastBallotShape {
   readonly cast: boolean;
   readonly choice?: Choice;
   readonly at?: number;
   readonly changed?: boolean;
+  readonly cut_off?: boolean;
 }
 
 /**
@@ -4370,11 +4390,13 @@ export interface ScreenShape {
  * Every screen the hub knows of, for desk and technician; the newest replaces, none is kept.
  *
  * `lost` says whose tablet was there and has been gone for more than a moment, and since when.
+ * With `unknown`, this hub cannot reach the others: `lost` is empty and `screens` may be stale.
  */
 export interface Presence {
   readonly say: "presence";
   readonly screens: Readonly<Record<string, ScreenShape>>;
   readonly lost?: Readonly<Record<string, number>>;
+  readonly unknown?: boolean;
 }
 
 /**

@@ -28,6 +28,8 @@ export interface Store {
   readonly presence: ReadonlySignal<Presence["screens"]>;
   /** Whose tablet is lost, and since when (µs). */
   readonly lost: ReadonlySignal<NonNullable<Presence["lost"]>>;
+  /** The hub cannot reach the other hubs, so it does not know who is connected. */
+  readonly connectionsUnknown: ReadonlySignal<boolean>;
   /** The number a part stands at: the snapshot's, or its last patch's. */
   numberOf(part: PartName): number;
   takeSnapshot(frame: Snapshot): void;
@@ -44,6 +46,7 @@ export function createStore(): Store {
   const signals = new Map(PART_NAMES.map((name) => [name, signal<unknown>(undefined)]));
   const lost = signal<NonNullable<Presence["lost"]>>({});
   const presence = signal<Presence["screens"]>({});
+  const connectionsUnknown = signal(false);
   let held = new Map<PartName, Held>();
   let number = -1;
   const at = (name: PartName): Held => held.get(name) ?? { number, part: {} };
@@ -51,6 +54,7 @@ export function createStore(): Store {
     parts: Object.fromEntries(signals) as unknown as PartSignals,
     presence,
     lost,
+    connectionsUnknown,
     numberOf: (name) => at(name).number,
     takeSnapshot(frame) {
       number = frame.number;
@@ -79,6 +83,7 @@ export function createStore(): Store {
     takePresence(frame) {
       presence.value = frame.screens;
       lost.value = frame.lost ?? {};
+      connectionsUnknown.value = frame.unknown ?? false;
     },
   };
 }

@@ -35,6 +35,7 @@ class CommandContext(Struct, frozen=True, gc=False):
     `through` limits the roles by kind of sign-in (None: no limit), so that a tablet opened with a
     PIN gives a presiding delegate no council desk. `standing` holds the roles outside any session.
     `private` means that the connection is safe from eavesdropping, which secret ballots require.
+    `lost` holds the people whose tablets have lost their connection, or None if that is unknown.
     """
 
     actor: str
@@ -42,6 +43,7 @@ class CommandContext(Struct, frozen=True, gc=False):
     through: frozenset[Role] | None = None
     standing: frozenset[Role] = frozenset()
     private: bool = True
+    lost: frozenset[str] | None = frozenset()
 
     def roles(self, meeting: Meeting, room: str = HALL) -> frozenset[Role]:
         """Return the actor's current roles, limited by their kind of sign-in."""

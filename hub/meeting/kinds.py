@@ -153,6 +153,19 @@ class ResultStatus(StrEnum):
     ANNULLED = "annulled"
 
 
+class Unreached(StrEnum):
+    """Why a delegate who was present has no vote in the count, although they did not decline.
+
+    `cut_off`: their device had no connection when the vote ended. `maybe_cut_off`: at most so
+    many were cut off; the ballot is secret, or the hub did not know. `unreported`: their remote
+    room never reported its hands.
+    """
+
+    CUT_OFF = "cut_off"
+    MAYBE_CUT_OFF = "maybe_cut_off"
+    UNREPORTED = "unreported"
+
+
 class Visibility(StrEnum):
     """When the hall and the tablets may see counts by choice of a named vote."""
 

@@ -22,6 +22,9 @@ from hub.meeting.sitting.presentations import with_lasting_presentations
 from hub.meeting.sitting.roll import is_remote
 from hub.meeting.sitting.session import PlanSession
 from hub.meeting.sitting.sittings import SessionClosed
+from hub.meeting.votes.hands import CountConfirmed
+from hub.meeting.votes.unreached import unreached_events
+from hub.meeting.votes.vote_end import VoteClosed
 from hub.meeting.votes.vote_quorum import being_taken, halts
 
 if TYPE_CHECKING:
@@ -82,6 +85,7 @@ def decide(meeting: Meeting, context: CommandContext, command: Command) -> tuple
         return at, events  # these come in bursts, and change nobody's presence
     events = events + _releases(meeting, events, at, context.actor)
     events = _with_questions(meeting, events, at, context.actor)
+    events = events + _unreached(meeting, events, at, context)
     return at, events + _halts(meeting, events, at, context.actor)
 
 
@@ -108,6 +112,17 @@ def _with_questions(meeting: Meeting, events: list[Event], at: int, actor: str) 
     owed = deferrals(_simulate(meeting, events, at, actor), at)
     # Whoever reacts to the closing must find the record complete.
     return sorted(events + owed, key=lambda event: isinstance(event, SessionClosed))
+
+
+def _unreached(
+    meeting: Meeting, events: list[Event], at: int, context: CommandContext
+) -> list[Event]:
+    """Return events that say whom the votes that end through `events` could not reach."""
+    ended = [event.vote for event in events if isinstance(event, VoteClosed | CountConfirmed)]
+    if not ended:
+        return []
+    votes = _simulate(meeting, events, at, context.actor).votes
+    return [event for key in ended for event in unreached_events(meeting, votes[key], context.lost)]
 
 
 def _halts(meeting: Meeting, events: list[Event], at: int, actor: str) -> list[Event]:

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.rules.thresholds import percent
+from hub.meeting.votes.unreached import unreached_counts, unreached_people
 from hub.meeting.votes.vote_visibility import sight
 from hub.meeting.votes.votes import frozen_of
 from hub.record.box_export import box_record
@@ -66,6 +67,8 @@ def vote_record(vote: Vote, reader: Reader, seen: frozenset[str], results: Resul
         tally=_tally(tally) if tally else None,
         result=_result(vote, tally) if tally else None,
         voted=_voted(vote) if sees.voters and vote.closed_at is not None else None,
+        unreached=unreached_counts(vote) if counts else {},
+        unreached_people=unreached_people(vote) if sees.voters else {},
         choices=_choices(vote) if sees.choices else None,
         corrections=_corrections(vote) if sees.workings else (),
         entry=_entry(vote) if tally and sees.workings else None,

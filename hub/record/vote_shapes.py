@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from hub.meeting.kinds import Base, Choice, Form, ResultStatus, Visibility, VoteStage
+from msgspec import field
+
+from hub.meeting.kinds import Base, Choice, Form, ResultStatus, Unreached, Visibility, VoteStage
 from hub.meeting.state.vote_state import Remedy
 from hub.record.box_export import BoxRecord
 from hub.record.shape import Exported
@@ -114,7 +116,8 @@ class VoteRecord(Exported, frozen=True):
 
     In a show of hands, the ballots are only those cast on devices at home, while `tally` covers all
     locations. `status` says whether the result counts. A vote that `replaces` earlier results on
-    the same matter gives its `repeat_reason`.
+    the same matter gives its `repeat_reason`. `unreached` counts those of the tally's `not_voted`
+    who could not be reached; `unreached_people` names them wherever `voted` is given.
     """
 
     id: str
@@ -155,6 +158,8 @@ class VoteRecord(Exported, frozen=True):
     replaced_by: tuple[str, ...] = ()
     repeat_reason: str = ""
     texts: tuple[TextRecord, ...] = ()
+    unreached: dict[Unreached, int] = field(default_factory=dict)
+    unreached_people: dict[str, Unreached] = field(default_factory=dict)
 
     @property
     def unissued(self) -> int:
@@ -163,4 +168,5 @@ class VoteRecord(Exported, frozen=True):
     @property
     def silent(self) -> int:
         """How many could have voted and did not."""
-        return self.tally.not_voted - self.unissued if self.tally else 0
+        apart = self.unissued + sum(self.unreached.values())
+        return self.tally.not_voted - apart if self.tally else 0

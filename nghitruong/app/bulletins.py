@@ -173,6 +173,8 @@ def _declared(meeting: Meeting, vote: Vote) -> Declared:
         code = grouped(code_of(bytes.fromhex(vote.box.digest)))
         declared = replace(declared, box_code=code, unissued=vote.unissued)
     view = vote_part(meeting, vote.id, sight(ViewerKind.PUBLIC, vote))
+    unreached = {why.value: count for why, count in (view.unreached or {}).items()}
+    declared = replace(declared, unreached=unreached)
     if view.result is None:
         return replace(declared, outcome="counted", lines=tuple(_rated(view)))
     figures = {"needed": view.result.needed, "base": view.result.base, "absent": view.absent}

@@ -51,7 +51,7 @@ class LiveMeeting:
         self.processor = processor
         self._priority = priority
         self.fanout = Fanout(processor.meeting, processor.metrics, processor.is_committing)
-        self.presence = Presence(processor.number, self.fanout, bus)
+        self.presence = Presence(processor.number, self.fanout, bus, processor.set_lost)
         self.following = PointerRelay(processor, bus)
         self.captions = Captions(processor, self.fanout, bus)
         self.hybrid: HybridMeeting | None = None

@@ -45,24 +45,28 @@ class LostScreens:
         elsewhere = (device for report in self._reports.values() for device in report.devices)
         return {device.person for device in chain(lost, elsewhere) if device.kind == "hall"}
 
-    def update(self, meetings: Mapping[int, LiveMeeting], now: int, *, hearing: bool) -> None:
-        """Update each meeting's lost tablets. While the bus is down, no hub counts as dead."""
-        if not hearing:
+    def update(self, meetings: Mapping[int, LiveMeeting], now: int, *, bus_down: bool) -> None:
+        """Update each meeting's lost tablets.
+
+        They are unknown while the bus is down, and until the other hubs have had time to report.
+        """
+        if bus_down:
             self._bus_down_at = now
         self._inherit(now)
         for number, missing in self.missing.items():
             live = meetings.get(number)
             missing.prune(live.fanout.screens if live else (), now)
-            if live:
-                devices = merge_devices(
-                    [*missing.devices(now, NO_NAMES), *self.elsewhere(number, now)]
-                )
-                lost = (
-                    device
-                    for device in devices
-                    if device.state == "lost" and device.kind == "tablet"
-                )
-                live.presence.set_lost({device.person: device.since for device in lost})
+        known = abs(now - self._bus_down_at) >= SILENT
+        for number, live in meetings.items():
+            live.presence.set_lost(self._lost_tablets(number, now) if known else None)
+
+    def _lost_tablets(self, session: int, now: int) -> dict[str, int]:
+        missing = self.missing[session].devices(now, NO_NAMES)
+        return {
+            device.person: device.since
+            for device in merge_devices([*missing, *self.elsewhere(session, now)])
+            if device.state == "lost" and device.kind == "tablet"
+        }
 
     def _inherit(self, now: int) -> None:
         for hub, report in list(self._reports.items()):

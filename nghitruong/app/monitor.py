@@ -186,7 +186,7 @@ class Monitor:
     def take_sample(self) -> None:
         """Take one sample."""
         now = self._app.clock.now()
-        self._losses.update(self._app.meetings, now, hearing=self._app.bus.connected)
+        self._losses.update(self._app.meetings, now, bus_down=self._app.bus.is_down)
         figures = self._figures
         excused = self._spent[1] < self._quiet_until
         fanout = [_ms(buckets.take_largest()) for buckets in figures.fanout.values()]

@@ -64,8 +64,8 @@ DATASETS = {
     ],
     "votes": [
         _json("votes", popolo.vote_events),
-        _csv("votes", records.votes, records.VOTE, added=records.BOX),
-        _csv("ballots", records.ballots, records.BALLOT, "ballots"),
+        _csv("votes", records.votes, records.VOTE, added=records.VOTE_ADDED),
+        _csv("ballots", records.ballots, records.BALLOT, "ballots", records.BALLOT_ADDED),
         _csv("candidates", records.candidates, records.CANDIDATE, "candidates"),
         _POPOLO,
     ],

@@ -78,7 +78,7 @@ def vote_event(public: PublicData, session: Session, vote: Vote) -> Record:
         "end_date": vote.at,
         "counts": counts,
         "votes": [
-            _vote(session.delegate_by_key[key], choice)
+            _vote(session.delegate_by_key[key], choice, vote.unreached_names.get(key))
             for key, choice in (vote.names or {}).items()
         ],
         "candidates": [
@@ -86,14 +86,16 @@ def vote_event(public: PublicData, session: Session, vote: Vote) -> Record:
         ],
         **pick_fields(vote, "total present needed digest"),
         **box_of(vote),
+        **({"unreached": vote.unreached} if vote.unreached else {}),
         **({"partly_replaced": True} if vote.partly_replaced else {}),
         **_sourced(public, vote.path),
     }
 
 
-def _vote(who: Delegate, choice: str) -> Record:
+def _vote(who: Delegate, choice: str, unreached: str | None) -> Record:
     option, voter = OPTIONS.get(choice, choice), {"name": who.name}
-    return {"voter_id": who.key, "voter": voter, "option": option, "group_id": _group_id(who.group)}
+    vote = {"voter_id": who.key, "voter": voter, "option": option, "group_id": _group_id(who.group)}
+    return {**vote, **({"unreached": unreached} if unreached else {})}
 
 
 def _motion(session: Session, vote: Vote) -> Record:

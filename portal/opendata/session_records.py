@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from hub.meeting.kinds import Unreached
 from hub.verifiable.record import NOTICE
 from office.publishing.sessions.public import CHOICES
 from portal.opendata.formats import Record, pick_fields
@@ -28,6 +29,8 @@ _VOTE = "session id item title form at rule rule_id total present needed passed 
 _COUNTS = (*CHOICES, "invalid")
 VOTE = " ".join((_VOTE, *_COUNTS))
 BOX = "unissued box_code notice"
+VOTE_ADDED = " ".join((BOX, *Unreached))
+BALLOT_ADDED = "unreached"
 
 
 def session(public: PublicData, one: Session) -> Record:
@@ -62,7 +65,9 @@ def meetings(public: PublicData) -> list[Record]:
 def votes(public: PublicData) -> Iterator[Record]:
     for _, vote in public.votes:
         counts = {count: vote.counts.get(count, 0) if vote.counts else None for count in _COUNTS}
-        yield public.record(vote, _VOTE) | counts | dict.fromkeys(BOX.split()) | box_of(vote)
+        unreached = {why.value: vote.unreached.get(why, 0) for why in Unreached}
+        box = dict.fromkeys(BOX.split()) | box_of(vote)
+        yield public.record(vote, _VOTE) | counts | box | unreached
 
 
 def box_of(vote: Vote) -> Record:
@@ -84,7 +89,8 @@ def ballots_of(public: PublicData, one: Session, vote: Vote) -> Iterator[Record]
     shared = _of_vote(public, vote)
     for key, choice in (vote.names or {}).items():
         who = pick_fields(one.delegate_by_key[key], "name group")
-        yield shared | who | {"delegate": key, "choice": choice}
+        own = {"delegate": key, "choice": choice, "unreached": vote.unreached_names.get(key)}
+        yield shared | who | own
 
 
 def ballots(public: PublicData) -> Iterator[Record]:

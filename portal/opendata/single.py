@@ -53,7 +53,7 @@ def _vote(public: PublicData) -> tuple[Session, Vote]:
 
 def _ballots(public: PublicData) -> bytes:
     rows = session_records.ballots_of(public, *_vote(public))
-    return table(f"{session_records.BALLOT} url", rows)
+    return table(f"{session_records.BALLOT} url {session_records.BALLOT_ADDED}", rows)
 
 
 def _captions(public: PublicData) -> bytes:

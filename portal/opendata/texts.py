@@ -67,7 +67,7 @@ def debate(session: Session) -> bytes:
 
 
 def _voting(vote: Vote) -> akoma.Voting:
-    counts = vote.counts | {"in_favour": vote.counts["for"]}
+    counts = vote.counts | vote.unreached | {"in_favour": vote.counts["for"]}
     return akoma.Voting(vote.id, bool(vote.passed), vote.needed, counts)
 
 

@@ -29,9 +29,10 @@ def page(request: PortalRequest) -> Response:
     session = get_session(request)
     if not (vote := session.vote_by_id.get(request.path["vote"])):
         return _annulled(request, session)
-    names, roll = vote.names or {}, session.delegate_by_key
+    names, roll = vote.names_apart, session.delegate_by_key
     voters = [roll[key] for key in names if key in roll]
     own = {"not_voted": SILENT.get(vote.form, "words.silent_ballots"), "unissued": "boxed.unissued"}
+    own |= {why: f"words.unreached.{why}" for why in vote.unreached}
 
     def share(part: int, whole: int) -> str:
         written = as_percent(percent(part, whole))
@@ -45,10 +46,11 @@ def page(request: PortalRequest) -> Response:
         citation=format_citation(vote.citation, "vi"),
         item=session.item_by_id.get(vote.item),
         share=share,
+        names=names,
         label=lambda choice: request.t(own.get(choice, f"words.{choice}")),
         voters={
             value: [delegate for delegate in voters if names[delegate.key] == value]
-            for value in vote.counts
+            for value in vote.counts_apart
         },
         sought=search_delegates(request, voters),
         resolutions=_issued(request, vote),

@@ -68,6 +68,7 @@ test("a result is declared if enough could vote, if devices are unknown, or if t
   for (const change of [
     { screens },
     { screens: {} },
+    { connectionsUnknown: true },
     { vote: vote("closed", { pressed: 3 }) },
     { passedOver: new Set(["step:hands:v1"]) },
   ]) {

@@ -36,6 +36,13 @@ function excluding(f: Facts, ...excluded: string[]): Facts {
   return { ...f, session: { ...f.session, rooms }, desk: { ...f.desk, ahead: { steps: [], items: [], in_groups: [], away: [], excluded } } } as unknown as Facts;
 }
 
+test("a display that may be at an unreachable hub raises no alarm", () => {
+  const unproven = afar("starting", 0, { loudspeaker: "unknown" });
+  assert.deepEqual(wallTrouble(unproven)?.[0], ["words.wall_unproven"]);
+  assert.equal(wallTrouble({ ...unproven, connectionsUnknown: true }), undefined);
+  assert.deepEqual(wallTrouble({ ...afar("starting", 0, { loudspeaker: "blocked" }), connectionsUnknown: true })?.[0], ["words.wall_silent"]);
+});
+
 test("an excluded display is named as the cause, and no technician is called", () => {
   const f = excluding(afar("loudspeaker"), "room/hall");
   assert.deepEqual(wallTrouble(f), [["desk.wall_excluded"], ["desk.wall_excluded_cure"]]);

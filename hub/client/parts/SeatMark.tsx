@@ -91,7 +91,7 @@ export function seatWords(state: SeatState): string {
 
 export interface LegendEntry {
   state: SeatState;
-  count?: number;
+  count?: number | string;
 }
 
 export function SeatLegend({ entries }: { entries: readonly LegendEntry[] }): JSX.Element {

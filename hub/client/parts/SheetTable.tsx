@@ -1,23 +1,26 @@
 /** The counts of a personnel ballot, person by person, with their shares, their base, and what follows. */
 
 import type { JSX } from "preact";
+import { text } from "../catalogue.ts";
 import { share } from "../figures.ts";
-import type { LineResultShape, SheetLineShape, SheetResultShape, SheetShape } from "../protocol.ts";
+import type { LineResultShape, SheetLineShape, SheetResultShape, SheetShape, VotePart } from "../protocol.ts";
 import { isLost, markWord, outcomeShort, outcomeWord, limitBase, sayBallot } from "../sheet-words.ts";
 import { language } from "../theme.ts";
+import { unreachedRows } from "./bars.ts";
 import { SheetMark, markColour } from "./SheetMark.tsx";
 
 export interface SheetTableProps {
   sheet: SheetShape;
   result: SheetResultShape;
+  unreached?: VotePart["unreached"];
   /** Counted and not declared: nothing is said of what follows. */
   provisional?: boolean;
 }
 
-export function SheetTable({ sheet, result, provisional }: SheetTableProps): JSX.Element {
+export function SheetTable({ sheet, result, unreached, provisional }: SheetTableProps): JSX.Element {
   return (
     <div class="sheet-table">
-      <Papers result={result} />
+      <Papers result={result} unreached={unreached} />
       <table>
         <caption class="vh">{sayBallot("ballots.result")}</caption>
         <thead>
@@ -43,11 +46,12 @@ export function SheetTable({ sheet, result, provisional }: SheetTableProps): JSX
   );
 }
 
-function Papers({ result }: { result: SheetResultShape }): JSX.Element {
+function Papers({ result, unreached }: Pick<SheetTableProps, "result" | "unreached">): JSX.Element {
   const papers = ["issued", "returned", "valid", "invalid"] as const;
   return (
     <dl class="papers">
       {papers.map((name) => <div key={name}><dt>{sayBallot(`ballots.${name}`)}</dt><dd>{result[name]}</dd></div>)}
+      {unreachedRows({ unreached }).map(({ word, count }) => <div key={word}><dt>{text(word)}</dt><dd>{count}</dd></div>)}
     </dl>
   );
 }

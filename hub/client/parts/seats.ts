@@ -45,6 +45,8 @@ export interface SeatFacts {
   readonly ready?: boolean;
   readonly pressed?: boolean;
   readonly choice?: ChoiceName;
+  /** Had no ballot when the vote ended, and was known to be cut off. */
+  readonly unreached?: boolean;
 }
 
 /** The one state a seat shows while the room talks, gets ready, votes, or sees the result. */
@@ -65,9 +67,9 @@ export function seatState(facts: SeatFacts | undefined, phase: SeatPhase): SeatS
       return { kind: facts.ready ? "ready" : "unready" };
     case "open":
       if (facts.pressed) return { kind: "pressed" };
-      return { kind: lost ? "lost" : "unpressed" };
+      return { kind: lost || facts.unreached ? "lost" : "unpressed" };
     case "declared":
-      return { kind: "silent" };
+      return { kind: facts.unreached ? "lost" : "silent" };
   }
 }
 

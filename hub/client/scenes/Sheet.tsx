@@ -9,6 +9,7 @@ import { DrumClock } from "../parts/DrumClock.tsx";
 import { SheetMark } from "../parts/SheetMark.tsx";
 import type { LineResultShape, SheetResultShape, SheetShape, VotePart } from "../protocol.ts";
 import { headWord, isLost, kindWord, outcomeShort, postWord, sayBallot } from "../sheet-words.ts";
+import { unreachedNote } from "../unreached.ts";
 import { language } from "../theme.ts";
 import { Question } from "./Matter.tsx";
 import { type Picture, stoppedAt } from "./picture.ts";
@@ -100,7 +101,7 @@ export function SheetResult({ picture, now }: SceneProps): JSX.Element | null {
     const below = line !== undefined && sheet.kind !== "election" && follows(line) !== undefined;
     return (below ? 2 : 1) + ("row" in entry && isWide(sheet.lines[entry.row]?.name) ? 1 : 0);
   };
-  const { entries, page } = entriesAt(sheet, height, (sheet.kind === "election" ? RESULTS + 1 : RESULTS) - stripRows(vote), now.value);
+  const { entries, page } = entriesAt(sheet, height, (sheet.kind === "election" ? RESULTS + 1 : RESULTS) - stripRows(vote) - (vote.unreached ? 1 : 0), now.value);
   return (
     <Wall picture={picture} now={now} name="sheet-result" vote={vote} class={`w-marks-${sheet.marks.length} w-of-${sheet.kind}`}>
       <Question vote={vote} kind={matterOf(picture, vote).kind} />
@@ -112,6 +113,7 @@ export function SheetResult({ picture, now }: SceneProps): JSX.Element | null {
         {entries.map((entry) => ("post" in entry
           ? <div key={entry.post.id} class="w-row w-post">{entry.post.name}</div>
           : <Figures key={entry.row} sheet={sheet} line={result.lines[entry.row]} row={entry.row} />))}
+        {vote.unreached && <div class="w-apart">{unreachedNote(vote)}</div>}
       </div>
       <Foot sheet={sheet} result={result} page={page} />
     </Wall>

@@ -68,6 +68,7 @@ export function revealed(vote: VotePart, people: PeoplePart | undefined, attenda
   return ({ person }) => {
     if (person === undefined || !people?.people[person]?.mandate) return seatState(undefined, "declared");
     const choice = vote.choices?.[person];
-    return seatState({ present: roll.has(person), shutOut: !roll.has(person) && isShutOut(attendance, person), ...(choice ? { choice } : {}) }, "declared");
+    const unreached = vote.unreached_people?.[person] === "cut_off";
+    return seatState({ present: roll.has(person), shutOut: !roll.has(person) && isShutOut(attendance, person), unreached, ...(choice ? { choice } : {}) }, "declared");
   };
 }

@@ -220,6 +220,9 @@ class Vote(Struct, frozen=True, kw_only=True):
     paper_entries: dict[str, Counted] = {}  # blind, by who entered them
     entered_at: dict[str, int] = {}  # of blind entries, those of sheets too
     hands: dict[str, Counted] = {}  # as remote rooms have counted them
+    cut_off: tuple[str, ...] = ()  # when it ended, with a ballot or without
+    cut_off_unknown: bool = False  # the hub could not tell, so `cut_off` is who may have been
+    unreported: tuple[str, ...] = ()  # remote rooms whose hands the confirmed count lacks
     tally: Tally | None = None
     proof: str = ""
     result: Result | None = None

@@ -33,7 +33,9 @@ def own_past(meeting: Meeting, person: str) -> Ballots | None:
 def _ballot(vote: Vote, person: str) -> PastBallotShape:
     press = vote.ballots.get(person)
     if press is None:
-        return PastBallotShape(cast=person in vote.given)
+        cast = person in vote.given
+        cut_off = not (cast or vote.cut_off_unknown) and person in vote.cut_off
+        return PastBallotShape(cast=cast, cut_off=cut_off or None)
     changed = press.changes > 0 or None
     return PastBallotShape(cast=True, choice=press.choice, at=press.at, changed=changed)
 

@@ -2,7 +2,16 @@
 
 from __future__ import annotations
 
-from hub.meeting.kinds import Base, Choice, Form, ResultStatus, SubjectKind, Visibility, VoteStage
+from hub.meeting.kinds import (
+    Base,
+    Choice,
+    Form,
+    ResultStatus,
+    SubjectKind,
+    Unreached,
+    Visibility,
+    VoteStage,
+)
 from hub.meeting.personnel.sheet_shapes import SheetEntriesShape, SheetResultShape, SheetShape
 from hub.meeting.shape import Shape
 from hub.meeting.votes.progress_shapes import CountShape, HaltShape
@@ -155,7 +164,9 @@ class VotePart(Shape, frozen=True):
     `departed` of those `present` at the opening had left when the vote ended.
 
     The box of a `verifiable` vote is in the part `box`. `unissued` of those present got no ballot
-    in it; `not_voted` includes them.
+    in it; `not_voted` includes them. It also includes those in `unreached`, whom
+    `unreached_people` names in a named vote. Until the result is declared, the desk gets
+    `unreached_decide` if they could change the outcome.
     Once declared, the vote `replaces` these earlier results on its matter, for `repeat_reason`.
     While it is prepared, and once it is annulled, `standing` has the results that count, by vote.
     A final vote is on its `texts` as changed by `amendments`. A vote that is over is `left_behind`
@@ -220,6 +231,9 @@ class VotePart(Shape, frozen=True):
     departed: int | None = None
     amendments: tuple[AdoptedShape, ...] | None = None
     left_behind: bool | None = None
+    unreached: dict[Unreached, int] | None = None
+    unreached_people: dict[str, Unreached] | None = None
+    unreached_decide: bool | None = None
 
 
 class PastVoteShape(Shape, frozen=True):
@@ -256,6 +270,7 @@ class PastVoteShape(Shape, frozen=True):
     verifiable: bool | None = None
     unissued: int | None = None
     amendments: tuple[AdoptedShape, ...] | None = None
+    unreached: dict[Unreached, int] | None = None
 
 
 class VotesPart(Shape, frozen=True):
@@ -276,12 +291,16 @@ class BallotShape(Shape, frozen=True):
 
 
 class PastBallotShape(Shape, frozen=True):
-    """What I did in a vote that is over and had me on its roll; of a secret one only `cast`."""
+    """What I did in a vote that is over and had me on its roll; of a secret one only `cast`.
+
+    `cut_off`: I cast nothing, and my device had no connection when the vote ended.
+    """
 
     cast: bool
     choice: Choice | None = None
     at: int | None = None
     changed: bool | None = None
+    cut_off: bool | None = None
 
 
 class PreparingShape(Shape, frozen=True):

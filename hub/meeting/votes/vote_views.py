@@ -21,6 +21,7 @@ from hub.meeting.votes.left_behind import is_left_behind
 from hub.meeting.votes.remote_hands import afar_shape, hands_shape
 from hub.meeting.votes.standing_views import standing_shapes
 from hub.meeting.votes.text_views import shared_texts
+from hub.meeting.votes.unreached import could_decide, unreached_counts, unreached_people
 from hub.meeting.votes.vote_progress import count_shape, halt_shape
 from hub.meeting.votes.vote_start import freeze
 from hub.meeting.votes.vote_visibility import sight
@@ -67,6 +68,7 @@ def vote_part(meeting: Meeting, vote_id: str, sees: VoteVisibility) -> vote_shap
         repeat_reason=vote.repeat_reason or None,
         continued_at=vote.halts[-1].continued_at if vote.halts else None,
         count=count_shape(meeting, vote) if sees.workings else None,
+        unreached_decide=(sees.workings and could_decide(meeting, vote)) or None,
         closed_by=vote.closed_by or None,
         reason=vote.reason or None,
         sheet=sheet_shape(vote.sheet, rounds(meeting, vote)) if vote.sheet else None,
@@ -182,6 +184,7 @@ def _people(vote: Vote, sees: VoteVisibility) -> dict[str, Any]:
         shown["voted"] = dict.fromkeys(voted, 1)
         corrected = (who for who, press in vote.ballots.items() if press.corrected)
         shown["corrected"] = tuple(corrected) or None
+        shown["unreached_people"] = unreached_people(vote) or None
     if sees.choices:
         shown["choices"] = {who: press.choice for who, press in vote.ballots.items()}
     return shown
@@ -191,13 +194,14 @@ def _numbers(vote: Vote, sees: VoteVisibility) -> dict[str, Any]:
     """Return counts by choice and the result, where these eyes may see them."""
     if not sees.counts:
         return {}
+    unreached = unreached_counts(vote) or None
     if vote.sheet:
-        return {"sheet_result": sheet_result(vote)}
+        return {"sheet_result": sheet_result(vote), "unreached": unreached}
     counting = vote.form is Form.NAMED and vote.frozen is not None
     tally = vote.tally or (count_presses(vote) if counting else None)
     if tally is None:
         return {}
-    return {"tally": _tally(tally), "result": _result(vote, tally)}
+    return {"tally": _tally(tally), "result": _result(vote, tally), "unreached": unreached}
 
 
 def _workings(vote: Vote, sees: VoteVisibility) -> dict[str, Any]:

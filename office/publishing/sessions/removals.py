@@ -99,7 +99,7 @@ def _speech(speech: Speech, newest: Speech) -> Speech:
 
 
 def _vote(vote: Vote, newest: Vote) -> Vote:
-    return replace(vote, names=None) if newest.names is None else vote
+    return replace(vote, names=None, unreached_names={}) if newest.names is None else vote
 
 
 def _question(question: Question, said: Collection[str]) -> Question:

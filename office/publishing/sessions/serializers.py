@@ -150,6 +150,8 @@ class Telling:
             percent_of=vote.sheet.percent_of if vote.sheet else None,
             box_code=grouped(vote.box.code or "") if vote.box else "",
             unissued=vote.unissued,
+            unreached={why.value: count for why, count in vote.unreached.items()},
+            unreached_names=self._unreached_names(vote),
             replaces=replaced,
             repeat_reason=vote.repeat_reason if replaced else "",
             partly_replaced=vote.status is ResultStatus.PARTLY_REPLACED,
@@ -163,6 +165,10 @@ class Telling:
         if len(self.keys) == frozen.total:  # else mandates have changed: no guess at who was away
             chose = dict.fromkeys(self.keys, "absent") | chose
         return {key: chose[person] for person, key in self.keys.items() if person in chose}
+
+    def _unreached_names(self, vote: VoteRecord) -> dict[str, str]:
+        people = vote.unreached_people if self.names and vote.choices is not None else {}
+        return {key: people[who].value for who, key in self.keys.items() if who in people}
 
     def _topics(self) -> Iterator[public.Topic]:
         offices = {
@@ -288,7 +294,8 @@ def _replaced(vote: VoteRecord) -> Replaced:
 def _counts(vote: VoteRecord, frozen: FrozenRecord) -> dict[str, int]:
     if vote.sheet or not (tally := vote.tally):
         return {}
-    counts = (tally.in_favour, tally.against, tally.abstain, vote.silent, frozen.absent)
+    not_voted = tally.not_voted - vote.unissued
+    counts = (tally.in_favour, tally.against, tally.abstain, not_voted, frozen.absent)
     if_any = {"unissued": vote.unissued, "invalid": tally.invalid}
     return dict(zip(CHOICES, counts, strict=True)) | {key: n for key, n in if_any.items() if n}
 

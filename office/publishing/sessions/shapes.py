@@ -146,6 +146,23 @@ class Vote(Struct, frozen=True, kw_only=True):
     replaces: tuple[Replaced, ...] = ()
     repeat_reason: str = ""
     partly_replaced: bool = False  # some of its drafts or persons were voted on again
+    unreached: dict[str, int] = {}  # by `Unreached`; `counts` has them in "not_voted"
+    unreached_names: dict[str, str] = {}  # why, for those of `names` who were not reached
+
+    @property
+    def counts_apart(self) -> dict[str, int]:
+        """The counts as pages show them: those not reached are taken out of "not_voted"."""
+        rows: dict[str, int] = {}
+        for choice, count in self.counts.items():
+            apart = self.unreached if choice == "not_voted" else {}
+            rows |= {choice: count - sum(apart.values()), **apart}
+        return rows
+
+    @property
+    def names_apart(self) -> dict[str, str]:
+        """Each delegate's key in `counts_apart`; empty if the names are not public."""
+        names = (self.names or {}).items()
+        return {key: self.unreached_names.get(key, choice) for key, choice in names}
 
     @property
     def path(self) -> str:

@@ -87,5 +87,7 @@ def _mark(pen: ImageDraw.ImageDraw, x: float, y: float, radius: float, mark: Mar
         pen.line((box[0], box[3], box[2], box[1]), BLACK, 3 * stroke)
     else:
         pen.ellipse(box, BLACK if mark is Mark.FOR else WHITE, BLACK, stroke)
+    if mark is Mark.UNREACHED:
+        pen.line((box[0], box[3], box[2], box[1]), BLACK, stroke)
     if mark is Mark.ABSTAIN:
         pen.pieslice(box, 90, 270, BLACK)

@@ -28,6 +28,7 @@ class Mark(StrEnum):
     AGAINST = auto()
     ABSTAIN = auto()
     NOT_VOTED = auto()
+    UNREACHED = auto()
     EMPTY = auto()
 
 

@@ -21,13 +21,17 @@ if TYPE_CHECKING:
     from office.record.annexes.contents import Content, Data, Row, Telling
 
 ON_ROLL = (Mark.FOR, Mark.AGAINST, Mark.ABSTAIN, Mark.NOT_VOTED)
-COUNTS = "for against abstain not_voted"
 
 
 class RollCallVote(NamedTuple):
     number: int  # among the session's declared votes
     vote: VoteRecord
     marks: dict[str, Mark]  # of those present, by name
+
+    @property
+    def kinds(self) -> tuple[Mark, ...]:
+        """The marks that its tables count."""
+        return (*ON_ROLL, Mark.UNREACHED) if self.vote.unreached else ON_ROLL
 
 
 def votes(told: Telling) -> Subject | None:
@@ -71,12 +75,14 @@ def _data(told: Telling, roll_call_votes: list[RollCallVote]) -> Iterator[Data]:
     if roll_call_votes:
         rows = [row for vote in roll_call_votes for row in _by_name(told, vote)]
         yield told.data("bieu-quyet-theo-ten", "names", "number matter at name group choice", rows)
+        kinds = max((vote.kinds for vote in roll_call_votes), key=len)
         rows = [
             (vote.number, noted_title(told, vote.vote), *row)
             for vote in roll_call_votes
-            for row in _groups(told, vote)
+            for row in _groups(told, vote, kinds)
         ]
-        yield told.data("bieu-quyet-theo-to", "groups", f"number matter group {COUNTS}", rows)
+        heads = " ".join(("number matter group", *kinds))
+        yield told.data("bieu-quyet-theo-to", "groups", heads, rows)
 
 
 def totals_of(told: Telling, vote: VoteRecord) -> Row:
@@ -94,11 +100,15 @@ def totals_of(told: Telling, vote: VoteRecord) -> Row:
 
 def _marks(told: Telling, vote: VoteRecord) -> dict[str, Mark]:
     marks = dict.fromkeys((vote.frozen and vote.frozen.roll) or (), Mark.NOT_VOTED)
+    marks |= dict.fromkeys(vote.unreached_people, Mark.UNREACHED)
     marks |= {choice.person: Mark(choice.choice.value) for choice in vote.choices or ()}
     return {person: marks[person] for person in told.by_name(marks)}
 
 
-def _word(told: Telling, mark: Mark) -> str:
+def _word(told: Telling, vote: RollCallVote, mark: Mark) -> str:
+    if mark is Mark.UNREACHED:
+        (why,) = vote.vote.unreached  # a named vote has no rooms that report
+        return told.say(f"words.unreached.{why}")
     return told.say(f"annexes.head_{mark}")
 
 
@@ -109,20 +119,23 @@ def _by_name(told: Telling, roll_call_vote: RollCallVote) -> Iterator[Row]:
         when(roll_call_vote.vote.declared_at),
     )
     for person, mark in roll_call_vote.marks.items():
-        yield (*vote, told.name(person), told.group(person), _word(told, mark))
+        yield (*vote, told.name(person), told.group(person), _word(told, roll_call_vote, mark))
 
 
-def _groups(told: Telling, vote: RollCallVote) -> Iterator[Row]:
+def _groups(told: Telling, vote: RollCallVote, kinds: tuple[Mark, ...]) -> Iterator[Row]:
     for group, people in told.groups(vote.marks).items():
         counts = Counter(vote.marks[person] for person in people)
-        yield (group, *(counts[mark] for mark in ON_ROLL))
+        yield (group, *(counts[mark] for mark in kinds))
 
 
 def _sections(told: Telling, roll_call_votes: list[RollCallVote]) -> Iterator[Section]:
     """Most votes go alike, and forty times the same list would hide the one that differs."""
     first: dict[tuple[tuple[str, Mark], ...], int] = {}
     for vote in roll_call_votes:
-        groups = told.table(f"group {COUNTS}", _groups(told, vote), (77, 22, 22, 22, 22))
+        widths = (165 - 22 * len(vote.kinds), *[22] * len(vote.kinds))
+        groups = told.table(
+            " ".join(("group", *vote.kinds)), _groups(told, vote, vote.kinds), widths
+        )
         contents = (*_names(told, vote), *_seats(told, vote), groups)
         alike = first.setdefault(tuple(vote.marks.items()), vote.number)
         brief = (Paragraph(told.say("annexes.as_before", number=alike)),)
@@ -135,9 +148,9 @@ def _sections(told: Telling, roll_call_votes: list[RollCallVote]) -> Iterator[Se
 
 
 def _names(told: Telling, vote: RollCallVote) -> Iterator[Content]:
-    for mark in ON_ROLL:
+    for mark in vote.kinds:
         if names := [told.name(person) for person, own in vote.marks.items() if own is mark]:
-            label = f"{_word(told, mark)} ({len(names)}):"
+            label = f"{_word(told, vote, mark)} ({len(names)}):"
             yield Paragraph(f"{label} {', '.join(names)}.", bold=(label,))
 
 
@@ -150,5 +163,5 @@ def _seats(told: Telling, vote: RollCallVote) -> Iterator[Seats]:
     )
     if any(mark is not Mark.EMPTY for *_, mark in seats):
         description = told.say("annexes.plan_of", number=vote.number)
-        legend = {mark: _word(told, mark) for mark in Mark}
+        legend = {mark: told.say(f"annexes.head_{mark}") for mark in (*vote.kinds, Mark.EMPTY)}
         yield Seats(f"so-do-{vote.vote.id}", description, seats, legend)

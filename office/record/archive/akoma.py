@@ -9,7 +9,7 @@ from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
 from msgspec.structs import replace
 
-from hub.meeting.kinds import RequestKind, ResultStatus
+from hub.meeting.kinds import RequestKind, ResultStatus, Unreached
 from office.official.document import Paragraph, Style, Table
 from office.official.inline_styles import display_block
 from office.record.account import to_local_time
@@ -36,13 +36,14 @@ SPOKEN_AS = {
     RequestKind.ANSWER: "answer",
 }
 COUNTS = ("in_favour", "against", "abstain", "not_voted", "invalid")
+IF_ANY = ("unissued", *map(str, Unreached))  # the unreached are also counted in "not_voted"
 
 
 class Voting(NamedTuple):
     id: str
     passed: bool
     needed: int
-    counts: dict[str, int]  # by `COUNTS`, and "unissued" in a verifiable vote
+    counts: dict[str, int]  # by `COUNTS`, and by `IF_ANY` where they apply
 
 
 def debate_xml(account: Account, lines: Sequence[DraftLine], language: str) -> bytes:
@@ -134,7 +135,7 @@ def add_references(meta: Element, council: str) -> Element:
     references = add(meta, "references", source=COUNCIL)
     href = f"/ontology/organization/vn/{slug(council)}"
     add(references, "TLCOrganization", eId="council", href=href, showAs=council)
-    for concept in (*COUNTS, "unissued", "needed", "adopted", "rejected"):
+    for concept in (*COUNTS, *IF_ANY, "needed", "adopted", "rejected"):
         href = f"/ontology/concept/vn/{concept}"
         add(references, "TLCConcept", eId=concept, href=href, showAs=concept.replace("_", " "))
     return references
@@ -150,7 +151,8 @@ def add_preface(document: Element, title: str, mark: str) -> Element:
 
 def _voting(vote: VoteRecord) -> Voting:
     result, counts = vote.result, {what: getattr(vote.tally, what) for what in COUNTS}
-    counts |= {"not_voted": vote.silent, "unissued": vote.unissued}
+    counts |= {"not_voted": counts["not_voted"] - vote.unissued, "unissued": vote.unissued}
+    counts |= {why.value: count for why, count in vote.unreached.items()}
     return Voting(vote.id, bool(result and result.passed), result.needed if result else 0, counts)
 
 
@@ -162,7 +164,7 @@ def add_votings(meta: Element, votes: Sequence[Voting]) -> None:
         name, outcome = f"voting_{vote.id}", "#adopted" if vote.passed else "#rejected"
         voting = add(votings, "voting", eId=name, href=f"#vote_{vote.id}", outcome=outcome)
         add(voting, "quorum", eId=f"{name}__needed", refersTo="#needed", value=str(vote.needed))
-        for what in (*COUNTS, "unissued") if vote.counts.get("unissued") else COUNTS:
+        for what in (*COUNTS, *filter(vote.counts.get, IF_ANY)):
             value = str(vote.counts.get(what, 0))
             add(voting, "count", eId=f"{name}__{what}", refersTo=f"#{what}", value=value)
 

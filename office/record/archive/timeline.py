@@ -15,7 +15,7 @@ from office.kit.rendering import format_percent
 from office.record.account import to_local_time
 from office.record.drafting import DraftLine
 from office.record.drafting.repeats import status_note, with_status
-from office.record.drafting.votes import vote_lines
+from office.record.drafting.votes import unreached_clauses, vote_lines
 from office.session.paper.verifiable import brief, notice
 
 if TYPE_CHECKING:
@@ -138,20 +138,23 @@ class Timeline:
         )
         shown = replace(base, verdict=verdict, passed=vote.result.passed, bars=bars)
         notes = (
-            *self._figures(tally, frozen, vote.silent),
+            *self._figures(vote, tally, frozen),
             status_note(self.account, self.wording, vote),
         )
         return replace(shown, notes=tuple(filter(None, notes)))
 
-    def _figures(self, tally: TallyRecord, frozen: FrozenRecord, silent: int) -> tuple[str, ...]:
+    def _figures(
+        self, vote: VoteRecord, tally: TallyRecord, frozen: FrozenRecord
+    ) -> tuple[str, ...]:
         got = {
             "count": tally.in_favour,
             "share": format_percent(share(tally.in_favour, frozen.total)),
         }
         needed = self.word("archive.needed", needed=frozen.needed, base=frozen.base, **got)
-        rest = self.word("archive.not_voting", silent=silent, absent=frozen.absent)
+        rest = self.word("archive.not_voting", silent=vote.silent, absent=frozen.absent)
         invalid = tally.invalid and self.wording.block("count_invalid", count=tally.invalid)
-        return needed, f"{rest} · {invalid}" if invalid else rest
+        apart = (rest, unreached_clauses(self.wording, vote), invalid or "")
+        return needed, " · ".join(filter(None, apart))
 
     def _speech(self, speech: SpeechRecord) -> Moment:
         account, (speech_text, words) = self.account, self.spoken.get(speech.id, (None, []))

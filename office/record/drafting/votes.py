@@ -11,6 +11,7 @@ from hub.meeting.kinds import Outcome, ResultStatus, VoteStage
 from hub.meeting.rules.thresholds import percent as share
 from hub.meeting.votes.votes import OVER
 from office.kit.rendering import format_percent
+from office.kit.text import capfirst
 from office.official.citations import format_citation
 from office.record.drafting.boxes import box_lines
 from office.record.drafting.lines import DraftLine, as_clause, join_clauses, sentence
@@ -99,6 +100,8 @@ def _result(
     elif vote.sheet:
         for place, text in enumerate(_sheet(wording, vote.sheet)):
             yield replace(line, key=f"sheet:{vote.id}:{place}", text=text)
+        if unreached := unreached_clauses(wording, vote):
+            yield replace(line, key=f"unreached:{vote.id}", text=sentence(capfirst(unreached)))
     elif vote.tally and vote.result:
         verdict = wording.block("adopted" if vote.result.passed else "rejected")
         if vote.status in (ResultStatus.ANNULLED, ResultStatus.REPLACED):
@@ -130,11 +133,17 @@ def _counts(wording: Wording, vote: VoteRecord, tally: TallyRecord, frozen: Froz
         "of_present": format_percent(share(tally.in_favour, frozen.present)),
     }
     always = {"in_favour": tally.in_favour, "against": tally.against, "abstain": tally.abstain}
-    if_any = {"not_voted": vote.silent, "unissued": vote.unissued, "invalid": tally.invalid}
+    if_any = {"not_voted": vote.silent, **{why.value: n for why, n in vote.unreached.items()}}
+    if_any |= {"unissued": vote.unissued, "invalid": tally.invalid}
     counts = always | {name: count for name, count in if_any.items() if count}
     return join_clauses(
         wording.block(f"count_{name}", count=counts[name], **shares) for name in counts
     )
+
+
+def unreached_clauses(wording: Wording, vote: VoteRecord) -> str:
+    """Return how many could not be reached, for each reason; empty if all were."""
+    return join_clauses(wording.block(f"count_{why}", count=n) for why, n in vote.unreached.items())
 
 
 def _sheet(wording: Wording, sheet: SheetRecord) -> Iterator[str]:

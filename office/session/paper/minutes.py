@@ -12,9 +12,11 @@ from hub.meeting.rules.thresholds import MAJORITY_OF_TOTAL, needed, percent
 from hub.meeting.sitting.attendance import present_delegates, total_delegates
 from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.state.vote_state import Counted
+from hub.meeting.votes.unreached import unreached_counts
 from office.kit.rendering import format_percent as written
 from office.official.citations import format_citation
 from office.official.document import DOTS, Paragraph, Style, fact_lines
+from office.session.paper.unreached import unreached_rows
 from office.session.paper.verifiable import box_blocks, form_blocks
 
 if TYPE_CHECKING:
@@ -47,11 +49,13 @@ def minutes_of(
         return text(language, f"office.minutes_{key}", **values)
 
     hands = vote is not None and vote.form is Form.HANDS
+    unreached = unreached_counts(vote) if vote and counted else {}
     return (
         *form_blocks(vote, language),
         *_board(meeting, vote, say),
         Paragraph(say("figures"), Style.HEADING),
         *fact_lines(_ballot_lines(figures, counted, say, hands=hands)),
+        *fact_lines(unreached_rows(unreached, language)),
         Paragraph(say("result"), Style.HEADING),
         *fact_lines(_result_lines(figures, counted, say, language)),
         Paragraph(_verdict(vote, figures, language)),

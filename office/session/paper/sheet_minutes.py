@@ -11,10 +11,12 @@ from hub.meeting.personnel.sheet_results import Standing, as_told, base_of, outc
 from hub.meeting.personnel.sheets import MARKS, SheetKind
 from hub.meeting.rules.thresholds import percent
 from hub.meeting.sitting.namesakes import told_apart
+from hub.meeting.votes.unreached import unreached_counts
 from hub.meeting.votes.votes import frozen_of, sheet_of
 from hub.web.rendering import format_timestamp
 from office.kit.rendering import format_percent as written
 from office.official.document import DOTS, Paragraph, Signer, Style, Table, fact_lines, hand_signers
+from office.session.paper.unreached import unreached_rows
 from office.session.paper.verifiable import box_blocks, form_blocks
 
 if TYPE_CHECKING:
@@ -92,6 +94,8 @@ class Record:
         for name in PAPERS:
             value = str(getattr(self.tally, name)) if self.tally else DOTS
             rows.append((text(self.language, f"ballots.{name}"), value))
+        if self.tally:
+            rows += unreached_rows(unreached_counts(self.vote), self.language)
         return fact_lines(rows)
 
     def _results(self) -> Table:

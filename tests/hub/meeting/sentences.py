@@ -15,7 +15,7 @@ from hub.meeting.state.meeting import Item, Meeting, Room, Session, Sitting
 from hub.meeting.step import apply_event, decide
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Iterable
 
 START = 1_796_000_000 * SECOND
 CHAIR, SECRETARY, CLERK, TECHNICIAN, ADMIN = "A1", "S1", "C1", "T1", "admin"
@@ -87,6 +87,8 @@ class Sitting85:
     fails the test that uses it.
     """
 
+    lost: frozenset[str] | None = frozenset()
+
     def __init__(self, planned: Plan | None = None) -> None:
         self.meeting = Meeting()
         self.now = START
@@ -95,11 +97,17 @@ class Sitting85:
 
     def ask(self, who: str, command: Command) -> list[Event]:
         """Ask one command and let it happen; UserError passes through."""
-        at, self.events = decide(self.meeting, CommandContext(who, self.now), command)
+        context = CommandContext(who, self.now, lost=self.lost)
+        at, self.events = decide(self.meeting, context, command)
         for event in self.events:
             assert decode_event(encode_event(event)) == event
             self.meeting = apply_event(self.meeting, event, self.stamp(at, who))
         return self.events
+
+    def cut_off(self, people: Iterable[str] | None) -> Self:
+        """Let these people's tablets be lost from now on; None if the hub cannot tell."""
+        self.lost = None if people is None else frozenset(people)
+        return self
 
     def stamp(self, at: int, who: str) -> Stamp:
         """Number the next event; the digest before it is a made-up one."""

@@ -54,6 +54,8 @@ def saying(row: journal.Row, **fields: object) -> journal.Row:
 class Recorded:
     """Asks commands as a hub does, and keeps the rows of its journal."""
 
+    lost: frozenset[str] = frozenset()
+
     def __init__(self, *, demonstration: bool = False, **settings: object) -> None:
         self.batch = Batch(EMPTY_CHECKPOINT, {})
         self.boxes: dict[str, Box] = {}
@@ -79,7 +81,10 @@ class Recorded:
             self.now += SECOND // 10
             made = self.meeting.next_id
             waiting = PendingCommand(
-                CommandContext(who, self.now), f"{self.now:032x}", command, lambda _: None
+                CommandContext(who, self.now, lost=self.lost),
+                f"{self.now:032x}",
+                command,
+                lambda _: None,
             )
             self.batch.add(waiting)
             outcome = self.batch.outcomes[-1]

@@ -1,0 +1,20 @@
+"""The words that all papers use for delegates who were present at a vote and not reached."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from hub.catalogue import text
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from hub.meeting.kinds import Unreached
+
+
+def unreached_rows(counts: Mapping[Unreached, int], language: str) -> list[tuple[str, str]]:
+    """Return a label and a number of delegates for each reason."""
+    return [
+        (text(language, f"words.unreached.{why}"), text(language, "words.delegates", count=count))
+        for why, count in counts.items()
+    ]
