@@ -15,6 +15,8 @@ from hub.meeting.base import HALL
 from hub.meeting.kinds import AttendanceKind, Outcome
 from hub.meeting.people import Sex
 from hub.meeting.sitting.attendance import ABSENT
+from hub.meeting.sitting.namesakes import with_words
+from hub.meeting.state.election_state import Nomination
 from hub.meeting.state.host_state import Host, Note
 from hub.meeting.state.meeting import SeatPlan
 from hub.meeting.state.vote_state import Turnover
@@ -90,6 +92,26 @@ class IssueRecord(Struct, frozen=True):
     passed: bool
 
 
+class Nominee(Struct, frozen=True, kw_only=True):
+    """A candidate on an adopted list. `how` is None if the nomination itself may not be told."""
+
+    id: str
+    name: str
+    posts: str  # that they hold
+    post: str  # that they stand for
+    how: Nomination | None
+    by: str  # a person's id, or words
+
+
+class SheetWords(Struct, frozen=True, kw_only=True):
+    """How the counting record words a ballot on persons. Only a declared one has outcomes."""
+
+    title: str
+    people: tuple[str, ...] = ()
+    outcomes: tuple[str, ...] = ()
+    vacant: tuple[tuple[str, str], ...] = ()  # a post, and how many were not elected to it
+
+
 class SummaryRecord(Struct, frozen=True, kw_only=True):
     """What a group's discussion came to."""
 
@@ -130,6 +152,11 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
     turnovers: dict[str, Turnover] = {}  # by vote
     reopenings: dict[int, str] = {}  # the reasons, by event
     undone: frozenset[int] = frozenset()  # starts and ends of items that the chair took back
+    sheets: dict[str, dict[str, SheetWords]] = {}  # by language and vote
+    nominees: dict[str, tuple[Nominee, ...]] = {}  # by the vote that adopted their list
+    amended: dict[str, tuple[str, ...]] = {}  # by vote: the adopted amendments in its text
+    outages: dict[int, str] = {}  # by `VoteInterrupted`: the last moment recorded before it
+    takeovers: dict[int, str] = {}  # the reasons for those `handovers` that were taken, by event
     notes: tuple[Note, ...] = ()
     link_guests: tuple[str, ...] = ()  # the typed names of all who were let into the call
 
@@ -160,19 +187,32 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
     def by_number(self) -> dict[int, Happening]:
         return {happening.number: happening for happening in self.happenings}
 
+    @cached_property
+    def steps_of(self) -> dict[str, list[Happening]]:
+        """The events of each vote."""
+        steps: dict[str, list[Happening]] = {vote: [] for vote in self.votes}
+        for happening in self.happenings:
+            if happening.vote in steps:
+                steps[happening.vote].append(happening)
+        return steps
+
     def represented_by(self, person: str, sitting: str) -> str:
         """Return the name of whom a substitute stood in for. It may have been entered later."""
         during = self.rolls[sitting].substitutes.get(person)
         known = self.people.get(person)
-        return self.name_of(during or (known.represents if known else None))
+        return self.distinct_name(during or (known.represents if known else None))
 
     def name_of(self, person: str | None) -> str:
         result = self.people.get(person or "")
         return result.name if result else person or ""
 
+    def distinct_name(self, person: str | None) -> str:
+        """Return a name, followed by what tells it from a namesake's."""
+        return with_words(self.name_of(person), self.apart.get(person or ""))
+
     def polite_name(self, person: str | None, language: str = "vi") -> str:
         """Return a name after "ông" or "bà", or alone if the person's sex is not recorded."""
-        name, sex = self.name_of(person), self.sexes.get(person or "")
+        name, sex = self.distinct_name(person), self.sexes.get(person or "")
         return text(language, f"record.polite_{sex}", name=name) if sex else name
 
 

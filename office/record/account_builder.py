@@ -9,13 +9,15 @@ from msgspec.structs import replace
 from hub.meeting.base import HALL
 from hub.meeting.kinds import SeriesKind, VoteStage
 from hub.meeting.questioning.written_answers import words_of
-from hub.meeting.sitting.namesakes import apart
+from hub.meeting.sitting.namesakes import apart, with_apart
 from hub.meeting.sitting.rooms import PresidingHandedOver
 from hub.meeting.sitting.session import SittingOpened
 from hub.meeting.sitting.summaries import SummarySent
 from hub.meeting.state.call_state import GuestStage
+from hub.meeting.votes.adopted_amendments import adopted_amendments
 from hub.meeting.votes.drafts import deciding, drafts
 from hub.meeting.votes.effective_results import Results, results_of
+from hub.meeting.votes.vote_end import VoteInterrupted
 from hub.meeting.votes.vote_subjects import amendment_outcome, of_amendment, vote_about
 from hub.record.chronicle import Chronicle
 from hub.record.export import export
@@ -26,10 +28,11 @@ from office.record.account import (
     Decision,
     Happening,
     IssueRecord,
+    Nominee,
     Part,
     SummaryRecord,
 )
-from office.record.count_records import counted_in
+from office.record.count_records import counted_in, sheets_in
 from office.record.mandates import RollKeeper
 
 if TYPE_CHECKING:
@@ -62,7 +65,8 @@ class Teller:
         self._seen: list[tuple[int, Happening]] = []
         self._summaries: dict[tuple[str, str], SummaryRecord] = {}
         self._chairs: dict[str, str] = {}
-        self._handovers: dict[int, str] = {}
+        self._handovers: dict[int, PresidingHandedOver] = {}
+        self._outages: dict[int, int] = {}
 
     def see(self, step: Step) -> None:
         self.chronicle.see(step)
@@ -73,7 +77,9 @@ class Teller:
         if isinstance(event, SittingOpened):
             self._chairs[event.sitting] = step.after.rooms[HALL].presiding or ""
         elif isinstance(event, PresidingHandedOver) and event.room == HALL and self._chairs:
-            self._handovers[number] = event.to
+            self._handovers[number] = event
+        elif isinstance(event, VoteInterrupted):
+            self._outages[number] = event.since
         elif isinstance(event, SummarySent):
             room = step.after.rooms[event.room].name
             self._summaries[event.room, event.item] = SummaryRecord(
@@ -132,7 +138,20 @@ class Teller:
                 summary for summary in self._summaries.values() if summary.number in told
             ),
             chairs=self._chairs,
-            handovers=self._handovers,
+            handovers={number: event.to for number, event in self._handovers.items()},
+            takeovers={
+                number: event.reason
+                for number, event in self._handovers.items()
+                if event.reason and number in told
+            },
+            outages={
+                number: reader.moment(since)
+                for number, since in self._outages.items()
+                if number in told
+            },
+            nominees=_nominees(meeting, reader.known, votes, told),
+            amended=_amended(meeting, votes, told),
+            sheets=sheets_in(reader.known, result),
             chair=meeting.rooms[HALL].presiding or "",
             places={item: place for place, item in enumerate(meeting.agenda, 1)},
             secret=kept,
@@ -310,18 +329,57 @@ def _issues(meeting: Meeting, result: Export) -> Iterator[IssueRecord]:
                 yield IssueRecord(series.item, vote.id, part.title, vote.result.passed)
 
 
+def _nominees(
+    whole: Meeting, known: Meeting, votes: set[str], told: frozenset[int]
+) -> dict[str, tuple[Nominee, ...]]:
+    """Leave out a list of which a name may not be told: the rest would pass for all of it."""
+    lists: dict[str, tuple[Nominee, ...]] = {}
+    for election in known.elections.values():
+        candidates = whole.elections[election.id].candidates
+        standing = {key for key, candidate in candidates.items() if not candidate.withdrawn}
+        complete = standing <= election.candidates.keys()
+        if election.closed_by is None or election.closed_by not in votes or not complete:
+            continue
+        lists[election.closed_by] = lists.get(election.closed_by, ()) + tuple(
+            Nominee(
+                id=candidate.id,
+                name=candidate.name,
+                posts=candidate.posts,
+                post=post.name,
+                how=candidate.how if int(candidate.id) in told else None,
+                by=(candidate.by or post.proposer) if int(candidate.id) in told else "",
+            )
+            for post in election.posts
+            for candidate in election.candidates.values()
+            if candidate.post == post.id and candidate.id in standing
+        )
+    return lists
+
+
+def _amended(meeting: Meeting, votes: set[str], told: frozenset[int]) -> dict[str, tuple[str, ...]]:
+    """Leave out an amendment unless both its words and its adoption may be told."""
+    return {
+        key: tuple(
+            amendment
+            for amendment, adopting in adopted_amendments(meeting, vote).items()
+            if adopting.id in votes and int(amendment) in told
+        )
+        for key, vote in meeting.votes.items()
+        if key in votes
+    }
+
+
 def _amendments(meeting: Meeting, told: frozenset[int]) -> Iterator[AmendmentRecord]:
     for amendment in meeting.procedure.amendments.values():
         if int(amendment.id) in told:
             vote = vote_about(meeting, of_amendment(amendment))
+            person = meeting.people.get(amendment.person or "")
             yield AmendmentRecord(
                 id=amendment.id,
                 item=amendment.item,
                 place=amendment.place,
                 text=amendment.text,
-                proposer=meeting.people[amendment.person].name
-                if amendment.person
-                else amendment.body,
+                proposer=with_apart(meeting, person.id, person.name) if person else amendment.body,
                 outcome=amendment_outcome(meeting, amendment),
                 vote=vote.id if vote else "",
             )

@@ -6,9 +6,12 @@ from typing import TYPE_CHECKING
 
 from hub.catalogue import LANGUAGES
 from hub.meeting.kinds import VoteStage
+from hub.meeting.personnel.sheet_results import as_told
 from hub.record.vote_export import SECRET
 from office.official.document import DOTS, Paragraph, Table
+from office.record.account import SheetWords
 from office.session.paper.minutes import minutes_of
+from office.session.paper.rounds import heading_of
 from office.session.paper.sheet_minutes import Record
 
 if TYPE_CHECKING:
@@ -29,6 +32,29 @@ def counted_in(meeting: Meeting, export: Export) -> dict[str, dict[str, tuple[Co
         language: {value: tuple(_filled(meeting, meeting.votes[value], language)) for value in ids}
         for language in LANGUAGES
     }
+
+
+def sheets_in(meeting: Meeting, export: Export) -> dict[str, dict[str, SheetWords]]:
+    """Return the record's words for each ballot on persons that is told, by language and vote."""
+    votes = [meeting.votes[vote.id] for vote in export.votes if vote.sheet]
+    return {
+        language: {vote.id: _sheet_words(meeting, vote, language) for vote in votes}
+        for language in LANGUAGES
+    }
+
+
+def _sheet_words(meeting: Meeting, vote: Vote, language: str) -> SheetWords:
+    title = heading_of(meeting, vote, language)
+    if vote.sheet_result is None or vote.stage is not VoteStage.DECLARED:
+        return SheetWords(title=title)
+    record = Record(meeting, vote, language, counts=False)
+    ended = zip(record.sheet.lines, as_told(vote, vote.sheet_result.outcomes), strict=True)
+    return SheetWords(
+        title=title,
+        people=tuple(map(record.person, record.sheet.lines)),
+        outcomes=tuple("" if end == "none" else record.follows(line, end) for line, end in ended),
+        vacant=tuple(record.vacant()),
+    )
 
 
 def _filled(meeting: Meeting, vote: Vote, language: str) -> Iterator[Counted]:

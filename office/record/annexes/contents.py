@@ -9,7 +9,6 @@ from msgspec import Struct
 
 from hub.catalogue import text
 from hub.meeting.sitting.names import sort_key
-from hub.meeting.sitting.namesakes import with_words
 from office.official.document import Paragraph, Table
 from office.record.account import to_local_time
 
@@ -102,7 +101,7 @@ class Telling:
         return Data(name, self.say(f"annexes.table_{key}"), self.heads(heads), tuple(rows))
 
     def name(self, person: str) -> str:
-        return with_words(self.account.name_of(person), self.account.apart.get(person))
+        return self.account.distinct_name(person)
 
     def by_name(self, people: Iterable[str]) -> list[str]:
         return sorted(people, key=lambda person: (sort_key(self.account.name_of(person)), person))

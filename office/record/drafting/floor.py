@@ -53,11 +53,13 @@ def who(account: Account, wording: Wording, person: str) -> str:
     if person not in account.delegates:
         name = account.polite_name(person, wording.language)
         name = name[:1].upper() + name[1:]  # it starts a sentence
-        return f"{name} ({result.title})" if result.title else name
+        titled = result.title and result.title != account.apart.get(person)
+        return f"{name} ({result.title})" if titled else name
     group = next((entry.name for entry in account.export.groups if entry.id == result.group), "")
     name = wording.word("record.delegate", name=result.name)
     # "Tổ đại biểu số 1 - các phường …" is known by its first part.
-    return f"{name} ({group.partition(' - ')[0]})" if group else name
+    known_by = dict.fromkeys(filter(None, (group.partition(" - ")[0], account.apart.get(person))))
+    return f"{name} ({', '.join(known_by)})" if known_by else name
 
 
 def respondent(name: str, question: QuestionRecord) -> str:
@@ -93,7 +95,7 @@ def _answered(account: Account, wording: Wording, answer: SpeechRecord) -> Itera
         if asked := next(asking, None):
             yield wording.word(
                 "record.question_on" if question.topic.strip() else "record.question_of",
-                name=account.name_of(question.person),
+                name=account.distinct_name(question.person),
                 hour=wording.hour(asked.started_at),
                 topic=as_clause(question.topic),
             )
@@ -105,7 +107,7 @@ def _question(account: Account, wording: Wording, question: QuestionRecord) -> I
         int(speech.id) for speech in account.export.speeches if speech.request in question.asked
     ]
     events = (*asked[:1], int(question.id))
-    to = respondent(account.name_of(question.to), question)
+    to = respondent(account.distinct_name(question.to), question)
     named = {"who": who(account, wording, question.person), "to": to}
     words = question.text.strip() or question.topic.strip()
     block = "question_written" if not asked else "question" if words else "questioned"

@@ -5,25 +5,27 @@ These are no text blocks: an office must not word them away.
 
 from __future__ import annotations
 
+from operator import itemgetter
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
 from hub.meeting.kinds import ResultStatus
-from office.record.drafting.lines import Wording, as_clause, join_clauses, sentence
+from office.record.drafting.lines import DraftLine, Wording, as_clause, join_clauses, sentence
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
 
     from hub.record.vote_shapes import VoteRecord
-    from office.record.account import Account
-    from office.record.drafting.lines import DraftLine
+    from office.record.account import Account, Happening
 
 ANNULLED_AFTER = {
     "SittingOpened": "record.annulled",
     "SittingClosed": "record.annulled_after_sitting",
     "SessionClosed": "record.annulled_after_session",
 }
+AFTER_OUTAGE = {"VoteContinued": "record.continued", "VoteClosed": "record.closed_early"}
+ENDS = frozenset({"ResultDeclared", "SheetDeclared", "VoteAnnulled", "BoxLost"})
 
 
 def repeat_lines(
@@ -41,16 +43,19 @@ def repeat_lines(
 def halt_lines(
     account: Account, wording: Wording, vote: VoteRecord, line: DraftLine
 ) -> Iterator[DraftLine]:
-    told = {account.by_number[number].at for number in line.events}
-    for place, halt in enumerate(vote.halts):
-        figures = {"present": halt.present, "needed": halt.needed}
-        said = [wording.word("record.halted", hour=wording.hour(halt.at), **figures)]
-        if halt.remedy:
-            said.append(wording.word(f"record.remedy_{halt.remedy}"))
-        if halt.continued_at:
-            said.append(wording.word("record.continued", hour=wording.hour(halt.continued_at)))
-        if halt.at in told:
-            yield replace(line, key=f"halt:{vote.id}:{place}", text=" ".join(said))
+    """Say what stopped a vote and who took the chair during it, in their order, and who left."""
+    steps = [account.by_number[number] for number in line.events]
+    incidents = [
+        *_quorum_halts(wording, vote, steps, line),
+        *_outages(account, wording, steps, line),
+        *(
+            (number, handover_line(account, wording, number))
+            for number in handovers_during(account, steps)
+        ),
+    ]
+    for number, incident in sorted(incidents, key=itemgetter(0)):
+        # The first event places a line, so these keep the vote's and stand before its result.
+        yield replace(incident, events=tuple(sorted({*line.events, number})), item=line.item)
     if (turnover := account.turnovers.get(vote.id)) and (turnover.left or turnover.came):
         counts = {"record.voters_left": turnover.left, "record.voters_came": turnover.came}
         changes = join_clauses(
@@ -60,6 +65,57 @@ def halt_lines(
         if vote.declared_at:
             text += f" {wording.word('record.counted_at_opening')}"
         yield replace(line, key=f"turnover:{vote.id}", text=text)
+
+
+def _quorum_halts(
+    wording: Wording, vote: VoteRecord, steps: list[Happening], line: DraftLine
+) -> Iterator[tuple[int, DraftLine]]:
+    told = {step.at: step.number for step in steps if step.name == "QuorumLost"}
+    for place, halt in enumerate(vote.halts):
+        figures = {"present": halt.present, "needed": halt.needed}
+        said = [wording.word("record.halted", hour=wording.hour(halt.at), **figures)]
+        if halt.remedy:
+            said.append(wording.word(f"record.remedy_{halt.remedy}"))
+        if halt.continued_at:
+            said.append(wording.word("record.continued", hour=wording.hour(halt.continued_at)))
+        if halt.at in told:
+            yield told[halt.at], replace(line, key=f"halt:{vote.id}:{place}", text=" ".join(said))
+
+
+def _outages(
+    account: Account, wording: Wording, steps: list[Happening], line: DraftLine
+) -> Iterator[tuple[int, DraftLine]]:
+    for place, step in enumerate(steps):
+        if since := account.outages.get(step.number):
+            said = [wording.word("record.interrupted", hour=wording.hour(since))]
+            if end := next((later for later in steps[place:] if later.name in AFTER_OUTAGE), None):
+                said.append(wording.word(AFTER_OUTAGE[end.name], hour=wording.hour(end.at)))
+            yield step.number, replace(line, key=f"outage:{step.number}", text=" ".join(said))
+
+
+def handovers_during(account: Account, steps: list[Happening]) -> list[int]:
+    """Return the changes in the chair between a vote's opening and its result or annulment."""
+    opened = next((step.number for step in steps if step.name == "VoteOpened"), None)
+    ended = next((step.number for step in steps if step.name in ENDS), None)
+    if opened is None or ended is None:
+        return []
+    return [number for number in told_handovers(account) if opened < number < ended]
+
+
+def told_handovers(account: Account) -> list[int]:
+    """Return the events of the changes in the chair that the minutes may tell of."""
+    steps = filter(None, map(account.by_number.get, account.handovers))
+    return [step.number for step in steps if step.item not in account.secret]
+
+
+def handover_line(account: Account, wording: Wording, number: int) -> DraftLine:
+    """Say who presides from an event on, and why if they took the chair over."""
+    step = account.by_number[number]
+    name = account.polite_name(account.handovers[number], wording.language)
+    text = wording.block("handed_over", name=name, hour=wording.hour(step.at))
+    if reason := account.takeovers.get(number):
+        text += f" {wording.word('record.taken_over', reason=sentence(reason))}"
+    return DraftLine(key=f"chair:{number}", text=text, events=(number,), item=step.item)
 
 
 def with_status(words: str, vote: VoteRecord, language: str) -> str:

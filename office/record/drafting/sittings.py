@@ -11,6 +11,7 @@ from office.kit.text import capfirst
 from office.official.document import Style
 from office.record.account import Part, substitutes_at, to_local_time
 from office.record.drafting.lines import DraftLine, as_clause, join_clauses, sentence
+from office.record.drafting.repeats import handover_line, handovers_during, told_handovers
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -123,7 +124,7 @@ def _mandate_changes(
     """Explain each new total. The time of a change made in private is left out."""
     for change in account.rolls[sitting.id].changes:
         key = "record.mandate_began" if change.began else "record.mandate_ended"
-        text = wording.word(key, name=account.name_of(change.person), total=change.total)
+        text = wording.word(key, name=account.distinct_name(change.person), total=change.total)
         events = opened
         if event := account.by_number.get(change.number):
             when = {"hour": wording.hour(event.at), "day": wording.day(event.at)}
@@ -133,7 +134,7 @@ def _mandate_changes(
 
 
 def interruptions(account: Account, wording: Wording) -> Iterator[DraftLine]:
-    """Return breaks, reopened items and changes in the chair."""
+    """Return breaks, reopened items and the changes in the chair that no vote's lines tell of."""
     for entry in account.happenings:
         if block := BREAKS.get(entry.name):
             text = wording.block(block, hour=wording.hour(entry.at))
@@ -146,11 +147,14 @@ def interruptions(account: Account, wording: Wording) -> Iterator[DraftLine]:
         why = sentence(reason or wording.word("record.no_reason"))
         text = wording.block("item_reopened", reason=why, **named)
         yield DraftLine(key=f"reopened:{number}", text=text, events=(number,), item=entry.item)
-    for number, person in account.handovers.items():
-        if (result := account.by_number.get(number)) and result.item not in account.secret:
-            name, hour = account.polite_name(person, wording.language), wording.hour(result.at)
-            text = wording.block("handed_over", name=name, hour=hour)
-            yield DraftLine(key=f"chair:{number}", text=text, events=(number,), item=result.item)
+    in_votes = {
+        number
+        for vote in account.votes
+        for number in handovers_during(account, account.steps_of[vote])
+    }
+    for number in told_handovers(account):
+        if number not in in_votes:
+            yield handover_line(account, wording, number)
 
 
 def closing(account: Account, wording: Wording, sitting: SittingRecord) -> Iterator[DraftLine]:

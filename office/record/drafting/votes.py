@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
@@ -16,20 +15,17 @@ from office.official.citations import format_citation
 from office.record.drafting.boxes import box_lines
 from office.record.drafting.lines import DraftLine, as_clause, join_clauses, sentence
 from office.record.drafting.repeats import annulment_lines, halt_lines, repeat_lines, status_note
+from office.record.drafting.sheets import count_texts, list_lines
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from hub.record.sheet_export import SheetRecord
     from hub.record.vote_shapes import FrozenRecord, TallyRecord, VoteRecord
-    from office.record.account import Account, Happening
+    from office.record.account import Account
     from office.record.drafting.lines import Wording
 
 
 def lines(account: Account, wording: Wording) -> Iterator[DraftLine]:
-    steps: dict[str, list[Happening]] = defaultdict(list)
-    for happening in account.happenings:
-        steps[happening.vote].append(happening)
     for amendment in account.amendments:
         block = "amendment_withdrawn" if amendment.outcome is Outcome.WITHDRAWN else "amendment"
         place = f" ({as_clause(amendment.place)})" if amendment.place else ""
@@ -39,7 +35,7 @@ def lines(account: Account, wording: Wording) -> Iterator[DraftLine]:
         key = f"amendment:{amendment.id}"
         yield DraftLine(key=key, text=text, events=(int(amendment.id),), item=amendment.item)
     for vote in account.export.votes:
-        own = [entry for entry in steps[vote.id] if entry.name != "VotePrepared"]
+        own = [entry for entry in account.steps_of[vote.id] if entry.name != "VotePrepared"]
         opened = next(entry for entry in own if entry.name == "VoteOpened")
         events = tuple(entry.number for entry in own if entry.number >= opened.number)
         line = DraftLine(
@@ -55,8 +51,9 @@ def vote_lines(
     account: Account, wording: Wording, vote: VoteRecord, line: DraftLine
 ) -> Iterator[DraftLine]:
     """Word one vote. No count stands in the minutes before the chair has declared it."""
+    title = account.sheets[wording.language][vote.id].title if vote.sheet else vote.title
     named = {
-        "title": as_clause(vote.title),
+        "title": as_clause(title),
         "hour": wording.hour(vote.opened_at or vote.prepared_at),
         "form": wording.word("record.form_verifiable" if vote.box else f"record.form_{vote.form}"),
     }
@@ -66,7 +63,7 @@ def vote_lines(
     elif vote.stage is VoteStage.DECLARED and vote.frozen:
         frozen = {"present": vote.frozen.present, "total": vote.frozen.total}
         item = account.items.get(line.item)
-        block = "vote_on_item" if item and item.title == vote.title else "vote"
+        block = "vote_on_item" if item and item.title == title else "vote"
         yield replace(line, text=wording.block(block, **named, **frozen))
     else:
         return
@@ -74,11 +71,15 @@ def vote_lines(
     if versions := join_clauses(_versions(account, wording, vote)):
         text = wording.word("record.voted_texts", texts=versions)
         yield replace(line, key=f"version:{vote.id}", text=text)
+    if amended := join_clauses(_amendments(account, wording, vote)):
+        text = wording.word("record.voted_amendments", amendments=amended)
+        yield replace(line, key=f"amended:{vote.id}", text=text)
     yield from halt_lines(account, wording, vote, line)
     if vote.declared_at and vote.frozen:
         yield from _result(account, wording, vote, vote.frozen, line)
     else:
         yield replace(line, key=f"undeclared:{vote.id}", text=wording.word("record.undeclared"))
+    yield from list_lines(account, wording, vote, line)
     if vote.stage is VoteStage.DECLARED and (note := status_note(account, wording, vote)):
         yield replace(line, key=f"replaced:{vote.id}", text=note, bold=(note.partition(". ")[0],))
 
@@ -91,6 +92,14 @@ def _versions(account: Account, wording: Wording, vote: VoteRecord) -> Iterator[
             yield wording.word(key, number=text.number, place=account.places[text.item])
 
 
+def _amendments(account: Account, wording: Wording, vote: VoteRecord) -> Iterator[str]:
+    proposed = {amendment.id: amendment for amendment in account.amendments}
+    for amendment in (proposed[key] for key in account.amended.get(vote.id, ())):
+        place = f" ({as_clause(amendment.place)})" if amendment.place else ""
+        words = {"who": amendment.proposer, "place": place, "words": as_clause(amendment.text)}
+        yield wording.word("record.voted_amendment", **words)
+
+
 def _result(
     account: Account, wording: Wording, vote: VoteRecord, frozen: FrozenRecord, line: DraftLine
 ) -> Iterator[DraftLine]:
@@ -98,7 +107,8 @@ def _result(
         text = wording.word("record.secret_annulled", hour=wording.hour(vote.declared_at or ""))
         yield replace(line, key=f"result:{vote.id}", text=text)
     elif vote.sheet:
-        for place, text in enumerate(_sheet(wording, vote.sheet)):
+        words = account.sheets[wording.language][vote.id]
+        for place, text in enumerate(count_texts(wording, vote.sheet, words)):
             yield replace(line, key=f"sheet:{vote.id}:{place}", text=text)
         if unreached := unreached_clauses(wording, vote):
             yield replace(line, key=f"unreached:{vote.id}", text=sentence(capfirst(unreached)))
@@ -144,25 +154,3 @@ def _counts(wording: Wording, vote: VoteRecord, tally: TallyRecord, frozen: Froz
 def unreached_clauses(wording: Wording, vote: VoteRecord) -> str:
     """Return how many could not be reached, for each reason; empty if all were."""
     return join_clauses(wording.block(f"count_{why}", count=n) for why, n in vote.unreached.items())
-
-
-def _sheet(wording: Wording, sheet: SheetRecord) -> Iterator[str]:
-    papers = {name: getattr(sheet, name) for name in ("issued", "returned", "valid", "invalid")}
-    base = wording.word(f"record.base_{sheet.percent_base}", count=sheet.percent_of)
-    yield wording.block("sheet", base=base, **papers)
-    posts = {part.id: part.name for part in sheet.parts}
-    for line in sheet.lines:
-        shares = line.percent or {}
-        counts = join_clauses(
-            wording.block(
-                "sheet_count",
-                mark=wording.word(f"ballots.mark.{mark}").lower(),
-                count=count,
-                share=format_percent(shares.get(mark, 0)),
-            )
-            for mark, count in (line.counts or {}).items()
-        )
-        name = ", ".join(filter(None, (line.name, posts.get(line.part) or line.posts)))
-        told = line.outcome not in (None, "none")
-        outcome = f"{wording.word(f'ballots.outcome.{line.outcome}')}." if told else ""
-        yield wording.block("sheet_line", name=name, counts=counts, outcome=outcome).strip()

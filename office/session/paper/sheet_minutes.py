@@ -29,6 +29,12 @@ PAPERS = ("issued", "returned", "valid", "invalid")
 SILENT = frozenset({"none", "not_reached", "outvoted"})
 
 
+def person_words(name: str, posts: str, stands_for: str, language: str) -> str:
+    """Return a name with the posts that the person holds, and the one that they stand for."""
+    stands = stands_for and text(language, "ballots.stands_for", post=stands_for)
+    return ", ".join(part for part in (name, posts, stands) if part)
+
+
 class Record:
     """What the record says of one vote, in one language, as far as it may be said."""
 
@@ -112,12 +118,14 @@ class Record:
         line = self.sheet.lines[row]
         figures = [self._figure(row, mark) for mark in MARKS[self.sheet.kind]]
         invalid = [str(self.tally.lines[row].invalid)] if by_line and self.tally else []
-        return (str(row + 1), self._person(line), *figures, *invalid)
+        return (str(row + 1), self.person(line), *figures, *invalid)
 
-    def _person(self, line: SheetLine) -> str:
-        post = next((part.name for part in self.sheet.parts if part.id == line.part), "")
-        stands = post and text(self.language, "ballots.stands_for", post=post)
-        return ", ".join(part for part in (line.name, line.posts, stands) if part)
+    def person(self, line: SheetLine) -> str:
+        """Return who stands on a line."""
+        return person_words(line.name, line.posts, self._post(line), self.language)
+
+    def _post(self, line: SheetLine) -> str:
+        return next((part.name for part in self.sheet.parts if part.id == line.part), "")
 
     def _figure(self, row: int, mark: str) -> str:
         if self.tally is None:
@@ -149,19 +157,20 @@ class Record:
         if self.vote.stage is not VoteStage.DECLARED or self.tally is None:
             return (Paragraph(self.say("open", dots=DOTS * 4)),)
         ended = zip(self.sheet.lines, as_told(self.vote, outcomes(self.vote)), strict=True)
-        told = [(line.name, self._follows(line, end)) for line, end in ended if end not in SILENT]
-        told += self._vacant()
+        told = [(line.name, self.follows(line, end)) for line, end in ended if end not in SILENT]
+        told += self.vacant()
         nobody = "nobody_elected" if self.sheet.kind is SheetKind.ELECTION else "nobody"
         head = Paragraph(number + self.say("conclusion"), Style.HEADING)
         return (head, *fact_lines(told)) if told else (head, Paragraph(self.say(nobody)))
 
-    def _follows(self, line: SheetLine, outcome: str) -> str:
-        post = next((part.name for part in self.sheet.parts if part.id == line.part), "")
+    def follows(self, line: SheetLine, outcome: str) -> str:
+        """Return what an outcome means for the person on a line."""
+        post = self._post(line)
         if outcome == Standing.ELECTED and post:
             return self.say("elected_to", post=post)
         return text(self.language, f"ballots.outcome.{outcome}")
 
-    def _vacant(self) -> list[tuple[str, str]]:
+    def vacant(self) -> list[tuple[str, str]]:
         """Return the posts that this ballot has not filled, with the seats that are left."""
         ended = zip(self.sheet.lines, outcomes(self.vote), strict=True)
         won = [line.part for line, outcome in ended if outcome == Standing.ELECTED]

@@ -1,0 +1,63 @@
+"""The lines of elections and other ballots on persons: the adopted list, and the counts."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from hub.meeting.state.election_state import Nomination
+from office.kit.rendering import format_percent
+from office.record.drafting.lines import as_clause, join_clauses
+from office.session.paper.sheet_minutes import person_words
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from hub.record.sheet_export import SheetRecord
+    from hub.record.vote_shapes import VoteRecord
+    from office.record.account import Account, Nominee, SheetWords
+    from office.record.drafting.lines import DraftLine, Wording
+
+
+def list_lines(
+    account: Account, wording: Wording, vote: VoteRecord, line: DraftLine
+) -> Iterator[DraftLine]:
+    """Name the candidates whose list a vote has adopted, and who put each one forward."""
+    nominees = account.nominees.get(vote.id, ())
+    if nominees:
+        yield replace(line, key=f"candidates:{vote.id}", text=wording.block("candidates"))
+    for nominee in nominees:
+        who = person_words(nominee.name, nominee.posts, nominee.post, wording.language)
+        how = _nomination(account, wording, nominee)
+        text = wording.block("candidate", name=who, how=how and f" ({how})")
+        yield replace(line, key=f"candidate:{nominee.id}", text=text)
+
+
+def _nomination(account: Account, wording: Wording, nominee: Nominee) -> str:
+    if nominee.how is None or not (nominee.by or nominee.how is Nomination.SELF):
+        return ""
+    by = as_clause(account.distinct_name(nominee.by))
+    return wording.word(f"record.nominated_{nominee.how}", by=by)
+
+
+def count_texts(wording: Wording, sheet: SheetRecord, words: SheetWords) -> Iterator[str]:
+    """Yield the ballots' figures, each person's counts and outcome, and the posts left vacant."""
+    papers = {name: getattr(sheet, name) for name in ("issued", "returned", "valid", "invalid")}
+    base = wording.word(f"record.base_{sheet.percent_base}", count=sheet.percent_of)
+    yield wording.block("sheet", base=base, **papers)
+    for line, name, outcome in zip(sheet.lines, words.people, words.outcomes, strict=True):
+        shares = line.percent or {}
+        counts = join_clauses(
+            wording.block(
+                "sheet_count",
+                mark=wording.word(f"ballots.mark.{mark}").lower(),
+                count=count,
+                share=format_percent(shares.get(mark, 0)),
+            )
+            for mark, count in (line.counts or {}).items()
+        )
+        ending = outcome and f"{outcome}."
+        yield wording.block("sheet_line", name=name, counts=counts, outcome=ending).strip()
+    for post, vacancy in words.vacant:
+        yield f"{post}: {vacancy}."
