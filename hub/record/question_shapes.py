@@ -48,6 +48,11 @@ class QuestionRecord(Exported, frozen=True):
     received: str
     document: str
 
+    @property
+    def answered_aloud(self) -> bool:
+        """Whether it was answered in the sitting. `answered` lacks what the reader did not hear."""
+        return bool(self.answered) or self.stage is QuestionStage.ANSWERED
+
 
 class WordingRecord(Exported, frozen=True):
     """One version of a promise's wording. The last version applies."""

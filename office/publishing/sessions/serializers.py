@@ -12,7 +12,6 @@ from typing import TYPE_CHECKING
 from hub.meeting.base import HALL
 from hub.meeting.kinds import AttendanceKind, ResultStatus
 from hub.meeting.sitting.attendance import HERE
-from hub.meeting.state.question_state import QuestionStage
 from hub.meeting.verifiable.hashes import grouped
 from office.kit.derived_columns import name_key, text_key
 from office.publishing.sessions import public
@@ -199,10 +198,23 @@ class Telling:
             body=question.body,
             asked=self._said(*question.asked),
             answered=self._said(*question.answered),
-            answered_in_private=question.stage is QuestionStage.ANSWERED and not question.answered,
+            answered_in_private=question.answered_aloud and not question.answered,
+            partly_private=self._runs_into_private(question),
             in_writing=question.in_writing is not None,
             due=question.due,
             received=question.received,
+        )
+
+    def _runs_into_private(self, question: QuestionRecord) -> bool:
+        """Say whether the doors were closed at any time between a question and its item's end."""
+        asked = min(it.started_at for it in self.speeches if it.request in question.asked)
+        own = (entry for entry in self.account.happenings if entry.item == question.item)
+        ended = next((it.at for it in own if it.name == "ItemFinished" and it.at >= asked), None)
+        return any(
+            (stretch.until is None or asked < stretch.until)
+            and (ended is None or stretch.since < ended)
+            for sitting in self.export.sittings
+            for stretch in sitting.private
         )
 
     def _promises(self, questions: set[str]) -> Iterator[public.Promise]:

@@ -194,9 +194,15 @@ class Question(Struct, frozen=True, kw_only=True):
     asked: tuple[str, ...]  # speeches: the question, then those that press it
     answered: tuple[str, ...]
     answered_in_private: bool = False
+    partly_private: bool = False  # the doors closed while it could have been answered
     in_writing: bool = False
     due: str = ""  # these two: ISO days of the written answer
     received: str = ""
+
+    @property
+    def answered_aloud(self) -> bool:
+        """Whether it was answered in the sitting, in public or not."""
+        return bool(self.answered) or self.answered_in_private
 
     @property
     def path(self) -> str:

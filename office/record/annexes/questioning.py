@@ -61,7 +61,7 @@ def _heard(told: Telling, put: list[QuestionRecord], promises: list[PromiseRecor
         (
             name,
             sum(question.to == person for question in heard),
-            sum(question.to == person and bool(question.answered) for question in heard),
+            sum(question.to == person and question.answered_aloud for question in heard),
             sum(promise.person == person for promise in promises),
         )
         for person, name in {question.to: _respondent(told, question) for question in heard}.items()

@@ -6,10 +6,12 @@ import msgspec
 import pytest
 from msgspec.structs import replace
 
+from hub.meeting.agenda.agenda import FinishItem
+from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.membership import ChangePerson
 from office.publishing.sessions.public import delegate_key, delegates
 from office.publishing.sessions.serializers import Telling
-from tests.hub.meeting.sentences import CLERK
+from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.documents.papers import Papers
 from tests.office.publishing.published import ASKED, PLANTED, PROMISED, Planted, published, sat
 from tests.office.record.accounts import account_of
@@ -65,3 +67,15 @@ def test_a_correction_that_names_no_constituency_keeps_it() -> None:
     seen = replace(record.states[-1].people["A7"], constituency=None)
     record.ask(CLERK, ChangePerson(was=seen, person=replace(seen, title="Trưởng ban")))
     assert account_of(record).constituencies == {"A7": "Đơn vị số 2"}
+
+
+@pytest.mark.parametrize("finished", [False, True])
+def test_a_question_runs_into_a_closed_period_until_its_item_is_finished(finished: bool) -> None:
+    record = Planted()
+    record.opened()
+    record.questioned()
+    if finished:
+        record.ask(CHAIR, FinishItem(item="cv"))
+    record.ask(CHAIR, DecidePrivacy(sitting="B1", closed=True, reason="Nhân sự"))
+    (question,) = Telling(account_of(record), names=False).session().questions
+    assert question.partly_private is not finished

@@ -91,7 +91,7 @@ def test_question_answer_and_promise_are_one_row_and_are_found(reader):
     assert reader.part(f"{row}//q") == PROMISED
     reader.read("/search?q=ven+song")
     assert {question.path, f"/sessions/1/speeches/{question.asked[0]}"} <= {*reader.all("//@href")}
-    later = replace(question, answered=(), in_writing=True, due="2026-12-28")
+    later = replace(question, answered=(), in_writing=True, due="2026-12-28", partly_private=False)
     reader.publish(questions=(later,), promises=())
     assert "văn bản. Hạn 28/12/2026. Lời hứa Không có lời hứa" in reader.read(question.path, row)
 
@@ -106,3 +106,13 @@ def test_the_home_page_names_the_next_session_until_its_day_is_over(reader):
     assert reader.read("/", "//h1").endswith(f" {day.day}/{day.month}")
     reader.street.pass_days(1)
     assert reader.read("/", "//h1") == "Chưa có lịch kỳ họp tới"
+
+
+@pytest.mark.slow
+def test_an_answer_in_private_is_counted_and_nothing_is_said_of_its_promises(reader):
+    question = reader.session.questions[0]
+    for private in ({"answered": (), "answered_in_private": True}, {"partly_private": True}):
+        reader.publish(questions=(replace(question, **private),), promises=())
+        said = reader.read(question.path)
+        assert "1 đã trả lời tại chỗ" in said
+        assert "Không có lời hứa" not in said
