@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from datetime import date
-from itertools import groupby
+from itertools import groupby, takewhile
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
@@ -17,7 +17,9 @@ from hub.meeting.agenda.purposes import Purpose
 from hub.meeting.base import UserError
 from hub.meeting.kinds import ItemKind, ItemStage, Stage
 from hub.meeting.state.meeting import Item, Meeting
+from hub.meeting.votes.drafts import drafts
 from hub.meeting.votes.effective_results import draft_decided
+from hub.meeting.votes.votes import declared_votes
 from office.documents.access import KEEPERS, SHELF, Reader, findable, reader_of, select_versions
 from office.documents.dossiers.rules import (
     VersionStatus,
@@ -199,7 +201,7 @@ def _with_voters(meeting: Meeting, folder: Folder, named: dict[int, set[str]]) -
         return folder
     item, voted_on = folder.item, is_voted_on(meeting, folder)
     is_heard = item is not None and item.stage is ItemStage.FINISHED
-    if is_decided(meeting, folder.id) if voted_on else is_heard:
+    if is_decided(meeting, folder) if voted_on else is_heard:
         return folder
 
     def marked(paper: Paper) -> Paper:
@@ -248,21 +250,35 @@ def voting_item(meeting: Meeting, item: str) -> str:
     return progress(meeting).voted_under.get(item, item)
 
 
-def is_decided(meeting: Meeting, item: str) -> bool:
-    return item in progress(meeting).decided or draft_decided(meeting, item)
+def is_decided(meeting: Meeting, folder: Folder) -> bool:
+    """Say whether the council has voted on what a folder holds.
+
+    A ballot on persons does not decide the draft resolution that is to confirm its result.
+    """
+    item = folder.id
+    declared = declared_votes(meeting)
+    balloted = any(vote.sheet and vote.item == item for vote in declared)
+    elects = any(election.item == item for election in meeting.elections.values())
+    if not (_has_draft(folder) and (elects or balloted)):
+        return item in progress(meeting).decided or draft_decided(meeting, item)
+    later = takewhile(lambda vote: not (vote.sheet and vote.item == item), reversed(declared))
+    return balloted and any(vote.result and item in drafts(meeting, vote) for vote in later)
+
+
+def _has_draft(folder: Folder) -> bool:
+    return any(paper.latest.kind == Kind.DRAFT_RESOLUTION for paper in folder.papers)
 
 
 def is_voted_on(meeting: Meeting, folder: Folder) -> bool:
     """Say whether the programme, or a draft in the folder, calls for a vote."""
     course = progress(meeting)
-    drafted = any(paper.latest.kind == Kind.DRAFT_RESOLUTION for paper in folder.papers)
     planned = folder.id in course.purposes or folder.id in course.voted_under
-    return bool(folder.number) and (drafted or planned)
+    return bool(folder.number) and (_has_draft(folder) or planned)
 
 
 def awaits_vote(meeting: Meeting, folder: Folder) -> bool:
     sits = meeting.session.stage is not Stage.CLOSED
-    return sits and is_voted_on(meeting, folder) and not is_decided(meeting, folder.id)
+    return sits and is_voted_on(meeting, folder) and not is_decided(meeting, folder)
 
 
 def _missing(meeting: Meeting, item: str, papers: list[Paper]) -> Kind | None:

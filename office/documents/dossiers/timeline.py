@@ -35,7 +35,7 @@ def life_of(meeting: Meeting, folder: Folder) -> list[Step]:
     host = voting_item(meeting, folder.id)
     if not is_voted_on(meeting, folder):
         return [*steps, heard, *_papers(folder, Kind.RESPONSE)]
-    vote = Step("vote", is_decided(meeting, folder.id), day_of(meeting, host))
+    vote = Step("vote", is_decided(meeting, folder), day_of(meeting, host))
     before = [heard] if host != folder.id else []
     return [*steps, *before, *_papers(folder, Kind.RESPONSE), vote]
 

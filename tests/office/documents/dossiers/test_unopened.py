@@ -3,8 +3,12 @@
 from collections.abc import Iterator
 
 import pytest
+from msgspec.structs import replace
 
 from db.engine import write
+from hub.meeting.kinds import ItemKind
+from hub.meeting.personnel.elections import PlanElection
+from hub.meeting.votes.vote_start import PrepareVote
 from office.documents.dossiers.audience import before_votes
 from office.documents.dossiers.folders import Folder, papers_where
 from office.documents.dossiers.timeline import life_of
@@ -12,7 +16,8 @@ from office.documents.rules import Kind
 from office.documents.tables import documents, openings
 from office.kit.notices.mail import MAIL
 from office.kit.notices.tables import mailbox
-from tests.hub.meeting.sentences import DELEGATES
+from tests.hub.meeting.electing import CHIEF, Electing
+from tests.hub.meeting.sentences import CLERK, DELEGATES
 from tests.hub.meeting.voting import PRESENT_80, Voting
 from tests.office.documents.dossiers.sittings import LIST, PAGE, programme, rows, work_off
 from tests.office.documents.papers import Papers
@@ -81,3 +86,22 @@ def test_a_draft_waits_for_its_readers_only_until_the_result_is_declared(papers:
     assert seen() == (1, ["vote"])
     hall.opened(item="3").pressed(PRESENT_80).closed().declared()
     assert seen() == (0, [])
+
+
+def test_an_election_does_not_decide_the_draft_that_confirms_it(papers: Papers) -> None:
+    hall = Electing().here(PRESENT_80)
+    hall.election_id = hall.meeting.next_id
+    item = replace(hall.meeting.items["3"], title="Bầu Chủ tịch UBND", kind=ItemKind.PERSONNEL)
+    hall.meeting = replace(hall.meeting, items=hall.meeting.items | {"3": item})
+    hall.ask(CLERK, PlanElection(title=item.title, posts=(CHIEF,), item="3"))
+    papers.add(PAGE, item="3", kind=Kind.DRAFT_RESOLUTION)
+    with papers.office.connect() as connection:
+        filed = papers_where(connection, documents.c.item == "3")
+    folder = Folder(id="3", item=item, number=3, papers=filed, withheld="", missing=None)
+
+    hall.named("ct", "An").listed()
+    hall.asked(replace(hall.ballot("ct"), item="3")).let_open().result(y=60)
+    assert life_of(hall.meeting, folder)[-1][:2] == ("vote", False)
+    hall.asked(PrepareVote(title="Nghị quyết xác nhận kết quả bầu Chủ tịch UBND", item="3"))
+    hall.let_open().pressed(PRESENT_80).closed().declared()
+    assert life_of(hall.meeting, folder)[-1][:2] == ("vote", True)
