@@ -54,6 +54,11 @@ def issuer(council: str) -> tuple[str, ...]:
     return match.groups() if match else (name,)
 
 
+def session_ordinal(number: str) -> str:
+    """Return a session's number as it follows `kỳ họp thứ`: the first is always `nhất`."""
+    return "nhất" if number.lstrip("0") == "1" else number
+
+
 def dated(day: date, language: str = "vi") -> str:
     """Return a day as the decree writes it, with a zero before January and February only."""
     month = f"{day:%m}" if day.month < 3 else day.month

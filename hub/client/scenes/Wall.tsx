@@ -8,7 +8,7 @@ import { CombLine, Logo } from "../parts/Icon.tsx";
 import { LinkState } from "../parts/LinkState.tsx";
 import type { VotePart } from "../protocol.ts";
 import { BoxStrip } from "./BoxStrip.tsx";
-import { shortCouncil } from "./facts.ts";
+import { sessionWords, shortCouncil } from "./facts.ts";
 import { useFit } from "./fit.ts";
 import type { Picture } from "./picture.ts";
 import { unbroken } from "./unbroken.ts";
@@ -46,7 +46,7 @@ function Head({ picture, now, nameless, title }: SceneProps & { nameless: boolea
               <span class="w-full">{unbroken(session.council)}</span>
               <span class="w-short">{unbroken(shortCouncil(session.council))}</span>
             </b>
-            {session.number !== "" && <span class="w-session">{say("hall.session", { number: session.number })}</span>}
+            {session.number !== "" && <span class="w-session">{sessionWords(session.number)}</span>}
           </>
         )}
       <Mark picture={picture} />

@@ -3,6 +3,7 @@
 import { numberOf } from "../figures.ts";
 import type { AgendaPart, PeoplePart, PersonShape } from "../protocol.ts";
 import type { Picture } from "./picture.ts";
+import { say } from "./words.ts";
 
 export interface Entry {
   readonly number: number | undefined;
@@ -43,6 +44,11 @@ export function dayOf(written: string): { day: number; month: number; year: numb
 /** How a council is called on a wall that has no room for all of it. */
 export function shortCouncil(council: string): string {
   return council.replace(/^hội đồng nhân dân(?=\s)/iu, "HĐND");
+}
+
+/** The first session is "thứ nhất", never "thứ 1". */
+export function sessionWords(number: string): string {
+  return Number(number) === 1 ? say("hall.session_first") : say("hall.session", { number });
 }
 
 /** Keeps on one line what is read in one breath: "khóa XVIII", "số 8", "tỉnh Nghệ An", "7 phút". */

@@ -37,6 +37,7 @@ from office.official.document import (
     fact_lines,
     hand_signers,
 )
+from office.official.texts import place_of
 from office.session.paper.closed_business import filtered_report, marked_form
 from office.session.paper.minutes import minutes_of
 from office.session.paper.procedure import Annex
@@ -112,7 +113,11 @@ def blank(key: str, print_request: PrintRequest) -> Printout:
         council=session.council,
         reference=session.name,
         dateline=print_request.say(
-            "place", day=f"{local:%d}", month=f"{local:%m}", year=f"{local:%Y}"
+            "place",
+            place=place_of(session.council) or DOTS,
+            day=f"{local:%d}",
+            month=f"{local:%m}",
+            year=f"{local:%Y}",
         ),
         kind=print_request.say(f"{key}_title"),
         title="",

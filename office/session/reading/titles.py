@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from hub.catalogue import text
 from office.kit.tables.times import HOUR, LUNAR_DATE, When, extract_times, in_figures
 from office.kit.tables.words import is_dateline, parse_numeral, search_words
+from office.official.texts import session_ordinal
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -59,7 +60,8 @@ def parse_titles(lines: Sequence[str], others: Sequence[str] = ()) -> Said:
     ]:
         said |= {"start": min(days), "end": max(days)}
     if "number" in said:
-        said["name"] = text("vi", "office.import.session_named", number=said["number"])
+        ordinal = session_ordinal(str(said["number"]))
+        said["name"] = text("vi", "office.import.session_named", number=ordinal)
     if "name" in said:
         term = "term_no" in said and text("vi", "office.import.term_named", term=said["term_no"])
         said["name"] = " ".join(

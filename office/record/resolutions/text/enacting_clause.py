@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from office.official.document import Official, Paragraph, Style
-from office.official.texts import dated, issuer
+from office.official.texts import dated, issuer, session_ordinal
 from office.record.resolutions.text.effective_dates import main_date
 from office.record.resolutions.text.pieces import ENACTED, Piece, tidy
 
@@ -80,5 +80,7 @@ def _council(session: SessionRecord) -> tuple[str, str]:
     term = numbered[1] if numbered else "".join(re.findall(r"^[IVXL]+\b", session.term))
     council = session.council.replace("HĐND", text("vi", "resolutions.council"))
     term = term and text("vi", "resolutions.term", term=term)
-    which = text("vi", "resolutions.session", number=session.number) if session.number else ""
+    which = session.number and text(
+        "vi", "resolutions.session", number=session_ordinal(session.number)
+    )
     return tidy(council), ", ".join(filter(None, (term, which or session.name)))

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { countsSeen, presenceAt, share, speechLeft, voteClock } from "../../../../hub/client/figures.ts";
 import type { PersonShape, VotePart } from "../../../../hub/client/protocol.ts";
-import { afterBreak, belonging, dayOf, entryOf, shortCouncil, together } from "../../../../hub/client/scenes/facts.ts";
+import { afterBreak, belonging, dayOf, entryOf, sessionWords, shortCouncil, together } from "../../../../hub/client/scenes/facts.ts";
 import { PICTURE, VOTE } from "./hall.ts";
 
 const SECOND = 1_000_000;
@@ -87,4 +87,8 @@ test("a vote halted for its quorum says who is there now, not who was at its ope
   assert.deepEqual(presenceAt(halted, now), { present: 56, total: 85, absent: 29 });
   assert.deepEqual(presenceAt(halted, undefined), { present: 56, total: 85, absent: 29 });
   assert.deepEqual(presenceAt(VOTE, now), { present: 80, total: 85, absent: 5 });
+});
+
+test("the first session is named in words", () => {
+  assert.deepEqual(["1", "01", "11"].map(sessionWords), ["Kỳ họp thứ nhất", "Kỳ họp thứ nhất", "Kỳ họp thứ 11"]);
 });

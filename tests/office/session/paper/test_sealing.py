@@ -1,6 +1,7 @@
 """The record of sealing paper ballots."""
 
 import pytest
+from msgspec.structs import replace
 
 from hub.meeting.kinds import Form
 from hub.meeting.personnel.sheet_counts import ConfirmSheets, EnterSheets
@@ -46,3 +47,12 @@ def test_the_record_has_the_ballots_returned_for_those_who_may_know():
     assert "Tổng số phiếu: …" in printed(hall.vote)
     assert "Tổng số phiếu: …" in printed(None)
     assert "Tổng số phiếu: 75" in printed(hall.declared().vote)
+
+
+@pytest.mark.parametrize("key", ["minutes", "sealing"])
+@pytest.mark.parametrize(("council", "place"), [("HĐND xã An Hòa", "An Hòa"), ("", "…………")])
+def test_the_dateline_has_the_place_if_the_council_names_one(key, council, place):
+    meeting = Personnel().meeting
+    meeting = replace(meeting, session=replace(meeting.session, council=council))
+    request = PrintRequest(meeting=meeting, language="vi", now=meeting.at, digest="")
+    assert sheet(key, request).dateline.startswith(f"{place}, ngày ")

@@ -28,3 +28,8 @@ def test_the_title_s_first_line_to_say_a_thing_is_believed() -> None:
     there = parse_titles(lines)
     assert there["council"] == "Hội đồng nhân dân thành phố An Hòa"
     assert (there["number"], there["term_no"], there["term"]) == (1, "XX", "2026-2031")
+
+
+@pytest.mark.parametrize(("written", "named"), [("1", "nhất"), ("nhất", "nhất"), ("11", "11")])
+def test_the_first_session_is_named_in_words(written: str, named: str) -> None:
+    assert parse_titles([f"Kỳ họp thứ {written}"])["name"] == f"Kỳ họp thứ {named}"
