@@ -191,8 +191,6 @@ async def planned(hall: Electing) -> None:
 
 async def agreed(hall: Electing, tablet: Tablet) -> None:
     """Let the whole council agree in an open vote that the desk has suggested."""
-    page = hall.desk_page
-    await page.get_by_role("button", name="Chuẩn bị", exact=True).click()
     await hall.press("Mở biểu quyết")
     vote = await hall.vote()
     await all_ask(hall.others, [CastBallot(vote=vote, choice=Choice.FOR)] * len(hall.others))
@@ -203,14 +201,13 @@ async def agreed(hall: Electing, tablet: Tablet) -> None:
 
 
 async def list_closed(hall: Electing, tablet: Tablet) -> None:
-    """Close the list as the council has decided."""
+    """Let the council adopt the list, which closes it."""
     await hall.press("Biểu quyết danh sách ứng cử")
     await agreed(hall, tablet)
-    await hall.press("Chốt danh sách ứng cử")
 
 
 async def board_chosen(hall: Electing, tablet: Tablet) -> None:
-    """Propose the counting committee by name, and put it down once the council has agreed."""
+    """Propose the counting committee by name, and let the council agree."""
     await hall.press("Biểu quyết thành lập Ban kiểm phiếu")
     form = hall.desk_page.get_by_role("dialog")
     for name in BOARD:
@@ -218,10 +215,8 @@ async def board_chosen(hall: Electing, tablet: Tablet) -> None:
         await form.get_by_label(name).check()
     await form.get_by_label("Tìm đại biểu").fill("")
     await looked_at(hall.desk_page, "desk-board")
+    await form.get_by_role("button", name="Chuẩn bị", exact=True).click()
     await agreed(hall, tablet)
-    await hall.press("Ghi nhận Ban kiểm phiếu")
-    await form.get_by_role("button", name="Ghi nhận").click()
-    await form.wait_for(state="detached")
 
 
 async def ballot_prepared(hall: Electing, how: str, name: str) -> None:

@@ -12,6 +12,7 @@ from msgspec.structs import replace
 from sqlalchemy import Row, Select, func, select
 
 from hub.meeting.agenda.agenda_tree import headings
+from hub.meeting.agenda.confirmations import confirmations
 from hub.meeting.agenda.progress import progress
 from hub.meeting.agenda.purposes import Purpose
 from hub.meeting.base import UserError
@@ -261,6 +262,9 @@ def is_decided(meeting: Meeting, folder: Folder) -> bool:
     elects = any(election.item == item for election in meeting.elections.values())
     if not (_has_draft(folder) and (elects or balloted)):
         return item in progress(meeting).decided or draft_decided(meeting, item)
+    own = [each for each in confirmations(meeting) if meeting.elections[each.election].item == item]
+    if own:
+        return all(each.vote for each in own)
     later = takewhile(lambda vote: not (vote.sheet and vote.item == item), reversed(declared))
     return balloted and any(vote.result and item in drafts(meeting, vote) for vote in later)
 
