@@ -2,16 +2,21 @@
 
 from collections.abc import Iterator
 from datetime import date
+from functools import partial
+from urllib.parse import quote
 
 from sqlalchemy import Connection
 
+from hub.auth import accounts
 from hub.catalogue import text
+from hub.meeting.kinds import Stage
+from hub.meeting.people import Role
 from hub.meeting.sitting.schedule import first_day
 from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines
 from office.kit.roles import ORGANIZERS
 from office.kit.today import Todo
-from office.next_session.rules import is_of_term
+from office.next_session.rules import is_of_term, number_of
 from office.roster.operations import ONE_DAY
 from office.roster.queries import list_terms, roster_on
 from office.roster.rules import Delegate, Roster, Term
@@ -31,9 +36,34 @@ def outgoing_chair(connection: Connection, roster: Roster) -> Delegate | None:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    if request.user.may(ORGANIZERS):
+        yield from _carried_over(request)
+        yield from _first_session_owed(request)
+
+
+def _carried_over(request: PageRequest) -> Iterator[Todo]:
+    """Name non-delegates in a presidium, except the one who presides over a first session."""
+    t = partial(text, request.user.language)
+    schedule = request.site.sessions.schedule()
+    for number in sorted(schedule.plenary):
+        outline = schedule.outlines[number]
+        if outline.session.stage is Stage.CLOSED:
+            continue
+        for person in outline.guest_chairs:
+            presides = Role.PRESIDING in outline.roles[person]
+            if not (presides and number_of(outline.session) <= 1):
+                name = accounts.names(request.site.auth).get(person, person)
+                yield Todo(
+                    title=t("next_session.carried_over", name=name),
+                    detail=outline.session.name,
+                    path=f"/office/sessions/{number}/people/{quote(person)}",
+                    act=t("next_session.correct_presidium"),
+                    urgent=presides,
+                )
+
+
+def _first_session_owed(request: PageRequest) -> Iterator[Todo]:
     """Remind the office until the newest term has a session that is held, or planned in time."""
-    if not request.user.may(ORGANIZERS):
-        return
     with request.site.office.connect() as connection:
         term = next(iter(list_terms(connection)), None)
         due = first_session_due(connection, term) if term else None

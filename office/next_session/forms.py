@@ -20,7 +20,13 @@ from office.kit.forms import (
 )
 from office.kit.forms.fields import check_not_before
 from office.next_session.proposal import Proposal
-from office.next_session.rules import name_like, number_in, used_numbers
+from office.next_session.rules import (
+    name_like,
+    number_in,
+    outgoing_person,
+    typed_chair,
+    used_numbers,
+)
 from office.session.importing.by_hand import HOURS, KINDS, MOST_DAYS
 
 MAX_NUMBER = 999
@@ -80,6 +86,7 @@ class NextSessionForm(DayForm):
     name = TextField("office.session_name", required=True, longest=300)
     venue = TextField("office.venue", longest=300)
     council = TextField("office.council", required=True, width=6)
+    outgoing = TextField("next_session.outgoing_name", width=6, longest=100)
     chair = PersonField("next_session.chair", required=True)
     secretary = PersonField("next_session.secretary", required=True)
     signer = PersonField("next_session.signer", required=True)
@@ -88,15 +95,36 @@ class NextSessionForm(DayForm):
         super().__init__(language, sent)
         self.proposal = proposal
         self._proposed: dict[str, str] = {}
-        self.chair.offer(proposal.chairs)
-        self.signer.offer(proposal.chairs)
+        self.outgoing_chair = proposal.outgoing_chair or self._typed_chair()
+        offered = filter(None, (*proposal.delegates, self.outgoing_chair))
+        self.chairs = {person.id: person for person in offered}
+        self.chair.offer(self.chairs.values())
+        self.signer.offer(self.chairs.values())
         self.secretary.offer(proposal.secretaries)
         self._propose_details()
-        self._propose(self.chair, proposal.plan.presiding or "")
+        self._propose(
+            self.chair, proposal.unused_id if self._has_typed else proposal.plan.presiding or ""
+        )
         self._propose(self.secretary, proposal.secretary)
         self._propose(self.signer, proposal.notice_signer or self.chair.data)
         if proposal.plan.session.council:
             del self["council"]
+        if not self._asks_outgoing:
+            del self["outgoing"]
+
+    @property
+    def _asks_outgoing(self) -> bool:
+        return self.proposal.is_first and self.proposal.outgoing_chair is None
+
+    @property
+    def _has_typed(self) -> bool:
+        return self._asks_outgoing and bool(self.outgoing.data)
+
+    def _typed_chair(self) -> Person | None:
+        if not self._has_typed:
+            return None
+        chair = typed_chair(self.outgoing.data, self.proposal.unused_id)
+        return outgoing_person(self.proposal.plan, chair)
 
     @property
     def council_name(self) -> str:
@@ -149,6 +177,12 @@ class NextSessionForm(DayForm):
             raise Invalid(field, "next_session.number_used", number=field.data)
         if number_in(self.name.data) not in (0, field.data):
             raise Invalid(field, "next_session.number_differs")
+
+    def validate_outgoing(self, field: Field) -> None:
+        if self.number.data != 1:
+            raise Invalid(field, "next_session.outgoing_only_first")
+        if self.chair.data != self.proposal.unused_id:
+            raise Invalid(field, "next_session.outgoing_not_chosen")
 
     def validate_chair(self, field: PersonField) -> None:
         if field.data not in field.choices:

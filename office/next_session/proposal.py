@@ -5,6 +5,7 @@ from datetime import date
 from msgspec import Struct
 from msgspec.structs import replace
 
+from hub.auth import accounts
 from hub.meeting.kinds import Convener
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.bodies import names_a_body
@@ -16,16 +17,19 @@ from hub.web.requests import PageRequest
 from office.convening.queries import load_details
 from office.kit.council.profile import current_profile
 from office.next_session.first_session import first_session_due, outgoing_chair
-from office.next_session.rules import used_numbers, with_outgoing_chair
+from office.next_session.rules import outgoing_person, used_numbers
+from office.roster.accounts import known_names
 from office.roster.queries import list_terms, nearest_term, roster_on
-from office.roster.rules import Roster
+from office.roster.rules import Roster, next_id
 from office.session.access import SessionContext, accessible_sessions, get_session_by_number
-from office.session.clerks import office_clerks, with_clerks
-from office.session.importing.by_hand import with_people_of, without_home
+from office.session.clerks import office_clerks, with_clerks, without_role
+from office.session.importing.by_hand import for_later_session, with_people_of
 from office.session.importing.operations import council_session
 from office.session.importing.placement import lists_offered
 from office.session.importing.rules import retained_staff
 from office.session.membership.plans import with_roster
+
+OUTGOING_ID = "CT001"  # the pattern of such an id
 
 
 class Proposal(Struct, frozen=True, kw_only=True):
@@ -37,18 +41,14 @@ class Proposal(Struct, frozen=True, kw_only=True):
     secretaries: list[Person]  # whom this user may choose
     secretary: str
     notice_signer: str  # empty for the chair
-    outgoing_chair: str = ""  # only for a term's first session
-    latest_day: date | None = None  # the same
+    is_first: bool = False  # the term has no session yet
+    outgoing_chair: Person | None = None  # only then, and if the last term is stored
+    unused_id: str = ""  # for an outgoing chair whose name is typed
+    latest_day: date | None = None  # of the first session
 
     @property
     def delegates(self) -> list[Person]:
         return [person for person in self.plan.people if person.mandate]
-
-    @property
-    def chairs(self) -> list[Person]:
-        """Who may preside. The outgoing chair need not have been re-elected."""
-        people = self.plan.people
-        return [person for person in people if person.mandate or person.id == self.outgoing_chair]
 
 
 def propose(request: PageRequest, day: date | None) -> Proposal:
@@ -60,6 +60,7 @@ def propose(request: PageRequest, day: date | None) -> Proposal:
             day = term.nearest(day) if term else day
         roster = roster_on(connection, day)
         later_terms = list_terms(connection)[:-1]
+        names = known_names(connection, accounts.names(request.site.auth))
         last_signer = load_details(connection, 0)["signer"]
         outgoing = outgoing_chair(connection, roster) if roster else None
         latest_day = first_session_due(connection, roster.term) if roster else None
@@ -70,8 +71,10 @@ def propose(request: PageRequest, day: date | None) -> Proposal:
     number = next((key for key in lists_offered(outlines, str(day)) if key in allowed), None)
     previous = get_session_by_number(request, number) if number else None
     plan = _plan(request, previous, roster)
-    if roster and outgoing:
-        plan = with_outgoing_chair(plan, roster, outgoing, presides=is_first)
+    former = outgoing_person(plan, outgoing) if outgoing and is_first else None
+    # One who was re-elected gives way to a chair whom the new roster already names.
+    if former and roster and not (former.mandate and roster.chair):
+        plan = replace(plan, presiding=former.id)
     secretaries = [person for person in plan.people if _may_be_secretary(request, person)]
     usual = [person.id for person in secretaries if Role.SECRETARY in person.roles]
     own = [person.id for person in secretaries if person.id == request.session.person]
@@ -86,7 +89,9 @@ def propose(request: PageRequest, day: date | None) -> Proposal:
         roster=roster,
         sessions=sessions,
         term_began=term_began,
-        outgoing_chair=outgoing.person if outgoing and is_first else "",
+        is_first=is_first,
+        outgoing_chair=former,
+        unused_id=next_id({*names, *(person.id for person in plan.people)}, OUTGOING_ID),
         latest_day=latest_day if is_first else None,
         secretaries=secretaries,
         secretary=next(iter(usual + own), ""),
@@ -116,7 +121,7 @@ def _plan(request: PageRequest, previous: SessionContext | None, roster: Roster 
     )
     plan = Plan(session=session, sittings=(), items=(), people=())
     if previous:
-        plan = without_home(with_people_of(plan, previous.meeting))
+        plan = for_later_session(with_people_of(plan, previous.meeting), by_roster=bool(roster))
         # Somebody stands in for a delegate at one session only.
         plan = replace(
             plan, people=tuple(person for person in plan.people if not person.represents)
@@ -125,6 +130,9 @@ def _plan(request: PageRequest, previous: SessionContext | None, roster: Roster 
         plan = replace(plan, people=retained_staff(plan, current))
     if roster:
         plan = with_roster(plan, roster)
+    if roster and not roster.chair:  # the presidium is then whoever the form names
+        people = (without_role(person, Role.PRESIDIUM) for person in plan.people)
+        plan = replace(plan, people=tuple(people))
     return replace(plan, people=with_clerks(plan.people, office_clerks(request).values()))
 
 

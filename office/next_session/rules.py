@@ -10,11 +10,12 @@ from hub.meeting.people import Person, Role, Sex
 from hub.meeting.sitting.session import Plan
 from hub.meeting.state.meeting import Session
 from office.kit.tables.words import normalize_text, parse_numeral
-from office.roster.rules import Delegate, Roster, parse_term
-from office.session.clerks import with_role
+from office.roster.rules import Delegate, parse_term
+from office.session.clerks import with_role, without_role
 from office.session.reading.titles import parse_titles
 
 DIGITS = ("", "một", "hai", "ba", "bốn", "năm", "sáu", "bảy", "tám", "chín")
+HONORIFICS = {"ông": Sex.MALE.value, "bà": Sex.FEMALE.value}
 
 
 def number_in(name: str) -> int:
@@ -69,49 +70,43 @@ def name_like(previous: str, number: int, council: str, term: str) -> str:
     return name
 
 
-def with_outgoing_chair(plan: Plan, roster: Roster, chair: Delegate, *, presides: bool) -> Plan:
-    """Let the last term's chair preside over the first session, and over no later one.
+def outgoing_person(plan: Plan, chair: Delegate) -> Person:
+    """Return the last term's chair for the first session's list: a delegate only if re-elected."""
+    listed = next((person for person in plan.people if person.id == chair.person), None)
+    if listed and listed.mandate:
+        return listed
+    person = listed or Person(id=chair.person, name=chair.name)
+    title = text("vi", "next_session.outgoing_title")
+    return replace(person, title=title, sex=Sex(chair.sex) if chair.sex else person.sex)
 
-    One who was not re-elected has no vote. One who was gives way to a chair whom the roster names.
+
+def typed_chair(typed: str, id: str) -> Delegate:
+    """Read a name. "Ông" or "bà" before it says how the minutes address the person."""
+    first, _, rest = typed.partition(" ")
+    sex = HONORIFICS.get(first.lower(), "") if " " in rest else ""
+    return Delegate(person=id, name=rest if sex else typed, sex=sex)
+
+
+def with_signers(plan: Plan, chair: Person, secretary: str) -> Plan:
+    """Seat the chair, who may be new to the list, and the secretary.
+
+    Choosing one of the secretaries keeps the others; choosing somebody else replaces them.
     """
-    if any(delegate.person == chair.person for delegate in roster.delegates):
-        return replace(plan, presiding=chair.person) if presides and not roster.chair else plan
-    people = tuple(person for person in plan.people if person.id != chair.person)
-    if presides:
-        guest = Person(
-            id=chair.person,
-            name=chair.name,
-            roles=(Role.PRESIDIUM,),
-            title=text("vi", "next_session.outgoing_title"),
-            sex=Sex(chair.sex) if chair.sex else None,
-        )
-        return replace(plan, people=(*people, guest), presiding=guest.id)
-    if not any(
-        Role.PRESIDIUM in person.roles for person in plan.people if person.id == chair.person
-    ):
-        return plan
-    presiding = None if plan.presiding == chair.person else plan.presiding
-    return replace(plan, people=people, presiding=presiding)
-
-
-def with_signers(plan: Plan, chair: str, secretary: str) -> Plan:
-    """Choosing one of the secretaries keeps the others; choosing somebody else replaces them."""
     stays = any(person.id == secretary and Role.SECRETARY in person.roles for person in plan.people)
 
     def appointed(person: Person) -> Person:
         if person.id == secretary:
             return with_role(person, Role.SECRETARY)
-        if person.id == chair:
+        if person.id == chair.id:
             person = with_role(person, Role.PRESIDIUM)
         elif stays or person.roles == (Role.SECRETARY,):  # who would otherwise lose the office
             return person
-        return replace(
-            person, roles=tuple(role for role in person.roles if role is not Role.SECRETARY)
-        )
+        return without_role(person, Role.SECRETARY)
 
-    people = list(map(appointed, plan.people))
+    known = {person.id: person for person in (*plan.people, chair)}
+    people = list(map(appointed, known.values()))
     # The minutes propose the first secretary on the list as their signer.
     secretaries = [person for person in people if Role.SECRETARY in person.roles]
     ordered = iter(sorted(secretaries, key=lambda person: person.id != secretary))
     listed = tuple(next(ordered) if person in secretaries else person for person in people)
-    return replace(plan, people=listed, presiding=chair)
+    return replace(plan, people=listed, presiding=chair.id)

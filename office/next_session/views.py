@@ -16,6 +16,7 @@ from office.convening.mail import keep_details
 from office.convening.queries import load_details
 from office.convening.rules import signer_fields
 from office.kit.changes import change
+from office.kit.doubles import check_new_name
 from office.kit.rendering import format_iso_date, render
 from office.kit.tables.isolation import read_in_child
 from office.kit.tables.messages import format_problem
@@ -48,6 +49,8 @@ def create(request: PageRequest) -> Response:
         return _page(request, form)
     if request.form.get("sessions") not in (None, str(len(proposal.sessions))):
         return _page(request, form, UserError("next_session.created_meanwhile"))
+    if (chair := form.chairs[form.chair.data]).id == proposal.unused_id:
+        check_new_name(chair.name, (person.name for person in proposal.plan.people))
     try:
         plan = _plan(request, form)
         number = store(request, mark_plan(request, plan), None, "")
@@ -56,7 +59,7 @@ def create(request: PageRequest) -> Response:
     set_convener(request, number, Convener.COUNCIL)
     meeting = request.site.sessions.meeting(number)
     with change(request.site.office, request.acting_user, request.now) as tx:
-        signer = signer_fields(meeting.people[form.signer.data])
+        signer = signer_fields(form.chairs[form.signer.data])
         keep_details(tx, number, load_details(tx.connection, number, meeting) | signer)
     path = f"/office/sessions/{number}?saved"
     if not proposal.sessions:
@@ -71,7 +74,7 @@ def _page(request: PageRequest, form: NextSessionForm, error: UserError | None =
 def _plan(request: PageRequest, form: NextSessionForm) -> Plan:
     language = request.site.auth.settings.language
     starts = form.starts.data
-    plan = with_signers(form.proposal.plan, form.chair.data, form.secretary.data)
+    plan = with_signers(form.proposal.plan, form.chairs[form.chair.data], form.secretary.data)
     if form.programme.data:
         pasted = _read_programme(form)
         plan = replace(plan, sittings=pasted.sittings, items=pasted.items)

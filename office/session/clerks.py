@@ -22,6 +22,10 @@ def with_role(person: Person, role: Role) -> Person:
     return person if role in person.roles else replace(person, roles=(*person.roles, role))
 
 
+def without_role(person: Person, role: Role) -> Person:
+    return replace(person, roles=tuple(held for held in person.roles if held is not role))
+
+
 def with_clerks(people: Iterable[Person], clerks: Iterable[Person]) -> tuple[Person, ...]:
     listed = {person.id: person for person in people}
     for clerk in clerks:

@@ -33,6 +33,7 @@ class Outline(Struct, frozen=True, kw_only=True):
     deleted: bool = False
     convener: Convener | None = None
     host: Host | None = None
+    guest_chairs: tuple[str, ...] = ()  # listed in the presidium, although they are no delegates
 
 
 def outline_of(meeting: Meeting) -> Outline:
@@ -54,6 +55,9 @@ def outline_of(meeting: Meeting) -> Outline:
         deleted=meeting.deleted,
         convener=meeting.convener,
         host=meeting.host,
+        guest_chairs=tuple(
+            person.id for person in people if Role.PRESIDIUM in person.roles and not person.mandate
+        ),
     )
 
 

@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
-from hub.meeting.agenda.succession import elected_chair
 from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp, UserError
 from hub.meeting.conditions import (
+    has_begun,
     refuse_closed_session,
     refuse_joined_room,
     refuse_outside_hall,
@@ -17,7 +17,7 @@ from hub.meeting.conditions import (
 from hub.meeting.people import Role
 from hub.meeting.shapes import PlanPart, SeatShape
 from hub.meeting.sitting.discussion import refuse_leading_elsewhere
-from hub.meeting.sitting.membership import PersonChanged
+from hub.meeting.sitting.presidium import elected_leaders, presidium_changes
 from hub.meeting.state.meeting import Room, SeatPlan
 
 if TYPE_CHECKING:
@@ -34,26 +34,19 @@ MOST_SEATS = 1000
 class HandOverPresiding(Command, frozen=True):
     """Let another member of the presidium preside; in a group's room another delegate.
 
-    The chair whom this session has elected joins the presidium by it.
+    The leaders whom this session has elected join the presidium by it, and an outgoing chair
+    leaves.
     """
 
     allowed: ClassVar = frozenset({Role.PRESIDING})
     to: str
 
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
-        joining: list[Event] = []
-        if self.room == HALL and self.to == elected_chair(meeting):
+        if self.room == HALL and self.to in elected_leaders(meeting):
             refuse_closed_session(meeting)
-            chair = meeting.people[self.to]
-            if Role.PRESIDIUM not in chair.roles:
-                joining = [
-                    PersonChanged(person=replace(chair, roles=(*chair.roles, Role.PRESIDIUM)))
-                ]
         else:
             _check_may_preside(meeting, self.room, self.to)
-        if self.to == meeting.rooms[self.room].presiding:
-            raise UserError("nothing_changed")
-        return [*joining, PresidingHandedOver(room=self.room, to=self.to)]
+        return _passing_to(meeting, self.room, self.to)
 
 
 class TakePresiding(Command, frozen=True):
@@ -65,26 +58,29 @@ class TakePresiding(Command, frozen=True):
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
         refuse_outside_hall(self.room)
         refuse_closed_session(meeting)
-        if meeting.rooms[self.room].presiding == context.actor:
-            raise UserError("nothing_changed")
         reason = require_text(self.reason, "reason_needed")
-        return [PresidingHandedOver(room=self.room, to=context.actor, reason=reason)]
+        return _passing_to(meeting, HALL, context.actor, reason)
 
 
 class AppointPresiding(Command, frozen=True):
-    """Say who presides over a group's room; over the hall only the presidium itself decides."""
+    """Say who presides over a group's room, or over the hall until the council's session opens."""
 
     allowed: ClassVar = OFFICE
     to: str
 
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
-        if self.room == HALL:
+        if self.room == HALL and (has_begun(meeting) or meeting.host):
             raise UserError("not_in_hall")
         refuse_joined_room(meeting, self.room)
         _check_may_preside(meeting, self.room, self.to)
-        if meeting.rooms[self.room].presiding == self.to:
-            raise UserError("nothing_changed")
-        return [PresidingHandedOver(room=self.room, to=self.to)]
+        return _passing_to(meeting, self.room, self.to)
+
+
+def _passing_to(meeting: Meeting, room: str, person: str, reason: str = "") -> list[Event]:
+    if meeting.rooms[room].presiding == person:
+        raise UserError("nothing_changed")
+    changes = presidium_changes(meeting, person) if room == HALL else []
+    return [*changes, PresidingHandedOver(room=room, to=person, reason=reason)]
 
 
 def _check_may_preside(meeting: Meeting, room: str, person: str) -> None:

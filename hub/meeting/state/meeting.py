@@ -280,11 +280,17 @@ class Meeting(Struct, frozen=True, kw_only=True):
         return self.host is not None and person in self.host.questioners
 
     def roles_of(self, person: str, room: str = HALL) -> frozenset[Role]:
-        """Return every role a person has just now, presiding included."""
+        """Return every role a person has just now, presiding included.
+
+        Somebody who is no delegate belongs to the council's presidium only while they preside.
+        """
         if person == HUB_ACTOR:
             return frozenset({Role.HUB})
         known = self.people.get(person)
         roles = set(known.roles) if known else set()
+        hall = self.rooms.get(HALL)
+        if known and not (known.mandate or self.host or (hall and hall.presiding == person)):
+            roles.discard(Role.PRESIDIUM)
         if known and room in self.rooms and self.rooms[room].presiding == person:
             roles.add(Role.PRESIDING)
         if known and room in self.rooms and self.rooms[room].secretary == person:

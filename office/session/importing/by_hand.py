@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from hub.catalogue import text
 from hub.meeting.base import HALL, UserError
 from hub.meeting.conditions import MAX_TITLE_LENGTH
-from hub.meeting.people import Role
+from hub.meeting.people import Person, Role
 from hub.meeting.sitting.home import HOME
 from hub.meeting.sitting.session import Plan
 from hub.meeting.state.meeting import Room, Session, Sitting
@@ -54,7 +54,7 @@ def parse_plan_form(form: Mapping[str, str], before: Meeting | None, language: s
         session=session, sittings=_sittings(starts, ends, language), items=(), people=(),
         rooms=(hall,),
     )  # fmt: skip
-    return without_home(with_people_of(plan, before)) if before else plan
+    return for_later_session(with_people_of(plan, before)) if before else plan
 
 
 def with_people_of(plan: Plan, before: Meeting) -> Plan:
@@ -82,16 +82,28 @@ def with_people_of(plan: Plan, before: Meeting) -> Plan:
             for holder in before.questioning.office_holders.values()
             if holder.person in serving
         ),
-        presiding=_presiding(before),
+        presiding=_presiding(before, serving),
     )
 
 
-def without_home(plan: Plan) -> Plan:
-    """Return a plan with nobody at home: leave to attend from there is for one session only."""
-    people = (
-        replace(person, room=HALL) if person.room == HOME else person for person in plan.people
-    )
-    return replace(plan, people=tuple(people))
+def for_later_session(plan: Plan, *, by_roster: bool = False) -> Plan:
+    """Drop what held for one session only: leave to attend from home, and an outgoing chair.
+
+    `by_roster` leaves the presidium to the roster. Whoever presided stays in it, in case the roster
+    names nobody.
+    """
+    delegates = {person.id for person in plan.people if person.mandate}
+    presiding = plan.presiding if plan.presiding in delegates else None
+    presidium = delegates & {presiding} if by_roster else delegates
+    holders = {holder.person for holder in plan.office_holders}
+
+    def later(person: Person) -> Person:
+        seated = person.id in presidium
+        roles = tuple(role for role in person.roles if seated or role is not Role.PRESIDIUM)
+        return replace(person, roles=roles, room=HALL if person.room == HOME else person.room)
+
+    people = (one for one in map(later, plan.people) if one.roles or one.id in holders)
+    return replace(plan, people=tuple(people), presiding=presiding)
 
 
 def _rooms(before: Meeting, serving: Container[str]) -> tuple[Room, ...]:
@@ -110,9 +122,9 @@ def _rooms(before: Meeting, serving: Container[str]) -> tuple[Room, ...]:
     )
 
 
-def _presiding(before: Meeting) -> str | None:
-    who = before.rooms[HALL].presiding
-    return who if who in before.people and before.people[who].mandate else None
+def _presiding(before: Meeting, serving: Mapping[str, Person]) -> str | None:
+    person = serving.get(before.rooms[HALL].presiding or "")
+    return person.id if person and (person.mandate or Role.PRESIDIUM in person.roles) else None
 
 
 def _day(form: Mapping[str, str], field: str) -> date:

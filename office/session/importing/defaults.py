@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from hub.meeting.sitting.session_changes import OF_SESSION
 from office.kit.council.profile import current_profile
-from office.session.importing.by_hand import with_people_of, without_home
+from office.session.importing.by_hand import for_later_session, with_people_of
 from office.session.importing.differences import pair_titles
 from office.session.importing.rules import carry_over, fits, with_leaders
 from office.session.membership.plans import with_roster
@@ -30,7 +30,7 @@ def complete_plan(
     roster: Roster | None = None,
 ) -> Plan:
     """Return the whole plan; `plan` has the house's ids, `before` is the target if there is one."""
-    whole = _from_sessions(plan, placed, before, lender)
+    whole = _from_sessions(plan, placed, before, lender, by_roster=roster is not None)
     if roster is None:
         return whole
     # A former delegate whom the file invites comes as a guest.
@@ -42,11 +42,17 @@ def complete_plan(
 
 
 def _from_sessions(
-    plan: Plan, placed: Placement, before: Meeting | None, lender: Meeting | None
+    plan: Plan,
+    placed: Placement,
+    before: Meeting | None,
+    lender: Meeting | None,
+    *,
+    by_roster: bool,
 ) -> Plan:
     if lender:
         plan = _with_people(plan, lender)
-        plan = plan if placed.lender == placed.target else without_home(plan)
+        if placed.lender != placed.target:
+            plan = for_later_session(plan, by_roster=by_roster)
     if before is None or not placed.target:
         return carry_over(plan, before)
     plan = with_item_ids(plan, before)

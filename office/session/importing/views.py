@@ -188,7 +188,7 @@ def _from_roster(request: PageRequest, plan: Plan) -> Plan:
         raise UserError("membership.nobody_then", day=f"{day:%d/%m/%Y}")
     before = council_session(request)
     if before:
-        plan = by_hand.without_home(by_hand.with_people_of(plan, before))
+        plan = by_hand.for_later_session(by_hand.with_people_of(plan, before), by_roster=True)
     plan = with_roster(plan, roster)
     refuse_more_rights(plan, request.session.person, request.user.roles, before)
     return plan

@@ -143,6 +143,8 @@ def _merge(person: Person, listed: Mapping[str, Person], own_roles: set[Role]) -
 def _was_chosen(person: Person | None, chair: Delegate, listed: Mapping[str, Person]) -> bool:
     """Whether somebody presides by choice, and not because the list is older than the chair."""
     known = listed.get(chair.person)
+    if person and not person.mandate and Role.PRESIDIUM in person.roles:  # the outgoing chair
+        return True
     if person is None or known is None or Role.PRESIDIUM not in known.roles:
         return False
     return Role.PRESIDIUM in person.roles or Role.PRESIDIUM not in listed[person.id].roles

@@ -12,6 +12,7 @@ SLICE = Slice(
         Page(f"{SESSION}/people", ORGANIZERS, get=views.people, post=views.add),
         Page(f"{SESSION}/people/{{person}}", ORGANIZERS, get=views.one, post=views.change),
         Page(f"{SESSION}/people/{{person}}/mandate", ORGANIZERS, post=views.end_mandate),
+        Page(f"{SESSION}/people/{{person}}/chair", ORGANIZERS, post=views.appoint_chair),
         Page(f"{SESSION}/clerks", CARD_ISSUERS, post=views.add_clerk),
         Page(f"{SESSION}/cards", CARD_ISSUERS, get=redirect_to(f"{SESSION}/people")),
         Page(

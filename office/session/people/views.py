@@ -11,6 +11,7 @@ from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import Stage
 from hub.meeting.people import Role
 from hub.meeting.sitting.membership import STAFF, AddPerson, ChangePerson, without_mandate
+from hub.meeting.sitting.rooms import AppointPresiding
 from office.kit.doubles import check_new_name
 from office.kit.fingerprints import fingerprint_of
 from office.kit.hooks import Slot
@@ -111,6 +112,17 @@ def end_mandate(request: PageRequest) -> Response:
     context = get_session(request)
     person = _get_person(request, context)
     return _change(request, context, person, without_mandate(person))
+
+
+def appoint_chair(request: PageRequest) -> Response:
+    """Let another member of the presidium open the session."""
+    context = get_session(request)
+    person = _get_person(request, context)
+    try:
+        run_commands(request, context, AppointPresiding(to=person.id))
+    except UserError as error:
+        return _one(request, context, person, error)
+    return request.redirect(f"{context.path}/people/{person.id}?saved")
 
 
 def _change(

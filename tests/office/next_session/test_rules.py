@@ -1,7 +1,5 @@
 """Numbers, names and signers of the next session, and programmes as clerks type them."""
 
-from datetime import date
-
 import pytest
 
 from hub.meeting.people import Person, Role
@@ -11,11 +9,13 @@ from office.next_session.rules import (
     name_like,
     number_in,
     ordinal_words,
+    outgoing_person,
+    typed_chair,
     used_numbers,
-    with_outgoing_chair,
     with_signers,
 )
-from office.roster.rules import Delegate, Roster, Term, with_role
+from office.roster.rules import Delegate
+from office.session.importing.by_hand import for_later_session
 from tests.hub.meeting.sentences import plan
 from tests.office.members.council import council
 
@@ -54,10 +54,10 @@ def test_a_new_secretary_replaces_a_delegate_but_not_the_offices_own():
     def secretaries(plan):
         return [person.id for person in plan.people if Role.SECRETARY in person.roles]
 
-    first = with_signers(council(), "A4", "A5")
+    first = with_signers(council(), council().people[3], "A5")
     assert (first.presiding, first.people[3].roles) == ("A4", (Role.DELEGATE, Role.PRESIDIUM))
-    assert secretaries(with_signers(first, "A1", "A6")) == ["A6", "S1"]
-    assert secretaries(with_signers(first, "A1", "S1")) == ["S1", "A5"]
+    assert secretaries(with_signers(first, first.people[0], "A6")) == ["A6", "S1"]
+    assert secretaries(with_signers(first, first.people[0], "S1")) == ["S1", "A5"]
 
 
 @pytest.mark.parametrize(
@@ -92,19 +92,23 @@ def test_a_programme_may_have_one_item():
     assert item.kind == "vote"
 
 
-def test_the_outgoing_chair_presides_only_over_the_first_session():
-    outgoing, term = Delegate(person="A1", name="An"), Term(2, "II", "", date(2031, 4, 1))
-    other = Delegate(person="A9", name="Bình")
-    planned = plan(presiding="A9")
+def test_the_outgoing_chair_is_a_delegate_only_if_re_elected():
+    assert outgoing_person(plan(), Delegate(person="A1", name="An")).mandate
+    guest = outgoing_person(plan(), typed_chair("Bà Lê Thị Cũ", "CT026"))
+    assert (guest.name, guest.sex, guest.mandate) == ("Lê Thị Cũ", "female", False)
+    assert typed_chair("Ông Ích", "CT026").name == "Ông Ích"  # a family name
 
-    def chair_of(*delegates, presides=True):
-        roster = Roster(term, term.first_day, delegates)
-        result = with_outgoing_chair(planned, roster, outgoing, presides=presides)
-        return result.presiding, [one.mandate for one in result.people if one.id == "A1"]
 
-    assert chair_of(outgoing, other) == ("A1", [True])
-    assert chair_of(outgoing, with_role(other, "chair", {})) == ("A9", [True])
-    assert chair_of(other) == ("A1", [False])
-    assert chair_of(other, presides=False) == ("A9", [])
-    planned = plan(people=(Person(id="A1", name="An", roles=(Role.INVITEE,)),), presiding=None)
-    assert chair_of(other, presides=False) == (None, [False])
+def test_a_later_session_takes_no_presidium_from_an_earlier_one():
+    def presidium(plan):
+        return {person.id for person in plan.people if Role.PRESIDIUM in person.roles}
+
+    outgoing = Person(id="CT1", name="Cũ", roles=(Role.PRESIDIUM,))
+    invited = Person(id="CT2", name="Mời", roles=(Role.INVITEE, Role.PRESIDIUM))
+    people = (*plan().people, outgoing, invited)
+    later = for_later_session(plan(people=people, presiding="CT1"))
+    assert (presidium(later), later.presiding) == (presidium(plan()), None)
+    assert [(one.id, one.roles) for one in later.people if one.id in ("CT1", "CT2")] == [
+        ("CT2", (Role.INVITEE,))
+    ]
+    assert presidium(for_later_session(plan(people=people), by_roster=True)) == {"A1"}

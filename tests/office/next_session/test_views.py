@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from hub.auth import accounts
 from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import Convener
-from hub.meeting.people import Role
+from hub.meeting.people import Person, Role
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.session_changes import SetConvener
 from office.deadlines.calculator import Deadlines
@@ -183,3 +183,39 @@ def test_the_outgoing_chair_presides_over_a_first_session_that_has_45_days(offic
     clerk.open(PATH)
     clerk.follow(clerk.fill_in(PATH, starts=day_ahead(90), chair="A4"))
     assert "A1" not in office.meeting(3).people
+
+
+@pytest.mark.slow
+def test_an_outgoing_chair_is_named_where_no_earlier_term_is_stored(office):
+    clerk = new_clerk(opened(office))
+    add_term(office, day_ahead(20))
+    typed = {"starts": day_ahead(30), "outgoing": "Ông Lê Văn Cũ"}
+    clerk.open(PATH)
+    clerk.fill_in(PATH, starts=day_ahead(30), hour="25h")
+    shown = clerk.page
+    for wrong, message in (({"number": "2"}, "chỉ chủ tọa kỳ họp"), ({"chair": "A5"}, "xóa tên")):
+        clerk.page = shown
+        assert clerk.fill_in(PATH, hour="8h", **typed, **wrong).status_code == 400
+        assert message in clerk.text()
+    clerk.page = shown
+    clerk.follow(clerk.fill_in(PATH, hour="8h", **typed))
+    meeting = office.meeting(2)
+    chair = meeting.people[meeting.rooms["hall"].presiding]
+    assert (chair.name, chair.mandate, chair.roles) == ("Lê Văn Cũ", False, (Role.PRESIDIUM,))
+    assert "còn tên trong đoàn chủ tọa" not in clerk.open("/office").text
+    assert 'name="outgoing"' not in clerk.open(PATH).text
+    clerk.follow(clerk.fill_in(PATH, starts=day_ahead(60)))
+    assert chair.id not in office.meeting(3).people
+    clerk.open(f"{TWO}/people/N1")
+    clerk.follow(clerk.fill_in(f"{TWO}/people/N1/chair"))
+    meeting = office.meeting(2)
+    assert (meeting.rooms["hall"].presiding, meeting.people[chair.id].roles) == ("N1", ())
+
+
+@pytest.mark.slow
+def test_the_clerk_is_told_of_a_former_chair_in_a_stored_presidium(office):
+    stored = council(day_ahead(2))
+    former = Person(id="CT1", name="Lê Văn Cũ", roles=(Role.PRESIDIUM,))
+    clerk = office.opens(replace(stored, people=(*stored.people, former))).visitor("C1")
+    assert f'href="{ONE}/people/CT1"' in clerk.open("/office").text
+    assert office.visitor("CT1").open("/desk").status_code == 403

@@ -39,7 +39,8 @@ def test_an_outgoing_chair_without_a_vote_hands_over_in_one_command() -> None:
 def test_a_member_of_the_presidium_is_proposed_right_after_the_ballot() -> None:
     hall = elected("A2")
     assert handovers(hall) == [HandOverPresiding(to="A2")]
-    assert len(hall.ask(CHAIR, HandOverPresiding(to="A2"))) == 1
+    hall.ask(CHAIR, HandOverPresiding(to="A2"))
+    assert hall.meeting.roles_of(CHAIR) == {Role.DELEGATE}
     assert handovers(hall) == []
 
 
