@@ -66,13 +66,22 @@ def _heading(account: Account, wording: Wording, held: list[SittingRecord]) -> I
     if session.venue:
         text = wording.block("venue", venue=as_clause(session.venue))
         yield DraftLine(key="venue", text=text, events=PLANNED)
-    for role, block in ((Role.PRESIDIUM, "presidium"), (Role.SECRETARY, "secretaries")):
-        people = (person for person in account.export.people if role in person.roles)
+    secretaries = [person for person in account.export.people if Role.SECRETARY in person.roles]
+    for people, block in ((_presidium(account), "presidium"), (secretaries, "secretaries")):
         if names := join_clauses(_with_post(account, wording, person, block) for person in people):
             yield DraftLine(key=block, text=wording.block(block, names=names), events=PLANNED)
     yield DraftLine(
         key="part:what", text=wording.block("part_what"), events=PLANNED, style=Style.PART
     )
+
+
+def _presidium(account: Account) -> list[PersonRecord]:
+    """Return those who presided, in that order, and then the other delegates in the presidium."""
+    presided = (*account.chairs.values(), *account.handovers.values())
+    seated = (one for one in account.export.people if Role.PRESIDIUM in one.roles)
+    others = (one.id for one in seated if one.mandate or one.id == account.chair)
+    ids = dict.fromkeys((*presided, *others))
+    return [account.people[id] for id in ids if id in account.people]
 
 
 def _with_post(account: Account, wording: Wording, person: PersonRecord, block: str) -> str:
