@@ -1,5 +1,6 @@
 """Brings the roster, the bodies' rules and the members' replies into unopened meetings.
 
+It also brings the results of elections and reliefs into the roster.
 The office is imported late, because a hub starts before it is loaded.
 """
 
@@ -11,6 +12,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import SQLAlchemyError
 
+from hub.meeting.agenda.purposes import RELIEF, says
 from hub.meeting.base import UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.sitting.membership import (
@@ -26,6 +28,7 @@ if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
     from hub.web.users import Site
     from office.meetings.refresh import MemberRefresher
+    from office.personnel.following import ResultFollower
 
 log = logging.getLogger(__name__)
 
@@ -47,6 +50,33 @@ async def refresh_members(site: Site) -> None:
             await asyncio.to_thread(_refresh_excuses, site, compared)
         except (SQLAlchemyError, UserError) as error:
             log.warning("members were not refreshed: %s", type(error).__name__)
+
+
+async def follow_results(site: Site) -> None:
+    """Run until cancelled. Only a session that has decided about people needs the office."""
+    follower: ResultFollower | None = None
+    while True:
+        await asyncio.sleep(CHECK_SECONDS)
+        loaded = site.sessions.meetings().items()
+        meetings = {number: meeting for number, meeting in loaded if _decides_on_people(meeting)}
+        if not meetings:
+            continue
+        if follower is None:
+            follower = await asyncio.to_thread(_load_follower, site)
+        try:
+            await asyncio.to_thread(follower.run_once, meetings)
+        except (SQLAlchemyError, UserError) as error:
+            log.warning("the roster was not updated: %s", type(error).__name__)
+
+
+def _decides_on_people(meeting: Meeting) -> bool:
+    return any(vote.election or says(RELIEF, vote.title) for vote in meeting.votes.values())
+
+
+def _load_follower(site: Site) -> ResultFollower:
+    from office.personnel.following import ResultFollower
+
+    return ResultFollower(site)
 
 
 def _load_refresher(site: Site) -> MemberRefresher:

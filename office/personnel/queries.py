@@ -24,7 +24,7 @@ from office.outgoing.operations import STANDING
 from office.outgoing.operations import State as PaperState
 from office.paperwork.store import last_editions
 from office.personnel import rules
-from office.personnel.roster import EXECUTIVE_TITLES, Update, plan_update
+from office.personnel.roster import plan_update
 from office.personnel.rules import Action, Decision
 from office.personnel.tables import answers, entries, filings, held_parts
 from office.record.resolutions.resolution import COMMUNE
@@ -161,12 +161,10 @@ class Business:
         answer = self.answers.get(decision.key)
         return decision.stands and (answer is None or answer.ratified)
 
-    def proposed(self, *, executive: bool) -> list[Decision]:
-        """Return what the roster lacks; with `executive`, in the People's Committee too."""
-        open_ones = [one for one in self.decisions if self.updates.get(one.key) and self.holds(one)]
-        allowed = [one for one in open_ones if executive or one.office not in EXECUTIVE_TITLES]
-        # One that changes nothing now may do so after another, as a re-election after a relief.
-        return allowed if any(self.updates[one.key] != Update() for one in allowed) else []
+    @property
+    def unentered(self) -> list[Decision]:
+        """The decisions that hold, and that the roster can take but has not yet."""
+        return [one for one in self.decisions if self.updates.get(one.key) and self.holds(one)]
 
     def is_resolved(self, item: Item) -> bool:
         """Say whether the council has adopted a resolution under an item."""

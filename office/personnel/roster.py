@@ -1,4 +1,4 @@
-"""Enters decisions in the roster, and takes them back when their result falls."""
+"""Works out what a decision changes in the roster, and enters it."""
 
 import re
 from collections.abc import Collection
@@ -7,10 +7,10 @@ from typing import Any, NamedTuple
 from msgspec.structs import replace
 from sqlalchemy import Connection, Row, select
 
+from hub.auth.audit import ActingUser
 from hub.catalogue import text
-from hub.meeting.base import UserError
 from hub.meeting.personnel.offices import Office, abbreviated, office_of
-from office.kit.changes import Change, Stale
+from office.kit.changes import Change, change_within
 from office.kit.rights.actors import covers
 from office.kit.rights.tables import post
 from office.personnel.rules import Action, Decision
@@ -143,9 +143,22 @@ def displaced_by(update: Update, decision: Decision) -> list[str]:
     return [person for person in people if decision.person and person != decision.person.id]
 
 
-def enter(tx: Change, session: int, decision: Decision) -> None:
+def enter(
+    connection: Connection, user: ActingUser, now: int, session: int, decision: Decision
+) -> None:
+    """Enter a decision as a change of its own, so that it can be undone alone."""
+    update = plan_update(connection, decision) or Update()
+    # A new body outlasts the decision, because others may have joined it by then.
+    with change_within(connection, user, now) as tx:
+        for position in (held for _, after in update.delegates for held in after.positions):
+            operations.get_or_create_unit(tx, position.kind, position.body, decision.day)
+    with change_within(connection, user, now) as tx:
+        _apply(tx, decision, update)
+        tx.insert(entries, session=session, decision=decision.key, change=tx.id)
+
+
+def _apply(tx: Change, decision: Decision, update: Update) -> None:
     """A post is held from the day of the vote (Art. 36(6)). A leaver was a delegate on that day."""
-    update = plan_update(tx.connection, decision) or Update()
     for before, after in update.delegates:
         operations.update_delegate(tx, decision.day, before, after)
         operations.retitle(tx, decision.day, before)
@@ -156,12 +169,3 @@ def enter(tx: Change, session: int, decision: Decision) -> None:
         operations.end_post(tx, row, decision.day)
     if update.new_post:
         appoint(tx, POST, {**update.new_post, "first_day": decision.day})
-    tx.insert(entries, session=session, decision=decision.key, change=tx.id)
-
-
-def take_back(tx: Change, change: int) -> None:
-    """Undo a whole confirmation. Its decisions that still stand are then proposed again."""
-    try:
-        tx.undo(change, own_only=False)
-    except Stale as error:
-        raise UserError("personnel.roster_moved_on") from error

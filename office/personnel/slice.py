@@ -17,7 +17,7 @@ SLICE = Slice(
         Page(f"{MATTER}/vote", RECORD_KEEPERS, post=views.prepare_vote),
         Page(f"{PATH}/answers/{{decision}}", RECORD_KEEPERS, views.answer, views.answer),
         Page(f"{PATH}/roster", KEEPERS, post=views.update_roster),
-        Page(f"{PATH}/restore", KEEPERS, post=views.restore_roster),
+        Page(f"{PATH}/restore", KEEPERS, post=views.update_roster),
     ],
     entries=[
         Entry(

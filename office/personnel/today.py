@@ -13,8 +13,10 @@ from office.kit.hooks import ChecklistItem, Phase
 from office.kit.roles import ORGANIZERS, RECORD_KEEPERS
 from office.kit.today import Todo
 from office.paperwork.drafts import paper_path
+from office.personnel.following import lacking
 from office.personnel.queries import Business, Matter
-from office.personnel.rules import files_for, read_decisions
+from office.personnel.roster import Update
+from office.personnel.rules import Decision, files_for, read_decisions
 from office.roster.permissions import KEEPERS
 from office.session.access import SessionContext
 
@@ -37,6 +39,16 @@ def _todo(request: PageRequest, business: Business, key: str, anchor: str) -> pa
     )
 
 
+def proposed(request: PageRequest, business: Business) -> list[Decision]:
+    """Return the decisions that wait for this user to enter them in the roster."""
+    if not request.user.may(KEEPERS) or business.wrongly_entered:
+        return []
+    is_administrator = Role.ADMINISTRATOR in request.user.roles
+    waiting = lacking(request.site, business, by_administrator=is_administrator)
+    # One that changes nothing now may do so after another, as a re-election after a relief.
+    return waiting if any(business.updates[one.key] != Update() for one in waiting) else []
+
+
 def next_steps(request: PageRequest, business: Business) -> Iterator[Todo]:
     """Yield this user's steps in their order. The roster names who signs, so it precedes that."""
     keeps_roster = request.user.may(KEEPERS)
@@ -45,8 +57,7 @@ def next_steps(request: PageRequest, business: Business) -> Iterator[Todo]:
         yield _todo(request, business, "restore", "roster")(urgent=True)
     for matter in matters:
         yield from _resolution_steps(request, business, matter)
-    executive = Role.ADMINISTRATOR in request.user.roles
-    if keeps_roster and not business.wrongly_entered and business.proposed(executive=executive):
+    if proposed(request, business):
         yield _todo(request, business, "roster", "form-roster")()
     for matter in matters:
         yield from _ratification_steps(request, business, matter)

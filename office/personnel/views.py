@@ -20,7 +20,6 @@ from office.kit.acts import run_idempotent
 from office.kit.changes import Change
 from office.kit.download import download, make_file
 from office.kit.edit_conflicts import merged_ticks
-from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
 from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, TextField
 from office.kit.rendering import render
@@ -28,15 +27,14 @@ from office.kit.roles import ORGANIZERS, RECORD_KEEPERS, RECORD_READERS
 from office.kit.shortcuts import or_404
 from office.official.files import official_docx
 from office.paperwork.drafts import Draft, say
-from office.personnel import papers, roster
+from office.personnel import following, papers, roster
 from office.personnel.operations import file_resolution
 from office.personnel.queries import SUBJECT, Business, Matter
 from office.personnel.rules import Decision
 from office.personnel.tables import answers, entries, held_parts
-from office.personnel.today import next_steps, page_path
-from office.roster.accounts import change_roster
+from office.personnel.today import next_steps, page_path, proposed
 from office.roster.permissions import KEEPERS
-from office.session.access import SessionContext, get_session, require_unchanged, run_commands
+from office.session.access import SessionContext, get_session, run_commands
 
 READERS = RECORD_READERS | ORGANIZERS
 Handler = Callable[[PageRequest, SessionContext, Business], None]
@@ -65,7 +63,6 @@ def load(request: PageRequest) -> tuple[SessionContext, Business]:
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     context, business = load(request)
-    proposed = _proposed(request, business)
     names = accounts.names(request.site.auth)
     displaced = {
         decision.key: [names.get(who, who) for who in roster.displaced_by(update, decision)]
@@ -81,9 +78,8 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
         business=business,
         may_write=bool(context.roles & RECORD_KEEPERS),
         keeps_roster=request.user.may(KEEPERS),
-        proposed=proposed,
+        proposed=proposed(request, business),
         displaced=displaced,
-        seen=fingerprint_of([decision.key for decision in proposed]),
         step=next(next_steps(request, business), None),
         unchanged=roster.Update(),
         item_path=item_path,
@@ -166,48 +162,24 @@ def prepare_vote(request: PageRequest, context: SessionContext, business: Busine
         raise UserError("personnel.other_vote_waits")
 
 
-def _proposed(request: PageRequest, business: Business) -> list[Decision]:
-    """A post outside the council gives rights, so only an administrator enters one."""
-    if not request.user.may(KEEPERS) or business.wrongly_entered:
-        return []
-    return business.proposed(executive=Role.ADMINISTRATOR in request.user.roles)
-
-
 @page_action
 def update_roster(request: PageRequest, context: SessionContext, business: Business) -> None:
-    def work(tx: Change) -> bool:
-        proposed = _proposed(request, Business(tx.connection, context.number, context.meeting))
-        require_unchanged(request, [decision.key for decision in proposed])
-        for decision in proposed:
-            roster.enter(tx, context.number, decision)
-        return True
+    """Do what the hub has not done by itself, or note that the clerk has done it by hand."""
+    own = (request.site, request.acting_user, context.number, context.meeting)
+    following.take_back_fallen(*own)
+    following.enter_standing(*own, by_administrator=Role.ADMINISTRATOR in request.user.roles)
 
-    change_roster(request, work)
-
-
-@page_action
-def restore_roster(request: PageRequest, context: SessionContext, business: Business) -> None:
-    """Take back what fallen results entered, or note that the clerk has done so by hand."""
-
-    def work(tx: Change) -> bool:
+    def forget_fallen(tx: Change) -> bool:
         current = Business(tx.connection, context.number, context.meeting)
         keys = [decision.key for decision in current.wrongly_entered]
-        if not keys:
-            raise UserError("changed_meanwhile")
-        if "by_hand" in request.form:
-            rows = select(entries.c.id).filter_by(session=context.number)
-            for id in tx.connection.scalars(rows.where(entries.c.decision.in_(keys))).all():
-                tx.delete(entries, id)
-            return True
-        change = max(current.entered[key] for key in keys)
-        undone = (one for one in current.decisions if current.entered.get(one.key) == change)
-        executive = any(decision.office in roster.EXECUTIVE_TITLES for decision in undone)
-        if executive and Role.ADMINISTRATOR not in request.user.roles:
-            raise UserError("personnel.by_administrator")
-        roster.take_back(tx, change)
+        if keys and "by_hand" not in request.form:
+            raise UserError("personnel.roster_moved_on")
+        rows = select(entries.c.id).filter_by(session=context.number)
+        for id in tx.connection.scalars(rows.where(entries.c.decision.in_(keys))).all():
+            tx.delete(entries, id)
         return True
 
-    change_roster(request, work)
+    run_idempotent(request, forget_fallen)
 
 
 def answer(request: PageRequest) -> Response:

@@ -5,8 +5,10 @@ from datetime import date
 import pytest
 from msgspec.structs import replace
 
+from hub.auth import accounts
 from hub.auth.service import Door
 from hub.meeting.kinds import ItemKind
+from hub.meeting.people import Role
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.state.election_state import Post
 from hub.meeting.state.meeting import Item
@@ -68,12 +70,14 @@ def test_an_election_gives_the_request_and_the_roster_and_an_annulment_takes_the
 
 
 @pytest.mark.slow
-def test_reliefs_end_posts_and_mandates_and_only_an_administrator_gives_executive_posts(backoffice):
+def test_reliefs_end_posts_and_mandates_and_only_an_administrator_gives_posts_to_staff(backoffice):
     hall = Hall().adopts("Cho thôi giữ chức vụ Trưởng Ban Pháp chế đối với ông Nguyễn Văn A10")
     hall.adopts("Cho thôi làm nhiệm vụ đại biểu HĐND đối với ông Nguyễn Văn A11")
     hall.adopts("Miễn nhiệm chức vụ Ủy viên UBND đối với ông Không Có")
     hall.elects(Post(id="tb", name="Trưởng Ban Pháp chế HĐND tỉnh khóa XIX"), "A12")
     serve(backoffice, hall.elects(Post(id="ct", name="Chủ tịch UBND tỉnh"), "A7"))
+    clerk = accounts.NewAccount(person="A7", name="Lê Thị Hoa", standing=(Role.CLERK,))
+    accounts.add(backoffice.site.auth, clerk, THE_HUB, backoffice.now)
     press(backoffice.clerk, f"{PAGE}/roster")
     roster = roster_of(backoffice)
     assert (roster["A10"].positions, roster["A12"].committees) == ((), [LEGAL])
@@ -86,10 +90,7 @@ def test_reliefs_end_posts_and_mandates_and_only_an_administrator_gives_executiv
     press(admin, f"{PAGE}/roster")
     assert ("A7", "Chủ tịch") in backoffice.rows(post, "person", "title")
     hall.annuls()
-    backoffice.clerk.open(PAGE)
-    backoffice.clerk.fill_in(f"{PAGE}/restore")
-    assert "do quản trị viên cập nhật" in backoffice.clerk.refusal()
-    press(admin, f"{PAGE}/restore")
+    press(backoffice.clerk, f"{PAGE}/restore")
     assert ("A7", "Chủ tịch") not in backoffice.rows(post, "person", "title")
 
 

@@ -1,0 +1,122 @@
+"""Keeps the roster's posts equal to the results that stand."""
+
+import logging
+from collections.abc import Collection
+
+from sqlalchemy import Connection, func, select
+
+from db.engine import write
+from hub.auth.audit import ActingUser
+from hub.meeting.base import HUB_ACTOR
+from hub.meeting.kinds import Mark
+from hub.meeting.sitting.schedule import JOBS
+from hub.meeting.state.meeting import Meeting
+from hub.web.users import Site, roles_held
+from office.kit.changes import Stale, change_within, revisions
+from office.kit.database.tables import changed_rows
+from office.kit.rights.tables import post
+from office.personnel import roster
+from office.personnel.queries import Business
+from office.personnel.rules import Action, Decision, Office, read_decisions
+
+log = logging.getLogger(__name__)
+
+SOURCES = ("unit", "post", "roster_mandate", "personnel_answer")
+HELD_BY_ONE = (Office.CHAIR, Office.COMMITTEE_HEAD, Office.EXECUTIVE_CHAIR)
+THE_HUB = ActingUser(HUB_ACTOR, "")
+
+
+class ResultFollower:
+    """Compares a session with the roster whenever its results or the roster have changed."""
+
+    def __init__(self, site: Site) -> None:
+        self._site = site
+        self._seen: dict[int, object] = {}
+
+    def run_once(self, meetings: dict[int, Meeting]) -> None:
+        schedule = self._site.sessions.schedule()
+        query = select(func.max(changed_rows.c.change))
+        with self._site.office.connect() as connection:
+            latest = connection.scalar(query.where(changed_rows.c.table_name.in_(SOURCES)))
+        for number, meeting in meetings.items():
+            if number not in schedule.plenary or meeting.mark is Mark.REHEARSAL:
+                continue
+            state = (read_decisions(meeting)[0], latest)
+            if self._seen.get(number) == state:
+                continue
+            take_back_fallen(self._site, THE_HUB, number, meeting)
+            # The roster may have moved on since an older session, so its results wait for a clerk.
+            if number == schedule.last_held():
+                enter_standing(self._site, THE_HUB, number, meeting)
+            self._seen[number] = state
+
+
+def lacking(site: Site, business: Business, *, by_administrator: bool) -> list[Decision]:
+    """Return the decisions to enter. Only an administrator gives a post to the Office's staff."""
+
+    def appoints_staff(decision: Decision) -> bool:
+        person = decision.person.id if decision.person else ""
+        return decision.action is Action.ELECT and bool(roles_held(site, person) & JOBS)
+
+    return [one for one in business.unentered if by_administrator or not appoints_staff(one)]
+
+
+def enter_standing(
+    site: Site, user: ActingUser, number: int, meeting: Meeting, *, by_administrator: bool = False
+) -> None:
+    """Enter the results of a session that the roster lacks."""
+    with write(site.office) as connection:
+        business = Business(connection, number, meeting)
+        for decision in lacking(site, business, by_administrator=by_administrator):
+            roster.enter(connection, user, site.now(), number, decision)
+
+
+def take_back_fallen(site: Site, user: ActingUser, number: int, meeting: Meeting) -> None:
+    """Undo what fallen results have entered, unless somebody has changed those posts since."""
+    with site.office.connect() as connection:
+        fallen = Business(connection, number, meeting).wrongly_entered
+    for decision in reversed(fallen):
+        try:
+            with write(site.office) as connection:
+                business = Business(connection, number, meeting)
+                if decision in business.wrongly_entered:
+                    _take_back(connection, user, site.now(), business, decision)
+        except Stale:
+            log.info("the roster keeps a fallen result", extra={"meeting": number})
+
+
+def _take_back(
+    connection: Connection, user: ActingUser, now: int, business: Business, fallen: Decision
+) -> None:
+    """Undo one decision. Those that were entered with it, or on top of it, are entered again."""
+    by_change: dict[int, list[Decision]] = {}
+    for decision in business.decisions:
+        if business.entered.get(decision.key, 0) >= business.entered[fallen.key]:
+            by_change.setdefault(business.entered[decision.key], []).append(decision)
+    undone: list[int] = []
+    affected: set[tuple[str, str]] = set()
+    for change in sorted(by_change):
+        subjects = _subjects(connection, change, by_change[change])
+        if not undone or subjects & affected:
+            undone.append(change)
+            affected |= subjects
+    for change in reversed(undone):
+        with change_within(connection, user, now) as tx:
+            tx.undo(change, own_only=False)
+    for decision in (one for change in undone for one in by_change[change]):
+        if business.holds(decision):
+            roster.enter(connection, user, now, business.number, decision)
+
+
+def _subjects(
+    connection: Connection, change: int, decisions: Collection[Decision]
+) -> set[tuple[str, str]]:
+    """Return the people, and the posts with a single holder, that a change concerns."""
+    rows = (
+        one.after or one.before for one in revisions(connection, change) if one.table == post.name
+    )
+    return {
+        *(("person", str(row["person"])) for row in rows if row),
+        *(("person", one.person.id) for one in decisions if one.person),
+        *(("office", one.office) for one in decisions if one.office in HELD_BY_ONE),
+    }
