@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from hub.auth.rights import ATTENDING, LEADING
 from hub.meeting.conditions import MAX_TITLE_LENGTH
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting import names
 from hub.meeting.sitting.discussion import roles_anywhere
+from hub.meeting.sitting.home import HOME
 from hub.meeting.sitting.membership import STAFF
 from hub.web.typed_text import within
 from office.accounts.lookup import find_by_seat
@@ -16,7 +17,7 @@ from office.accounts.lookup import find_by_seat
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from hub.meeting.state.meeting import Meeting
+    from hub.meeting.state.meeting import Meeting, Room
 
 GIVEN = (
     Role.DELEGATE,
@@ -31,6 +32,24 @@ GIVEN = (
     Role.ADMINISTRATOR,
 )
 KINDS = ("everybody", "delegates", "staff", "others")
+
+
+class RemoteRoom(NamedTuple):
+    room: Room
+    people: list[Person]
+
+    @property
+    def operators(self) -> list[str]:
+        return [person.name for person in self.people if Role.ROOM_OPERATOR in person.roles]
+
+
+def remote_rooms(meeting: Meeting) -> list[RemoteRoom]:
+    """Return the remote rooms with their people. Those at home share no room."""
+    return [
+        RemoteRoom(room, [person for person in meeting.people.values() if person.room == room.id])
+        for room in meeting.rooms.values()
+        if room.joins and room.id != HOME
+    ]
 
 
 def listed(meeting: Meeting, asked: str, kind: str) -> list[Person]:

@@ -4,7 +4,7 @@ from office.kit.roles import CARD_ISSUERS, ORGANIZERS
 from office.kit.search.sources import ListSearch
 from office.kit.shortcuts import redirect_to
 from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
-from office.session.people import card_views, search, views
+from office.session.people import card_views, remote_rooms, search, views
 
 SLICE = Slice(
     manual="preparing",
@@ -13,6 +13,7 @@ SLICE = Slice(
         Page(f"{SESSION}/people/{{person}}", ORGANIZERS, get=views.one, post=views.change),
         Page(f"{SESSION}/people/{{person}}/mandate", ORGANIZERS, post=views.end_mandate),
         Page(f"{SESSION}/people/{{person}}/chair", ORGANIZERS, post=views.appoint_chair),
+        Page(f"{SESSION}/remote-rooms", ORGANIZERS, remote_rooms.index, remote_rooms.change),
         Page(f"{SESSION}/clerks", CARD_ISSUERS, post=views.add_clerk),
         Page(f"{SESSION}/cards", CARD_ISSUERS, get=redirect_to(f"{SESSION}/people")),
         Page(
@@ -30,6 +31,7 @@ SLICE = Slice(
             action=True,
             keywords="office.print_cards",
         ),
+        Entry(Area.MEETINGS, "office.add_remote_room", f"{SESSION}/remote-rooms", action=True),
     ],
     search=[ListSearch("search.person", search.people)],
 )
