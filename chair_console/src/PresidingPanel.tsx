@@ -4,6 +4,7 @@ import type { JSX } from "preact";
 import { DangerKey, Key } from "../../hub/client/parts/Key.tsx";
 import { PersonLine } from "../../hub/client/parts/Rows.tsx";
 import { handOver, takePresiding } from "./asking.ts";
+import { CHANGE_PERSON } from "./change-person.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, isHere, nameOf, personOf, presidingOf } from "./facts.ts";
 import { attends } from "./lists.ts";
@@ -11,11 +12,12 @@ import { chairWord } from "./room.ts";
 import { Side } from "./Side.tsx";
 import { say, told } from "./words.ts";
 
-/** Whoever sits at the presidium's table; the hub knows who belongs to it and refuses others. */
+/** The delegates at the presidium's table or at a desk; the hub knows who belongs to it and refuses others. */
 function candidates(f: Facts): readonly string[] {
   if (f.notes) return f.notes.chairs;
-  const seats = Object.values(f.plan?.seats ?? {});
-  return seats.flatMap(({ section, person }) => (section === "presidium" && person !== undefined && personOf(f, person)?.mandate ? [person] : []));
+  const seated = Object.values(f.plan?.seats ?? {}).flatMap(({ section, person }) => (section === "presidium" && person !== undefined ? [person] : []));
+  const atDesks = Object.values(f.screens).flatMap(({ kind, person }) => (kind === "desk" ? [person] : []));
+  return [...new Set([...seated, ...atDesks])].filter((person) => personOf(f, person)?.mandate);
 }
 
 export function PresidingPanel({ desk }: { desk: Desk }): JSX.Element {
@@ -28,7 +30,7 @@ export function PresidingPanel({ desk }: { desk: Desk }): JSX.Element {
     <DangerKey onPress={() => desk.run(takePresiding())}>{say("desk.take")}</DangerKey>
   );
   return (
-    <Side desk={desk} title={told(chairWord(f))} foot={take}>
+    <Side desk={desk} title={told(chairWord(f))} foot={<><Key onPress={() => desk.run(CHANGE_PERSON)}>{say("desk.change_person")}</Key>{take}</>}>
       <div class="rows" tabIndex={0} role="group">
         <p class="about"><span class="name serif">{nameOf(f, chair)}</span><br />{personOf(f, chair)?.title}</p>
         {others.length > 0 && <div class="ph"><h3>{say("words.presidium")}</h3></div>}

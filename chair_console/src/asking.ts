@@ -39,7 +39,7 @@ export type Opened =
   | { readonly is: "committee"; readonly proposing?: { readonly item: string | undefined } }
   | ElectionForm
   | { readonly is: "round" | "seal" }
-  | { readonly is: "conclude" | "saveNote" | "saveHands" | "papers" }
+  | { readonly is: "conclude" | "saveNote" | "saveHands" | "papers" | "changePerson" }
   | { readonly is: "scene" | "present" | "manual" | "suspend" | "count" | "persons" | "consent" | "explain" };
 
 /** What a key does: asks the hub at once, or opens something first. `warned`: the key itself says what becomes public. */

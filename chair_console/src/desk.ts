@@ -10,6 +10,7 @@ import { typing } from "../../hub/client/reload.ts";
 import { setting } from "../../hub/client/storage.ts";
 import type { Doing, FollowUp, Opened } from "./asking.ts";
 import { type Notebook, createNotebook } from "./body/notebook.ts";
+import { changePersonPath } from "./change-person.ts";
 import { type Facts, type Shown, SECOND } from "./facts.ts";
 import { type Feed, createFeed } from "./feed.ts";
 import { createPassed } from "./passed.ts";
@@ -168,6 +169,7 @@ export function createDesk(live: Live): Desk {
         const number = live.welcome.peek()?.session;
         return location.assign(facts.peek().session?.host ? `/office/meetings/${number}` : `/office/sessions/${number}/minutes`);
       }
+      case "changePerson": return location.assign(changePersonPath(facts.peek(), live.welcome.peek()?.session));
       case "saveNote": return withNoteForm((form) => form?.querySelector<HTMLElement>("[type=submit]")?.click());
       case "saveHands": {
         // A document or the whole agenda may have taken the form's place.

@@ -15,6 +15,7 @@ import "../../hub/client/documents/page.css";
 import "../../hub/client/presenting/presenter.css";
 import { dress } from "../../hub/client/theme.ts";
 import { keepAwake } from "../../hub/client/wake.ts";
+import { followHandOver } from "./change-person.ts";
 import { createDesk } from "./desk.ts";
 import { keepLobby } from "./lobby-bell.ts";
 import { guardDoublePresses, leaveKeyboardFree } from "./pointing.ts";
@@ -38,6 +39,7 @@ if (past === undefined) {
   leaveKeyboardFree();
   guardDoublePresses();
   keepLobby(desk);
+  followHandOver(live, () => desk.facts.value);
 }
 
 render(<Screen desk={desk} />, document.getElementById("screen") ?? document.body);

@@ -4,6 +4,7 @@ import { find, fold } from "../../hub/client/names.ts";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import type { CommandName } from "../../hub/client/protocol.ts";
 import { type Doing, annul, annulWord, decidePrivacy, openPrivately } from "./asking.ts";
+import { CHANGE_PERSON, inCouncilHall } from "./change-person.ts";
 import type { Errand, Panel } from "./desk.ts";
 import { board } from "./committee.ts";
 import { type Facts, inGroup, sittingOf } from "./facts.ts";
@@ -56,7 +57,7 @@ function ofSitting(f: Facts): Listed {
     decides(f, "ChangeResumption") && breaking(f),
     decides(f, "CloseSitting") && act("close", "desk.close_sitting", "leave", endSlot(f)),
     decides(f, "DecidePrivacy") && privacy(f),
-    panel("presiding", "desk.hand_over", "people"),
+    inCouncilHall(f) ? act("presiding", "desk.change_person", "people", { does: CHANGE_PERSON }) : panel("presiding", "desk.hand_over", "people"),
     act("agenda", "desk.agenda", "agenda", { does: { wide: true } }),
     !inGroup(f) && panel("versions", "words.versions", "page"),
     f.may("FinishItem") && act("finish", "desk.finish_item", "done", or(item !== undefined && endingItem(f, { do: "FinishItem", item }), "desk.no_item_under_way")),
@@ -174,7 +175,7 @@ export function alsoCalled({ id }: OtherAct): string {
   return say(`desk.also.${id}`);
 }
 
-const SOUGHT = ["agenda", "annul", "people", "personnel", "prepare", "print", "queue", "series", "suspend"] as const;
+const SOUGHT = ["agenda", "annul", "people", "personnel", "prepare", "presiding", "print", "queue", "series", "suspend"] as const;
 
 /** Words that find an act, and have no room under its name. */
 function alsoSought({ id }: OtherAct): readonly string[] {

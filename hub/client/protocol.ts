@@ -2093,7 +2093,7 @@ export interface AppointGroupSecretary {
   readonly room?: string;
 }
 
-/** Say who presides over a group's room; over the hall only the presidium itself decides. */
+/** Say who presides over a group's room, or over the hall until the council's session opens. */
 export interface AppointPresiding {
   readonly do: "AppointPresiding";
   readonly to: string;
@@ -2946,7 +2946,8 @@ export interface GoOnWithOneCopy {
 /**
  * Let another member of the presidium preside; in a group's room another delegate.
  *
- * The chair whom this session has elected joins the presidium by it.
+ * The leaders whom this session has elected join the presidium by it, and an outgoing chair
+ * leaves.
  */
 export interface HandOverPresiding {
   readonly do: "HandOverPresiding";

@@ -87,6 +87,7 @@ PAGES: dict[str, tuple[Allowed, tuple[Door, ...]]] = {
     "/sign-in/pin": (ANYBODY, OWN_DOOR),
     "/sign-in/seat": (ANYBODY, OWN_DOOR),
     "/sign-in/staff": (ANYBODY, OWN_DOOR),
+    "/sign-in/change": (ANYBODY, OWN_DOOR),
     "/sign-in/desk": (ANYBODY, SEAT_DOOR),
     "/in": (ANYBODY, OWN_DOOR),
     "/in/{token}": (ANYBODY, OWN_DOOR),

@@ -7,6 +7,7 @@ from hub.web import (
     boxes,
     card,
     certificate,
+    change_person,
     desks,
     links,
     manual,
@@ -20,6 +21,7 @@ from hub.web.static_files import CachedFiles
 
 PAGES: list[Route] = [
     *sign_in.ROUTES,
+    *change_person.ROUTES,
     *links.ROUTES,
     *pairing.ROUTES,
     *account.ROUTES,

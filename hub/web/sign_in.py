@@ -1,6 +1,7 @@
 """Sign-in pages: delegates use a number or card and a PIN, staff a password."""
 
 from contextlib import suppress
+from typing import Any
 
 from sqlalchemy.exc import DBAPIError
 from starlette.responses import Response
@@ -136,20 +137,28 @@ def _render_pin_form(
     *,
     without_pin: bool = False,
 ) -> Response:
-    caller = forms.encrypt_field(request.site.auth.key, CALLER, person, request.now)
-    offer = offer_for(request, person)
     return request.render(
         "pin.html",
         400 if error else 200,
-        refusal=error,
-        mark=_device_short_id(request),
-        caller=caller,
-        name=with_apart(request.site.council_session(), person, name),
+        **pin_form_values(request, person, name, error),
         without=without_pin,
-        check_in=offer,
-        ticked="check_in" in request.form if error else offer and offer.ticked,
         desk=not without_pin and desks.is_desk(request) and desks.is_leader(request, person),
     )
+
+
+def pin_form_values(
+    request: PageRequest, person: str, name: str, error: UserError | None
+) -> dict[str, Any]:
+    """Return what every page that asks for a PIN shows."""
+    offer = offer_for(request, person)
+    return {
+        "refusal": error,
+        "mark": _device_short_id(request),
+        "caller": forms.encrypt_field(request.site.auth.key, CALLER, person, request.now),
+        "name": with_apart(request.site.council_session(), person, name),
+        "check_in": offer,
+        "ticked": "check_in" in request.form if error else offer and offer.ticked,
+    }
 
 
 def render_staff_form(

@@ -25,6 +25,7 @@ from hub.meeting.votes.vote_start import OpenVote
 from office.documents.operations import issue
 from office.documents.tables import renditions
 from office.kit.changes import change
+from office.personnel.tables import entries
 from office.record.resolutions.tables import texts
 from office.roster.operations import begin_term, save_list
 from office.roster.rules import Delegate
@@ -111,14 +112,14 @@ def test_the_new_chair_takes_over_and_the_resolution_is_ready_to_certify(office,
         expect(gold).to_contain_text("Mời Chủ tịch mới chủ tọa", timeout=PATIENCE_MS)
         desk.wait_for_function(SETTLED, arg={"wanted": ".edge .gold:not(.lock)", "words": ""})
         gold.click()
-        desk.locator(".gold.lock").wait_for()
+        desk.get_by_role("heading", name="Đổi người").wait_for()
     assert office.meeting().rooms["hall"].presiding == NEW
 
     with chromium.new_context(**size) as context:
         page = page_of(context, CLERK)
+        wait_until(lambda: stored(entries.c.id), 120)
         page.goto(PAGE)
         assert not faults(page)
-        page.get_by_role("button", name="Cập nhật danh sách").first.click()
         page.get_by_text("Danh sách đã khớp với kết quả.").wait_for()
         page.locator(".next .gold", has_text="Lập dự thảo nghị quyết").click()
         page.get_by_role("link", name="Phát hành cho đại biểu").wait_for()

@@ -1,0 +1,61 @@
+"""Somebody else takes the desk with card and PIN, and the chair passes only as they choose."""
+
+import pytest
+
+from hub.meeting.sitting.session import OpenSitting
+from tests.hub.meeting.sentences import CHAIR
+from tests.hub.web.guests import where
+from tests.office.secretariat import Secretariat, Visitor
+from tests.office.test_morning import a_desk, signs_in
+
+CHANGE = "/sign-in/change?session=1"
+DESK = "/desk?session=1"
+
+
+def desk_of(office: Secretariat, person: str) -> Visitor:
+    machine = a_desk(office.opens(None, (CHAIR, OpenSitting(sitting="B1"))))
+    signs_in(machine, person, office.pin_of(person))
+    return machine
+
+
+def shows_card(machine: Visitor, person: str) -> int:
+    machine.open(CHANGE)
+    return machine.send(CHANGE, number=person).status_code
+
+
+def chair_of(office: Secretariat) -> str | None:
+    return office.meeting().rooms["hall"].presiding
+
+
+def test_the_chair_is_handed_over_only_with_the_right_pin(office: Secretariat) -> None:
+    machine, pin = desk_of(office, CHAIR), office.pin_of("A2")
+    assert shows_card(machine, "A9") == 400
+    shows_card(machine, "A2")
+    assert machine.fill_in(CHANGE, pin="0").status_code == 400
+    assert chair_of(office) == CHAIR
+    assert where(machine.fill_in(CHANGE, pin=pin)) == DESK
+    assert chair_of(office) == "A2"
+    assert "Nguyễn Văn A2" in machine.open("/account").text
+
+
+@pytest.mark.slow
+def test_a_take_over_needs_a_reason_and_a_secretary_hands_nothing_over(office: Secretariat) -> None:
+    machine, pin = desk_of(office, "S1"), office.pin_of("A2")
+    shows_card(machine, "A2")
+    for wrong in ({"way": "hand_over"}, {"way": "take_over", "reason": " "}):
+        assert machine.fill_in(CHANGE, pin=pin, **wrong).status_code == 400
+    assert chair_of(office) == CHAIR
+    assert where(machine.fill_in(CHANGE, pin=pin, way="take_over", reason="Bị ốm")) == DESK
+    assert chair_of(office) == "A2"
+    pin = office.pin_of(CHAIR)
+    shows_card(machine, CHAIR)
+    assert where(machine.fill_in(CHANGE, pin=pin, way="sign_in")) == DESK
+    assert chair_of(office) == "A2"
+
+
+@pytest.mark.slow
+def test_a_card_changes_nobody_on_a_device_that_is_no_desk(office: Secretariat) -> None:
+    laptop = office.opens().visitor(CHAIR)
+    assert where(office.stranger().open(CHANGE)) == "/sign-in?other"
+    assert 'name="number"' not in laptop.open(CHANGE).text
+    assert where(laptop.send("/sign-out")) == "/sign-in/staff"
