@@ -7,6 +7,7 @@ import { type NextAct, DUE, NOT_DUE, STEP, onwards } from "./act.ts";
 import { type Doing, addSitting, closeSession, mayDo } from "./asking.ts";
 import { bodyAct } from "./body/acts.ts";
 import { afterBox } from "./box/afterwards.ts";
+import { awaitingChair } from "./change-person.ts";
 import { type Facts, MINUTE, inGroup, itemOf, itemsLeft, nameOf, nextToSpeak, plannedAt, plannedHour, sittingOf, waitingOf } from "./facts.ts";
 import { guided, plainSpeeches, stepsOf } from "./guidance.ts";
 import { hearingAct } from "./hearing-acts.ts";
@@ -56,7 +57,7 @@ function resting(reason: string): NextAct {
 /** Whoever may not do it sees what is next all the same, locked. */
 function permitted(f: Facts, act: NextAct): NextAct {
   if (act.does === undefined || mayDo(f, act.does)) return act;
-  return { ...act, mode: "locked", act: `${act.act}:other`, others: true, why: { reason: "not_allowed" } };
+  return awaitingChair(f) ?? { ...act, mode: "locked", act: `${act.act}:other`, others: true, why: { reason: "not_allowed" } };
 }
 
 /** Whoever presides is a delegate too, and may never touch a tablet before the roll of a vote is fixed. */
