@@ -13,6 +13,7 @@ import { shortGroup } from "./lists.ts";
 import { candidates, questionActs, registered, stageWords } from "./questioning.ts";
 import { type RowAct, rowActs } from "./queue.ts";
 import { Side } from "./Side.tsx";
+import { VoterQuestions } from "./VoterQuestions.tsx";
 import { say, told } from "./words.ts";
 
 const menu = (desk: Desk, acts: readonly RowAct[]): MenuAct[] =>
@@ -38,6 +39,7 @@ export function QuestioningPanel({ desk }: { desk: Desk }): JSX.Element {
             ))}
           </ol>
         )}
+        <VoterQuestions desk={desk} />
         <div class="ph"><h3>{say("desk.registered")} <small>{say("words.delegates", { count: waiting.length })}</small></h3></div>
         <ol class="queue">
           {waiting.map((question, index) => <Question key={question.id} desk={desk} f={f} question={question} lead={index + 1} listed />)}

@@ -15,6 +15,7 @@ import { roomOf } from "./hearing.ts";
 import { Side } from "./Side.tsx";
 import { offBecause, offWhileStale } from "./why-not.ts";
 import { notHeard } from "./room.ts";
+import { VoterQuestions } from "./VoterQuestions.tsx";
 import { say, told } from "./words.ts";
 
 const menu = (desk: Desk, acts: readonly RowAct[]): MenuAct[] =>
@@ -37,6 +38,7 @@ export function QueuePanel({ desk }: { desk: Desk }): JSX.Element {
           ))}
         </ol>
         {queue.length === 0 && <p class="empty">{say(f.floor?.registration ? "desk.nobody_waits" : "desk.registration_closed")}</p>}
+        <VoterQuestions desk={desk} />
         <NotThere desk={desk} f={f} />
         <Skipped desk={desk} f={f} />
         <Quiet f={f} />

@@ -4,10 +4,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from starlette.responses import JSONResponse
+
+from hub.meeting.base import UserError
 from hub.meeting.people import Role
 from hub.meeting.sitting.schedule import Timing
 from office.delegate_messages.access import seal_of
+from office.kit.formats import parse_id
 from office.kit.rendering import render
+from office.kit.roles import RECORD_KEEPERS
 from office.voter_questions import queries
 from office.voter_questions.rules import State
 from office.voter_questions.tables import questions
@@ -18,6 +23,8 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
+
+AT_DESK = RECORD_KEEPERS | {Role.PRESIDING}
 
 
 def passed_to_user(request: PageRequest) -> dict[int, ColumnElement[bool]]:
@@ -40,3 +47,18 @@ def every(request: PageRequest) -> Response:
             for group in queries.groups(connection, seal_of(request), number, own)
         ]
     return render(request, "voter_questions/own.html", groups=groups, describe=describe)
+
+
+def for_desk(request: PageRequest) -> Response:
+    """Answer the desk with the wording of a session's questions that were passed to the chair."""
+    session = parse_id(request.path["session"])
+    if not request.user.roles_in(session) & AT_DESK:
+        raise UserError("doors.no_page")
+    with request.site.office.connect() as connection:
+        passed = questions.c.state == State.CHAIR
+        groups = queries.groups(connection, seal_of(request), session, passed)
+    listed = [
+        {"number": group.first.number, "text": group.wording, "voters": len(group.rows)}
+        for group in groups
+    ]
+    return JSONResponse(listed, headers={"Cache-Control": "no-store"})

@@ -21,6 +21,7 @@ SLICE = Slice(
         Page(QUEUE, RECORD_KEEPERS, views.queue, views.act, fields=views.PAGE_SIZE + 10),
         changes_page(f"{QUEUE}/changes", RECORD_KEEPERS, questions.name),
         Page(f"{QUEUE}/new", RECORD_KEEPERS, views.hotline, views.hotline),
+        Page(f"{QUEUE}/chair", delegate_views.AT_DESK, delegate_views.for_desk),
         Page(f"{QUEUE}/summary", RECORD_KEEPERS, summary.page),
         Page(f"{QUEUE}/summary/pdf", RECORD_KEEPERS, summary.pdf),
         Page(f"{QUEUE}/{{id}}", RECORD_KEEPERS, question_views.one, question_views.decide),

@@ -2,6 +2,8 @@
 
 import pytest
 
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.sitting.session import OpenSitting
 from tests.office.delegate_messages.council import TOPIC, submit
 from tests.office.delegate_messages.phone import PHONE, check, look_up
 from tests.office.voter_questions.test_views import OWN, QUEUE, opened
@@ -48,3 +50,16 @@ async def test_the_chairs_page_updates_and_the_other_pages_are_accessible(counci
     for name in ("new", "summary"):
         await user.open(clerk, f"{QUEUE}/{name}")
         await check(user, name)
+
+
+@pytest.mark.slow
+async def test_the_desk_shows_what_was_passed_to_the_chair(council, user):
+    clerk = opened(council)
+    council.ask("Bao giờ có cầu qua suối ở thôn Đông? Mùa mưa, trẻ em phải nghỉ học cả tuần.")
+    submit(clerk, QUEUE, act="chair", row=["1"])
+    async with council.secretariat.hub.screen("A1", "desk") as desk:
+        await desk.ask(OpenSitting(sitting="B1"))
+        await desk.ask(StartItem(item="cv"))
+    await user.open(council.signed_in("A1"), "/desk")
+    passed = user.page.get_by_role("region", name="Câu hỏi của cử tri")
+    await passed.get_by_text("có cầu").wait_for()

@@ -47,6 +47,10 @@ def test_a_question_reaches_the_chair_only_as_the_secretariat_words_it(council):
     assert "Vì sao trạm thiếu thuốc?" in page(chair, OWN)
     assert not re.search("Hoa|hết thuốc", chair.text())
     assert "thiếu thuốc" not in page(five, OWN)
+    council.ask("Câu chưa đọc?")
+    at_desk = council.secretariat.visitor("A1").open(f"{QUEUE}/chair").json()
+    assert at_desk == [{"number": 1, "text": "Vì sao trạm thiếu thuốc?", "voters": 1}]
+    assert council.secretariat.visitor("A2").open(f"{QUEUE}/chair").status_code == 403
     assert "Vì sao trạm thiếu thuốc?" in page(clerk, f"{QUEUE}/summary")
     assert "đã được chuyển đến chủ tọa" in council.status(code)
     with council.office.connect() as connection:
