@@ -92,7 +92,7 @@ function Nominating({ desk, election }: { desk: Desk; election: ElectionShape })
   const rename = (name: string): void => change({ name, ...(at.posts === (personNamed(at.name)?.title ?? "") ? { posts: personNamed(name)?.title ?? "" } : {}) });
   const [candidates, nominators] = [meant(at.name, f.people, [at.other]), at.how === "delegate" ? meant(at.by, f.people) : []];
   return (
-    <FormFrame desk={desk} title={sayBallot("ballots.election.nominate")} about={election.title} submit={say("desk.record")} lacks={unchosen([...candidates, ...nominators])} onSubmit={() => desk.ask(nomination(election, at, f.people))}>
+    <FormFrame desk={desk} title={sayBallot("ballots.election.nominate")} about={election.title} wide submit={say("desk.record")} lacks={unchosen([...candidates, ...nominators])} onSubmit={() => desk.ask(nomination(election, at, f.people))}>
       <label class="inp"><span>{sayBallot("ballots.election.post")}</span>
         <select value={at.post} onChange={(event) => change({ post: event.currentTarget.value, ...(at.how === "proposer" ? { by: election.posts.find(({ id }) => id === event.currentTarget.value)?.proposer ?? "" } : {}) })}>{election.posts.map((post) => <option key={post.id} value={post.id}>{post.name}</option>)}</select>
       </label>

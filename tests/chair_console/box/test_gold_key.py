@@ -145,9 +145,8 @@ async def committee_chosen(hall):
     await hall.room.desk.until(lambda parts: parts["vote"]["stage"] == "open")
     for tablet in hall.room.tablets.values():
         await tablet.ask(CastBallot(vote=hall.room.desk.parts["vote"]["id"], choice=Choice.FOR))
-    for words in ("Đóng", "Công bố", "Ban kiểm phiếu"):
+    for words in ("Đóng", "Công bố"):
         await hall.gold(words)
-    await hall.desk.locator("dialog [type=submit]").click()
 
 
 @pytest.mark.long

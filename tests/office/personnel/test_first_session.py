@@ -1,4 +1,4 @@
-"""On an empty installation, an outgoing chair is named, presides, hands over and is gone."""
+"""On an empty installation, gold alone leads two chairs through a term's first session."""
 
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
@@ -9,43 +9,46 @@ from playwright.sync_api import expect
 
 from hub.auth import accounts, desks
 from hub.auth.service import Door
-from hub.meeting.agenda.agenda import StartItem
-from hub.meeting.kinds import AttendanceKind, Form
+from hub.meeting.agenda.confirmations import confirmations
+from hub.meeting.kinds import Form, Stage, VoteStage
 from hub.meeting.people import Role
-from hub.meeting.personnel.election_ballots import PrepareElection
-from hub.meeting.personnel.elections import CloseCandidates, Nominate, PlanElection
-from hub.meeting.personnel.sheet_counts import ConfirmSheets, EnterSheets
+from hub.meeting.personnel.sheet_counts import EnterSheets
 from hub.meeting.personnel.sheets import LineTally, SheetMark
-from hub.meeting.sitting.attendance import RecordAttendance
-from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.votes.ballots import CastBallot
-from hub.meeting.votes.committee import ChooseCommittee
-from hub.meeting.votes.vote_end import CloseVote
-from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
-from hub.meeting.votes.vote_start import OpenVote, PrepareVote
+from hub.meeting.votes.hands import EnterHands
+from hub.meeting.votes.vote_results import AnnulVote
 from office.kit.changes import change
 from office.kit.council.store import save
 from office.roster.operations import begin_term, save_list
 from office.roster.queries import roster_on
 from office.roster.rules import Delegate
 from tests.browsing import faults
-from tests.chair_console.page import SETTLED
+from tests.chair_console.chamber import ARTEFACTS
+from tests.chair_console.page import SETTLED, TAKEN
 from tests.days import day_ahead
 from tests.hub.auth.hall import THE_HUB
 from tests.office.documents.dossiers.sittings import wait_until
 from tests.office.next_session.test_views import new_clerk
-from tests.office.personnel.council import COUNCIL_CHAIR
 from tests.pace import PATIENCE, PATIENCE_MS
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(300)]
 NAMES = ("Trần Thị Bình", "Vũ Văn Cường", "Lý Thị Dung", "Hồ Văn Em", "Mai Thị Giang", "Đỗ Văn Hải")
 DELEGATES = {f"DB{number:03}": name for number, name in enumerate(NAMES, 1)}
-NEW, _, SECRETARY, *COUNTERS = DELEGATES
+NEW, VICE, SECRETARY, *COUNTERS = DELEGATES
+STANDING = {
+    "Chủ tịch HĐND xã": DELEGATES[NEW],
+    "Phó Chủ tịch HĐND xã": DELEGATES[VICE],
+    "Chủ tịch UBND xã": "Ngô Văn Khoa",
+}
+PROGRAMME = "\n".join(("Khai mạc", *(f"Bầu {post}" for post in STANDING), "Bế mạc"))
+CLOSING = "close:B1"
+COUNTED = "() => /:all$|^confirm:|^sheets:/.test(document.querySelector('.edge .gold').dataset.act)"
 
 
 def ask(office, person, *commands, kind="desk"):
     async def send():
-        async with office.hub.screen(person, kind) as screen:
+        async with office.hub.screen(person, kind, session="1") as screen:
             for command in commands:
                 answer = await screen.ask(command)
                 assert "reason" not in answer, (command, answer)
@@ -54,51 +57,60 @@ def ask(office, person, *commands, kind="desk"):
         pool.submit(asyncio.run, send()).result()
 
 
-def elect(office, chair):
-    """Open the session and elect `NEW` on paper. Return the ballot's id."""
-
-    def vote():
-        return office.meeting().rooms["hall"].vote
-
+def hall_does_its_part(office):
+    """Cast or count the ballots of an open vote. Say whether there was one."""
     meeting = office.meeting()
-    sitting, item = next(iter(meeting.sittings)), meeting.agenda[0]
-    roll = RecordAttendance(sitting=sitting, people=tuple(DELEGATES), kind=AttendanceKind.PRESENT)
-    ask(office, "lan", roll)
-    ask(
-        office,
-        chair,
-        OpenSitting(sitting=sitting),
-        StartItem(item=item),
-        PrepareVote(title="Thủ tục", form=Form.NAMED),
-    )
-    agreed = vote()
-    ask(office, chair, OpenVote(vote=agreed))
-    for person in DELEGATES:
-        ask(office, person, CastBallot(vote=agreed, choice="for"), kind="tablet")
-    ask(office, chair, CloseVote(vote=agreed), DeclareResult(vote=agreed))
-    ask(
-        office,
-        "lan",
-        ChooseCommittee(members=tuple(COUNTERS), vote=agreed),
-        PlanElection(title="Bầu cử", posts=(COUNCIL_CHAIR,), item=item),
-    )
-    [election] = office.meeting().elections
-    ask(
-        office,
-        "lan",
-        Nominate(election=election, post="ct", name=DELEGATES[NEW], person=NEW, by="Chủ tọa"),
-        CloseCandidates(election=election, vote=agreed),
-        PrepareElection(
-            election=election, title="Bầu Chủ tịch HĐND", item=item, parts=("ct",), form=Form.PAPER
-        ),
-    )
-    line = LineTally(counts={SheetMark.CHOSEN: 6, SheetMark.NOT_CHOSEN: 0})
-    count = EnterSheets(vote=vote(), issued=6, returned=6, valid=6, invalid=0, lines=(line,))
-    ask(office, chair, OpenVote(vote=vote()))
-    ask(office, "lan", count)
-    ask(office, SECRETARY, count, ConfirmSheets(vote=vote()))
-    ask(office, chair, DeclareResult(vote=vote()))
-    return vote()
+    vote = meeting.votes.get(meeting.rooms["hall"].vote)
+    if vote is None or vote.stage is not VoteStage.OPEN:
+        return False
+    if vote.sheet:
+        line = LineTally(counts={SheetMark.CHOSEN: 6, SheetMark.NOT_CHOSEN: 0})
+        count = EnterSheets(vote=vote.id, issued=6, returned=6, valid=6, invalid=0, lines=(line,))
+        ask(office, "lan", count)
+        ask(office, SECRETARY, count)
+    elif vote.form is Form.HANDS:
+        ask(office, "lan", EnterHands(vote=vote.id, in_favour=6, against=0, abstain=0))
+    else:
+        for person in DELEGATES:
+            ask(office, person, CastBallot(vote=vote.id, choice="for"), kind="tablet")
+    return True
+
+
+def answer_dialog(desk, act):
+    """Type only what nobody can know: who stands, and who counts."""
+    dialog = desk.get_by_role("dialog")
+    if "nominate" in act:
+        post = dialog.locator("select option:checked").inner_text()
+        dialog.get_by_label("Họ và tên").fill(STANDING[post])
+    if "counting_board" in act:
+        for person in COUNTERS:
+            dialog.get_by_label(DELEGATES[person]).check()
+    desk.screenshot(path=ARTEFACTS / f"first-{act.split(':')[:2][-1]}.png")
+    if act.startswith(CLOSING):
+        expect(dialog).to_contain_text("Không còn việc gì mở")
+    dialog.locator("[type=submit], .acts .key.danger").click()
+    dialog.wait_for(state="detached")
+
+
+def press_gold(office, desk, until):
+    """Press only gold until it does this act. Return the acts."""
+    acts = []
+    while not (acts and acts[-1].startswith(until)):
+        assert len(acts) < 60, f"it goes in circles: {acts}"
+        if hall_does_its_part(office):
+            desk.wait_for_function(COUNTED)
+        desk.evaluate("() => { window.meant = null }")
+        ready = {"wanted": ".edge .gold:not(.lock)", "words": ""}
+        acts.append(desk.wait_for_function(SETTLED, arg=ready).json_value())
+        if "confirm_election" in acts[-1]:
+            desk.screenshot(path=ARTEFACTS / "first-confirming.png")
+        held = "wait" in desk.locator(".edge .gold").get_attribute("class")
+        desk.locator(".edge .gold").click(delay=1500 if held else 0)
+        if "hand_over" not in acts[-1]:
+            desk.wait_for_function(TAKEN, arg=acts[-1])
+            if desk.get_by_role("dialog").count():
+                answer_dialog(desk, acts[-1])
+    return acts
 
 
 def show_card(page, office, person):
@@ -131,7 +143,7 @@ def test_from_the_form_to_the_next_session(office, chromium):
         form = at_office.new_page()
         form.goto("/office/next-session")
         form.get_by_label("Ngày bắt đầu").fill(day_ahead(0))
-        form.locator("textarea").fill("Bầu Chủ tịch HĐND xã\nBế mạc")
+        form.locator("textarea").fill(PROGRAMME)
         form.fill("#field-outgoing", "Ông Phan Văn Cựu")
         expect(form.locator("#field-chair option:checked")).to_have_text(
             "Phan Văn Cựu", timeout=PATIENCE_MS
@@ -148,11 +160,15 @@ def test_from_the_form_to_the_next_session(office, chromium):
         wait_until(lambda: outgoing in accounts.names(office.hub.doors), PATIENCE)
         show_card(desk, office, outgoing)
         desk.keyboard.press("Enter")
-        gold = desk.locator(".edge .gold")
         desk.locator(".desk .edge").wait_for()
-        ballot = elect(office, outgoing)
-        desk.wait_for_function(SETTLED, arg={"wanted": ".edge .gold", "words": "chủ tịch mới"})
-        gold.click()
+        for person in DELEGATES:
+            ask(
+                office,
+                person,
+                CheckIn(sitting=next(iter(office.meeting().sittings))),
+                kind="tablet",
+            )
+        acts = press_gold(office, desk, "step:hand_over")
         desk.get_by_text(f"Chủ tọa hiện nay là {DELEGATES[NEW]}").wait_for()
         assert not faults(desk)
         assert office.visitor(outgoing).open("/desk").status_code == 403
@@ -160,11 +176,24 @@ def test_from_the_form_to_the_next_session(office, chromium):
         desk.keyboard.press("Enter")
         desk.locator(".desk .edge .gold:not(.lock)").wait_for()
         wait_until(lambda: roster_chair() == NEW, PATIENCE)
+        acts += press_gold(office, desk, CLOSING)
+    print(f"{len(acts)} presses of gold:", *acts)
+    wait_until(lambda: office.meeting().session.stage is Stage.CLOSED, PATIENCE)
+    chair, *others = confirmations(office.meeting())
+    assert [bool(each.vote) for each in (chair, *others)] == [True] * 3
+
+    def resolution():
+        clerk.open(f"/office/sessions/1/resolutions/items/{chair.item}")
+        return clerk.text()
+
+    wait_until(lambda: "được lập từ kết quả bầu" in resolution(), PATIENCE)
+    assert "Chủ tịch HĐND xã khóa II đối với ông (bà) Trần Thị Bình, đại biểu" in resolution()
 
     clerk.open("/office/next-session")
     clerk.follow(clerk.fill_in("/office/next-session", starts=day_ahead(30)))
     people = office.meeting(2).people
     assert outgoing not in people
-    assert [id for id, person in people.items() if Role.PRESIDIUM in person.roles] == [NEW]
-    ask(office, NEW, AnnulVote(vote=ballot, reason="Kiểm phiếu sai"))
-    wait_until(lambda: roster_chair() is None, PATIENCE)
+    assert [id for id, person in people.items() if Role.PRESIDIUM in person.roles] == [NEW, VICE]
+    ballot = office.meeting(1).elections[chair.election].ballots[0]
+    ask(office, NEW, *(AnnulVote(vote=vote, reason="Kiểm sai") for vote in (chair.vote, ballot)))
+    wait_until(lambda: roster_chair() == VICE, PATIENCE)
