@@ -1,7 +1,7 @@
 """Keeps the roster's posts equal to the results that stand."""
 
-import logging
 from collections.abc import Collection
+from contextlib import suppress
 
 from sqlalchemy import Connection, func, select
 
@@ -18,8 +18,6 @@ from office.kit.rights.tables import post
 from office.personnel import roster
 from office.personnel.queries import Business
 from office.personnel.rules import Action, Decision, Office, read_decisions
-
-log = logging.getLogger(__name__)
 
 SOURCES = ("unit", "post", "roster_mandate", "personnel_answer")
 HELD_BY_ONE = (Office.CHAIR, Office.COMMITTEE_HEAD, Office.EXECUTIVE_CHAIR)
@@ -76,13 +74,10 @@ def take_back_fallen(site: Site, user: ActingUser, number: int, meeting: Meeting
     with site.office.connect() as connection:
         fallen = Business(connection, number, meeting).wrongly_entered
     for decision in reversed(fallen):
-        try:
-            with write(site.office) as connection:
-                business = Business(connection, number, meeting)
-                if decision in business.wrongly_entered:
-                    _take_back(connection, user, site.now(), business, decision)
-        except Stale:
-            log.info("the roster keeps a fallen result", extra={"meeting": number})
+        with suppress(Stale), write(site.office) as connection:
+            business = Business(connection, number, meeting)
+            if decision in business.wrongly_entered:
+                _take_back(connection, user, site.now(), business, decision)
 
 
 def _take_back(
