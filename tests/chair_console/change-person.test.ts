@@ -17,11 +17,11 @@ function afterHandOver(atDesks: readonly string[], role: Role = "presidium"): Fa
   return moment({ session: session("open", { rooms }), screens }, [role]);
 }
 
-await test("gold asks for the card of a chair who has no desk", () => {
+test("gold asks for the card of a chair who has no desk", () => {
   assert.equal(nextAct(afterHandOver(["A1"]))?.does, CHANGE_PERSON);
 });
 
-await test("it stays locked if the chair has a desk, if that is not known, and for a secretary", () => {
+test("it stays locked if the chair has a desk, if that is not known, and for a secretary", () => {
   const facts = [afterHandOver(["A1", "A2"]), afterHandOver([]), afterHandOver(["A1"], "secretary")];
   assert.deepEqual(
     facts.map((f) => nextAct(f)?.mode),
@@ -29,7 +29,7 @@ await test("it stays locked if the chair has a desk, if that is not known, and f
   );
 });
 
-await test("signing out, handing over and taking over all find it", () => {
+test("signing out, handing over and taking over all find it", () => {
   for (const typed of ["dang xuat", "doi nguoi", "ban giao", "nhan quyen", "chuyen quyen chu toa"]) {
     assert.equal(actsFound(otherActs(moment(), "item"), typed)[0]?.id, "presiding", typed);
   }
