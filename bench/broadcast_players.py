@@ -13,7 +13,7 @@ from typing import NamedTuple
 import uvloop
 
 from bench.machine import pin, places
-from media.broadcast.frames import SEGMENT_SECONDS
+from media.broadcast.segments import SEGMENT_SECONDS
 from office.kit.priority import lower_priority, use_batch_scheduling
 from portal.broadcast.part import BUFFERED
 

@@ -26,7 +26,7 @@ from hub.meeting.media.gates import Track
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.state.host_state import Host
-from media.sdp import PICTURE_TYPE, VOICE_TYPE, kind_of
+from media.transport.sdp import PICTURE_TYPE, VOICE_TYPE, kind_of
 from nghitruong.demo.afar.connection import FEEDBACK
 from nghitruong.demo.afar.player import TRACKS, Player
 from nghitruong.demo.afar.reels import LOOP, TICK, WHOLE_EVERY, Reel, Reels
@@ -40,7 +40,7 @@ from tests.media.through_hub import Hall, a_hall, media_process
 if TYPE_CHECKING:
     from pathlib import Path
 
-    from media import borrowed
+    from media.transport import srtp
 
 CAMERAS = 12
 SECONDS = 30.0
@@ -93,7 +93,7 @@ class TimingListener(Listener):
     def streams(self) -> int:
         return len(self._last)
 
-    def take(self, seals: borrowed.Seals, data: bytes) -> None:
+    def take(self, seals: srtp.Seals, data: bytes) -> None:
         if data[1] in FEEDBACK or not (opened := seals.open(data)):
             return
         self._last[int.from_bytes(data[8:12])] = int.from_bytes(data[2:4])

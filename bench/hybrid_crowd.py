@@ -15,9 +15,9 @@ from hub.meeting.people import Party, Person, Role
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.state.meeting import Room
-from media import borrowed
-from media.sdp import read
-from media.stream.feedback import Arrived
+from media.rtp.feedback import Arrived
+from media.transport import rtcp, srtp
+from media.transport.sdp import read
 from nghitruong.demo.afar.camera import Camera
 from nghitruong.demo.afar.connection import FEEDBACK, Connection
 from nghitruong.demo.afar.screen import MediaScreen
@@ -95,7 +95,7 @@ class Listener(Connection):
         """How many packets have come of the speaker's picture, and of their voice."""
         return self.packets[self._picture], self.packets[self._voice]
 
-    def take(self, seals: borrowed.Seals, data: bytes) -> None:
+    def take(self, seals: srtp.Seals, data: bytes) -> None:
         if data[1] in FEEDBACK:
             return
         ssrc, number = int.from_bytes(data[8:12]), data[2] << 8 | data[3]
@@ -115,7 +115,7 @@ class Listener(Connection):
                 Arrived(ssrc=ssrc, fraction_lost=0, lost=0, highest=last)
                 for ssrc, last in self._last.items()
             )
-            self.report(borrowed.receiver_report(self.ssrc(0), arrived))
+            self.report(rtcp.receiver_report(self.ssrc(0), arrived))
 
 
 class Attendee:

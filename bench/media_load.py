@@ -31,15 +31,15 @@ from av import VideoFrame
 
 from hub.meeting.media.gates import Gate, Track
 from hub.meeting.people import Party
-from media import frames
-from media.engine import Place, Publishing, Subscribing
-from media.frames import InForce
-from media.orders import Passing
-from media.pool import ProcessPool
+from media.control import messages
+from media.control.messages import InForce
+from media.control.pool import ProcessPool
+from media.engines.interface import Place, Publishing, Subscribing
+from media.forwarding.policy import Passing
 from tests.media.packets import packet, picture
 
 if TYPE_CHECKING:
-    from media.control_client import Heard
+    from media.control.client import Heard
 
 MEETING, ROOM, SPEAKER = "bench", "hall", Party(person="A1")
 PACKETS, SIZE, KEY_EVERY = 5, 1250, 25  # of each picture; 1.25 megabits a second
@@ -156,7 +156,7 @@ async def speak(lines: ProcessPool, shown: MediaStreamTrack) -> RTCPeerConnectio
         tracks={"0": Track.FULL},
         offer=device.localDescription.sdp,
     )
-    answer = await lines.request(lambda id: frames.Publish(id, asked))
+    answer = await lines.request(lambda id: messages.Publish(id, asked))
     await device.setRemoteDescription(RTCSessionDescription(answer, "answer"))
     return await connected(device)
 
@@ -170,15 +170,15 @@ async def watch(lines: ProcessPool, name: str, counter: Counter) -> RTCPeerConne
         room=ROOM,
         places=(Place("video", "stage"),),
     )
-    offer = await lines.request(lambda id: frames.Subscribe(id, asked))
+    offer = await lines.request(lambda id: messages.Subscribe(id, asked))
     device = a_device()
     await device.setRemoteDescription(RTCSessionDescription(offer, "offer"))
     await device.setLocalDescription(await device.createAnswer())
     answer = device.localDescription.sdp
-    await lines.request(lambda id: frames.Answered(id, name, answer))
+    await lines.request(lambda id: messages.Answered(id, name, answer))
     await connected(device)
     counter.watch(device)
-    await lines.request(lambda id: frames.Switch(id, name, 0, SPEAKER, Track.FULL))
+    await lines.request(lambda id: messages.Switch(id, name, 0, SPEAKER, Track.FULL))
     return device
 
 

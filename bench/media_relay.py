@@ -15,8 +15,8 @@ import aioice.ice
 from aiortc import RTCBundlePolicy, RTCConfiguration, RTCPeerConnection, RTCSessionDescription
 from aiortc.contrib.media import MediaRelay
 
-from media.control import Control
-from media.recorder import Recordings
+from media.control.server import Control
+from media.recording.recorder import Recordings
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -25,9 +25,9 @@ if TYPE_CHECKING:
 
     from hub.meeting.media.gates import Track
     from hub.meeting.people import Party
-    from media.engine import Publishing, Subscribing
-    from media.incoming_track import Recorder
-    from media.orders import Passing
+    from media.engines.interface import Publishing, Subscribing
+    from media.forwarding.policy import Passing
+    from media.forwarding.producer import Recorder
 
 
 class Relay:

@@ -20,11 +20,11 @@ from bench.media_load import MEETING, PATIENCE, ROOM, Noise, a_device, connected
 from hub.meeting.media.gates import Gate, Track
 from hub.meeting.media.recording import Recorded
 from hub.meeting.people import Party
-from media import frames
-from media.control_client import Heard, Steering
-from media.engine import Publishing
-from media.frames import InForce
-from media.orders import Passing
+from media.control import messages
+from media.control.client import Heard, Steering
+from media.control.messages import InForce
+from media.engines.interface import Publishing
+from media.forwarding.policy import Passing
 
 if TYPE_CHECKING:
     from aiortc import MediaStreamTrack, RTCPeerConnection
@@ -48,7 +48,7 @@ async def take_part(steering: Steering, party: Party, *, seen: bool) -> RTCPeerC
         tracks={str(place): track for place, track in enumerate(tracks)},
         offer=device.localDescription.sdp,
     )
-    answer = await steering.request(lambda id: frames.Publish(id, asked))
+    answer = await steering.request(lambda id: messages.Publish(id, asked))
     await device.setRemoteDescription(RTCSessionDescription(answer, "answer"))
     return await connected(device)
 

@@ -22,6 +22,7 @@ MODULES = {
     "hub.web.asking": "hub.web.requests",
     "hub.web.pages": "hub.web.access",
     "hub.web.visit": "hub.web.users",
+    "media.recorder": "media.recording.recorder",
     "office.feedback.receiving": "office.feedback.intake",
     "office.guests.form": "office.guests.forms",
     "office.kit.acts.once": "office.kit.acts.idempotency",

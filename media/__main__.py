@@ -21,18 +21,18 @@ from hub.catalogue.errors import describe_os_error
 from hub.quota import Usage
 from hub.settings import BadSettings, Settings, load, raise_descriptor_limit
 from hub.systemd import exit_status
-from media.contract import ContractBroken
-from media.control import Control
-from media.embedded import Embedded
-from media.janus.engine import Janus
-from media.janus.servers import Servers
-from media.recorder import Recordings
+from media.control.server import Control
+from media.engines.embedded.engine import Embedded
+from media.engines.janus.engine import Janus
+from media.engines.janus.servers import Servers
+from media.recording.recorder import Recordings
+from media.transport.self_test import ContractBroken
 
 if TYPE_CHECKING:
     from argparse import Namespace
     from collections.abc import Callable, Sequence
 
-    from media.engine import Happening
+    from media.engines.interface import Happening
 
 log = logging.getLogger("media")
 LOOK_SECONDS = 1.0

@@ -4,7 +4,7 @@ from importlib.util import find_spec
 from pathlib import Path
 
 # For each package with a generic name, a path that tells ours from somebody else's.
-_MARKERS = ("hub/meeting", "db/journal.py", "media/stream", "office/kit", "portal/kit")
+_MARKERS = ("hub/meeting", "db/journal.py", "media/rtp", "office/kit", "portal/kit")
 
 
 def _check_packages() -> None:

@@ -16,7 +16,13 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[1]
 PROBES = "_rules_reached"
-RULES = ("hub/meeting/**/*.py", "media/stream/**/*.py", "office/**/rules.py")
+RULES = (
+    "hub/meeting/**/*.py",
+    "media/rtp/**/*.py",
+    "media/control/sharding.py",
+    "media/recording/filenames.py",
+    "office/**/rules.py",
+)
 
 
 def rule_files():

@@ -23,9 +23,9 @@ from hub.meeting.media.recording import recorded
 from hub.meeting.memo import identical
 from hub.meeting.people import Party
 from hub.meeting.viewers import DESK
-from media.engine import Comes, Gone, Joined, Lapsed, Turned
-from media.frames import InForce, Kick, Levels
-from media.orders import Passing
+from media.control.messages import InForce, Kick, Levels
+from media.engines.interface import Comes, Gone, Joined, Lapsed, Turned
+from media.forwarding.policy import Passing
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Coroutine
@@ -37,8 +37,8 @@ if TYPE_CHECKING:
     from hub.fanout import Fanout
     from hub.meeting.state.meeting import Meeting
     from hub.processor import MeetingProcessor
-    from media.control_client import Heard
-    from media.frames import Question
+    from media.control.client import Heard
+    from media.control.messages import Question
 
 STATUS_DELAY_SECONDS = 0.05  # batches a burst of changes into one status frame
 SPEECH_LEVEL = 40  # decibels below the maximum: any working display detects this

@@ -11,7 +11,7 @@ from hub.app.hybrid import HybridMeeting
 from hub.app.lobby import decode_waits
 from hub.app.sound_reports import Reports, decode
 from hub.bus import Topic
-from media.pool import ProcessPool
+from media.control.pool import ProcessPool
 
 if TYPE_CHECKING:
     from collections.abc import Coroutine, Sequence
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from hub.bus import Bus
     from hub.fanout import Fanout
     from hub.processor import MeetingProcessor
-    from media.control_client import Heard
+    from media.control.client import Heard
 
 log = logging.getLogger(__name__)
 MAX_TASKS = 2000

@@ -9,7 +9,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from hub.addresses import LOOPBACK
-from media.udp import is_taken
+from media.transport.udp import is_taken
 
 if TYPE_CHECKING:
     from collections.abc import Callable

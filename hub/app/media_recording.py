@@ -11,7 +11,7 @@ if TYPE_CHECKING:
     from hub.fanout import Fanout
     from hub.media_frames import RecordingState
     from hub.meeting.media.recording import Recorded
-    from media.frames import InForce
+    from media.control.messages import InForce
 
 TROUBLES: dict[str, RecordingState] = {
     "full": "full",

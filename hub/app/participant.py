@@ -22,9 +22,9 @@ from hub.meeting.media.stage import shares_screen
 from hub.meeting.people import Party
 from hub.meeting.step import roles_in_force
 from hub.meeting.viewers import DESK
-from media import frames
-from media.engine import Publishing, Subscribing, Turned
-from media.stream.allowance import Allowance
+from media.control import messages
+from media.engines.interface import Publishing, Subscribing, Turned
+from media.rtp.token_bucket import Allowance
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Container, Coroutine
@@ -36,7 +36,7 @@ if TYPE_CHECKING:
     from hub.meeting.base import CommandContext
     from hub.meeting.state.meeting import Meeting
     from hub.screens import Screen
-    from media.frames import Question
+    from media.control.messages import Question
 
 SENDS: say.Direction = "sends"
 RECEIVES: say.Direction = "receives"
@@ -213,7 +213,7 @@ class Participant:
             offer=frame.sdp,
         )
         answer = await self._request_connection(
-            connection, lambda number: frames.Publish(number, publishing)
+            connection, lambda number: messages.Publish(number, publishing)
         )
         self.sends[connection] = (party, frame.place)
         self.replaced = False
@@ -247,7 +247,7 @@ class Participant:
             places=places.sections(heard=heard),
         )
         offer = await self._request_connection(
-            self.receives, lambda number: frames.Subscribe(number, subscribing)
+            self.receives, lambda number: messages.Subscribe(number, subscribing)
         )
         self.send(say.Described(id=frame.id, sdp=offer))
 
@@ -262,7 +262,7 @@ class Participant:
 
     async def _on_answered(self, frame: say.Answer) -> None:
         connection = self._connection(self._subscription.party, frame.tab, RECEIVES)
-        await self._media.request(lambda number: frames.Answered(number, connection, frame.sdp))
+        await self._media.request(lambda number: messages.Answered(number, connection, frame.sdp))
         self.send(say.Described(id=frame.id))
         self._ready = True
         self._last_slots = None
@@ -303,7 +303,7 @@ class Participant:
 
     async def _kick(self, connection: str) -> None:
         try:
-            await self._media.request(lambda number: frames.Kick(number, connection))
+            await self._media.request(lambda number: messages.Kick(number, connection))
         except Turned:
             return  # it is already closed, or the media process is unreachable
 
@@ -325,7 +325,7 @@ class Participant:
         connection = self.receives
         try:
             await self._media.request(
-                lambda number: frames.Switch(number, connection, place, party, track)
+                lambda number: messages.Switch(number, connection, place, party, track)
             )
         except Turned:
             self._shown = ()  # resend everything with the next update

@@ -14,7 +14,7 @@ import msgspec
 from hub.app.media_process import stop_process
 from hub.meeting.kinds import Stage
 from hub.meeting.media.clips import ASKED, MADE, Progress, Step, folder_name
-from media.clips.desk import Busy, Desk
+from media.clips.workspace import Busy, Desk
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping

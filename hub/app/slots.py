@@ -14,7 +14,7 @@ from hub.meeting.media.stage import shares_screen
 from hub.meeting.people import Party
 from hub.meeting.sitting.closed import eyes_in, shut_out
 from hub.meeting.viewers import ViewerKind
-from media.engine import Place
+from media.engines.interface import Place
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator

@@ -12,9 +12,9 @@ import time
 import msgspec
 
 from hub.meeting.people import Party
-from media import frames
-from media.broadcast.studio import Studio
-from media.orders import RENEWED
+from media.broadcast.compositor import Studio
+from media.control import messages
+from media.forwarding.policy import RENEWED
 
 LATE_SECONDS = 0.6  # a packet that was sent again still counts
 BEHIND_SECONDS = 15.0
@@ -23,7 +23,7 @@ BEHIND_SECONDS = 15.0
 async def run(meeting: str, sockets: list[str]) -> None:
     async with asyncio.timeout(BEHIND_SECONDS):
         lines = [
-            await asyncio.open_unix_connection(socket, limit=frames.LONGEST) for socket in sockets
+            await asyncio.open_unix_connection(socket, limit=messages.LONGEST) for socket in sockets
         ]
     studio = Studio(time.monotonic() + RENEWED)  # the tap opens with the next order
     works = [_follow_hub(studio), _encode(studio)]
@@ -43,15 +43,15 @@ async def _follow_hub(studio: Studio) -> None:
 
 async def _ask(studio: Studio, meeting: str, writer: asyncio.StreamWriter) -> None:
     while True:
-        writer.write(frames.line(frames.Tap(meeting, studio.stage, studio.wanting)))
+        writer.write(messages.line(messages.Tap(meeting, studio.stage, studio.wanting)))
         await writer.drain()
         await asyncio.sleep(RENEWED / 2)
 
 
 async def _hear(studio: Studio, reader: asyncio.StreamReader) -> None:
-    decoder = msgspec.json.Decoder(frames.Said | frames.Tapped)
+    decoder = msgspec.json.Decoder(messages.Said | messages.Tapped)
     async for line in reader:
-        if isinstance(frame := decoder.decode(line), frames.Tapped):
+        if isinstance(frame := decoder.decode(line), messages.Tapped):
             studio.take(frame)
 
 

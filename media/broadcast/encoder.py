@@ -10,8 +10,8 @@ import av
 from av.filter import Graph
 from av.video.frame import PictureType
 
-from media.broadcast.frames import SEGMENT_SECONDS
-from media.clips.sound import RATE
+from media.broadcast.segments import SEGMENT_SECONDS
+from media.clips.pcm import RATE
 
 STEP = 3 * 1024  # samples to a picture: three AAC frames
 STEPS = round(SEGMENT_SECONDS * RATE / STEP)

@@ -9,13 +9,13 @@ from typing import TYPE_CHECKING
 
 import av
 
-from media.clips.sound import RATE, SAMPLE
-from media.recorder import SHOWN
-from media.stream.moments import Moments
-from media.stream.pictures import Pictures
+from media.clips.pcm import RATE, SAMPLE
+from media.recording.recorder import SHOWN
+from media.rtp.clock import Moments
+from media.rtp.frame_assembler import Pictures
 
 if TYPE_CHECKING:
-    from media.stream.cache import Kept
+    from media.rtp.retransmission import Kept
 
 MOST_WAITING = 1000
 SEAMLESS = RATE // 100 * SAMPLE  # a smaller step is the clock's jitter, and would click

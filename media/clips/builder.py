@@ -25,14 +25,14 @@ from hub.meeting.media.clips import (
 from hub.meeting.people import Party
 from media.clips.concat import filmed, is_whole, join
 from media.clips.decoder import Unreadable, length_of, sound
-from media.clips.desk import Desk, read
-from media.clips.films import playable
 from media.clips.loudness import BLOCK, levelled, peaks_of
 from media.clips.mixer import gains_of, write_mix
-from media.clips.picture import picture
+from media.clips.pcm import FORMATS, RATE, SAMPLE, silence
 from media.clips.pieces import Spell, mixed, pieces_of
 from media.clips.recorded import recorded_in
-from media.clips.sound import FORMATS, RATE, SAMPLE, silence
+from media.clips.remux import playable
+from media.clips.waveform import picture
+from media.clips.workspace import Desk, read
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence

@@ -17,8 +17,8 @@ import av.error
 
 from media.clips.decoder import SECOND, opened, sounding
 from media.clips.encoder import PictureEncoder
-from media.clips.films import blaming, readable
 from media.clips.pieces import Spell, in_order
+from media.clips.remux import blaming, readable
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence

@@ -9,7 +9,7 @@ import av
 import av.error
 from av.audio.resampler import AudioResampler
 
-from media.clips.sound import RATE, SAMPLE, silence
+from media.clips.pcm import RATE, SAMPLE, silence
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

@@ -5,7 +5,7 @@ from __future__ import annotations
 from contextlib import ExitStack
 from typing import TYPE_CHECKING, NamedTuple
 
-from media.clips.sound import FORMATS, RATE, SAMPLE, UNHEARD, Chain, Writing, loudness_of, peak
+from media.clips.pcm import FORMATS, RATE, SAMPLE, UNHEARD, Chain, Writing, loudness_of, peak
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping

@@ -6,7 +6,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from media.clips.decoder import SECOND, Unreadable, sound
-from media.clips.sound import RATE, SAMPLE, UNHEARD, Chain, Writing, loudness_of, mixed, silence
+from media.clips.pcm import RATE, SAMPLE, UNHEARD, Chain, Writing, loudness_of, mixed, silence
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence

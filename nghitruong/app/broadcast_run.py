@@ -16,7 +16,7 @@ import msgspec
 from hub.meeting.agenda.agenda import ItemStarted
 from hub.meeting.base import HALL
 from hub.meeting.media.broadcast import filmed, items_in_hand, public_stretch
-from media.broadcast.frames import Segment
+from media.broadcast.segments import Segment
 from nghitruong.app.captions import with_parents
 from office.kit.priority import NICE
 

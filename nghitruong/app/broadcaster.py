@@ -10,7 +10,7 @@ from weakref import WeakSet
 
 from msgspec.structs import replace
 
-from media.broadcast.frames import SEGMENT_SECONDS
+from media.broadcast.segments import SEGMENT_SECONDS
 from nghitruong.app.broadcast_run import BroadcastRun, run_encoder
 from portal.broadcast.storage import Listing, Shelf
 
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
     from hub.meeting.state.meeting import Meeting
     from hub.processor import MeetingProcessor
-    from media.broadcast.frames import Segment
+    from media.broadcast.segments import Segment
     from nghitruong.app.application import Application
 
 log = logging.getLogger(__name__)

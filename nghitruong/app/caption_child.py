@@ -48,8 +48,8 @@ def samples_in(window: Window) -> Any:
     import numpy as np
 
     from media.clips.decoder import Unreadable, sound
+    from media.clips.pcm import RATE as RECORDED
     from media.clips.recorded import listed_in
-    from media.clips.sound import RATE as RECORDED
 
     folder = Path(window.folder)
     factor = RECORDED // RATE

@@ -18,7 +18,7 @@ from hub import progress
 from hub.catalogue import text
 from hub.clock import machine_time
 from hub.settings import BadSettings, Settings, load
-from media.udp import is_taken
+from media.transport.udp import is_taken
 from nghitruong.app.storage import is_locked
 from nghitruong.cli import CommandError, command_parser, path, province, terminal_language
 from nghitruong.cli.address_check import check_address

@@ -20,7 +20,7 @@ from tests.engines import firefox, webkit
 from tests.hub.auth.hall import THE_HUB
 from tests.media.from_afar import discussing
 from tests.media.servers import reachable
-from tests.media.test_through_hub import reached, speaking
+from tests.media.signalling.test_through_hub import reached, speaking
 from tests.media.through_hub import Hall
 from tests.office.documents.papers import papers_in
 

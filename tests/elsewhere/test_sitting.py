@@ -25,8 +25,8 @@ from tests.media.at_home import (
     opens_microphone,
 )
 from tests.media.clips.tones import heard
-from tests.media.test_afar import entered, let_in
-from tests.media.test_browsers import a_tone
+from tests.media.engines.test_browsers import a_tone
+from tests.media.screens.test_afar import entered, let_in
 from tests.office.secretariat import ONE, read_pdf
 from tests.office.session.people.test_cards import pin_on
 from tests.places import places

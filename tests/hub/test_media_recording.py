@@ -12,7 +12,7 @@ from hub.fanout import Fanout
 from hub.meeting.media.recording import Recorded
 from hub.meeting.people import Party
 from hub.metrics import HubMetrics
-from media.frames import InForce
+from media.control.messages import InForce
 from tests.hub.meeting.sentences import Sitting85
 
 if TYPE_CHECKING:

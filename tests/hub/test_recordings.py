@@ -13,7 +13,7 @@ from hub.app import recordings
 from hub.app.recordings import RecordingCutter
 from hub.meeting.media.clips import ASKED, Step
 from hub.processor import MeetingProcessor
-from media.clips.desk import LOCK, Desk
+from media.clips.workspace import LOCK, Desk
 from tests.hub.forked import ForkedHub
 from tests.hub.served import Hub, a_hub
 from tests.media.clips.tones import Recording, tone

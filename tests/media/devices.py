@@ -22,20 +22,20 @@ from av import AudioFrame, VideoFrame
 
 from hub.meeting.media.gates import Gate, Track
 from hub.meeting.people import Party
-from media.embedded import Embedded
-from media.engine import Place, Publishing, Subscribing
-from media.janus.engine import Janus
-from media.janus.servers import Servers
-from media.orders import RENEWED, Passing
+from media.engines.embedded.engine import Embedded
+from media.engines.interface import Place, Publishing, Subscribing
+from media.engines.janus.engine import Janus
+from media.engines.janus.servers import Servers
+from media.forwarding.policy import RENEWED, Passing
 from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Callable, Iterable
 
-    from media.engine import Engine, Happening
-    from media.incoming_track import Incoming
-    from media.janus.sender import Stream
-    from media.publisher import Publisher
+    from media.engines.embedded.publisher import Publisher
+    from media.engines.interface import Engine, Happening
+    from media.engines.janus.publisher import Stream
+    from media.forwarding.producer import Incoming
     from tests.media.servers import Server
 
 RATE, SAMPLES = 48_000, 960

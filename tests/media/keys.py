@@ -6,12 +6,14 @@ import asyncio
 from contextlib import asynccontextmanager
 from typing import TYPE_CHECKING, Any
 
-from media.borrowed import Handshake, Seals
-from media.stream.packet import Packet, read
-from media.subscriber import Slot
+from media.engines.embedded.subscriber import Slot
+from media.rtp.packet import Packet, read
+from media.transport.dtls import Handshake
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator
+
+    from media.transport.srtp import Seals
 
 
 class _Across:

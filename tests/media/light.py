@@ -8,8 +8,8 @@ from struct import pack
 from typing import TYPE_CHECKING
 
 from hub.meeting.media.gates import Track
-from media.engine import Place, Publishing, Subscribing
-from media.sdp import PICTURE_TYPE, VOICE_TYPE
+from media.engines.interface import Place, Publishing, Subscribing
+from media.transport.sdp import PICTURE_TYPE, VOICE_TYPE
 from nghitruong.demo.afar.connection import FEEDBACK, Connection
 from tests.media.devices import HALL, MEETING
 from tests.media.packets import packet
@@ -17,7 +17,7 @@ from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from hub.meeting.people import Party
-    from media import borrowed
+    from media.transport import srtp
 
 TRACKS = {"0": Track.VOICE, "1": Track.FULL}
 SOUND = b"\x78" + b"sound" * 12  # 20 ms of one channel
@@ -73,7 +73,7 @@ class Light(Connection):
     def _seal(self, at: int, lasting: int, payload: bytes, **how: int) -> None:
         self.seal(packet(at & 0xFFFF, at * lasting & 0xFFFFFFFF, payload, **how))
 
-    def take(self, seals: borrowed.Seals, data: bytes) -> None:
+    def take(self, seals: srtp.Seals, data: bytes) -> None:
         if data[1] in FEEDBACK:
             said = seals.open_feedback(data)
             self.heard["reports"] += said is not None

@@ -6,7 +6,7 @@ from contextlib import asynccontextmanager
 from typing import TYPE_CHECKING, Any
 
 from hub.meeting.people import Party
-from media.engine import Place, Publishing, Subscribing
+from media.engines.interface import Place, Publishing, Subscribing
 from tests.browsing import WHOLE, started
 from tests.media.devices import HALL, MEETING, Device
 
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from playwright.async_api import Browser, Page
 
     from hub.meeting.media.gates import Track
-    from media.engine import Engine
+    from media.engines.interface import Engine
 
 ORIGIN = (
     "https://thiet-bi.test/"  # answered by the test itself; browsers hand out no camera without

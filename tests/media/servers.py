@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.addresses import lan_addresses
-from media.janus.program import UNIX, Program
+from media.engines.janus.process import UNIX, Program
 from tests.machine import require
 
 if TYPE_CHECKING:

@@ -15,15 +15,15 @@ from av import AudioFrame
 from hub.meeting.media.gates import Gate, Track
 from hub.meeting.media.recording import Recorded
 from hub.meeting.people import Party
-from media.orders import Passing
-from media.recorder import Recordings
+from media.forwarding.policy import Passing
+from media.recording.recorder import Recordings
 from tests.media.devices import HALL, MEETING, RATE, SAMPLES, Tone, World, a_world, until
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator
     from pathlib import Path
 
-    from media.recorder import Standing
+    from media.recording.recorder import Standing
 
 PIP, EACH = 0.06, 0.5
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from hub.meeting.base import HALL
 from hub.sound_frames import Capture
-from media.sdp import kind_of
+from media.transport.sdp import kind_of
 from nghitruong.demo.afar.player import TRACKS, Player
 from nghitruong.demo.afar.screen import MediaRejected
 from nghitruong.demo.screen import Unanswered

@@ -9,9 +9,10 @@ import secrets
 import socket
 from typing import TYPE_CHECKING, Self
 
-from media import borrowed, stun
-from media.borrowed import OUT, Handshake
-from media.sdp import LEVEL, OPUS, PICTURE_TYPE, REPEATED_TYPE, VOICE_TYPE, read
+from media.transport import srtp, stun
+from media.transport.dtls import Handshake
+from media.transport.sdp import LEVEL, OPUS, PICTURE_TYPE, REPEATED_TYPE, VOICE_TYPE, read
+from media.transport.srtp import OUT
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -41,7 +42,7 @@ class Connection:
         self._socket: socket.socket | None = None
         self._handshake = Handshake(self, self._on_ended, role="client")
         self._answered = asyncio.Event()
-        self._seals: borrowed.Seals | None = None
+        self._seals: srtp.Seals | None = None
         self._ssrc = secrets.randbelow(1 << 28) * 16 + 1
         self._knocks = b""
 
@@ -99,7 +100,7 @@ class Connection:
         """Send a packet of sound or picture."""
         if self._seals is not None:
             OUT[: len(packet)] = packet
-            self.send(OUT[: borrowed.close(self._seals.handle, len(packet))])
+            self.send(OUT[: srtp.close(self._seals.handle, len(packet))])
 
     def report(self, feedback: bytes) -> None:
         """Send a report on what was sent or has come."""
@@ -111,7 +112,7 @@ class Connection:
             with contextlib.suppress(OSError):  # what finds no room, or nobody, is lost
                 self._socket.send(data)
 
-    def take(self, seals: borrowed.Seals, data: bytes) -> None:
+    def take(self, seals: srtp.Seals, data: bytes) -> None:
         """Take a sealed packet; a device that only sends has no use for any."""
 
     async def bye(self) -> None:
@@ -130,7 +131,7 @@ class Connection:
     def _read(self, line: socket.socket) -> None:
         while True:
             try:
-                data = line.recv(borrowed.BUFFER)
+                data = line.recv(srtp.BUFFER)
             except OSError:  # all is read, or the other end is gone
                 return
             if data[0] < 4:

@@ -8,9 +8,9 @@ from struct import pack
 from typing import TYPE_CHECKING
 
 from hub.meeting.media.gates import Track
-from media import borrowed
-from media.sdp import PICTURE_TYPE, VOICE_TYPE
-from media.stream.reports import ntp
+from media.rtp.sender_reports import ntp
+from media.transport import rtcp
+from media.transport.sdp import PICTURE_TYPE, VOICE_TYPE
 from nghitruong.demo.afar.connection import LEVEL_ID, Connection
 from nghitruong.demo.afar.reels import LOOP, TICK, WHOLE_EVERY
 
@@ -44,7 +44,7 @@ class Stream:
     def report(self, tick: int, moment: float) -> None:
         """Say when a tick was: by this receivers keep lips and voice together."""
         counts = self._time(tick), self._packets, self._octets
-        self._connection.report(borrowed.sender_report(self._ssrc, ntp(moment), *counts))
+        self._connection.report(rtcp.sender_report(self._ssrc, ntp(moment), *counts))
 
     def _time(self, tick: int) -> int:
         return tick * self._each_tick & 0xFFFFFFFF

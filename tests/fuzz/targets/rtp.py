@@ -1,11 +1,11 @@
 """A device's RTP and RTCP packets after decryption. An input is several, with `GAP` between."""
 
-from media import borrowed
-from media.stream import opus, vp8
-from media.stream.feedback import Arrived
-from media.stream.pictures import Pictures
+from media.rtp import opus, vp8
+from media.rtp.feedback import Arrived
+from media.rtp.frame_assembler import Pictures
+from media.transport import rtcp, srtp
+from tests.media.engines.embedded.test_publisher import RESENT, VIDEO, VOICE, unencrypted_publisher
 from tests.media.packets import packet, picture
-from tests.media.test_publisher import RESENT, VIDEO, VOICE, unencrypted_publisher
 
 MUTATIONS = []
 GAP = b"<gap>"
@@ -22,9 +22,9 @@ def seeds() -> list[bytes]:
         packet(7, 9, b"\0\2" + picture(2), ssrc=RESENT, payload_type=97),
     ]
     feedback = [
-        borrowed.sender_report(VIDEO, 1 << 63, 960, 3, 7) + ASKS_DISTANCE,
-        borrowed.receiver_report(1, [Arrived(VOICE, 9, 2, 70)]) + borrowed.limit(1, 10**6, [2]),
-        borrowed.picture_request(1, VIDEO) + borrowed.resend_request(1, VIDEO, [1, 2, 40]),
+        rtcp.sender_report(VIDEO, 1 << 63, 960, 3, 7) + ASKS_DISTANCE,
+        rtcp.receiver_report(1, [Arrived(VOICE, 9, 2, 70)]) + rtcp.limit(1, 10**6, [2]),
+        rtcp.picture_request(1, VIDEO) + rtcp.resend_request(1, VIDEO, [1, 2, 40]),
     ]
     return [GAP.join(packets), *(GAP.join([packets[2], said]) for said in feedback)]
 
@@ -46,6 +46,6 @@ def parse(data: bytes) -> bool:
         track.recorder = Recorder()
         track.open_into(frozenset({"hall"}), 0, float("inf"))
     for now, datagram in enumerate(filter(None, data.split(GAP))):
-        publisher.peer.datagram(datagram[: borrowed.LONGEST_OPEN], now)
+        publisher.peer.datagram(datagram[: srtp.LONGEST_OPEN], now)
         publisher.report(now)
     return any(track.passed for track in publisher.tracks.values())

@@ -2,9 +2,9 @@
 
 from contextlib import suppress
 
-from media import sdp
+from media.transport import sdp
 from tests.fuzz import mutations
-from tests.media.test_sdp import BROWSER, END, SLOTS, TRACKS
+from tests.media.transport.test_sdp import BROWSER, END, SLOTS, TRACKS
 
 MUTATIONS = mutations.TEXT
 

@@ -1,7 +1,7 @@
 """STUN binding requests, and the answers made from them."""
 
-from media import stun
-from tests.media.test_stun import DTLS_IN_STUN, PASSWORD, knock
+from media.transport import stun
+from tests.media.transport.test_stun import DTLS_IN_STUN, PASSWORD, knock
 
 MUTATIONS = []
 

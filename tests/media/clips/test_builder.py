@@ -11,7 +11,7 @@ import pytest
 
 from hub.meeting.media.clips import Made, Problem, Progress, Step, Subject, Wanted
 from media.clips.builder import Making
-from media.clips.desk import Busy, Desk
+from media.clips.workspace import Busy, Desk
 from tests.media.clips.tones import (
     Recording,
     heard,

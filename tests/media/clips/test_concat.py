@@ -11,7 +11,7 @@ from playwright.async_api import async_playwright
 
 from hub.meeting.people import Party
 from media.clips.recorded import recorded_in
-from media.recorder_files import Film, Folder
+from media.recording.files import Film, Folder
 from tests.browsing import CHROMIUM
 from tests.machine import needs
 from tests.media.clips.test_builder import HALL, A, B, make

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 from media.clips.decoder import SECOND, length_of
-from media.clips.sound import Writing
+from media.clips.pcm import Writing
 from tests.media.clips.tones import frames, tone
 
 if TYPE_CHECKING:

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from media.clips.desk import Desk
+from media.clips.workspace import Desk
 from office.kit.priority import NICE
 from tests.hub.served import Hub, a_hub
 from tests.office.record.recordings.recorded import held, recorded

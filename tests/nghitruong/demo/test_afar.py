@@ -26,7 +26,7 @@ from tests.delegate_ui.conftest import RESTED
 from tests.hub.web.guests import Guest
 from tests.media.devices import until
 from tests.media.machines import a_machine, allow_devices, glance
-from tests.media.test_afar import entered, picture
+from tests.media.screens.test_afar import entered, picture
 from tests.nghitruong.cli.running import running
 from tests.nghitruong.cli.test_demo import demo
 from tests.pace import PATIENCE, PATIENCE_MS

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from hub.meeting.agenda.agenda import ItemStarted
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.session import OpenSitting
-from media.broadcast.frames import Segment
+from media.broadcast.segments import Segment
 from nghitruong.app.broadcast_run import BroadcastRun
 from portal.broadcast.seats import BURST, IDLE_SECONDS, Seats
 from portal.broadcast.storage import KEPT, LEASE_SECONDS, MODES, Listing, Shelf

@@ -23,7 +23,7 @@ from tests.hub.auth.hall import THE_HUB
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN, items, plan
 from tests.machine import needs
 from tests.media.devices import Grey, Tone
-from tests.media.test_through_hub import BEGUN, ROOM
+from tests.media.signalling.test_through_hub import BEGUN, ROOM
 from tests.media.through_hub import a_hall, reached
 from tests.portal.live.published import publish
 from tests.ports import free_port

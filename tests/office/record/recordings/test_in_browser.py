@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from hub.auth.service import Door
 from hub.meeting.media.clips import Problem, Step
-from media.clips.desk import Desk
+from media.clips.workspace import Desk
 from tests.browsing import faults, pictured_now
 from tests.hub.meeting.sentences import items, people, plan
 from tests.hub.web.test_in_browser import SIDEWAYS, SIZES

@@ -1,0 +1,1 @@
+"""The control socket between hubs and media processes: messages, server and client."""

@@ -1,0 +1,1 @@
+"""The SFU engines, and what they share."""

@@ -1,0 +1,1 @@
+"""The built-in engine, which forwards RTP in the media process itself."""

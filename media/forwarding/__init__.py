@@ -1,0 +1,1 @@
+"""Which packets may pass, and their path from a producer to its consumers."""

@@ -1,0 +1,1 @@
+"""Writes forwarded audio and video to files, without decoding them."""

@@ -1,0 +1,1 @@
+"""WebRTC transport: SDP, ICE-lite, DTLS, SRTP and RTCP on one UDP port."""

@@ -1,0 +1,23 @@
+"""A listening Unix socket that only its owner can open."""
+
+from __future__ import annotations
+
+import os
+import socket
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+
+def listening(path: Path) -> socket.socket:
+    """Return the socket, in the place of one that a process before left behind."""
+    path.unlink(missing_ok=True)
+    result = socket.socket(socket.AF_UNIX)
+    result.setblocking(False)
+    before = os.umask(0o177)
+    try:
+        result.bind(str(path))
+    finally:
+        os.umask(before)
+    return result

@@ -1,0 +1,28 @@
+"""A publisher reports to its device, whatever the device has sent or left unsent."""
+
+from types import SimpleNamespace
+
+from aiortc.rtp import RtcpPacket
+
+from media.engines.embedded.publisher import Publisher
+from media.transport import rtcp, sdp
+from tests.media.transport.test_sdp import BROWSER, TRACKS
+
+VOICE, VIDEO, RESENT = 1001, 2001, 2002  # as `BROWSER` declares them
+
+
+def unencrypted_publisher() -> Publisher:
+    publisher = Publisher(SimpleNamespace(), "person/A1", print, lambda: 1e9)
+    publisher.peer.seals = SimpleNamespace(open=bytes, open_feedback=bytes, close_feedback=bytes)
+    publisher.declare(sdp.read(BROWSER), TRACKS)
+    return publisher
+
+
+def test_a_sender_report_of_yesterday_is_answered_with_the_longest_delay() -> None:
+    publisher, sent = unencrypted_publisher(), []
+    publisher.peer.send = sent.append
+    publisher.peer.datagram(rtcp.sender_report(VIDEO, 1 << 63, 960, 3, 7), now=0)
+    publisher.report(now=2)
+    publisher.report(now=24 * 3600)
+    delays = [RtcpPacket.parse(report)[0].reports[1].dlsr for report in sent]
+    assert delays == [2 * 65536, 2**32 - 1]

@@ -1,0 +1,1 @@
+"""Audio and video across networks that change, lose packets or translate addresses."""

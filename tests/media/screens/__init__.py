@@ -1,0 +1,1 @@
+"""Audio and video on the product's screens, in real browsers."""

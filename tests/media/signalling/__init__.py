@@ -1,0 +1,1 @@
+"""Audio and video through a real hub, with scripted devices."""
