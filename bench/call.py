@@ -26,7 +26,7 @@ from hub.meeting.media.gates import Track
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.state.host_state import Host
-from media.transport.sdp import PICTURE_TYPE, VOICE_TYPE, kind_of
+from media.transport.sdp import OPUS_PAYLOAD_TYPE, VP8_PAYLOAD_TYPE, kind_of
 from nghitruong.demo.afar.connection import FEEDBACK
 from nghitruong.demo.afar.player import TRACKS, Player
 from nghitruong.demo.afar.reels import LOOP, TICK, WHOLE_EVERY, Reel, Reels
@@ -65,7 +65,7 @@ class Window:
         self.period = range(int((now + TICK) * 1e6), int((now + TICK + seconds) * 1e6))
         self.sent = 0
         self.octets = 0
-        self.delays: dict[int, list[int]] = {VOICE_TYPE: [], PICTURE_TYPE: []}
+        self.delays: dict[int, list[int]] = {OPUS_PAYLOAD_TYPE: [], VP8_PAYLOAD_TYPE: []}
 
 
 class StampingPlayer(Player):
@@ -93,8 +93,8 @@ class TimingListener(Listener):
     def streams(self) -> int:
         return len(self._last)
 
-    def take(self, seals: srtp.Seals, data: bytes) -> None:
-        if data[1] in FEEDBACK or not (opened := seals.open(data)):
+    def take(self, keys: srtp.SrtpSession, data: bytes) -> None:
+        if data[1] in FEEDBACK or not (opened := keys.unprotect(data)):
             return
         self._last[int.from_bytes(data[8:12])] = int.from_bytes(data[2:4])
         due = int.from_bytes(opened[-STAMP:])
@@ -191,7 +191,7 @@ async def _observe(window: Window, servers: dict[str, int], seconds: float) -> F
         "cores": used,
         "megabytes": {name: memory_kb(server) // 1024 for name, server in servers.items()},
     }
-    for name, kind in {"voice": VOICE_TYPE, "video": PICTURE_TYPE}.items():
+    for name, kind in {"voice": OPUS_PAYLOAD_TYPE, "video": VP8_PAYLOAD_TYPE}.items():
         delays = sorted(window.delays[kind])
         for percent in (50, 99):
             figures[f"{name}_p{percent}_ms"] = round(delays[len(delays) * percent // 100] / 1e3, 1)

@@ -11,7 +11,7 @@ from pathlib import Path
 import msgspec
 
 from hub.meeting.media.clips import Plan
-from media.clips.builder import Making
+from media.clips.builder import ClipBuilder
 
 LOUDNESS = -23.0
 
@@ -20,7 +20,7 @@ def main() -> None:
     """Make it; a problem is a failure here."""
     plan = msgspec.json.decode(sys.stdin.buffer.read(), type=Plan)
     began = time.monotonic()
-    done = Making(Path(sys.argv[1]), plan, LOUDNESS, lambda _: None).make()
+    done = ClipBuilder(Path(sys.argv[1]), plan, LOUDNESS, lambda _: None).make()
     if done.problems:
         sys.exit(f"{done.problems}")
     payload = {

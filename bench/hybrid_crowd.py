@@ -15,9 +15,9 @@ from hub.meeting.people import Party, Person, Role
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.state.meeting import Room
-from media.rtp.feedback import Arrived
+from media.rtp.feedback import ReportBlock
 from media.transport import rtcp, srtp
-from media.transport.sdp import read
+from media.transport.sdp import parse
 from nghitruong.demo.afar.camera import Camera
 from nghitruong.demo.afar.connection import FEEDBACK, Connection
 from nghitruong.demo.afar.screen import MediaScreen
@@ -87,7 +87,7 @@ class Listener(Connection):
         self.packets = Counter[int]()
         self.octets = self.lost = 0
         self.voice: deque[tuple[float, bytes]] = deque(maxlen=KEPT_VOICE)
-        self._picture, self._voice = (section.ssrcs[0] for section in read(offer).sections[:2])
+        self._picture, self._voice = (section.ssrcs[0] for section in parse(offer).sections[:2])
         self._last: dict[int, int] = {}
 
     @property
@@ -95,7 +95,7 @@ class Listener(Connection):
         """How many packets have come of the speaker's picture, and of their voice."""
         return self.packets[self._picture], self.packets[self._voice]
 
-    def take(self, seals: srtp.Seals, data: bytes) -> None:
+    def take(self, keys: srtp.SrtpSession, data: bytes) -> None:
         if data[1] in FEEDBACK:
             return
         ssrc, number = int.from_bytes(data[8:12]), data[2] << 8 | data[3]
@@ -103,7 +103,7 @@ class Listener(Connection):
         self.octets += len(data)
         self.lost += (number - self._last.get(ssrc, number - 1) - 1) & 0xFFFF
         self._last[ssrc] = number
-        if ssrc == self._voice and (opened := seals.open(data)):
+        if ssrc == self._voice and (opened := keys.unprotect(data)):
             self.voice.append((time.monotonic(), opened[-2:]))
 
     async def attend(self) -> None:
@@ -112,7 +112,7 @@ class Listener(Connection):
             await asyncio.sleep(1)
             self.stay()
             arrived = (
-                Arrived(ssrc=ssrc, fraction_lost=0, lost=0, highest=last)
+                ReportBlock(ssrc=ssrc, fraction_lost=0, lost=0, highest=last)
                 for ssrc, last in self._last.items()
             )
             self.report(rtcp.receiver_report(self.ssrc(0), arrived))

@@ -2,7 +2,7 @@
 
 Both pass on the same picture to as many, one after the other and again, on the same core; Janus has
 as many event loops as the machine has cores. Measured is the processor time of whoever passes the
-packets on, for each that has arrived; what our own process spends on steering Janus is left out.
+packets on, for each that has arrived; what our own process spends on client Janus is left out.
 """
 
 from __future__ import annotations

@@ -34,12 +34,12 @@ from hub.meeting.people import Party
 from media.control import messages
 from media.control.messages import InForce
 from media.control.pool import ProcessPool
-from media.engines.interface import Place, Publishing, Subscribing
-from media.forwarding.policy import Passing
+from media.engines.interface import PublishRequest, SlotSpec, SubscribeRequest
+from media.forwarding.policy import Policy
 from tests.media.packets import packet, picture
 
 if TYPE_CHECKING:
-    from media.control.client import Heard
+    from media.control.client import Notification
 
 MEETING, ROOM, SPEAKER = "bench", "hall", Party(person="A1")
 PACKETS, SIZE, KEY_EVERY = 5, 1250, 25  # of each picture; 1.25 megabits a second
@@ -149,7 +149,7 @@ async def speak(lines: ProcessPool, shown: MediaStreamTrack) -> RTCPeerConnectio
     device = a_device()
     device.addTransceiver(shown, direction="sendonly")
     await device.setLocalDescription(await device.createOffer())
-    asked = Publishing(
+    asked = PublishRequest(
         meeting=MEETING,
         connection="speaker",
         party=SPEAKER,
@@ -163,19 +163,19 @@ async def speak(lines: ProcessPool, shown: MediaStreamTrack) -> RTCPeerConnectio
 
 async def watch(lines: ProcessPool, name: str, counter: Counter) -> RTCPeerConnection:
     """Connect one who watches."""
-    asked = Subscribing(
+    asked = SubscribeRequest(
         meeting=MEETING,
         connection=name,
         party=Party(person=name),
         room=ROOM,
-        places=(Place("video", "stage"),),
+        slots=(SlotSpec("video", "stage"),),
     )
     offer = await lines.request(lambda id: messages.Subscribe(id, asked))
     device = a_device()
     await device.setRemoteDescription(RTCSessionDescription(offer, "offer"))
     await device.setLocalDescription(await device.createAnswer())
     answer = device.localDescription.sdp
-    await lines.request(lambda id: messages.Answered(id, name, answer))
+    await lines.request(lambda id: messages.Answer(id, name, answer))
     await connected(device)
     counter.watch(device)
     await lines.request(lambda id: messages.Switch(id, name, 0, SPEAKER, Track.FULL))
@@ -201,7 +201,7 @@ class Load:
         if not any(missing.is_set() for missing in self.lines.missing):
             self.reached.set()
 
-    def _heard(self, said: Heard) -> None:
+    def _heard(self, said: Notification) -> None:
         if said == InForce(MEETING, 2):
             self.closed.set()
 
@@ -217,7 +217,7 @@ class Load:
             )
         gate = Gate(SPEAKER, Track.FULL, ROOM)
         listening = frozenset(Party(person=name) for name in names)
-        self.lines.order(MEETING, 1, Passing(frozenset({gate}), listening))
+        self.lines.order(MEETING, 1, Policy(frozenset({gate}), listening))
 
     def counted(self) -> dict[str, float]:
         """Return what has come so far."""
@@ -227,7 +227,7 @@ class Load:
 
     async def cut(self) -> dict[str, float]:
         """Close the gate; return what comes after that was confirmed and the line has drained."""
-        self.lines.order(MEETING, 2, Passing())
+        self.lines.order(MEETING, 2, Policy())
         await self.closed.wait()
         await asyncio.sleep(DRAIN_SECONDS)
         before = self.counter.packets

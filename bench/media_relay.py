@@ -15,7 +15,7 @@ import aioice.ice
 from aiortc import RTCBundlePolicy, RTCConfiguration, RTCPeerConnection, RTCSessionDescription
 from aiortc.contrib.media import MediaRelay
 
-from media.control.server import Control
+from media.control.server import ControlServer
 from media.recording.recorder import Recordings
 
 if TYPE_CHECKING:
@@ -25,8 +25,8 @@ if TYPE_CHECKING:
 
     from hub.meeting.media.gates import Track
     from hub.meeting.people import Party
-    from media.engines.interface import Publishing, Subscribing
-    from media.forwarding.policy import Passing
+    from media.engines.interface import PublishRequest, SubscribeRequest
+    from media.forwarding.policy import Policy
     from media.forwarding.producer import Recorder
 
 
@@ -43,28 +43,30 @@ class Relay:
         self._devices[name] = RTCPeerConnection(bundle)
         return self._devices[name]
 
-    async def publish(self, asked: Publishing) -> str:
-        device = self._device(asked.connection)
-        await device.setRemoteDescription(RTCSessionDescription(asked.offer, "offer"))
+    async def publish(self, request: PublishRequest) -> str:
+        device = self._device(request.connection)
+        await device.setRemoteDescription(RTCSessionDescription(request.offer, "offer"))
         self._shown = device.getReceivers()[0].track
         await device.setLocalDescription(await device.createAnswer())
         return str(device.localDescription.sdp)
 
-    async def subscribe(self, asked: Subscribing) -> str:
+    async def subscribe(self, request: SubscribeRequest) -> str:
         assert self._shown is not None
-        device = self._device(asked.connection)
+        device = self._device(request.connection)
         device.addTransceiver(self._relay.subscribe(self._shown), direction="sendonly")
         await device.setLocalDescription(await device.createOffer())
         return str(device.localDescription.sdp)
 
-    async def answered(self, connection: str, answer: str) -> None:
+    async def accept_answer(self, connection: str, answer: str) -> None:
         description = RTCSessionDescription(answer, "answer")
         await self._devices[connection].setRemoteDescription(description)
 
-    async def order(self, meeting: str, number: int, passing: Passing) -> bool:
+    async def order(self, meeting: str, number: int, policy: Policy) -> bool:
         return True
 
-    async def switch(self, connection: str, place: int, shown: tuple[Party, Track] | None) -> None:
+    async def switch(
+        self, connection: str, slot: int, source_key: tuple[Party, Track] | None
+    ) -> None:
         return
 
     async def record(self, meeting: str, recorder: Recorder | None) -> None:
@@ -80,4 +82,4 @@ class Relay:
 if __name__ == "__main__":
     aioice.ice.get_host_addresses = lambda **_: ["127.0.0.1"]
     socket = Path(sys.argv[1])
-    asyncio.run(Control(tuple, Recordings(socket.parent, 0)).serve(Relay(), socket))
+    asyncio.run(ControlServer(tuple, Recordings(socket.parent, 0)).serve(Relay(), socket))

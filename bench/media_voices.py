@@ -21,10 +21,10 @@ from hub.meeting.media.gates import Gate, Track
 from hub.meeting.media.recording import Recorded
 from hub.meeting.people import Party
 from media.control import messages
-from media.control.client import Heard, Steering
+from media.control.client import ControlClient, Notification
 from media.control.messages import InForce
-from media.engines.interface import Publishing
-from media.forwarding.policy import Passing
+from media.engines.interface import PublishRequest
+from media.forwarding.policy import Policy
 
 if TYPE_CHECKING:
     from aiortc import MediaStreamTrack, RTCPeerConnection
@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 SITTING = "B1"
 
 
-async def take_part(steering: Steering, party: Party, *, seen: bool) -> RTCPeerConnection:
+async def take_part(client: ControlClient, party: Party, *, seen: bool) -> RTCPeerConnection:
     """Connect one who speaks; silence costs as many packets as words."""
     tracks: dict[Track, MediaStreamTrack] = {Track.VOICE: AudioStreamTrack()}
     if seen:
@@ -41,14 +41,14 @@ async def take_part(steering: Steering, party: Party, *, seen: bool) -> RTCPeerC
     for track in tracks.values():
         device.addTransceiver(track, direction="sendonly")
     await device.setLocalDescription(await device.createOffer())
-    asked = Publishing(
+    asked = PublishRequest(
         meeting=MEETING,
         connection=party.person,
         party=party,
         tracks={str(place): track for place, track in enumerate(tracks)},
         offer=device.localDescription.sdp,
     )
-    answer = await steering.request(lambda id: messages.Publish(id, asked))
+    answer = await client.request(lambda id: messages.Publish(id, asked))
     await device.setRemoteDescription(RTCSessionDescription(answer, "answer"))
     return await connected(device)
 
@@ -57,7 +57,7 @@ class Hub:
     """Says what is recorded, and hears what really is."""
 
     def __init__(self, path: Path, parties: list[Party]) -> None:
-        self.steering = Steering(path, self._hear, self._turn)
+        self.client = ControlClient(path, self._hear, self._turn)
         self.reached = asyncio.Event()
         self._gates = frozenset(
             Gate(party, track, ROOM) for party in parties for track in (Track.VOICE, Track.FULL)
@@ -68,14 +68,14 @@ class Hub:
     async def record(self, *, on: bool) -> None:
         """Record or not, and wait until it is so."""
         self._number += 1
-        passing = Passing(self._gates, frozenset(), self._recorded if on else None)
+        passing = Policy(self._gates, frozenset(), self._recorded if on else None)
         clock = (time.time_ns() - time.monotonic_ns()) // 1000
-        self.steering.order(MEETING, self._number, passing, clock)
+        self.client.order(MEETING, self._number, passing, clock)
         async with asyncio.timeout(PATIENCE):
             while bool(self._now) != on:  # noqa: ASYNC110 - it is what was heard that changes
                 await asyncio.sleep(0.01)
 
-    def _hear(self, heard: Heard) -> None:
+    def _hear(self, heard: Notification) -> None:
         if isinstance(heard, InForce) and heard.number == self._number:
             self._now = heard.recorded
 
@@ -88,9 +88,9 @@ async def run(path: Path, participants: int) -> None:
     """Connect everybody and do as told."""
     parties = [Party(person=f"A{n}") for n in range(participants)]
     hub = Hub(path, parties)
-    running = asyncio.create_task(hub.steering.run())
+    running = asyncio.create_task(hub.client.run())
     await hub.reached.wait()
-    devices = [await take_part(hub.steering, party, seen=party is parties[0]) for party in parties]
+    devices = [await take_part(hub.client, party, seen=party is parties[0]) for party in parties]
     await hub.record(on=False)
     print("ready", flush=True)
     loop = asyncio.get_running_loop()

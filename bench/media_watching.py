@@ -72,8 +72,8 @@ async def _lossy(
     device = await _joined(world, browser)
     await device.until("film.getVideoPlaybackQuality().totalVideoFrames > 50")
     await device.page.evaluate("steady()")
-    (slot,) = world.engine._exchanges[MEETING].subscribers[device.connection].slots
-    listener = slot.listener
+    (slot,) = world.engine._routers[MEETING].subscribers[device.connection].slots
+    listener = slot.consumer
     assert listener is not None
     deliver, chance = listener.send, random.Random(1)
 

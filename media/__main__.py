@@ -21,23 +21,25 @@ from hub.catalogue.errors import describe_os_error
 from hub.quota import Usage
 from hub.settings import BadSettings, Settings, load, raise_descriptor_limit
 from hub.systemd import exit_status
-from media.control.server import Control
-from media.engines.embedded.engine import Embedded
-from media.engines.janus.engine import Janus
-from media.engines.janus.servers import Servers
+from media.control.server import ControlServer
+from media.engines.embedded.engine import EmbeddedEngine
+from media.engines.janus.engine import JanusEngine
+from media.engines.janus.servers import JanusServers
 from media.recording.recorder import Recordings
-from media.transport.self_test import ContractBroken
+from media.transport.self_test import SelfTestFailed
 
 if TYPE_CHECKING:
     from argparse import Namespace
     from collections.abc import Callable, Sequence
 
-    from media.engines.interface import Happening
+    from media.engines.interface import EngineEvent
 
 log = logging.getLogger("media")
-LOOK_SECONDS = 1.0
-GIVES_WAY = 0.001  # seconds after which the thread that records gives way to who passes on
-MAY_PASS = (errno.EADDRNOTAVAIL, errno.ENOSPC)  # an address may come later than the service
+ADDRESS_POLL_SECONDS = 1.0
+SWITCH_INTERVAL_SECONDS = (
+    0.001  # seconds after which the thread that records gives way to who passes on
+)
+TEMPORARY_ERRORS = (errno.EADDRNOTAVAIL, errno.ENOSPC)  # an address may come later than the service
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -53,14 +55,14 @@ def main(argv: Sequence[str] | None = None) -> int:
     arguments = parser.parse_args(argv)
     logging.basicConfig(format="%(name)s: %(message)s")
     raise_descriptor_limit()
-    sys.setswitchinterval(GIVES_WAY)
+    sys.setswitchinterval(SWITCH_INTERVAL_SECONDS)
     # A province's hub passes its batch scheduling on, but a packet must not wait.
     if hasattr(os, "SCHED_BATCH") and os.sched_getscheduler(0) == os.SCHED_BATCH:
         os.sched_setscheduler(0, os.SCHED_OTHER, os.sched_param(0))
-    return until_stopped(arguments)
+    return run_until_stopped(arguments)
 
 
-def until_stopped(arguments: Namespace) -> int:
+def run_until_stopped(arguments: Namespace) -> int:
     """Pass on until told to stop; say in the reader's language what keeps it from that."""
     language = terminal_language()
     try:
@@ -69,23 +71,23 @@ def until_stopped(arguments: Namespace) -> int:
         if not 0 <= arguments.share < len(settings.media_sockets):
             raise BadSettings(text(language, "cli.media_share"))
         uvloop.run(run(settings, arguments.share, watched=arguments.watched))
-    except BadSettings as wrong:
-        return stopped(text(language, "cli.bad_settings", reason=wrong.describe(language)))
-    except ContractBroken as wrong:
-        return stopped(text(language, "cli.media_contract", reason=wrong))
-    except OSError as wrong:
-        if wrong.errno != errno.EADDRINUSE:
-            content = text(language, "cli.refused", reason=describe_os_error(language, wrong))
-            return stopped(content, passes=wrong.errno in MAY_PASS)
+    except BadSettings as error:
+        return fail(text(language, "cli.bad_settings", reason=error.describe(language)))
+    except SelfTestFailed as error:
+        return fail(text(language, "cli.media_contract", reason=error))
+    except OSError as error:
+        if error.errno != errno.EADDRINUSE:
+            message = text(language, "cli.refused", reason=describe_os_error(language, error))
+            return fail(message, temporary=error.errno in TEMPORARY_ERRORS)
         port = settings.media_port + arguments.share
-        return stopped(text(language, "cli.media_port", port=port), passes=True)
+        return fail(text(language, "cli.media_port", port=port), temporary=True)
     return 0
 
 
-def stopped(content: str, *, passes: bool = False) -> int:
+def fail(message: str, *, temporary: bool = False) -> int:
     """Say in a sentence why nothing is passed on; return the status for whoever started us."""
-    print(content, file=sys.stderr)
-    return exit_status(temporary=passes)
+    print(message, file=sys.stderr)
+    return exit_status(temporary=temporary)
 
 
 async def run(settings: Settings, share: int = 0, *, watched: bool = False) -> None:
@@ -93,11 +95,11 @@ async def run(settings: Settings, share: int = 0, *, watched: bool = False) -> N
     stopped, loop = asyncio.Event(), asyncio.get_running_loop()
     for number in (signal.SIGTERM, signal.SIGINT):
         loop.add_signal_handler(number, stopped.set)
-    controls: list[Control] = []
+    controls: list[ControlServer] = []
 
-    def happened(happening: Happening) -> None:
+    def on_event(event: EngineEvent) -> None:
         for control in controls:
-            control.happened(happening)
+            control.on_event(event)
 
     usage = Usage(settings.data_dir)
 
@@ -108,44 +110,47 @@ async def run(settings: Settings, share: int = 0, *, watched: bool = False) -> N
         aclosing(
             Recordings(settings.recordings_dir, settings.recordings_spare, over_quota)
         ) as recordings,
-        _engine(settings, share, happened) as engine,
+        _create_engine(settings, share, on_event) as engine,
     ):
-        control = Control(lambda: engine.addresses, recordings)
+        control = ControlServer(lambda: engine.addresses, recordings)
         controls.append(control)
-        works = [control.serve(engine, settings.media_sockets[share]), follow(settings, engine)]
-        works += [control.deserted()] if watched else []
-        ended = {engine.ticking, *map(loop.create_task, (*works, stopped.wait()))}
-        done, _ = await asyncio.wait(ended, return_when=asyncio.FIRST_COMPLETED)
-        for task in ended - {engine.ticking}:
+        jobs = [
+            control.serve(engine, settings.media_sockets[share]),
+            follow_addresses(settings, engine),
+        ]
+        jobs += [control.wait_until_orphaned()] if watched else []
+        tasks = {engine.ticker, *map(loop.create_task, (*jobs, stopped.wait()))}
+        done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+        for task in tasks - {engine.ticker}:
             task.cancel()
-        await asyncio.gather(*ended - {engine.ticking}, return_exceptions=True)
+        await asyncio.gather(*tasks - {engine.ticker}, return_exceptions=True)
         for task in done:
             task.result()  # what ended by itself has failed
 
 
-async def follow(settings: Settings, engine: Embedded | Janus) -> None:
+async def follow_addresses(settings: Settings, engine: EmbeddedEngine | JanusEngine) -> None:
     """Be reached at the machine's addresses as they come and change, until cancelled."""
     failed: tuple[str, ...] = ()
     while True:
-        await asyncio.sleep(LOOK_SECONDS)
+        await asyncio.sleep(ADDRESS_POLL_SECONDS)
         hosts = await asyncio.to_thread(lambda: settings.media_addresses)
         try:
-            if isinstance(engine, Embedded):  # Janus looks by itself for each connection
-                engine.udp.open_at(hosts)
+            if isinstance(engine, EmbeddedEngine):  # Janus looks by itself for each connection
+                engine.udp.bind(hosts)
         except OSError as failure:  # somebody else has the port there
             if hosts != failed:
                 log.warning("not reached at every address: %s", failure.strerror)
             failed = hosts
 
 
-def _engine(
-    settings: Settings, share: int, happened: Callable[[Happening], None]
-) -> Embedded | Janus:
+def _create_engine(
+    settings: Settings, share: int, on_event: Callable[[EngineEvent], None]
+) -> EmbeddedEngine | JanusEngine:
     if settings.media_engine == "janus":
-        return Janus(Servers.of(settings), happened)
+        return JanusEngine(JanusServers.of(settings), on_event)
     port = settings.media_port and settings.media_port + share
     sockets = settings.media_sockets
-    return Embedded(settings.media_addresses, port, happened, share, sockets)
+    return EmbeddedEngine(settings.media_addresses, port, on_event, share, sockets)
 
 
 if __name__ == "__main__":

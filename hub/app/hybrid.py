@@ -24,8 +24,14 @@ from hub.meeting.memo import identical
 from hub.meeting.people import Party
 from hub.meeting.viewers import DESK
 from media.control.messages import InForce, Kick, Levels
-from media.engines.interface import Comes, Gone, Joined, Lapsed, Turned
-from media.forwarding.policy import Passing
+from media.engines.interface import (
+    Connected,
+    Disconnected,
+    LeaseExpired,
+    RequestError,
+    TrackActivity,
+)
+from media.forwarding.policy import Policy
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Coroutine
@@ -37,8 +43,8 @@ if TYPE_CHECKING:
     from hub.fanout import Fanout
     from hub.meeting.state.meeting import Meeting
     from hub.processor import MeetingProcessor
-    from media.control.client import Heard
-    from media.control.messages import Question
+    from media.control.client import Notification
+    from media.control.messages import Request
 
 STATUS_DELAY_SECONDS = 0.05  # batches a burst of changes into one status frame
 SPEECH_LEVEL = 40  # decibels below the maximum: any working display detects this
@@ -58,7 +64,7 @@ class HybridMeeting:
         self._participants: dict[str, Participant] = {}  # by screen
         self._close_timers: dict[str, asyncio.TimerHandle] = {}  # connections without a screen
         self._connected: set[str] = set()
-        self._lacking: dict[str, Comes] = {}  # by connection, if a track is missing
+        self._lacking: dict[str, TrackActivity] = {}  # by connection, if a track is missing
         self._sending: tuple[Party, ...] = ()
         self._in_force = -1
         self._changed = 0  # the event that last changed the forwarding rules
@@ -67,7 +73,7 @@ class HybridMeeting:
         self._last_status: say.Link | None = None
         self._indicator = RecordingIndicator(fanout)
         self._joined = False
-        self._passing: tuple[tuple[object, ...], Passing] | None = None
+        self._passing: tuple[tuple[object, ...], Policy] | None = None
         self._levels: dict[str, int] = {}
         self.hearing = AudioMonitor(processor, reports, self._flow, self._schedule_status)
         self.lobby = LobbyTracker(processor, client.bus, self._schedule_status)
@@ -95,9 +101,9 @@ class HybridMeeting:
         passing = self._passing[1].open if self._passing else frozenset()
         return ForwardingState(passing, self._sending)
 
-    async def request(self, question: Callable[[int], Question]) -> str:
-        """Send a request to the media process. Raise `Turned` if it is rejected."""
-        return await self._client.steering.request(question)
+    async def request(self, question: Callable[[int], Request]) -> str:
+        """Send a request to the media process. Raise `RequestError` if it is rejected."""
+        return await self._client.pool.request(question)
 
     def start(self, work: Coroutine[Any, Any, None]) -> None:
         """Run a coroutine in the background."""
@@ -147,7 +153,7 @@ class HybridMeeting:
         self.start(self._kick(connection))
 
     async def _kick(self, connection: str) -> None:
-        with contextlib.suppress(Turned):  # it is gone already
+        with contextlib.suppress(RequestError):  # it is gone already
             await self.request(lambda number: Kick(number, connection))
 
     # Updates from the meeting and the media process.
@@ -167,7 +173,7 @@ class HybridMeeting:
         )
         outdated = self._passing is None or not identical(self._passing[0], inputs)
         if outdated:
-            passing = Passing(
+            passing = Policy(
                 gates(meeting) | lobby_gates(meeting), listening(meeting), recorded(meeting)
             )
             if self._passing is None or self._passing[1] != passing:
@@ -176,7 +182,7 @@ class HybridMeeting:
         if self._passing is not None:
             clock = self._processor.clock.now() - time.monotonic_ns() // 1000
             # A ballot changes no rule, and need not wake the media process.
-            self._client.steering.order(
+            self._client.pool.order(
                 self.name, meeting.number, self._passing[1], clock, urgent=outdated
             )
 
@@ -187,7 +193,7 @@ class HybridMeeting:
         """
         self._lapsed = False
         self._indicator.confirm(None)
-        processes = self._client.steering
+        processes = self._client.pool
         prefix = f"{self.name}/"
         self._connected = {
             connection for connection in processes.connected if connection.startswith(prefix)
@@ -198,36 +204,36 @@ class HybridMeeting:
             participant.compare(processes.known)
         self._schedule_status()
 
-    def on_media_message(self, message: Heard) -> None:
+    def on_media_message(self, message: Notification) -> None:
         """Handle a notification from the media process."""
         match message:
             case InForce(number=number):
                 self._in_force = number
                 self._lapsed = False
                 self._indicator.confirm(message)
-            case Lapsed():
+            case LeaseExpired():
                 self._lapsed = True
                 self._indicator.confirm(None)
-            case Joined(connection=connection):
+            case Connected(connection=connection):
                 self._connected.add(connection)
                 for participant in self._participants.values():
                     participant.on_connected(connection)
                 if timer := self._close_timers.pop(connection, None):
                     timer.cancel()
-            case Gone():
+            case Disconnected():
                 self._on_gone(message)
-            case Comes(connection=connection):
+            case TrackActivity(connection=connection):
                 self._lacking[connection] = message
             case Levels(levels=levels):
                 self._on_levels({party.key: level for party, level in levels})
         if not isinstance(message, Levels):
             self._schedule_status()
 
-    def _on_gone(self, message: Gone) -> None:
+    def _on_gone(self, message: Disconnected) -> None:
         self._connected.discard(message.connection)
         self._lacking.pop(message.connection, None)
         for participant in self._participants.values():
-            participant.on_closed(message.connection, message.why)
+            participant.on_closed(message.connection, message.reason)
 
     def _on_levels(self, levels: dict[str, int]) -> None:
         self._levels = levels
@@ -255,11 +261,11 @@ class HybridMeeting:
             connected=connected,
             away=self._client.away,
             stalled=frozenset(
-                party_key_of(tracks.connection) for tracks in lacking if not tracks.voice
+                party_key_of(tracks.connection) for tracks in lacking if not tracks.audio
             ),
             loud=frozenset(key for key, level in self._levels.items() if level <= SPEECH_LEVEL),
             pictured=connected
-            - {party_key_of(tracks.connection) for tracks in lacking if not tracks.picture},
+            - {party_key_of(tracks.connection) for tracks in lacking if not tracks.video},
         )
 
     # Status for the desks.
@@ -295,8 +301,8 @@ class HybridMeeting:
             for tracks in self._lacking.values()
             if party_key_of(tracks.connection) in sending
         ]
-        frozen = (tracks for tracks in lacking if not tracks.voice and not tracks.picture)
-        sound_only = (tracks for tracks in lacking if tracks.voice and not tracks.picture)
+        frozen = (tracks for tracks in lacking if not tracks.audio and not tracks.video)
+        sound_only = (tracks for tracks in lacking if tracks.audio and not tracks.video)
         return say.Link(
             in_force=self._in_force,
             away=self._client.away,
@@ -308,5 +314,5 @@ class HybridMeeting:
             frozen=tuple(sorted(party_key_of(tracks.connection) for tracks in frozen)),
             sound_only=tuple(sorted(party_key_of(tracks.connection) for tracks in sound_only)),
             listening=tuple(sorted(present - sending)),
-            port_taken=self._client.steering.port_taken,
+            port_taken=self._client.pool.port_taken,
         )

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from hub.bus import Bus
     from hub.fanout import Fanout
     from hub.processor import MeetingProcessor
-    from media.control.client import Heard
+    from media.control.client import Notification
 
 log = logging.getLogger(__name__)
 MAX_TASKS = 2000
@@ -35,7 +35,7 @@ class MediaClient:
         self, paths: Sequence[Path], relays: TurnCredentials | None, bus: Bus, *, shared: bool
     ) -> None:
         self.relays = relays
-        self.steering = ProcessPool(paths, self._on_message, self._on_reachability)
+        self.pool = ProcessPool(paths, self._on_message, self._on_reachability)
         self._meetings: WeakValueDictionary[str, HybridMeeting] = (
             WeakValueDictionary()
         )  # those served
@@ -49,13 +49,13 @@ class MediaClient:
     @property
     def away(self) -> bool:
         """Whether any media process is unreachable."""
-        return any(missing.is_set() for missing in self.steering.missing)
+        return any(missing.is_set() for missing in self.pool.missing)
 
     async def run(self) -> None:
         """Stay connected until cancelled."""
         async with asyncio.TaskGroup() as self._tasks:
             try:
-                await self.steering.run()
+                await self.pool.run()
             finally:
                 self._tasks = None  # drop work that is started from now on
 
@@ -93,7 +93,7 @@ class MediaClient:
         if meeting := self._meetings.get(str(number)):
             meeting.lobby.merge(waits)
 
-    def _on_message(self, message: Heard) -> None:
+    def _on_message(self, message: Notification) -> None:
         meeting = self._meetings.get(message.meeting)
         if meeting is not None:
             meeting.on_media_message(message)

@@ -23,8 +23,8 @@ from hub.meeting.people import Party
 from hub.meeting.step import roles_in_force
 from hub.meeting.viewers import DESK
 from media.control import messages
-from media.engines.interface import Publishing, Subscribing, Turned
-from media.rtp.token_bucket import Allowance
+from media.engines.interface import PublishRequest, RequestError, SubscribeRequest
+from media.rtp.token_bucket import TokenBucket
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Container, Coroutine
@@ -36,7 +36,7 @@ if TYPE_CHECKING:
     from hub.meeting.base import CommandContext
     from hub.meeting.state.meeting import Meeting
     from hub.screens import Screen
-    from media.control.messages import Question
+    from media.control.messages import Request
 
 SENDS: say.Direction = "sends"
 RECEIVES: say.Direction = "receives"
@@ -52,8 +52,8 @@ class MediaContext(Protocol):
     hearing: AudioMonitor
     lobby: LobbyTracker
 
-    async def request(self, question: Callable[[int], Question]) -> str:
-        """Send a request to the media process. Raise `Turned` if it is rejected."""
+    async def request(self, question: Callable[[int], Request]) -> str:
+        """Send a request to the media process. Raise `RequestError` if it is rejected."""
 
     def start(self, work: Coroutine[Any, Any, None]) -> None:
         """Run a coroutine in the background."""
@@ -83,7 +83,7 @@ class Participant:
         self._get_context = get_context
         self._media = media
         self._busy: set[say.Direction] = set()
-        self._rate_limit = Allowance(REQUESTS_PER_SECOND, REQUEST_BURST)
+        self._rate_limit = TokenBucket(REQUESTS_PER_SECOND, REQUEST_BURST)
         self._requested: set[str] = set()  # connections with a request in flight
         self._established: set[str] = set()  # those that have been joined already
         self._subscription = Subscription(Party(), SlotCounts(), heard=False, tab="")
@@ -193,7 +193,7 @@ class Participant:
     ) -> None:
         try:
             await work
-        except Turned as error:
+        except RequestError as error:
             self.send(say.Turned(id=request_id, reason=error.reason))
         except UserError as error:
             self.send(say.Turned(id=request_id, reason=error.reason))
@@ -203,9 +203,9 @@ class Participant:
     async def _publish(self, frame: say.Publish) -> None:
         party = self.sender(place=frame.place)
         if party is None:
-            raise Turned("not_afar")
+            raise RequestError("not_afar")
         connection = self._connection(party, frame.tab, SENDS)
-        publishing = Publishing(
+        publishing = PublishRequest(
             meeting=self._media.name,
             connection=connection,
             party=party,
@@ -239,21 +239,19 @@ class Participant:
         self.receives = self._connection(party, frame.tab, RECEIVES)
         if before not in ("", self.receives):  # a screen receives once
             await self._kick(before)
-        subscribing = Subscribing(
+        subscribing = SubscribeRequest(
             meeting=self._media.name,
             connection=self.receives,
             party=party,
             room=LOBBY if frame.lobby else business_room(meeting, screen.room),
-            places=places.sections(heard=heard),
+            slots=places.sections(heard=heard),
         )
         offer = await self._request_connection(
             self.receives, lambda number: messages.Subscribe(number, subscribing)
         )
         self.send(say.Described(id=frame.id, sdp=offer))
 
-    async def _request_connection(
-        self, connection: str, question: Callable[[int], Question]
-    ) -> str:
+    async def _request_connection(self, connection: str, question: Callable[[int], Request]) -> str:
         self._requested.add(connection)
         try:
             return await self._media.request(question)
@@ -262,7 +260,7 @@ class Participant:
 
     async def _on_answered(self, frame: say.Answer) -> None:
         connection = self._connection(self._subscription.party, frame.tab, RECEIVES)
-        await self._media.request(lambda number: messages.Answered(number, connection, frame.sdp))
+        await self._media.request(lambda number: messages.Answer(number, connection, frame.sdp))
         self.send(say.Described(id=frame.id))
         self._ready = True
         self._last_slots = None
@@ -304,7 +302,7 @@ class Participant:
     async def _kick(self, connection: str) -> None:
         try:
             await self._media.request(lambda number: messages.Kick(number, connection))
-        except Turned:
+        except RequestError:
             return  # it is already closed, or the media process is unreachable
 
     async def _update_slots(self) -> None:
@@ -327,7 +325,7 @@ class Participant:
             await self._media.request(
                 lambda number: messages.Switch(number, connection, place, party, track)
             )
-        except Turned:
+        except RequestError:
             self._shown = ()  # resend everything with the next update
 
     def _assignment(self) -> SlotAssignment:

@@ -14,7 +14,7 @@ import msgspec
 from hub.app.media_process import stop_process
 from hub.meeting.kinds import Stage
 from hub.meeting.media.clips import ASKED, MADE, Progress, Step, folder_name
-from media.clips.workspace import Busy, Desk
+from media.clips.workspace import Busy, Workspace
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping
@@ -84,8 +84,8 @@ class RecordingCutter:
         if (folder / MADE / ASKED).exists():
             self._failed.pop(folder, None)
             return True
-        desk = Desk(folder)
-        progress = desk.told()
+        desk = Workspace(folder)
+        progress = desk.read_progress()
         waiting = progress is None or not progress.over
         tried = self._failed.get(folder, 0)
         return waiting and tried < TRIES and is_quiet(folder) and not desk.is_busy()
@@ -129,7 +129,7 @@ def is_quiet(folder: Path) -> bool:
 
 def mark_failed(folder: Path) -> None:
     """Mark the recording as failed until someone requests it again."""
-    desk = Desk(folder)
-    progress = desk.told() or Progress(step=Step.FAILED)
+    desk = Workspace(folder)
+    progress = desk.read_progress() or Progress(step=Step.FAILED)
     with suppress(OSError, Busy), desk.locked():
-        desk.tell(msgspec.structs.replace(progress, step=Step.FAILED))
+        desk.write_progress(msgspec.structs.replace(progress, step=Step.FAILED))

@@ -14,7 +14,7 @@ from hub.meeting.media.stage import shares_screen
 from hub.meeting.people import Party
 from hub.meeting.sitting.closed import eyes_in, shut_out
 from hub.meeting.viewers import ViewerKind
-from media.engines.interface import Place
+from media.engines.interface import SlotSpec
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
@@ -35,13 +35,13 @@ class SlotCounts(NamedTuple):
     screen: int = 0
     lobby: bool = False  # the thumbnails show people in the lobby
 
-    def sections(self, *, heard: bool) -> tuple[Place, ...]:
+    def sections(self, *, heard: bool) -> tuple[SlotSpec, ...]:
         """Return the slots to offer. Audio slots are included only if `heard`."""
         kinds = ("video", "audio") if heard else ("video",)
-        stage = [Place(kind, f"stage{n}") for n in range(self.stage) for kind in kinds]
-        others = [Place("audio", f"voice{n}") for n in range(self.voices if heard else 0)]
-        faces = [Place("video", f"face{n}") for n in range(self.faces)]
-        return (*stage, *others, *faces, *(Place("video", "screen") for _ in range(self.screen)))
+        stage = [SlotSpec(kind, f"stage{n}") for n in range(self.stage) for kind in kinds]
+        others = [SlotSpec("audio", f"voice{n}") for n in range(self.voices if heard else 0)]
+        faces = [SlotSpec("video", f"face{n}") for n in range(self.faces)]
+        return (*stage, *others, *faces, *(SlotSpec("video", "screen") for _ in range(self.screen)))
 
 
 class ForwardingState(NamedTuple):

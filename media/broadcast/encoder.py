@@ -30,26 +30,26 @@ class Encoder:
     """The codecs run on across segments, so no seam is heard."""
 
     def __init__(self) -> None:
-        self._holder = av.open(BytesIO(), "w", "mpegts")
-        self._video = self._holder.add_stream("libx264", Fraction(RATE, STEP), H264)
+        self._container = av.open(BytesIO(), "w", "mpegts")
+        self._video = self._container.add_stream("libx264", Fraction(RATE, STEP), H264)
         self._video.width, self._video.height, self._video.thread_count = WIDTH, HEIGHT, 1
-        self._audio = self._holder.add_stream("aac", RATE, {"aac_coder": "fast"}, layout="mono")
+        self._audio = self._container.add_stream("aac", RATE, {"aac_coder": "fast"}, layout="mono")
         self._audio.bit_rate = 36_000
-        self._holder.start_encoding()
-        self._dark = av.VideoFrame.from_bytes(bytes(WIDTH * HEIGHT * 4), WIDTH, HEIGHT)
-        self._fitting: tuple[object, Graph] | None = None
+        self._container.start_encoding()
+        self._black = av.VideoFrame.from_bytes(bytes(WIDTH * HEIGHT * 4), WIDTH, HEIGHT)
+        self._scaler: tuple[object, Graph] | None = None
         self._packets: list[tuple[str, av.Packet[Any]]] = []
         self._step = STEPS  # AAC begins before its first sample, and no time may be negative
 
-    def put(self, sound: bytes, picture: av.VideoFrame | None) -> None:
-        seen = self._fitted(picture or self._dark)
-        seen.pts, seen.time_base = self._step, Fraction(STEP, RATE)
-        seen.pict_type = PictureType.NONE
-        heard = av.AudioFrame("s16", "mono", STEP)
-        heard.planes[0].update(sound)
-        heard.pts, heard.time_base, heard.sample_rate = self._step * STEP, Fraction(1, RATE), RATE
-        self._packets += [("video", entry) for entry in self._video.encode(seen)]
-        self._packets += [("audio", entry) for entry in self._audio.encode(heard)]
+    def put(self, pcm: bytes, frame: av.VideoFrame | None) -> None:
+        video = self._scale(frame or self._black)
+        video.pts, video.time_base = self._step, Fraction(STEP, RATE)
+        video.pict_type = PictureType.NONE
+        audio = av.AudioFrame("s16", "mono", STEP)
+        audio.planes[0].update(pcm)
+        audio.pts, audio.time_base, audio.sample_rate = self._step * STEP, Fraction(1, RATE), RATE
+        self._packets += [("video", entry) for entry in self._video.encode(video)]
+        self._packets += [("audio", entry) for entry in self._audio.encode(audio)]
         self._step += 1
 
     def cut(self) -> tuple[bytes, bytes]:
@@ -71,10 +71,10 @@ class Encoder:
                     container.mux(packet)
         return file.getvalue()
 
-    def _fitted(self, frame: av.VideoFrame) -> av.VideoFrame:
+    def _scale(self, frame: av.VideoFrame) -> av.VideoFrame:
         """A phone that is held upright gets bars, not a wide face."""
         shape = frame.width, frame.height, frame.format.name
-        if self._fitting is None or self._fitting[0] != shape:
+        if self._scaler is None or self._scaler[0] != shape:
             graph, size = Graph(), f"{WIDTH}:{HEIGHT}"
             graph.link_nodes(
                 graph.add("buffer", "video_size={}x{}:pix_fmt={}:time_base=1/1".format(*shape)),
@@ -83,6 +83,6 @@ class Encoder:
                 graph.add("format", "yuv420p"),
                 graph.add("buffersink"),
             ).configure()
-            self._fitting = shape, graph
-        self._fitting[1].vpush(frame)
-        return self._fitting[1].vpull()
+            self._scaler = shape, graph
+        self._scaler[1].vpush(frame)
+        return self._scaler[1].vpull()

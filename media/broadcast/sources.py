@@ -10,68 +10,68 @@ from typing import TYPE_CHECKING
 import av
 
 from media.clips.pcm import RATE, SAMPLE
-from media.recording.recorder import SHOWN
-from media.rtp.clock import Moments
-from media.rtp.frame_assembler import Pictures
+from media.recording.recorder import VIDEO_TIMEOUT_SECONDS
+from media.rtp.clock import RtpClock
+from media.rtp.frame_assembler import FrameAssembler
 
 if TYPE_CHECKING:
-    from media.rtp.retransmission import Kept
+    from media.rtp.retransmission import ForwardedPacket
 
-MOST_WAITING = 1000
+MAX_QUEUED = 1000
 SEAMLESS = RATE // 100 * SAMPLE  # a smaller step is the clock's jitter, and would click
-MOST_PIXELS = 3840 * 2160
+MAX_PIXELS = 3840 * 2160
 
 
-class Voice:
-    def __init__(self, first: Kept, at: float) -> None:
-        self.moments = Moments(RATE, first.time, at)
+class AudioSource:
+    def __init__(self, first: ForwardedPacket, at: float) -> None:
+        self.clock = RtpClock(RATE, first.timestamp, at)
         self._waiting: list[tuple[int, bytes]] = []
-        self._sound = b""
+        self._pcm = b""
         self._decoder = av.CodecContext.create("libopus", "r")
         self._decoder.layout, self._decoder.sample_rate = "mono", RATE
 
-    def take(self, kept: Kept, at: float) -> None:
-        count = self.moments.take(kept.time, at)
-        if len(self._waiting) < MOST_WAITING:
-            heapq.heappush(self._waiting, (count, kept.payload))
+    def receive(self, packet: ForwardedPacket, at: float) -> None:
+        count = self.clock.update(packet.timestamp, at)
+        if len(self._waiting) < MAX_QUEUED:
+            heapq.heappush(self._waiting, (count, packet.payload))
 
     def read(self, at: float, samples: int) -> bytes:
         """Return the sound from this moment on; it is shorter where nothing came."""
         size = samples * SAMPLE
         while self._waiting:
-            place = round((self.moments.moment(self._waiting[0][0]) - at) * RATE) * SAMPLE
-            if place >= size + SEAMLESS:
+            offset = round((self.clock.local_time(self._waiting[0][0]) - at) * RATE) * SAMPLE
+            if offset >= size + SEAMLESS:
                 break
             _, payload = heapq.heappop(self._waiting)
-            if place > len(self._sound) + SEAMLESS:
-                self._sound = self._sound.ljust(place, b"\0")
-            if place >= len(self._sound) - SEAMLESS:
+            if offset > len(self._pcm) + SEAMLESS:
+                self._pcm = self._pcm.ljust(offset, b"\0")
+            if offset >= len(self._pcm) - SEAMLESS:
                 self._decode(payload)
-        due, self._sound = self._sound[:size], self._sound[size:]
+        due, self._pcm = self._pcm[:size], self._pcm[size:]
         return due
 
     def _decode(self, payload: bytes) -> None:
         with suppress(av.FFmpegError):
             for frame in self._decoder.decode(av.Packet(payload)):
-                self._sound += bytes(frame.planes[0])[: frame.samples * SAMPLE]
+                self._pcm += bytes(frame.planes[0])[: frame.samples * SAMPLE]
 
 
-class Camera:
-    def __init__(self, first: Kept, at: float) -> None:
-        self.moments = Moments(90_000, first.time, at)
-        self.pictures = Pictures()
-        self._waiting: deque[tuple[float, bytes]] = deque(maxlen=MOST_WAITING)
-        self._shown: av.VideoFrame | None = None
-        self._shown_at = at
+class VideoSource:
+    def __init__(self, first: ForwardedPacket, at: float) -> None:
+        self.clock = RtpClock(90_000, first.timestamp, at)
+        self.assembler = FrameAssembler()
+        self._waiting: deque[tuple[float, bytes]] = deque(maxlen=MAX_QUEUED)
+        self._frame: av.VideoFrame | None = None
+        self._frame_at = at
         self._decoder = av.CodecContext.create("libvpx", "r")
-        self._decoder.thread_count, self._decoder.options = 1, {"max_pixels": str(MOST_PIXELS)}
+        self._decoder.thread_count, self._decoder.options = 1, {"max_pixels": str(MAX_PIXELS)}
 
-    def take(self, kept: Kept, at: float) -> None:
-        self.moments.take(kept.time, at)
-        for picture in self.pictures.take(kept):
-            if picture.data:  # an empty packet would end the decoder
-                moment = self.moments.moment(self.moments.counted(picture.time))
-                self._waiting.append((moment, picture.data))
+    def receive(self, packet: ForwardedPacket, at: float) -> None:
+        self.clock.update(packet.timestamp, at)
+        for assembled in self.assembler.push(packet):
+            if assembled.data:  # an empty packet would end the decoder
+                moment = self.clock.local_time(self.clock.unwrap(assembled.timestamp))
+                self._waiting.append((moment, assembled.data))
 
     def read(self, at: float) -> av.VideoFrame | None:
         """Return the picture of this moment, unless the last one is too old."""
@@ -79,7 +79,7 @@ class Camera:
             moment, data = self._waiting.popleft()
             try:
                 for frame in self._decoder.decode(av.Packet(data)):
-                    self._shown, self._shown_at = frame, moment
+                    self._frame, self._frame_at = frame, moment
             except av.FFmpegError:
-                self.pictures = Pictures()
-        return self._shown if at - self._shown_at < SHOWN else None
+                self.assembler = FrameAssembler()
+        return self._frame if at - self._frame_at < VIDEO_TIMEOUT_SECONDS else None

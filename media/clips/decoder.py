@@ -20,8 +20,8 @@ if TYPE_CHECKING:
     from av.container import InputContainer
 
 SECOND = 1_000_000
-LEAD = 100_000  # an Opus decoder needs a moment before what it says is right
-LEAST = SECOND // 100
+PRE_ROLL = 100_000  # an Opus decoder needs a moment before what it says is right
+MIN_LENGTH = SECOND // 100
 # A damaged tag must not cost the sound. PyAV 18 has to be told so; 19 refuses to be told.
 ANY_TAGS: dict[str, Any] = {"metadata_errors": "ignore"} if av.__version__.startswith("18.") else {}
 
@@ -32,39 +32,39 @@ class Unreadable(Exception):
 
 def length_of(file: Path) -> int:
     """Return how long a recorded file is, in microseconds; raise Unreadable."""
-    with closing(opened(file)) as container:
-        sounding(container)
+    with closing(open_media(file)) as container:
+        audio_stream(container)
         length = container.duration or 0
-    if length < LEAST:
+    if length < MIN_LENGTH:
         raise Unreadable(file.name)
     return length
 
 
-def opened(file: Path) -> InputContainer:
+def open_media(file: Path) -> InputContainer:
     """Open a recorded file; raise Unreadable."""
     try:
         container: InputContainer = av.open(str(file), "r", **ANY_TAGS)
-    except (av.error.FFmpegError, OSError) as wrong:
-        raise Unreadable(file.name) from wrong
+    except (av.error.FFmpegError, OSError) as error:
+        raise Unreadable(file.name) from error
     return container
 
 
-def sounding(container: InputContainer) -> AudioStream:
+def audio_stream(container: InputContainer) -> AudioStream:
     """Return the sound of an open file; raise Unreadable where there is none."""
     if not container.streams.audio:
         raise Unreadable(container.name)
     return container.streams.audio[0]
 
 
-def sound(file: Path, offset: int, length: int) -> Iterator[bytes]:
+def read_pcm(file: Path, offset: int, length: int) -> Iterator[bytes]:
     """Yield a part of a file, whole to the sample: what is missing or broken in it is silence.
 
     Raise Unreadable before the first yield, where the file can't be opened.
     """
     first, wanted = offset * RATE // SECOND, length * RATE // SECOND
     given = 0
-    for place, data in _decoded(file, offset):
-        start = place - first
+    for position, data in _decoded(file, offset):
+        start = position - first
         skipped = max(0, given - start)
         part = data[skipped * SAMPLE : max(0, wanted - start) * SAMPLE]
         if part:
@@ -86,24 +86,24 @@ def _silence(samples: int) -> Iterator[bytes]:
 
 def _decoded(file: Path, offset: int) -> Iterator[tuple[int, bytes]]:
     """Yield pieces of sound with the sample they begin at, in order."""
-    with closing(opened(file)) as container:
-        stream = sounding(container)
+    with closing(open_media(file)) as container:
+        stream = audio_stream(container)
         resampler = AudioResampler(format="s16", layout="mono", rate=RATE)
         with suppress(av.error.FFmpegError):  # what is broken from here on is silence
-            if offset > LEAD:
-                container.seek(offset - LEAD)
+            if offset > PRE_ROLL:
+                container.seek(offset - PRE_ROLL)
             for frame in _frames(container, stream):
-                yield from _placed(frame, resampler)
+                yield from _resampled(frame, resampler)
 
 
-def _placed(frame: AudioFrame, resampler: AudioResampler) -> Iterator[tuple[int, bytes]]:
+def _resampled(frame: AudioFrame, resampler: AudioResampler) -> Iterator[tuple[int, bytes]]:
     if frame.time is None:
         return
-    place = round(frame.time * RATE)
+    position = round(frame.time * RATE)
     frame.pts = None
     for plain in resampler.resample(frame):
-        yield place, bytes(plain.planes[0])[: plain.samples * SAMPLE]
-        place += plain.samples
+        yield position, bytes(plain.planes[0])[: plain.samples * SAMPLE]
+        position += plain.samples
 
 
 def _frames(container: InputContainer, stream: AudioStream) -> Iterator[AudioFrame]:

@@ -8,19 +8,19 @@ import av
 from av.video.frame import PictureType
 
 RATE = 25
-BITS_A_PIXEL = 2  # each second
-AT_ONCE = {"deadline": "realtime", "cpu-used": "-8", "lag-in-frames": "0", "qmax": "30"}
+BITS_PER_PIXEL = 2  # each second
+REALTIME = {"deadline": "realtime", "cpu-used": "-8", "lag-in-frames": "0", "qmax": "30"}
 
 
-class PictureEncoder:
+class Vp8Encoder:
     """One run of pictures of one size; the first is a key frame."""
 
     def __init__(self, size: tuple[int, int], **options: str) -> None:
         codec = av.CodecContext.create("libvpx", "w")
         codec.width, codec.height = size
         codec.pix_fmt, codec.time_base = "yuv420p", Fraction(1, RATE)
-        codec.bit_rate, codec.thread_count = size[0] * size[1] * BITS_A_PIXEL, 1
-        codec.options = AT_ONCE | options
+        codec.bit_rate, codec.thread_count = size[0] * size[1] * BITS_PER_PIXEL, 1
+        codec.options = REALTIME | options
         self._codec, self._size, self._count = codec, size, 0
 
     def encode(self, frame: av.VideoFrame, *, key: bool = False) -> bytes:

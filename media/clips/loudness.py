@@ -5,7 +5,16 @@ from __future__ import annotations
 from contextlib import ExitStack
 from typing import TYPE_CHECKING, NamedTuple
 
-from media.clips.pcm import FORMATS, RATE, SAMPLE, UNHEARD, Chain, Writing, loudness_of, peak
+from media.clips.pcm import (
+    FORMATS,
+    RATE,
+    SAMPLE,
+    SILENCE_LUFS,
+    AudioWriter,
+    GainFilter,
+    loudness_of,
+    peak,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -14,11 +23,11 @@ if TYPE_CHECKING:
     from av.audio.frame import AudioFrame
 
 BLOCK = RATE * SAMPLE  # a second at a time
-MOST_GAIN = 30.0  # what is fainter is noise, and stays faint
-NEAR = 0.5  # LU
+MAX_GAIN = 30.0  # what is fainter is noise, and stays faint
+TOLERANCE = 0.5  # LU
 TRIES = 3
 PEAKS = 240
-FULL = 32_768
+FULL_SCALE = 32_768
 
 
 class Level(NamedTuple):
@@ -29,36 +38,38 @@ class Level(NamedTuple):
     now: float
 
 
-def levelled(raw: Path, files: Mapping[str, Path], tags: Mapping[str, str], target: float) -> Level:
+def normalize(
+    raw: Path, files: Mapping[str, Path], tags: Mapping[str, str], target: float
+) -> Level:
     """Write a sound in each format at this loudness; its own faintness bounds it."""
     was = loudness_of(blocks(raw))
-    if was < UNHEARD:
-        return Level(None, 0.0, written(raw, files, tags, 0.0))
-    gain = min(target - was, MOST_GAIN)
-    now = written(raw, files, tags, gain)
+    if was < SILENCE_LUFS:
+        return Level(None, 0.0, encode(raw, files, tags, 0.0))
+    gain = min(target - was, MAX_GAIN)
+    now = encode(raw, files, tags, gain)
     for _ in range(TRIES - 1):
         missing = target - now
-        if abs(missing) <= NEAR or gain + missing > MOST_GAIN:
+        if abs(missing) <= TOLERANCE or gain + missing > MAX_GAIN:
             break
         gain += missing  # a limiter has taken some of it
-        now = written(raw, files, tags, gain)
+        now = encode(raw, files, tags, gain)
     return Level(was, gain, now)
 
 
-def written(raw: Path, files: Mapping[str, Path], tags: Mapping[str, str], gain: float) -> float:
+def encode(raw: Path, files: Mapping[str, Path], tags: Mapping[str, str], gain: float) -> float:
     """Write a sound raised by so many decibels, and return how loud it has become."""
-    chain = Chain(gain)
+    chain = GainFilter(gain)
     with ExitStack() as stack:
-        outputs = [stack.enter_context(Writing(files[kind], kind, tags)) for kind in FORMATS]
-        for frame in _through(chain, raw):
-            place = frame.pts
+        outputs = [stack.enter_context(AudioWriter(files[kind], kind, tags)) for kind in FORMATS]
+        for frame in _filtered(chain, raw):
+            pts = frame.pts
             for output in outputs:
-                frame.pts = place
+                frame.pts = pts
                 output.put(frame)
     return chain.loudness
 
 
-def _through(chain: Chain, raw: Path) -> Iterator[AudioFrame]:
+def _filtered(chain: GainFilter, raw: Path) -> Iterator[AudioFrame]:
     for block in blocks(raw):
         yield from chain.put(block)
     yield from chain.end()
@@ -77,7 +88,9 @@ def peaks_of(raw: Path, count: int = PEAKS) -> tuple[int, ...]:
     each = max(1, -(-samples // count)) * SAMPLE
     results = [_peak_of(block) for block in blocks(raw, each)]
     highest = max(results, default=0)
-    return tuple(round(100 * value / highest) if highest > FULL // 2000 else 0 for value in results)
+    return tuple(
+        round(100 * value / highest) if highest > FULL_SCALE // 2000 else 0 for value in results
+    )
 
 
 def _peak_of(block: bytes) -> int:

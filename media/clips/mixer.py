@@ -5,8 +5,17 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
-from media.clips.decoder import SECOND, Unreadable, sound
-from media.clips.pcm import RATE, SAMPLE, UNHEARD, Chain, Writing, loudness_of, mixed, silence
+from media.clips.decoder import SECOND, Unreadable, read_pcm
+from media.clips.pcm import (
+    RATE,
+    SAMPLE,
+    SILENCE_LUFS,
+    AudioWriter,
+    GainFilter,
+    loudness_of,
+    mixed,
+    silence,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -14,9 +23,9 @@ if TYPE_CHECKING:
 
     from media.clips.pieces import Piece
 
-STRETCH = 10 * SECOND
-LISTENED = 120 * SECOND
-MOST_GAIN = 12.0  # of who had no turn: it may be an empty room's noise
+BLOCK_LENGTH = 10 * SECOND
+MEASURED_LENGTH = 120 * SECOND
+MAX_GAIN = 12.0  # of who had no turn: it may be an empty room's noise
 
 
 def gains_of(
@@ -25,19 +34,21 @@ def gains_of(
     """Return by how much each voice is raised: as in its clips, else by its longest piece."""
     gains = {voice: sum(result) / len(result) for voice, result in known.items()}
     for piece in sorted(pieces, key=lambda entry: entry.length, reverse=True):
-        if piece.spell.voice not in gains:
-            gains[piece.spell.voice] = _gain(folder, piece, target)
+        if piece.source.voice not in gains:
+            gains[piece.source.voice] = _gain(folder, piece, target)
     return gains
 
 
 def _gain(folder: Path, piece: Piece, target: float) -> float:
     """Return the gain of a voice that had no turn; a room in which nobody speaks stays quiet."""
     try:
-        part = sound(folder / piece.spell.file, piece.offset, min(piece.length, LISTENED))
+        part = read_pcm(
+            folder / piece.source.file, piece.offset, min(piece.length, MEASURED_LENGTH)
+        )
         was = loudness_of(part)
     except Unreadable:
         return 0.0
-    return min(target - was, MOST_GAIN) if was > UNHEARD else 0.0
+    return min(target - was, MAX_GAIN) if was > SILENCE_LUFS else 0.0
 
 
 class Voice:
@@ -45,8 +56,8 @@ class Voice:
 
     def __init__(self, folder: Path, piece: Piece, gain: float) -> None:
         self.gain = gain
-        self._left = silence((piece.at % STRETCH) * RATE // SECOND)
-        self._sound = sound(folder / piece.spell.file, piece.offset, piece.length)
+        self._left = silence((piece.at % BLOCK_LENGTH) * RATE // SECOND)
+        self._sound = read_pcm(folder / piece.source.file, piece.offset, piece.length)
         self.over = False
 
     def next(self, samples: int) -> bytes:
@@ -63,17 +74,17 @@ class Voice:
         return data[:wanted].ljust(wanted, b"\0")
 
 
-def stretches(
+def mix_blocks(
     folder: Path, pieces: Sequence[Piece], gains: Mapping[str, float], length: int
 ) -> Iterator[bytes]:
     """Yield the mix from its beginning to its end; only voices under way are held."""
     waiting = sorted(pieces, key=lambda piece: piece.at, reverse=True)
     speaking: list[Voice] = []
-    for start in range(0, length, STRETCH):
-        samples = min(STRETCH, length - start) * RATE // SECOND
-        while waiting and waiting[-1].at < start + STRETCH:
+    for start in range(0, length, BLOCK_LENGTH):
+        samples = min(BLOCK_LENGTH, length - start) * RATE // SECOND
+        while waiting and waiting[-1].at < start + BLOCK_LENGTH:
             piece = waiting.pop()
-            speaking.append(Voice(folder, piece, gains.get(piece.spell.voice, 0.0)))
+            speaking.append(Voice(folder, piece, gains.get(piece.source.voice, 0.0)))
         heard = [(voice.next(samples), voice.gain) for voice in speaking]
         speaking = [voice for voice in speaking if not voice.over]
         yield mixed(heard, samples) if heard else silence(samples)
@@ -88,9 +99,9 @@ def write_mix(
     tags: Mapping[str, str],
 ) -> Iterator[int]:
     """Write the mix of a whole sitting; yield how far it has come, in microseconds."""
-    chain, done = Chain(), 0
-    with Writing(file, ".opus", tags) as output:
-        for data in stretches(folder, pieces, gains, length):
+    chain, done = GainFilter(), 0
+    with AudioWriter(file, ".opus", tags) as output:
+        for data in mix_blocks(folder, pieces, gains, length):
             for frame in chain.put(data):
                 output.put(frame)
             done += len(data) // SAMPLE * SECOND // RATE

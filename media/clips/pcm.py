@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 RATE = 48_000
 SAMPLE = 2  # bytes
 CEILING = 0.84  # of full scale, -1.5 dB: what a limiter leaves to decoders that overshoot
-UNHEARD = -69.0  # LUFS; nothing was above the gate of EBU R128
+SILENCE_LUFS = -69.0  # LUFS; nothing was above the gate of EBU R128
 FORMATS = {".mp3": ("mp3", "libmp3lame", 96_000), ".opus": ("ogg", "libopus", 40_000)}
 EFFORT = {"compression_level": "5"}  # of an encoder: more is not heard in a voice
 
@@ -56,7 +56,7 @@ def mixed(parts: Iterable[tuple[bytes, float]], samples: int) -> bytes:
     return bytes(whole.raw_data)
 
 
-class Chain:
+class GainFilter:
     """Raises sound by a gain without ever going over the ceiling, and measures what comes out."""
 
     def __init__(self, gain: float = 0.0) -> None:
@@ -81,7 +81,7 @@ class Chain:
         """Take sound in, give what is ready out."""
         if not data:
             return
-        self._graph.push(framed(data, self._pushed))
+        self._graph.push(to_frame(data, self._pushed))
         self._pushed += len(data) // SAMPLE
         yield from self._ready()
 
@@ -99,17 +99,17 @@ class Chain:
                 yield frame
 
 
-def framed(data: bytes, place: int) -> AudioFrame:
+def to_frame(data: bytes, pts: int) -> AudioFrame:
     """Return plain sound as FFmpeg handles it."""
     frame = AudioFrame(format="s16", layout="mono", samples=len(data) // SAMPLE)
     frame.planes[0].update(data)
-    frame.sample_rate, frame.pts, frame.time_base = RATE, place, Fraction(1, RATE)
+    frame.sample_rate, frame.pts, frame.time_base = RATE, pts, Fraction(1, RATE)
     return frame
 
 
 def loudness_of(blocks: Iterable[bytes]) -> float:
     """Return the integrated loudness of some sound by EBU R128, in LUFS."""
-    chain = Chain()
+    chain = GainFilter()
     for block in blocks:
         for _ in chain.put(block):
             pass
@@ -118,7 +118,7 @@ def loudness_of(blocks: Iterable[bytes]) -> float:
     return chain.loudness
 
 
-class Writing:
+class AudioWriter:
     """A file of sound being written; its ending says as what, its tags what it holds."""
 
     def __init__(self, file: Path, kind: str, tags: Mapping[str, str]) -> None:

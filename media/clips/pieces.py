@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
 
 
-class Spell(Struct, frozen=True, kw_only=True):
+class SourceFile(Struct, frozen=True, kw_only=True):
     """A recorded file: whose voice, from when on, how long."""
 
     file: str
@@ -29,22 +29,23 @@ class Spell(Struct, frozen=True, kw_only=True):
         return Span(self.began, self.began + self.length)
 
 
-class Piece(Struct, frozen=True, kw_only=True):
+# The old field name is part of the stored digests of clips.
+class Piece(Struct, frozen=True, kw_only=True, rename={"source": "spell"}):
     """A part of a file: from `offset` on, to be heard `at` this time after the clip's beginning."""
 
-    spell: Spell
+    source: SourceFile
     offset: int
     at: int
     length: int
 
 
 def pieces_of(
-    spans: Sequence[Span], voices: Iterable[str], spells: Sequence[Spell]
+    spans: Sequence[Span], voices: Iterable[str], sources: Sequence[SourceFile]
 ) -> tuple[Piece, ...]:
     """Return a clip's pieces: of the first voice that was recorded at all in that time."""
     for voice in voices:
         own = sorted(
-            (spell for spell in spells if spell.voice == voice), key=lambda spell: spell.began
+            (source for source in sources if source.voice == voice), key=lambda source: source.began
         )
         pieces = tuple(in_order(spans, own))
         if pieces:
@@ -52,18 +53,18 @@ def pieces_of(
     return ()
 
 
-def in_order(spans: Iterable[Span], spells: Sequence[Spell]) -> Iterable[Piece]:
+def in_order(spans: Iterable[Span], sources: Sequence[SourceFile]) -> Iterable[Piece]:
     """Yield the pieces in order; of two files of one moment the earlier one is taken."""
     start = 0
     for span in spans:
         used = span.began
-        for spell in spells:
-            common = overlap(Span(used, span.ended), spell.span)
+        for source in sources:
+            common = overlap(Span(used, span.ended), source.span)
             if common is None:
                 continue
             yield Piece(
-                spell=spell,
-                offset=common.began - spell.began,
+                source=source,
+                offset=common.began - source.began,
                 at=start + common.began - span.began,
                 length=common.length,
             )
@@ -96,7 +97,7 @@ def _around(span: Span, cut: Span) -> Iterable[Span]:
 
 
 def mixed(
-    heard: Sequence[Span], apart: Mapping[str, tuple[Span, ...]], spells: Iterable[Spell]
+    heard: Sequence[Span], apart: Mapping[str, tuple[Span, ...]], sources: Iterable[SourceFile]
 ) -> tuple[Piece, ...]:
     """Return the pieces of the hall's mix, by their beginning; `at` counts from the first moment.
 
@@ -104,12 +105,12 @@ def mixed(
     """
     return tuple(
         Piece(
-            spell=spell,
-            offset=common.began - spell.began,
+            source=source,
+            offset=common.began - source.began,
             at=common.began - heard[0].began,
             length=common.length,
         )
-        for spell in sorted(spells, key=lambda spell: spell.began)
-        for span in without(heard, apart.get(spell.voice, ()))
-        if (common := overlap(span, spell.span))
+        for source in sorted(sources, key=lambda source: source.began)
+        for span in without(heard, apart.get(source.voice, ()))
+        if (common := overlap(span, source.span))
     )

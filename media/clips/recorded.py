@@ -10,17 +10,17 @@ from msgspec import Struct
 from hub.meeting.media.clips import Problem
 from hub.meeting.people import Party
 from media.clips.decoder import Unreadable, length_of
-from media.clips.pieces import Spell
+from media.clips.pieces import SourceFile
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
     from pathlib import Path
 
 INDEX = "index.jsonl"
-MOST_LINES = 100_000
+MAX_LINES = 100_000
 
 
-class Whose(Struct, frozen=True):
+class ListedParty(Struct, frozen=True):
     """The party of a file, as the recorder writes it."""
 
     person: str = ""
@@ -33,10 +33,10 @@ class ListedFile(Struct, frozen=True, kw_only=True):
     file: str
     kind: str
     began: int
-    party: Whose | None = None
+    party: ListedParty | None = None
 
     @property
-    def whose(self) -> str:
+    def party_key(self) -> str:
         """The key of its party, if the line names one."""
         return Party(self.party.person, self.party.room).key if self.party else ""
 
@@ -44,14 +44,14 @@ class ListedFile(Struct, frozen=True, kw_only=True):
 class Recorded(NamedTuple):
     """What there is to work with, and what was not fit for use."""
 
-    spells: tuple[Spell, ...]
+    sources: tuple[SourceFile, ...]
     films: tuple[ListedFile, ...]
     problems: tuple[Problem, ...]
 
 
 def recorded_in(folder: Path) -> Recorded:
     """Read a sitting's folder; what can't be used is named, and stops nothing else."""
-    spells: list[Spell] = []
+    sources: list[SourceFile] = []
     films: list[ListedFile] = []
     problems: list[Problem] = []
     for line in listed_in(folder, problems):
@@ -63,14 +63,16 @@ def recorded_in(folder: Path) -> Recorded:
         except Unreadable:
             problems.append(Problem(line.file, "unreadable"))
             continue
-        spells.append(Spell(file=line.file, voice=line.whose, began=line.began, length=length))
-    return Recorded(tuple(spells), tuple(films), tuple(problems))
+        sources.append(
+            SourceFile(file=line.file, voice=line.party_key, began=line.began, length=length)
+        )
+    return Recorded(tuple(sources), tuple(films), tuple(problems))
 
 
 def listed_in(folder: Path, problems: list[Problem]) -> Iterator[ListedFile]:
     """Yield the list's lines; the last one may have been cut off by a crash."""
     try:
-        written = (folder / INDEX).read_bytes().splitlines()[:MOST_LINES]
+        written = (folder / INDEX).read_bytes().splitlines()[:MAX_LINES]
     except OSError:
         problems.append(Problem(INDEX, "no_index"))
         return

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 import av
 import av.error
 
-from media.clips.decoder import SECOND, Unreadable, opened
+from media.clips.decoder import SECOND, Unreadable, open_media
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -18,36 +18,36 @@ if TYPE_CHECKING:
     from av.packet import Packet
     from av.stream import Stream
 
-LEAST = SECOND // 10
+MIN_LENGTH = SECOND // 10
 
 
-def playable(recorded: Path, file: Path) -> int:
+def remux(recorded: Path, file: Path) -> int:
     """Copy a film with the index it was recorded without; return its length, raise Unreadable."""
-    with blaming(recorded):
+    with as_unreadable(recorded):
         end = _copy(recorded, file)
-    if end < LEAST:
+    if end < MIN_LENGTH:
         raise Unreadable(recorded.name)
     return end
 
 
 @contextmanager
-def blaming(film: Path) -> Iterator[None]:
+def as_unreadable(film: Path) -> Iterator[None]:
     """Turn what goes wrong with a film's content into Unreadable."""
     try:
         yield
-    except (av.error.FFmpegError, ValueError) as wrong:
-        if isinstance(wrong, OSError):
+    except (av.error.FFmpegError, ValueError) as error:
+        if isinstance(error, OSError):
             raise  # the disk's fault, not the film's
-        raise Unreadable(film.name) from wrong
+        raise Unreadable(film.name) from error
 
 
 def _copy(recorded: Path, file: Path) -> int:
     ends: dict[int, int] = {}
     with ExitStack() as stack:
-        source = stack.enter_context(opened(recorded))
+        source = stack.enter_context(open_media(recorded))
         output = stack.enter_context(av.open(str(file), "w", format="webm"))
-        streams = _copied(source, output)
-        for packet in readable(source):
+        streams = _copy_streams(source, output)
+        for packet in readable_packets(source):
             index, base = packet.stream.index, packet.time_base
             if packet.dts is None or index not in streams or not base:
                 continue
@@ -59,14 +59,14 @@ def _copy(recorded: Path, file: Path) -> int:
     return max(ends.values(), default=0)
 
 
-def _copied(source: InputContainer, output: OutputContainer) -> dict[int, Stream]:
+def _copy_streams(source: InputContainer, output: OutputContainer) -> dict[int, Stream]:
     wanted = (*source.streams.video[:1], *source.streams.audio[:1])
     if not wanted:
         raise Unreadable(source.name)
     return {entry.index: output.add_stream_from_template(entry) for entry in wanted}
 
 
-def readable(source: InputContainer) -> Iterator[Packet[Stream]]:
+def readable_packets(source: InputContainer) -> Iterator[Packet[Stream]]:
     """Yield what can be read; a broken end costs the rest."""
     packets = source.demux()
     while True:

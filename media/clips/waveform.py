@@ -9,7 +9,7 @@ from hub.meeting.media.clips import HALF_HEIGHT, waveform
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-PICTURE = """<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {wide} {high}" \
+SVG = """<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {wide} {high}" \
 preserveAspectRatio="none">
 <style>@media (prefers-color-scheme: dark) {{ path {{ stroke: #cdbfac }} }}</style>
 <path fill="none" stroke="#54483d" stroke-width=".6" d="{outline}"/>
@@ -17,6 +17,6 @@ preserveAspectRatio="none">
 """
 
 
-def picture(peaks: Sequence[int]) -> str:
+def waveform_svg(peaks: Sequence[int]) -> str:
     """Return the peaks as an SVG file."""
-    return PICTURE.format(wide=max(1, len(peaks)), high=2 * HALF_HEIGHT, outline=waveform(peaks))
+    return SVG.format(wide=max(1, len(peaks)), high=2 * HALF_HEIGHT, outline=waveform(peaks))

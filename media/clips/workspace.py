@@ -18,14 +18,14 @@ if TYPE_CHECKING:
 Kind = TypeVar("Kind")
 
 LOCK, UNFINISHED = ".lock", ".unfinished-"
-MOST_TRIES = 3  # a clip on which the maker died so often is given up
+MAX_ATTEMPTS = 3  # a clip on which the maker died so often is given up
 
 
 class Busy(Exception):
     """Somebody else is at work on this sitting."""
 
 
-class Desk:
+class Workspace:
     """The folder `made` of one sitting; used only while `locked`."""
 
     def __init__(self, folder: Path) -> None:
@@ -72,18 +72,18 @@ class Desk:
             self.unfinished(name).chmod(0o600)
             self.unfinished(name).replace(self.folder / name)
 
-    def write(self, name: str, thing: object) -> None:
+    def write(self, name: str, value: object) -> None:
         """Write something down, whole or not at all."""
         with self.unfinished(name).open("wb") as file:
-            file.write(msgspec.json.encode(thing))
+            file.write(msgspec.json.encode(value))
             os.fsync(file.fileno())
         self.finish(name)
 
-    def tell(self, progress: Progress) -> None:
+    def write_progress(self, progress: Progress) -> None:
         """Write down how far the making has come."""
         self.write(PROGRESS, progress)
 
-    def told(self) -> Progress | None:
+    def read_progress(self) -> Progress | None:
         """Return how far the making had come."""
         return read(self.folder / PROGRESS, Progress)
 
@@ -91,15 +91,15 @@ class Desk:
         """Return what is known of a clip that was made before."""
         return read(self.folder / f"{clip}.json", Made)
 
-    def try_once_more(self, clip: str) -> bool:
+    def count_attempt(self, clip: str) -> bool:
         """Count a try at a clip; False when the maker has died on it too often."""
         file = self.folder / f".tries-{clip}"
         tries = read(file, int) or 0
-        if tries < MOST_TRIES:
+        if tries < MAX_ATTEMPTS:
             file.write_text(str(tries + 1), encoding="ascii")
-        return tries < MOST_TRIES
+        return tries < MAX_ATTEMPTS
 
-    def succeeded(self, clip: str) -> None:
+    def reset_attempts(self, clip: str) -> None:
         """Forget the tries at a clip."""
         (self.folder / f".tries-{clip}").unlink(missing_ok=True)
 

@@ -8,62 +8,73 @@ from typing import TYPE_CHECKING
 
 from media.control import messages
 from media.control.messages import Done, Hello, InForce, Levels, Order, Refused
-from media.engines.interface import Comes, Gone, Joined, Lapsed, Turned
-from media.forwarding.policy import RENEWED
+from media.engines.interface import (
+    Connected,
+    Disconnected,
+    LeaseExpired,
+    RequestError,
+    TrackActivity,
+)
+from media.forwarding.policy import RENEW_SECONDS
 
 if TYPE_CHECKING:
     from collections.abc import Callable
     from pathlib import Path
 
-    from media.control.messages import Asked, Question, Said
-    from media.forwarding.policy import Passing
+    from media.control.messages import HubMessage, ProcessMessage, Request
+    from media.forwarding.policy import Policy
 
-AGAIN = 0.1  # seconds until the next try to reach the media process
-PATIENCE = 5.0  # for an answer
-MOST_ASKED = 2048  # a new speaker turns the places of every screen at once
-UNDER_WAY = 16  # the others wait here: the media process takes only so many, of all hubs together
+RETRY_SECONDS = 0.1  # seconds until the next try to reach the media process
+TIMEOUT_SECONDS = 5.0  # for an answer
+MAX_PENDING_REQUESTS = 2048  # a new speaker turns the places of every screen at once
+MAX_IN_FLIGHT = (
+    16  # the others wait here: the media process takes only so many, of all hubs together
+)
 
-Heard = InForce | Levels | Joined | Gone | Comes | Lapsed
+Notification = InForce | Levels | Connected | Disconnected | TrackActivity | LeaseExpired
 
 
-class Steering:
+class ControlClient:
     """One hub's line to the media process; it comes back by itself when it breaks.
 
     `heard` is told what the media process says unasked, `away` when it can be reached or not.
     """
 
     def __init__(
-        self, path: Path, heard: Callable[[Heard], None], away: Callable[[bool], None]
+        self,
+        path: Path,
+        on_notification: Callable[[Notification], None],
+        on_away: Callable[[bool], None],
     ) -> None:
         self.addresses: tuple[tuple[str, int], ...] = ()
         self.connected: tuple[str, ...] = ()  # when the line came up
-        self._path, self._heard, self._away = path, heard, away
+        self._path, self._on_notification, self._on_away = path, on_notification, on_away
         self._orders: dict[str, Order] = {}
-        self._asked: dict[int, asyncio.Future[str]] = {}
-        self._under_way = asyncio.Semaphore(UNDER_WAY)
-        self._next = 0
+        self._pending: dict[int, asyncio.Future[str]] = {}
+        self._in_flight = asyncio.Semaphore(MAX_IN_FLIGHT)
+        self._last_id = 0
         self._writer: asyncio.StreamWriter | None = None
 
     async def run(self) -> None:
         """Keep the line up until cancelled."""
         while True:
             with contextlib.suppress(OSError, EOFError, ValueError):
-                await self._talk()
-            self._hang_up()
-            await asyncio.sleep(AGAIN)
+                await self._connect_and_read()
+            self._on_disconnected()
+            await asyncio.sleep(RETRY_SECONDS)
 
     def order(
-        self, meeting: str, number: int, passing: Passing, clock: int = 0, *, urgent: bool = True
+        self, meeting: str, number: int, policy: Policy, clock: int = 0, *, urgent: bool = True
     ) -> None:
         """Let this pass and nothing else, at once and from now on until the next order.
 
         `clock` is how far the journal's clock is ahead of the machine's steady one (µs). An order
         that is not `urgent` goes with the next renewal.
         """
-        frame = self._orders.get(meeting)
-        if frame is None or number >= frame.number:
+        last = self._orders.get(meeting)
+        if last is None or number >= last.number:
             self._orders[meeting] = Order(
-                *(meeting, number, passing.open, passing.listening), passing.recorded, clock
+                *(meeting, number, policy.open, policy.listening), policy.recorded, clock
             )
             if urgent:
                 self._send(self._orders[meeting])
@@ -72,72 +83,72 @@ class Steering:
         """Say nothing more about a meeting: its gates close when the lease is over."""
         self._orders.pop(meeting, None)
 
-    async def request(self, question: Callable[[int], Question]) -> str:
+    async def request(self, build_request: Callable[[int], Request]) -> str:
         """Ask for something under a number of our own; return the description that comes of it.
 
         Raise Turned where it can't be done, with `media_away` where nobody answers.
         """
-        if self._writer is None or len(self._asked) >= MOST_ASKED:
-            raise Turned("media_away")
-        self._next += 1
-        number = self._next
-        self._asked[number] = asyncio.get_running_loop().create_future()
+        if self._writer is None or len(self._pending) >= MAX_PENDING_REQUESTS:
+            raise RequestError("media_away")
+        self._last_id += 1
+        number = self._last_id
+        self._pending[number] = asyncio.get_running_loop().create_future()
         try:
-            async with asyncio.timeout(PATIENCE), self._under_way:
-                if not self._asked[number].done():  # else the line has broken meanwhile
-                    self._send(question(number))
-                return await self._asked[number]
+            async with asyncio.timeout(TIMEOUT_SECONDS), self._in_flight:
+                if not self._pending[number].done():  # else the line has broken meanwhile
+                    self._send(build_request(number))
+                return await self._pending[number]
         except TimeoutError:
-            raise Turned("media_away") from None
+            raise RequestError("media_away") from None
         finally:
-            del self._asked[number]
+            del self._pending[number]
 
-    async def _talk(self) -> None:
-        reader, writer = await asyncio.open_unix_connection(self._path, limit=messages.LONGEST)
+    async def _connect_and_read(self) -> None:
+        reader, writer = await asyncio.open_unix_connection(self._path, limit=messages.MAX_BYTES)
         self._writer = writer
         renewing = asyncio.create_task(self._renew())
         try:
             while text := await reader.readline():
-                self._take(messages.said(text))
+                self._handle(messages.decode_from_process(text))
         finally:
             renewing.cancel()
             writer.close()
 
-    def _take(self, said: Said) -> None:
-        if isinstance(said, Hello):
-            self.addresses, self.connected = said.addresses, said.connected
-            self._away(False)
-            for entry in said.lacking:
-                self._heard(entry)
-        elif isinstance(said, (Done, Refused)):
-            waiting = self._asked.get(said.id)
-            if waiting is None or waiting.done():
+    def _handle(self, message: ProcessMessage) -> None:
+        if isinstance(message, Hello):
+            self.addresses, self.connected = message.addresses, message.connected
+            self._on_away(False)
+            for entry in message.inactive:
+                self._on_notification(entry)
+        elif isinstance(message, (Done, Refused)):
+            future = self._pending.get(message.id)
+            if future is None or future.done():
                 return
-            if isinstance(said, Done):
-                waiting.set_result(said.sdp)
+            if isinstance(message, Done):
+                future.set_result(message.sdp)
             else:
-                waiting.set_exception(Turned(said.reason))
+                future.set_exception(RequestError(message.reason))
         else:
-            self._heard(said)
+            self._on_notification(message)
 
     async def _renew(self) -> None:
         while True:
             for order in self._orders.values():
                 self._send(order)
-            await asyncio.sleep(RENEWED)
+            await asyncio.sleep(RENEW_SECONDS)
 
-    def _send(self, asked: Asked) -> None:
+    def _send(self, message: HubMessage) -> None:
         """Say it if there is a line; orders are said again, questions run out of time."""
         if self._writer is None or self._writer.is_closing():
             return
-        self._writer.write(messages.line(asked))
-        if self._writer.transport.get_write_buffer_size() > messages.LONGEST:
+        self._writer.write(messages.encode(message))
+        if self._writer.transport.get_write_buffer_size() > messages.MAX_BYTES:
             self._writer.transport.abort()  # it does not read: what lies there is outdated anyway
 
-    def _hang_up(self) -> None:
+    def _on_disconnected(self) -> None:
         if self._writer is not None:
             self._writer = None
-            self._away(True)
-        for waiting in self._asked.values():
-            if not waiting.done():
-                waiting.set_exception(Turned("media_away"))
+            self._on_away(True)
+        for future in self._pending.values():
+            if not future.done():
+                future.set_exception(RequestError("media_away"))

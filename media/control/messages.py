@@ -12,27 +12,38 @@ from msgspec import Struct
 from hub.meeting.media.gates import Gate, Track
 from hub.meeting.media.recording import Recorded
 from hub.meeting.people import Party
-from media.engines.interface import Comes, Gone, Joined, Lapsed, Publishing, Subscribing
-from media.rtp.retransmission import Kept
+from media.engines.interface import (
+    Connected,
+    Disconnected,
+    LeaseExpired,
+    PublishRequest,
+    SubscribeRequest,
+    TrackActivity,
+)
+from media.rtp.retransmission import ForwardedPacket
 
-LONGEST = 1 << 20
+MAX_BYTES = 1 << 20
 
 
-class Publish(Struct, frozen=True, tag="publish", forbid_unknown_fields=True):
+class Publish(
+    Struct, frozen=True, tag="publish", rename={"request": "asked"}, forbid_unknown_fields=True
+):
     """Let a device send; answered with our description."""
 
     id: int
-    asked: Publishing
+    request: PublishRequest
 
 
-class Subscribe(Struct, frozen=True, tag="subscribe", forbid_unknown_fields=True):
+class Subscribe(
+    Struct, frozen=True, tag="subscribe", rename={"request": "asked"}, forbid_unknown_fields=True
+):
     """Let a device receive; answered with our offer."""
 
     id: int
-    asked: Subscribing
+    request: SubscribeRequest
 
 
-class Answered(Struct, frozen=True, tag="answered", forbid_unknown_fields=True):
+class Answer(Struct, frozen=True, tag="answered", forbid_unknown_fields=True):
     """What a device answers to our offer."""
 
     id: int
@@ -40,12 +51,14 @@ class Answered(Struct, frozen=True, tag="answered", forbid_unknown_fields=True):
     answer: str
 
 
-class Switch(Struct, frozen=True, tag="switch", forbid_unknown_fields=True):
+class Switch(
+    Struct, frozen=True, tag="switch", rename={"slot": "place"}, forbid_unknown_fields=True
+):
     """What a slot of a device is to show; no party: nothing."""
 
     id: int
     connection: str
-    place: int
+    slot: int
     party: Party | None = None
     track: Track = Track.VOICE
 
@@ -73,29 +86,31 @@ class Order(Struct, frozen=True, tag="order", forbid_unknown_fields=True):
     clock: int = 0
 
 
-class Tap(Struct, frozen=True, tag="tap", forbid_unknown_fields=True):
+class Tap(
+    Struct, frozen=True, tag="tap", rename={"key_frames_for": "wanting"}, forbid_unknown_fields=True
+):
     """Copy the plenary's voices and the cameras of `stage`; those `wanting` need a key frame."""
 
     meeting: str
     stage: tuple[Party, ...]
-    wanting: tuple[Party, ...]
+    key_frames_for: tuple[Party, ...]
 
 
-class Tapped(Struct, frozen=True, tag="tapped"):
+class TappedPacket(Struct, frozen=True, tag="tapped", rename={"packet": "kept"}):
     """A packet that passed under the order of this `number`. Only who taps gets it."""
 
     party: Party
     track: Track
-    kept: Kept
+    packet: ForwardedPacket
     at: float
     number: int
 
 
-Question = Publish | Subscribe | Answered | Switch | Kick  # each has one answer
-Asked = Question | Order | Tap
+Request = Publish | Subscribe | Answer | Switch | Kick  # each has one answer
+HubMessage = Request | Order | Tap
 
 
-class Hello(Struct, frozen=True, tag="hello"):
+class Hello(Struct, frozen=True, tag="hello", rename={"inactive": "lacking"}):
     """The first frame: where devices reach the media process, and which are connected.
 
     `lacking` is what was last said of those of which sound or pictures do not come.
@@ -103,7 +118,7 @@ class Hello(Struct, frozen=True, tag="hello"):
 
     addresses: tuple[tuple[str, int], ...]
     connected: tuple[str, ...] = ()
-    lacking: tuple[Comes, ...] = ()
+    inactive: tuple[TrackActivity, ...] = ()
 
 
 class Done(Struct, frozen=True, tag="done"):
@@ -142,23 +157,33 @@ class Levels(Struct, frozen=True, tag="levels"):
     levels: tuple[tuple[Party, int], ...]
 
 
-Said = Hello | Done | Refused | InForce | Levels | Joined | Gone | Comes | Lapsed
+ProcessMessage = (
+    Hello
+    | Done
+    | Refused
+    | InForce
+    | Levels
+    | Connected
+    | Disconnected
+    | TrackActivity
+    | LeaseExpired
+)
 
-_asked: msgspec.json.Decoder[Asked] = msgspec.json.Decoder(Asked)
-_said: msgspec.json.Decoder[Said] = msgspec.json.Decoder(Said)
+_hub_decoder: msgspec.json.Decoder[HubMessage] = msgspec.json.Decoder(HubMessage)
+_process_decoder: msgspec.json.Decoder[ProcessMessage] = msgspec.json.Decoder(ProcessMessage)
 _encoder = msgspec.json.Encoder()
 
 
-def line(frame: Asked | Said | Tapped) -> bytes:
+def encode(message: HubMessage | ProcessMessage | TappedPacket) -> bytes:
     """Return a frame as it is sent."""
-    return _encoder.encode(frame) + b"\n"
+    return _encoder.encode(message) + b"\n"
 
 
-def asked(text: bytes) -> Asked:
+def decode_from_hub(text: bytes) -> HubMessage:
     """Return what a hub asks; raise msgspec.DecodeError for anything else."""
-    return _asked.decode(text)
+    return _hub_decoder.decode(text)
 
 
-def said(text: bytes) -> Said:
+def decode_from_process(text: bytes) -> ProcessMessage:
     """Return what the media process says; raise msgspec.DecodeError for anything else."""
-    return _said.decode(text)
+    return _process_decoder.decode(text)

@@ -12,26 +12,28 @@ from msgspec import DecodeError
 from media.control import messages
 from media.control.messages import Done, Hello, InForce, Levels, Refused
 from media.control.tap import Tee
-from media.engines.interface import Comes, Gone, Joined, Turned
-from media.forwarding.policy import Passing
+from media.engines.interface import Connected, Disconnected, RequestError, TrackActivity
+from media.forwarding.policy import Policy
 from media.transport.unix import listening
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Coroutine
     from pathlib import Path
 
-    from media.control.messages import Asked, Said
-    from media.engines.interface import Engine, Happening
+    from media.control.messages import HubMessage, ProcessMessage
+    from media.engines.interface import Engine, EngineEvent
     from media.recording.recorder import Recordings
 
 log = logging.getLogger("media")
-MOST_UNREAD = 1 << 20  # a hub that lies so far behind is cut off; it asks anew when it comes back
-MOST_AT_WORK = 64
-LEVELS = 0.2
-DESERTED = 60.0
+MAX_BUFFERED_BYTES = (
+    1 << 20
+)  # a hub that lies so far behind is cut off; it asks anew when it comes back
+MAX_PENDING_REQUESTS = 64
+LEVELS_INTERVAL_SECONDS = 0.2
+ORPHAN_SECONDS = 60.0
 
 
-class Control:
+class ControlServer:
     """The hubs that are connected, and what they ask of the engine."""
 
     def __init__(
@@ -40,125 +42,132 @@ class Control:
         self._addresses = addresses  # where devices reach us just now
         self._recordings = recordings
         self._hubs: set[asyncio.StreamWriter] = set()
-        self._work: set[asyncio.Task[None]] = set()
+        self._pending: set[asyncio.Task[None]] = set()
         self._meetings: dict[str, Tee] = {}
-        self._joined: dict[str, Comes | None] = {}  # and what is lacking of each
+        self._joined: dict[str, TrackActivity | None] = {}  # and what is lacking of each
 
     async def serve(self, engine: Engine, path: Path) -> None:
         """Listen on the socket until cancelled; nobody but the owner of the process may open it."""
         server = await asyncio.start_unix_server(
             lambda reader, writer: self._serve_hub(engine, reader, writer),
             sock=listening(path),
-            limit=messages.LONGEST,
+            limit=messages.MAX_BYTES,
         )
         async with server:
-            await self._tell_levels(engine)
+            await self._publish_levels(engine)
 
-    async def deserted(self) -> None:
+    async def wait_until_orphaned(self) -> None:
         """Return when no hub has been there for a minute."""
         since = time.monotonic()
-        while time.monotonic() - since < DESERTED:
+        while time.monotonic() - since < ORPHAN_SECONDS:
             await asyncio.sleep(1)
             since = time.monotonic() if self._hubs else since
 
-    def happened(self, happening: Happening) -> None:
+    def on_event(self, event: EngineEvent) -> None:
         """Tell every hub what has happened to a connection or a meeting."""
-        if isinstance(happening, Joined):
-            self._joined.setdefault(happening.connection)
-        elif isinstance(happening, Gone):
-            self._joined.pop(happening.connection, None)
-        elif isinstance(happening, Comes) and happening.connection in self._joined:
-            whole = happening.voice and happening.picture
-            self._joined[happening.connection] = None if whole else happening
-        self._tell(happening)
+        if isinstance(event, Connected):
+            self._joined.setdefault(event.connection)
+        elif isinstance(event, Disconnected):
+            self._joined.pop(event.connection, None)
+        elif isinstance(event, TrackActivity) and event.connection in self._joined:
+            complete = event.audio and event.video
+            self._joined[event.connection] = None if complete else event
+        self._broadcast(event)
 
     async def _serve_hub(
         self, engine: Engine, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
     ) -> None:
         self._hubs.add(writer)
         try:
-            lacking = tuple(entry for entry in self._joined.values() if entry is not None)
-            hello = Hello(self._addresses(), tuple(self._joined), lacking)
-            writer.write(messages.line(hello))
+            inactive = tuple(entry for entry in self._joined.values() if entry is not None)
+            hello = Hello(self._addresses(), tuple(self._joined), inactive)
+            writer.write(messages.encode(hello))
             while text := await reader.readline():
-                await self._take(engine, messages.asked(text), writer)
-        except (DecodeError, ValueError, ConnectionError) as wrong:
-            log.warning("hub cut off", extra={"reason": type(wrong).__name__})
+                await self._handle(engine, messages.decode_from_hub(text), writer)
+        except (DecodeError, ValueError, ConnectionError) as error:
+            log.warning("hub cut off", extra={"reason": type(error).__name__})
         except asyncio.CancelledError:
             pass  # we stop; Python 3.11 would print the cancelling of a connection as an error
         finally:
             self._hubs.discard(writer)
             writer.close()
 
-    async def _take(self, engine: Engine, asked: Asked, writer: asyncio.StreamWriter) -> None:
+    async def _handle(
+        self, engine: Engine, message: HubMessage, writer: asyncio.StreamWriter
+    ) -> None:
         """Carry out orders at once and in their order; whatever may take time beside them."""
-        if isinstance(asked, messages.Order):
-            await self._obey(engine, asked)
+        if isinstance(message, messages.Order):
+            await self._apply_order(engine, message)
             return
-        if isinstance(asked, messages.Tap):
-            if tee := self._meetings.get(asked.meeting):
-                tee.tap(asked, lambda packet: self._say(writer, packet))
+        if isinstance(message, messages.Tap):
+            if tee := self._meetings.get(message.meeting):
+                tee.tap(message, lambda packet: self._send(writer, packet))
             return
-        if len(self._work) >= MOST_AT_WORK:
-            self._say(writer, Refused(asked.id, "busy"))
+        if len(self._pending) >= MAX_PENDING_REQUESTS:
+            self._send(writer, Refused(message.id, "busy"))
             return
-        task = asyncio.create_task(self._answer(asked.id, _doing(engine, asked), writer))
-        self._work.add(task)
-        task.add_done_callback(self._work.discard)
+        task = asyncio.create_task(self._reply(message.id, _dispatch(engine, message), writer))
+        self._pending.add(task)
+        task.add_done_callback(self._pending.discard)
 
-    async def _obey(self, engine: Engine, frame: messages.Order) -> None:
-        meeting, number = frame.meeting, frame.number
-        passing = Passing(frame.open, frame.listening, frame.recorded)
+    async def _apply_order(self, engine: Engine, order: messages.Order) -> None:
+        meeting, number = order.meeting, order.number
+        policy = Policy(order.open, order.listening, order.recorded)
         tee = self._meetings.setdefault(meeting, Tee(engine, meeting))
-        tee.orders.take(number, passing, time.monotonic())
-        if await engine.order(meeting, number, passing):
-            await self._recordings.order(tee, meeting, number, passing, frame.clock)
-            self._tell(InForce(meeting, number, *self._recordings.standing(meeting)))
+        tee.lease.renew(number, policy, time.monotonic())
+        if await engine.order(meeting, number, policy):
+            await self._recordings.order(tee, meeting, number, policy, order.clock)
+            self._broadcast(InForce(meeting, number, *self._recordings.status(meeting)))
             await tee.attach()
 
-    async def _answer(
-        self, number: int, doing: Coroutine[object, object, str | None], to: asyncio.StreamWriter
+    async def _reply(
+        self,
+        number: int,
+        operation: Coroutine[object, object, str | None],
+        hub: asyncio.StreamWriter,
     ) -> None:
         try:
-            self._say(to, Done(number, await doing or ""))
-        except Turned as turned:
-            self._say(to, Refused(number, turned.reason))
+            self._send(hub, Done(number, await operation or ""))
+        except RequestError as error:
+            self._send(hub, Refused(number, error.reason))
 
-    async def _tell_levels(self, engine: Engine) -> None:
+    async def _publish_levels(self, engine: Engine) -> None:
         silent: dict[str, bool] = {}
         while True:
-            await asyncio.sleep(LEVELS)
-            self._recordings.lapse()
+            await asyncio.sleep(LEVELS_INTERVAL_SECONDS)
+            self._recordings.expire()
             for meeting in self._meetings:
                 levels = engine.levels(meeting)
                 if levels or not silent.get(meeting, True):
-                    self._tell(Levels(meeting, tuple(levels.items())))
+                    self._broadcast(Levels(meeting, tuple(levels.items())))
                 silent[meeting] = not levels
 
-    def _tell(self, said: Said) -> None:
+    def _broadcast(self, message: ProcessMessage) -> None:
         for hub in list(self._hubs):
-            self._say(hub, said)
+            self._send(hub, message)
 
-    def _say(self, hub: asyncio.StreamWriter, said: Said | messages.Tapped) -> None:
+    def _send(
+        self, hub: asyncio.StreamWriter, message: ProcessMessage | messages.TappedPacket
+    ) -> None:
         if hub.is_closing():
             return
-        hub.write(messages.line(said))
-        if hub.transport.get_write_buffer_size() > MOST_UNREAD:
+        hub.write(messages.encode(message))
+        if hub.transport.get_write_buffer_size() > MAX_BUFFERED_BYTES:
             hub.transport.abort()
 
 
-def _doing(engine: Engine, asked: messages.Question) -> Coroutine[object, object, str | None]:
-    match asked:
+def _dispatch(engine: Engine, message: messages.Request) -> Coroutine[object, object, str | None]:
+    match message:
         case messages.Publish():
-            return engine.publish(asked.asked)
+            return engine.publish(message.request)
         case messages.Subscribe():
-            return engine.subscribe(asked.asked)
-        case messages.Answered():
-            return engine.answered(asked.connection, asked.answer)
+            return engine.subscribe(message.request)
+        case messages.Answer():
+            return engine.accept_answer(message.connection, message.answer)
         case messages.Switch():
-            shown = (asked.party, asked.track) if asked.party is not None else None
-            return engine.switch(asked.connection, asked.place, shown)
+            source_key = (message.party, message.track) if message.party is not None else None
+            return engine.switch(message.connection, message.slot, source_key)
         case messages.Kick():
-            return engine.kick(asked.connection)
+            return engine.kick(message.connection)
         case _:
-            assert_never(asked)
+            assert_never(message)

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 
 from hub.meeting.base import HALL
 from hub.meeting.media.gates import Gate, Track
-from media.control.messages import Tap, Tapped
-from media.forwarding.policy import LEASE, Orders
+from media.control.messages import Tap, TappedPacket
+from media.forwarding.policy import LEASE_SECONDS, Lease
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -16,22 +16,22 @@ if TYPE_CHECKING:
     from hub.meeting.people import Party
     from media.forwarding.producer import Recorder
     from media.recording.recorder import Recordable
-    from media.rtp.retransmission import Kept
+    from media.rtp.retransmission import ForwardedPacket
 
 
 class Tee:
     """An engine takes one recorder a meeting. While nobody taps, it gets the real one or none."""
 
     def __init__(self, engine: Recordable, meeting: str) -> None:
-        self.orders = Orders()
+        self.lease = Lease()
         self._engine, self._meeting = engine, meeting
         self._recorder: Recorder | None = None
         self._attached: Recorder | None = None
-        self._tap: tuple[Tap, Callable[[Tapped], None]] | None = None
+        self._tap: tuple[Tap, Callable[[TappedPacket], None]] | None = None
         self._until = float("-inf")
 
-    def tap(self, frame: Tap, send: Callable[[Tapped], None]) -> None:
-        self._tap, self._until = (frame, send), time.monotonic() + 5 * LEASE
+    def tap(self, request: Tap, send: Callable[[TappedPacket], None]) -> None:
+        self._tap, self._until = (request, send), time.monotonic() + 5 * LEASE_SECONDS
 
     async def record(self, _meeting: str, recorder: Recorder | None, /) -> None:
         self._recorder = recorder
@@ -43,12 +43,12 @@ class Tee:
             self._attached = wanted
             await self._engine.record(self._meeting, wanted)
 
-    def take(self, party: Party, track: Track, kept: Kept, at: float) -> bool:
-        wants = bool(self._recorder and self._recorder.take(party, track, kept, at))
-        if self._tap is None or Gate(party, track, HALL) not in self.orders.standing(at).open:
-            return wants
-        frame, send = self._tap
-        filmed = track is Track.FULL and party in frame.stage
-        if filmed or track is Track.VOICE:
-            send(Tapped(party, track, kept, at, self.orders.number))
-        return wants or (filmed and party in frame.wanting)
+    def receive(self, party: Party, track: Track, packet: ForwardedPacket, at: float) -> bool:
+        needs_key_frame = bool(self._recorder and self._recorder.receive(party, track, packet, at))
+        if self._tap is None or Gate(party, track, HALL) not in self.lease.policy_at(at).open:
+            return needs_key_frame
+        request, send = self._tap
+        on_stage = track is Track.FULL and party in request.stage
+        if on_stage or track is Track.VOICE:
+            send(TappedPacket(party, track, packet, at, self.lease.number))
+        return needs_key_frame or (on_stage and party in request.key_frames_for)

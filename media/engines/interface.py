@@ -17,13 +17,13 @@ from hub.meeting.people import Party
 if TYPE_CHECKING:
     from collections.abc import Mapping, Set
 
-    from media.forwarding.policy import Passing
+    from media.forwarding.policy import Policy
     from media.forwarding.producer import Recorder
 
-MOST_SLOTS = 40
+MAX_SLOTS = 40
 
 
-class Turned(Exception):
+class RequestError(Exception):
     """What was asked can't be done; `reason` is a word for the hub to explain."""
 
     def __init__(self, reason: str) -> None:
@@ -31,14 +31,14 @@ class Turned(Exception):
         self.reason = reason
 
 
-class Place(Struct, frozen=True):
+class SlotSpec(Struct, frozen=True):
     """A slot to be offered; places of one `stream` belong together, voice and picture."""
 
     kind: str  # audio, video
     stream: str
 
 
-class Publishing(Struct, frozen=True, kw_only=True):
+class PublishRequest(Struct, frozen=True, kw_only=True):
     """A device would publish: which section of its offer is which track.
 
     Asked again for the same connection it changes the way to the device, and adds tracks.
@@ -51,7 +51,7 @@ class Publishing(Struct, frozen=True, kw_only=True):
     offer: str
 
 
-class Subscribing(Struct, frozen=True, kw_only=True):
+class SubscribeRequest(Struct, frozen=True, kw_only=True, rename={"slots": "places"}):
     """A device would receive, in the room whose business it takes part in.
 
     Asked again for the same connection it makes a new offer, which changes the way to the device.
@@ -61,26 +61,28 @@ class Subscribing(Struct, frozen=True, kw_only=True):
     connection: str
     party: Party
     room: str
-    places: tuple[Place, ...]
+    slots: tuple[SlotSpec, ...]
 
 
-class Joined(Struct, frozen=True, tag="joined"):
+class Connected(Struct, frozen=True, tag="joined"):
     """A device is connected."""
 
     meeting: str
     connection: str
 
 
-class Gone(Struct, frozen=True, tag="gone"):
+class Disconnected(Struct, frozen=True, tag="gone", rename={"reason": "why"}):
     """A device is connected no longer: left, lost, never_came, broken,
     replaced, kicked or stopped."""
 
     meeting: str
     connection: str
-    why: str
+    reason: str
 
 
-class Comes(Struct, frozen=True, tag="comes"):
+class TrackActivity(
+    Struct, frozen=True, tag="comes", rename={"audio": "voice", "video": "picture"}
+):
     """Whether sound and pictures still come from a device that is connected.
 
     Said when it changes; who has just joined is taken to send both.
@@ -88,40 +90,42 @@ class Comes(Struct, frozen=True, tag="comes"):
 
     meeting: str
     connection: str
-    voice: bool
-    picture: bool
+    audio: bool
+    video: bool
 
 
-class Lapsed(Struct, frozen=True, tag="lapsed"):
+class LeaseExpired(Struct, frozen=True, tag="lapsed"):
     """No hub has said for too long what may pass: everything is closed."""
 
     meeting: str
 
 
-Happening = Joined | Gone | Comes | Lapsed
+EngineEvent = Connected | Disconnected | TrackActivity | LeaseExpired
 
 
-def heard_and_seen(coming: Set[Track]) -> tuple[bool, bool]:
+def audio_and_video(tracks: Set[Track]) -> tuple[bool, bool]:
     """Say of these tracks whether sound is among them, and any picture that is not a screen's."""
-    return Track.VOICE in coming, not coming.isdisjoint({Track.THUMBNAIL, Track.FULL})
+    return Track.VOICE in tracks, not tracks.isdisjoint({Track.THUMBNAIL, Track.FULL})
 
 
 class Engine(Protocol):
     """Every method returns when it is done: after `order` no packet passes a gate it closed."""
 
-    async def publish(self, asked: Publishing) -> str:
+    async def publish(self, request: PublishRequest) -> str:
         """Return the answer to a device's offer; raise Turned if it can't publish."""
 
-    async def subscribe(self, asked: Subscribing) -> str:
+    async def subscribe(self, request: SubscribeRequest) -> str:
         """Return our offer to a device; raise Turned if it can't receive."""
 
-    async def answered(self, connection: str, answer: str) -> None:
+    async def accept_answer(self, connection: str, answer: str) -> None:
         """Take a device's answer to our offer; raise Turned if it does not fit."""
 
-    async def order(self, meeting: str, number: int, passing: Passing) -> bool:
+    async def order(self, meeting: str, number: int, policy: Policy) -> bool:
         """Let this pass and nothing else, for as long as the lease; False if it is outdated."""
 
-    async def switch(self, connection: str, place: int, shown: tuple[Party, Track] | None) -> None:
+    async def switch(
+        self, connection: str, slot: int, source_key: tuple[Party, Track] | None
+    ) -> None:
         """Say what a slot of a device shows, as soon as it is there and may pass."""
 
     async def record(self, meeting: str, recorder: Recorder | None) -> None:

@@ -10,102 +10,115 @@ from struct import Struct as Layout
 from typing import TYPE_CHECKING, Any
 
 from media.rtp.packet import HEADER
-from media.rtp.rewriter import LAYERS, Rewriting
-from media.rtp.wraparound import PICTURES
-from media.transport.srtp import LONGEST_OPEN, OUT, close
+from media.rtp.rewriter import TL0_SPAN, StreamOffsets
+from media.rtp.wraparound import PICTURE_ID_SPAN
+from media.transport.srtp import MAX_PLAIN_BYTES, OUT, protect
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
 
-    from media.rtp.retransmission import Kept
+    from media.rtp.retransmission import ForwardedPacket
     from media.rtp.vp8 import Descriptor
 
-WRITE = Layout("!BBHLL").pack_into
-WRITE_NUMBER = Layout("!H").pack_into
-TELLING = Layout("!H").pack
+WRITE_HEADER = Layout("!BBHLL").pack_into
+WRITE_UINT16 = Layout("!H").pack_into
+PACK_UINT16 = Layout("!H").pack
 
 
-class Listener:
+class Consumer:
     """Where the packets of one slot go, and as what."""
 
     def __init__(
-        self, handle: Any, ssrc: int, payload_type: int, repeated: tuple[int, int] | None
+        self, handle: Any, ssrc: int, payload_type: int, rtx: tuple[int, int] | None
     ) -> None:
         self.handle = handle
         self.ssrc, self.payload_type = ssrc, payload_type
-        self.repeated = repeated  # the stream and payload type for packets sent again
-        self.rewriting = Rewriting()
-        self.since = 0  # the first place of the source that was sent
-        self.send: Callable[[memoryview, Any], object] = _nowhere
+        self.rtx = rtx  # the stream and payload type for packets sent again
+        self.offsets = StreamOffsets()
+        self.first_sequence = 0  # the first place of the source that was sent
+        self.send: Callable[[memoryview, Any], object] = _not_connected
         self.address: Any = None
-        self.unsent = self.sent_again = 0
-        self._again = 0
+        self.unsent = self.retransmitted = 0
+        self._rtx_sequence = 0
 
-    def again(self, kept: Kept, picture: Descriptor | None) -> None:
+    def retransmit(self, packet: ForwardedPacket, descriptor: Descriptor | None) -> None:
         """Send a packet once more, in the stream for that where there is one."""
-        at = self.rewriting
-        sequence, time = (kept.place + at.place) & 0xFFFF, (kept.time + at.time) & 0xFFFFFFFF
-        ssrc, payload_type = self.repeated or (self.ssrc, self.payload_type)
-        told = b""
-        if self.repeated is not None:
-            told, sequence, self._again = TELLING(sequence), self._again, (self._again + 1) & 0xFFFF
-        end = HEADER + len(told) + len(kept.payload)
-        if end > LONGEST_OPEN:
+        offsets = self.offsets
+        sequence, timestamp = (
+            (packet.sequence + offsets.sequence) & 0xFFFF,
+            (packet.timestamp + offsets.timestamp) & 0xFFFFFFFF,
+        )
+        ssrc, payload_type = self.rtx or (self.ssrc, self.payload_type)
+        original = b""
+        if self.rtx is not None:
+            original, sequence, self._rtx_sequence = (
+                PACK_UINT16(sequence),
+                self._rtx_sequence,
+                (self._rtx_sequence + 1) & 0xFFFF,
+            )
+        end = HEADER + len(original) + len(packet.payload)
+        if end > MAX_PLAIN_BYTES:
             return
-        WRITE(OUT, 0, 0x80, kept.marker << 7 | payload_type, sequence, time, ssrc)
-        OUT[HEADER:end] = told + kept.payload
-        if picture is not None and (at.picture or at.layer_zero):
-            renumber(picture, at, HEADER + len(told))
-        self.sent_again += 1
-        self.deliver(end)
+        WRITE_HEADER(OUT, 0, 0x80, packet.marker << 7 | payload_type, sequence, timestamp, ssrc)
+        OUT[HEADER:end] = original + packet.payload
+        if descriptor is not None and (offsets.picture_id or offsets.tl0_pic_idx):
+            rewrite_vp8(descriptor, offsets, HEADER + len(original))
+        self.retransmitted += 1
+        self.protect_and_send(end)
 
-    def deliver(self, end: int) -> None:
+    def protect_and_send(self, end: int) -> None:
         """Seal and send what stands in the buffer."""
         try:
-            if sealed := close(self.handle, end):
-                self.send(OUT[:sealed], self.address)
+            if length := protect(self.handle, end):
+                self.send(OUT[:length], self.address)
         except OSError:  # no room, as on any network
             self.unsent += 1
 
 
-def pass_on(
-    kept: Kept, picture: Descriptor | None, listeners: Iterable[Listener], *, newest: bool
+def fan_out(
+    packet: ForwardedPacket,
+    descriptor: Descriptor | None,
+    consumers: Iterable[Consumer],
+    *,
+    newest: bool,
 ) -> None:
     """Send a packet to all these; one that comes late only to those who were there in time."""
-    place, time, payload = kept.place, kept.time, kept.payload
-    end, marker = HEADER + len(payload), kept.marker << 7
-    if end > LONGEST_OPEN:
+    sequence, timestamp, payload = packet.sequence, packet.timestamp, packet.payload
+    end, marker = HEADER + len(payload), packet.marker << 7
+    if end > MAX_PLAIN_BYTES:
         return
     if not newest:
-        listeners = [entry for entry in listeners if entry.since <= place]
-    for listener in listeners:
-        at = listener.rewriting
-        WRITE(
+        consumers = [entry for entry in consumers if entry.first_sequence <= sequence]
+    for consumer in consumers:
+        offsets = consumer.offsets
+        WRITE_HEADER(
             OUT,
             0,
             0x80,
-            marker | listener.payload_type,
-            (place + at.place) & 0xFFFF,
-            (time + at.time) & 0xFFFFFFFF,
-            listener.ssrc,
+            marker | consumer.payload_type,
+            (sequence + offsets.sequence) & 0xFFFF,
+            (timestamp + offsets.timestamp) & 0xFFFFFFFF,
+            consumer.ssrc,
         )
         OUT[HEADER:end] = payload
-        if picture is not None and (at.picture or at.layer_zero):
-            renumber(picture, at, HEADER)
-        listener.deliver(end)
+        if descriptor is not None and (offsets.picture_id or offsets.tl0_pic_idx):
+            rewrite_vp8(descriptor, offsets, HEADER)
+        consumer.protect_and_send(end)
 
 
-def renumber(picture: Descriptor, at: Rewriting, start: int) -> None:
+def rewrite_vp8(descriptor: Descriptor, offsets: StreamOffsets, start: int) -> None:
     """Move the running numbers of the picture in the buffer, whose payload begins at `start`."""
-    if picture.picture >= 0:
-        moved = (picture.picture + at.picture) % PICTURES
-        if picture.long:
-            WRITE_NUMBER(OUT, start + picture.picture_at, 0x8000 | moved)
+    if descriptor.picture_id >= 0:
+        picture_id = (descriptor.picture_id + offsets.picture_id) % PICTURE_ID_SPAN
+        if descriptor.long_picture_id:
+            WRITE_UINT16(OUT, start + descriptor.picture_id_at, 0x8000 | picture_id)
         else:
-            OUT[start + picture.picture_at] = moved & 0x7F
-    if picture.layer_zero >= 0:
-        OUT[start + picture.layer_zero_at] = (picture.layer_zero + at.layer_zero) % LAYERS
+            OUT[start + descriptor.picture_id_at] = picture_id & 0x7F
+    if descriptor.tl0_pic_idx >= 0:
+        OUT[start + descriptor.tl0_pic_idx_at] = (
+            descriptor.tl0_pic_idx + offsets.tl0_pic_idx
+        ) % TL0_SPAN
 
 
-def _nowhere(data: memoryview, address: Any) -> object:
+def _not_connected(data: memoryview, address: Any) -> object:
     raise OSError("nobody has come yet")

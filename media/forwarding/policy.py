@@ -12,49 +12,49 @@ from hub.meeting.media.gates import Gate
 from hub.meeting.media.recording import Recorded
 from hub.meeting.people import Party
 
-LEASE = 2.0
-RENEWED = 0.5  # how often hubs say it anew
+LEASE_SECONDS = 2.0
+RENEW_SECONDS = 0.5  # how often hubs say it anew
 
 
-class Passing(Struct, frozen=True):
+class Policy(Struct, frozen=True):
     """Which gates are open, who may receive what passes them, and whether it is recorded."""
 
     open: frozenset[Gate] = frozenset()
     listening: frozenset[Party] = frozenset()
     recorded: Recorded | None = None
 
-    def __and__(self, other: Passing) -> Passing:
+    def __and__(self, other: Policy) -> Policy:
         recorded = self.recorded if self.recorded == other.recorded else None
-        return Passing(self.open & other.open, self.listening & other.listening, recorded)
+        return Policy(self.open & other.open, self.listening & other.listening, recorded)
 
 
-CLOSED = Passing()
+CLOSED = Policy()
 
 
-class Orders:
+class Lease:
     """The orders for one meeting; times are seconds on any clock that does not run backwards."""
 
     def __init__(self) -> None:
         self.number = -1
-        self._said = CLOSED
+        self._policy = CLOSED
         self.until = float("-inf")
 
-    def take(self, number: int, passing: Passing, now: float) -> bool:
+    def renew(self, number: int, policy: Policy, now: float) -> bool:
         """Take in what a hub says; False where it is older than what is known.
 
         Two hubs that disagree at the same number can't both be right: then what both say passes.
         """
         if number < self.number:
             return False
-        same = number == self.number and self._said != passing
-        self._said = self._said & passing if same else passing
-        self.number, self.until = number, now + LEASE
+        conflict = number == self.number and self._policy != policy
+        self._policy = self._policy & policy if conflict else policy
+        self.number, self.until = number, now + LEASE_SECONDS
         return True
 
-    def standing(self, now: float) -> Passing:
+    def policy_at(self, now: float) -> Policy:
         """Return what passes just now."""
-        return self._said if now < self.until else CLOSED
+        return self._policy if now < self.until else CLOSED
 
-    def lapsed(self, now: float) -> bool:
+    def expired(self, now: float) -> bool:
         """Say whether no hub has said anything for too long."""
         return now >= self.until

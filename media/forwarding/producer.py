@@ -6,115 +6,123 @@ from typing import TYPE_CHECKING, Protocol
 
 from media.forwarding.source import Source
 from media.rtp import vp8
-from media.rtp.audio_level import Level
-from media.rtp.feedback import Arrived
-from media.rtp.receive_stream import Received
-from media.rtp.retransmission import Kept
-from media.rtp.sequence import Compaction
-from media.rtp.wraparound import SEQUENCES
+from media.rtp.audio_level import AudioLevel
+from media.rtp.feedback import ReportBlock
+from media.rtp.receive_stream import ReceiveStream
+from media.rtp.retransmission import ForwardedPacket
+from media.rtp.sequence import SequenceManager
+from media.rtp.wraparound import SEQUENCE_SPAN
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
     from hub.meeting.media.gates import Track
     from hub.meeting.people import Party
-    from media.rtp.packet import Packet
+    from media.rtp.packet import RtpPacket
     from media.rtp.sender_reports import SenderReport
 
 
 class Recorder(Protocol):
     """Somebody who keeps what has passed the gate; `at` is seconds on a steady clock."""
 
-    def take(self, party: Party, track: Track, kept: Kept, at: float) -> bool | None:
+    def receive(
+        self, party: Party, track: Track, packet: ForwardedPacket, at: float
+    ) -> bool | None:
         """Keep a packet; return True to ask for a whole picture of its track."""
 
 
-class Beyond(Protocol):
+class Pipe(Protocol):
     """Other processes, which hand on to their own devices what has passed the gate here."""
 
-    def packet(self, kept: Kept) -> None: ...
-    def clock(self, report: SenderReport) -> None: ...
+    def send_rtp(self, packet: ForwardedPacket) -> None: ...
+    def send_sender_report(self, report: SenderReport) -> None: ...
 
 
-class Incoming(Source):
+class Producer(Source):
     """A published track. `ask` asks its device for a whole picture, `again` for what is missing."""
 
     def __init__(
         self,
         party: Party,
         track: Track,
-        ask: Callable[[], None],
-        again: Callable[[list[int]], None],
+        send_pli: Callable[[], None],
+        send_nack: Callable[[list[int]], None],
     ) -> None:
-        super().__init__(party, track, ask)
+        super().__init__(party, track, send_pli)
         self.recorder: Recorder | None = None
-        self.beyond: Beyond | None = None
-        self.level = Level()
-        self.copies = 0
-        self._received = Received(asks=self.picture)
-        self._row = Compaction()
-        self._fresh = True  # the next one passed on is the first since the gate opened
-        self._again = again
+        self.pipe: Pipe | None = None
+        self.level = AudioLevel()
+        self.duplicates = 0
+        self._stream = ReceiveStream(sends_nacks=self.is_video)
+        self._sequence = SequenceManager()
+        self._resuming = True  # the next one passed on is the first since the gate opened
+        self._send_nack = send_nack
 
-    def open_into(self, rooms: frozenset[str], now: float, until: float) -> None:
+    def set_gate(self, rooms: frozenset[str], now: float, until: float) -> None:
         if not rooms:
-            self._fresh = True
-        elif not self.rooms and self.picture:
-            self._received.forget_holes()
-        super().open_into(rooms, now, until)
+            self._resuming = True
+        elif not self.rooms and self.is_video:
+            self._stream.clear_missing()
+        super().set_gate(rooms, now, until)
 
-    def take(self, packet: Packet, now: float) -> None:
+    def receive(self, packet: RtpPacket, now: float) -> None:
         """Take in a packet: count it, stop it at the gate, or pass it on."""
-        number = self._received.take(packet.sequence)
+        number = self._stream.receive(packet.sequence)
         if number is None:
-            self.copies += 1
-        elif not self.passes(now):
-            self.stopped += 1
+            self.duplicates += 1
+        elif not self.is_open(now):
+            self.blocked += 1
         elif not packet.payload:
-            self._row.drop(number)
+            self._sequence.drop(number)
         else:
-            self._pass(number, packet, now)
-            self._mend(now)
+            self._forward(number, packet, now)
+            self._request_repairs(now)
 
-    def clock(self, report: SenderReport) -> None:
+    def on_sender_report(self, report: SenderReport) -> None:
         """Take in what the track's clock says."""
         self.report = report
-        if self.beyond is not None and self.rooms:
-            self.beyond.clock(report)
+        if self.pipe is not None and self.rooms:
+            self.pipe.send_sender_report(report)
 
-    def _pass(self, number: int, packet: Packet, now: float) -> None:
-        picture = vp8.read(packet.payload) if self.picture else None
-        if self._fresh:
-            if picture is not None and not picture.key:
+    def _forward(self, number: int, packet: RtpPacket, now: float) -> None:
+        descriptor = vp8.parse(packet.payload) if self.is_video else None
+        if self._resuming:
+            if descriptor is not None and not descriptor.key:
                 return
-            self._row.resume(number)
-            self._fresh = False
-        place = self._row.place(number)
-        if place is None:
+            self._sequence.resume(number)
+            self._resuming = False
+        sequence = self._sequence.map(number)
+        if sequence is None:
             return
-        kept = Kept(place, packet.time, packet.marker, packet.payload)
-        if picture is None and packet.level is not None:
-            self.level.take(packet.level, now)
-        self.hand_out(kept, picture, now, newest=place == self._row.highest)
-        if self.beyond is not None:
-            self.beyond.packet(kept)
-        if self.recorder is not None and self.recorder.take(self.party, self.track, kept, now):
-            self.want_picture(now)
+        forwarded = ForwardedPacket(sequence, packet.timestamp, packet.marker, packet.payload)
+        if descriptor is None and packet.level is not None:
+            self.level.update(packet.level, now)
+        self.forward(forwarded, descriptor, now, newest=sequence == self._sequence.highest)
+        if self.pipe is not None:
+            self.pipe.send_rtp(forwarded)
+        if self.recorder is not None and self.recorder.receive(
+            self.party, self.track, forwarded, now
+        ):
+            self.request_key_frame(now)
 
-    def _mend(self, now: float) -> None:
+    def _request_repairs(self, now: float) -> None:
         """Ask for what is missing, or for a new picture where too much is."""
-        if self._received.torn:
-            self._received.forget_holes()
-            self.want_picture(now)
-        if missing := self._received.wanted(now):
-            self._again([number % SEQUENCES for number in missing])
+        if self._stream.needs_key_frame:
+            self._stream.clear_missing()
+            self.request_key_frame(now)
+        if missing := self._stream.due_nacks(now):
+            self._send_nack([number % SEQUENCE_SPAN for number in missing])
 
     def tick(self, now: float) -> None:
         super().tick(now)
-        if self.picture and self.rooms:
-            self._mend(now)  # what was asked for and lost again is not only missed with the next
+        if self.is_video and self.rooms:
+            self._request_repairs(
+                now
+            )  # what was asked for and lost again is not only missed with the next
 
-    def arrived(self, ssrc: int) -> Arrived:
+    def report_block(self, ssrc: int) -> ReportBlock:
         """Return how the stream has arrived since this was last asked."""
-        got = self._received
-        return Arrived(ssrc, got.fraction_lost(), got.lost, max(got.highest, 0) % (1 << 32))
+        stream = self._stream
+        return ReportBlock(
+            ssrc, stream.fraction_lost(), stream.lost, max(stream.highest, 0) % (1 << 32)
+        )

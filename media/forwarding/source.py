@@ -5,25 +5,25 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Protocol
 
 from hub.meeting.media.gates import Track
-from media.forwarding.consumer import pass_on
-from media.rtp.keyframes import KeyframeRequests
-from media.rtp.retransmission import Cache
-from media.rtp.rewriter import Standing
+from media.forwarding.consumer import fan_out
+from media.rtp.keyframes import KeyFrameRequestManager
+from media.rtp.retransmission import RetransmissionBuffer
+from media.rtp.rewriter import StreamPosition
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
     from hub.meeting.people import Party
-    from media.forwarding.consumer import Listener
-    from media.rtp.retransmission import Kept
+    from media.forwarding.consumer import Consumer
+    from media.rtp.retransmission import ForwardedPacket
     from media.rtp.sender_reports import SenderReport
     from media.rtp.vp8 import Descriptor
 
 
-class Waiting(Protocol):
+class WaitingSlot(Protocol):
     """A slot that would like to show a track from its next suitable packet on."""
 
-    def join(self, source: Source, first: Standing, now: float) -> Listener: ...
+    def attach(self, source: Source, first: StreamPosition, now: float) -> Consumer: ...
 
 
 class Source:
@@ -32,77 +32,81 @@ class Source:
     `ask` asks for a whole picture, wherever the track comes from.
     """
 
-    def __init__(self, party: Party, track: Track, ask: Callable[[], None]) -> None:
+    def __init__(self, party: Party, track: Track, send_pli: Callable[[], None]) -> None:
         self.party, self.track = party, track
         self.rooms: frozenset[str] = frozenset()
         self.until = float("-inf")
-        self.listeners: list[Listener] = []
+        self.consumers: list[Consumer] = []
         self.report: SenderReport | None = None
-        self.cache = Cache()
-        self.standing: Standing | None = None  # the newest packet passed on
-        self.newest = 0.0
-        self.passed = self.octets = self.stopped = 0
-        self.picture = track is not Track.VOICE
-        self._requests = KeyframeRequests()
-        self._waiting: list[Waiting] = []
-        self._ask = ask
+        self.cache = RetransmissionBuffer()
+        self.position: StreamPosition | None = None  # the newest packet passed on
+        self.last_packet_at = 0.0
+        self.packets = self.octets = self.blocked = 0
+        self.is_video = track is not Track.VOICE
+        self._key_frames = KeyFrameRequestManager()
+        self._waiting: list[WaitingSlot] = []
+        self._send_pli = send_pli
 
     # The gate.
 
-    def open_into(self, rooms: frozenset[str], now: float, until: float) -> None:
+    def set_gate(self, rooms: frozenset[str], now: float, until: float) -> None:
         """Pass into these rooms for so long, and into no other; none closes the gate."""
         opens = bool(rooms) and not self.rooms
         self.rooms, self.until = rooms, until
         if not rooms:
             self.cache.clear()
             self.report = None
-        elif opens and self.picture:
-            self.want_picture(now)
+        elif opens and self.is_video:
+            self.request_key_frame(now)
 
-    def passes(self, now: float) -> bool:
+    def is_open(self, now: float) -> bool:
         """Say whether the gate is open just now."""
         return bool(self.rooms) and now < self.until
 
-    def hand_out(self, kept: Kept, picture: Descriptor | None, now: float, *, newest: bool) -> None:
+    def forward(
+        self, packet: ForwardedPacket, descriptor: Descriptor | None, now: float, *, newest: bool
+    ) -> None:
         """Pass on a packet, and let those join who have waited for one like it."""
         if newest:
-            if picture is None:
-                stands = Standing(kept.place, kept.time)
+            if descriptor is None:
+                position = StreamPosition(packet.sequence, packet.timestamp)
             else:
-                stands = Standing(kept.place, kept.time, picture.picture, picture.layer_zero)
-            if picture is None or picture.key:
-                self._let_join(stands, now)
-            self.standing, self.newest = stands, now
-        if picture is not None:
-            self.cache.put(kept)
-        self.passed += 1
-        self.octets += len(kept.payload)
-        pass_on(kept, picture, self.listeners, newest=newest)
+                position = StreamPosition(
+                    packet.sequence, packet.timestamp, descriptor.picture_id, descriptor.tl0_pic_idx
+                )
+            if descriptor is None or descriptor.key:
+                self._attach_waiting(position, now)
+            self.position, self.last_packet_at = position, now
+        if descriptor is not None:
+            self.cache.put(packet)
+        self.packets += 1
+        self.octets += len(packet.payload)
+        fan_out(packet, descriptor, self.consumers, newest=newest)
 
     # Who shows it.
 
-    def wait(self, slot: Waiting, now: float) -> None:
+    def add_waiting(self, slot: WaitingSlot, now: float) -> None:
         """Let a slot join with the next packet that something can begin with."""
         if slot not in self._waiting:
             self._waiting.append(slot)
-            self.want_picture(now)
+            self.request_key_frame(now)
 
-    def wait_no_more(self, slot: Waiting) -> None:
+    def remove_waiting(self, slot: WaitingSlot) -> None:
         if slot in self._waiting:
             self._waiting.remove(slot)
 
-    def _let_join(self, first: Standing, now: float) -> None:
-        self._requests.came()
+    def _attach_waiting(self, first: StreamPosition, now: float) -> None:
+        self._key_frames.on_key_frame()
         if self._waiting:
             joining, self._waiting = self._waiting, []
-            self.listeners += [slot.join(self, first, now) for slot in joining]
+            self.consumers += [slot.attach(self, first, now) for slot in joining]
 
-    def want_picture(self, now: float) -> None:
+    def request_key_frame(self, now: float) -> None:
         """Ask for a whole picture, as often as may be."""
-        if self.picture and self.rooms and self._requests.try_request(now):
-            self._ask()
+        if self.is_video and self.rooms and self._key_frames.try_request(now):
+            self._send_pli()
 
     def tick(self, now: float) -> None:
         """Make up for requests that came too soon; called a few times a second."""
-        if self.picture and self.rooms and self._requests.due(now):
-            self._ask()
+        if self.is_video and self.rooms and self._key_frames.due(now):
+            self._send_pli()

@@ -14,28 +14,28 @@ import av
 import msgspec
 from msgspec import Struct
 
-from media.recording.filenames import safe
+from media.recording.filenames import safe_name
 from media.rtp import ogg, opus, vp8
-from media.rtp.clock import TORN, Moments
-from media.rtp.frame_assembler import Picture, Pictures
-from media.rtp.opus_muxer import Spell
+from media.rtp.clock import DISCONTINUITY_SECONDS, RtpClock
+from media.rtp.frame_assembler import Frame, FrameAssembler
+from media.rtp.opus_muxer import OpusMuxer
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
     from pathlib import Path
 
     from hub.meeting.people import Party
-    from media.rtp.retransmission import Kept
+    from media.rtp.retransmission import ForwardedPacket
 
 MICROSECONDS = 1_000_000
-SYNCED = 10.0  # seconds a power cut may cost; a crash of this process costs one
+SYNC_SECONDS = 10.0  # seconds a power cut may cost; a crash of this process costs one
 MILLISECONDS = Fraction(1, 1000)
 INDEX = "index.jsonl"
-NEW = os.O_WRONLY | os.O_CREAT | os.O_EXCL
-GROWING = os.O_RDWR | os.O_CREAT | os.O_APPEND
+CREATE_FLAGS = os.O_WRONLY | os.O_CREAT | os.O_EXCL
+APPEND_FLAGS = os.O_RDWR | os.O_CREAT | os.O_APPEND
 # A crash leaves what stands in whole clusters: they are short, written at once, and don't wait for
 # sound where none comes.
-FILM = {"cluster_time_limit": "900", "flush_packets": "1", "max_interleave_delta": "300000"}
+WEBM_OPTIONS = {"cluster_time_limit": "900", "flush_packets": "1", "max_interleave_delta": "300000"}
 
 
 class IndexEntry(Struct, omit_defaults=False):
@@ -54,27 +54,27 @@ class Folder:
         self.path, self._clock = path, clock
         path.mkdir(mode=0o700, parents=True, exist_ok=True)
 
-    def moment(self, at: float) -> int:
+    def journal_time(self, at: float) -> int:
         """Return a moment of our own clock on the journal's."""
         return round(at * MICROSECONDS) + self._clock
 
     def index(self, line: IndexEntry) -> None:
         """Say that a file begins; what a crash left unfinished before stays a line of its own."""
-        file = os.open(self.path / INDEX, GROWING, 0o600)
+        file = os.open(self.path / INDEX, APPEND_FLAGS, 0o600)
         try:
             size = os.fstat(file).st_size
-            torn = size and os.pread(file, 1, size - 1) != b"\n"
-            os.write(file, (b"\n" if torn else b"") + msgspec.json.encode(line) + b"\n")
+            truncated = size and os.pread(file, 1, size - 1) != b"\n"
+            os.write(file, (b"\n" if truncated else b"") + msgspec.json.encode(line) + b"\n")
         finally:
             os.close(file)
 
 
-def named(party: Party) -> str:
+def file_label(party: Party) -> str:
     """Return how a party is called in the name of a file."""
-    return f"p-{safe(party.person)}" if party.person else f"r-{safe(party.room)}"
+    return f"p-{safe_name(party.person)}" if party.person else f"r-{safe_name(party.room)}"
 
 
-def told(party: Party) -> dict[str, str]:
+def index_party(party: Party) -> dict[str, str]:
     """Return how a party is called in the index."""
     return {"person": party.person} if party.person else {"room": party.room}
 
@@ -82,48 +82,50 @@ def told(party: Party) -> dict[str, str]:
 class VoiceFile:
     """The voice of one party, from its first packet until it is over."""
 
-    def __init__(self, folder: Folder, party: Party, first: Kept, at: float) -> None:
+    def __init__(self, folder: Folder, party: Party, first: ForwardedPacket, at: float) -> None:
         self._folder, self._party = folder, party
-        self._spell = Spell(secrets.randbits(32), first.time + opus.samples(first.payload), at)
+        self._muxer = OpusMuxer(
+            secrets.randbits(32), first.timestamp + opus.samples(first.payload), at
+        )
         self._file: int | None = None
         self._synced = at
 
-    def take(self, kept: Kept, at: float) -> bool:
+    def receive(self, packet: ForwardedPacket, at: float) -> bool:
         """Take a packet; False if it belongs to another spell."""
-        if not self._spell.fits(kept.time, kept.payload, at):
+        if not self._muxer.fits(packet.timestamp, packet.payload, at):
             return False
-        self._spell.take(kept.time, kept.payload, at)
+        self._muxer.push(packet.timestamp, packet.payload, at)
         return True
 
     def write(self, now: float) -> bool:
         """Write what is due; False if the voice is over."""
-        self._put(self._spell.out())
-        if self._file is not None and now - self._synced > SYNCED:
+        self._write(self._muxer.drain())
+        if self._file is not None and now - self._synced > SYNC_SECONDS:
             self._synced = now
             os.fdatasync(self._file)
-        return not self._spell.over(now)
+        return not self._muxer.timed_out(now)
 
     def close(self) -> None:
         """Write the rest; the file is whole."""
         try:
-            self._put(self._spell.out(last=True))
+            self._write(self._muxer.drain(last=True))
         finally:
             if self._file is not None:
                 os.close(self._file)
 
-    def _put(self, data: bytes) -> None:
+    def _write(self, data: bytes) -> None:
         if not data:
             return
         if self._file is None:
-            began = self._folder.moment(self._spell.began)
-            name = f"voice-{began}-{named(self._party)}.opus"
-            self._file = os.open(self._folder.path / name, NEW, 0o600)
-            self._all(data)
-            self._folder.index(IndexEntry(name, "voice", told(self._party), began))
+            began = self._folder.journal_time(self._muxer.began)
+            name = f"voice-{began}-{file_label(self._party)}.opus"
+            self._file = os.open(self._folder.path / name, CREATE_FLAGS, 0o600)
+            self._write_all(data)
+            self._folder.index(IndexEntry(name, "voice", index_party(self._party), began))
         else:
-            self._all(data)
+            self._write_all(data)
 
-    def _all(self, data: bytes) -> None:
+    def _write_all(self, data: bytes) -> None:
         assert self._file is not None
         while data:
             data = data[os.write(self._file, data) :]
@@ -135,110 +137,112 @@ class StageFile:
     def __init__(self, folder: Folder, party: Party) -> None:
         self.party = party
         self._folder = folder
-        self._pictures = Pictures()
-        self._seen: Moments | None = None
-        self._heard: Moments | None = None
-        self._film: Film | None = None
+        self._assembler = FrameAssembler()
+        self._video_clock: RtpClock | None = None
+        self._audio_clock: RtpClock | None = None
+        self._webm: WebmFile | None = None
         self._newest = 0.0
 
     @property
-    def wanting(self) -> bool:
+    def needs_key_frame(self) -> bool:
         """Whether a whole picture is needed to go on."""
-        return self._pictures.wanting
+        return self._assembler.needs_key_frame
 
-    def take_picture(self, kept: Kept, at: float) -> bool:
+    def receive_video(self, packet: ForwardedPacket, at: float) -> bool:
         """Take a packet of the picture; False if it belongs to another film."""
-        if self._seen is None:
-            self._seen = Moments(90_000, kept.time, at)
-        if not self._seen.fits(kept.time, at):
+        if self._video_clock is None:
+            self._video_clock = RtpClock(90_000, packet.timestamp, at)
+        if not self._video_clock.fits(packet.timestamp, at):
             return False
-        self._seen.take(kept.time, at)
+        self._video_clock.update(packet.timestamp, at)
         self._newest = at
-        return all(self._show(self._seen, picture) for picture in self._pictures.take(kept))
+        return all(
+            self._write_frame(self._video_clock, frame) for frame in self._assembler.push(packet)
+        )
 
-    def take_voice(self, kept: Kept, at: float) -> None:
+    def receive_audio(self, packet: ForwardedPacket, at: float) -> None:
         """Take a packet of the voice."""
-        ends = kept.time + opus.samples(kept.payload)
-        if self._heard is None or not self._heard.fits(ends, at):
-            self._heard = Moments(opus.RATE, ends, at)
-        count = self._heard.take(ends, at) - opus.samples(kept.payload)
-        if self._film is not None:
-            self._film.hear(self._heard.moment(count), kept.payload)
+        ends = packet.timestamp + opus.samples(packet.payload)
+        if self._audio_clock is None or not self._audio_clock.fits(ends, at):
+            self._audio_clock = RtpClock(opus.RATE, ends, at)
+        count = self._audio_clock.update(ends, at) - opus.samples(packet.payload)
+        if self._webm is not None:
+            self._webm.write_audio(self._audio_clock.local_time(count), packet.payload)
 
-    def over(self, now: float) -> bool:
+    def timed_out(self, now: float) -> bool:
         """Say whether no picture has come for too long."""
-        return self._seen is not None and now - self._newest > 2 * TORN
+        return self._video_clock is not None and now - self._newest > 2 * DISCONTINUITY_SECONDS
 
     def close(self) -> None:
         """End the film; the file is whole."""
-        if self._film is not None:
-            self._film.close()
+        if self._webm is not None:
+            self._webm.close()
 
-    def _show(self, moments: Moments, picture: Picture) -> bool:
-        size = vp8.size(b"\x10" + picture.data[:10]) if picture.key else None
-        at = moments.moment(moments.counted(picture.time))
-        if self._film is None:
+    def _write_frame(self, clock: RtpClock, frame: Frame) -> bool:
+        size = vp8.frame_size(b"\x10" + frame.data[:10]) if frame.key else None
+        at = clock.local_time(clock.unwrap(frame.timestamp))
+        if self._webm is None:
             if size is None:
                 return True
-            self._film = Film(self._folder, self.party, at, size)
-        if size is not None and size != self._film.size:
+            self._webm = WebmFile(self._folder, self.party, at, size)
+        if size is not None and size != self._webm.size:
             return False
-        self._film.show(at, picture)
+        self._webm.write_video(at, frame)
         return True
 
 
-class Film:
+class WebmFile:
     """One WebM file; what comes out of order in time is moved, not left out."""
 
     def __init__(self, folder: Folder, party: Party, began: float, size: tuple[int, int]) -> None:
         self.size = size
         self._began = began
         self._at = {"video": -1, "audio": -1}
-        at = folder.moment(began)
+        at = folder.journal_time(began)
         while (folder.path / (name := f"stage-{at}.webm")).exists():
             at += 1  # packets that are read together have one moment, and may begin two films
-        os.close(os.open(folder.path / name, NEW, 0o600))
-        self._file: Any = av.open(str(folder.path / name), "w", format="webm", options=FILM)
+        os.close(os.open(folder.path / name, CREATE_FLAGS, 0o600))
+        self._file: Any = av.open(str(folder.path / name), "w", format="webm", options=WEBM_OPTIONS)
         width, height = size
         self._video = self._file.add_mux_stream("vp8", width=width, height=height)
-        with _sound() as sound:
-            self._audio = self._file.add_stream_from_template(sound)
+        with _opus_template() as template:
+            self._audio = self._file.add_stream_from_template(template)
         self._file.start_encoding()
-        folder.index(IndexEntry(name, "stage", told(party), at))
+        folder.index(IndexEntry(name, "stage", index_party(party), at))
 
-    def show(self, at: float, picture: Picture) -> None:
+    def write_video(self, at: float, frame: Frame) -> None:
         """Add a picture that was taken at this moment."""
-        self._put(self._video, "video", at, picture.data, key=picture.key)
+        self._write(self._video, "video", at, frame.data, key=frame.key)
 
-    def hear(self, at: float, payload: bytes) -> None:
+    def write_audio(self, at: float, payload: bytes) -> None:
         """Add a packet of sound that was taken at this moment; none before the first picture."""
         if at >= self._began:
-            self._put(self._audio, "audio", at, payload, key=True)
+            self._write(self._audio, "audio", at, payload, key=True)
 
     def close(self) -> None:
         self._file.close()
 
-    def _put(self, stream: Any, kind: str, at: float, data: bytes, *, key: bool) -> None:
-        time = max(round((at - self._began) * 1000), self._at[kind] + 1)
-        self._at[kind] = time
+    def _write(self, stream: Any, kind: str, at: float, data: bytes, *, key: bool) -> None:
+        timestamp = max(round((at - self._began) * 1000), self._at[kind] + 1)
+        self._at[kind] = timestamp
         packet: Any = av.Packet(data)
         packet.stream = stream
-        packet.time_base, packet.pts, packet.dts = MILLISECONDS, time, time
+        packet.time_base, packet.pts, packet.dts = MILLISECONDS, timestamp, timestamp
         packet.is_keyframe = key
         self._file.mux(packet)
 
 
 @contextmanager
-def _sound() -> Iterator[Any]:
+def _opus_template() -> Iterator[Any]:
     """Give a stream of sound, from which a film learns how one is written."""
-    pages = ogg.Pages(1)
-    opening = pages.opening(2)
+    pages = ogg.OggWriter(1)
+    opening = pages.headers(2)
     size, packet = next(opus.silence(960))
     with av.open(BytesIO(opening + pages.add(packet, size) + pages.flush(last=True))) as file:
         yield file.streams[0]
 
 
-def let_go(file: VoiceFile | StageFile) -> None:
+def close_quietly(file: VoiceFile | StageFile) -> None:
     """Close a file that can't be written any more, as far as it goes."""
     with contextlib.suppress(OSError, av.FFmpegError):
         file.close()

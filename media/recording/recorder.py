@@ -10,9 +10,16 @@ import time
 from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 from hub.meeting.media.gates import Track
-from media.forwarding.policy import CLOSED, Orders, Passing
-from media.recording.filenames import safe
-from media.recording.writer import FAILED, Begin, End, Only, Taken, Writer
+from media.forwarding.policy import CLOSED, Lease, Policy
+from media.recording.filenames import safe_name
+from media.recording.writer import (
+    FAILED,
+    OpenVoices,
+    QueuedPacket,
+    StartRecording,
+    StopRecording,
+    Writer,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -20,16 +27,16 @@ if TYPE_CHECKING:
 
     from hub.meeting.people import Party
     from media.forwarding.producer import Recorder
-    from media.rtp.retransmission import Kept
+    from media.rtp.retransmission import ForwardedPacket
 
-STOPPING = 5.0
-BEGINNING = 3.0  # seconds a disk may take for the first word
-SHOWN = 2.0  # seconds without a picture, then the next of the stage is filmed
-BEHIND_FOR = 5.0
-COMING = 5.0  # seconds without a packet, then nothing is said to come in
+STOP_SECONDS = 5.0
+START_SECONDS = 3.0  # seconds a disk may take for the first word
+VIDEO_TIMEOUT_SECONDS = 2.0  # seconds without a picture, then the next of the stage is filmed
+BEHIND_SECONDS = 5.0
+INPUT_TIMEOUT_SECONDS = 5.0  # seconds without a packet, then nothing is said to come in
 BEHIND, NOTHING, SOUNDLESS = "behind", "nothing", "soundless"
 # Small pictures are of no use later, and the film is of faces: a shared screen is not in it.
-UNFILMED = frozenset({Track.THUMBNAIL, Track.SCREEN})
+UNRECORDED = frozenset({Track.THUMBNAIL, Track.SCREEN})
 
 
 class Recordable(Protocol):
@@ -38,7 +45,7 @@ class Recordable(Protocol):
     async def record(self, meeting: str, recorder: Recorder | None, /) -> None: ...
 
 
-class Standing(NamedTuple):
+class RecordingStatus(NamedTuple):
     """What is recorded of a meeting just now: the sitting, what is wrong, how much was lost."""
 
     recorded: str = ""
@@ -50,118 +57,122 @@ class Recording:
     """One meeting's recorder, behind the gates of whichever engine."""
 
     def __init__(self, meeting: str, root: Path, writer: Writer) -> None:
-        self.orders = Orders()
+        self.lease = Lease()
         self.on = False
         self._meeting, self._root, self._writer = meeting, root, writer
-        self._sitting, self._asked = "", 0.0
+        self._sitting, self._requested_at = "", 0.0
         self._stage: tuple[Party, ...] = ()
         self._voices: frozenset[Party] = frozenset()
-        self._filmed: dict[Party, float] = {}
-        self._came: dict[Track, float] = {}
+        self._last_video_at: dict[Party, float] = {}
+        self._last_packet_at: dict[Track, float] = {}
         self._lost, self._lost_at = 0, float("-inf")
 
-    def take(self, party: Party, track: Track, kept: Kept, at: float) -> bool:
+    def receive(self, party: Party, track: Track, packet: ForwardedPacket, at: float) -> bool:
         """Keep a packet; say whether a whole picture is needed to go on."""
-        if not self.on or track in UNFILMED:
+        if not self.on or track in UNRECORDED:
             return False
-        if track is Track.FULL and not self._films(party, at):
+        if track is Track.FULL and not self._is_recorded_camera(party, at):
             return False
-        self._came[track] = at
-        if not self._writer.take(Taken(self._meeting, party, track, kept, at)):
+        self._last_packet_at[track] = at
+        if not self._writer.put_packet(QueuedPacket(self._meeting, party, track, packet, at)):
             self._lost += 1
             self._lost_at = at
-        return track is Track.FULL and self._meeting in self._writer.wanting
+        return track is Track.FULL and self._meeting in self._writer.needs_key_frame
 
-    def _films(self, party: Party, at: float) -> bool:
+    def _is_recorded_camera(self, party: Party, at: float) -> bool:
         """Say whether this is the first of the stage who sends a picture."""
-        self._filmed[party] = at
+        self._last_video_at[party] = at
         for entry in self._stage:
             if entry == party:
                 return True
-            if at - self._filmed.get(entry, float("-inf")) < SHOWN:
+            if at - self._last_video_at.get(entry, float("-inf")) < VIDEO_TIMEOUT_SECONDS:
                 return False
         return False
 
-    def follow(self, standing: Passing, clock: int) -> None:
+    def apply(self, policy: Policy, clock: int) -> None:
         """Record what may be recorded by these orders, from this very moment."""
-        recorded = standing.recorded
+        recorded = policy.recorded
         sitting = recorded.sitting if recorded else ""
         if sitting != self._sitting:
             self._sitting, self._voices = sitting, frozenset()
-            self._asked = time.monotonic()
-            self._filmed.clear()
-            self._came.clear()
-            path = self._root / safe(self._meeting) / safe(sitting)
-            begin = Begin(self._meeting, path, clock)
-            self._writer.tell(begin if sitting else End(self._meeting))
+            self._requested_at = time.monotonic()
+            self._last_video_at.clear()
+            self._last_packet_at.clear()
+            path = self._root / safe_name(self._meeting) / safe_name(sitting)
+            begin = StartRecording(self._meeting, path, clock)
+            self._writer.put_command(begin if sitting else StopRecording(self._meeting))
         self.on = bool(sitting)
         self._stage = recorded.stage if recorded else ()
-        voices = frozenset(gate.party for gate in standing.open if gate.track is Track.VOICE)
+        voices = frozenset(gate.party for gate in policy.open if gate.track is Track.VOICE)
         if self.on and voices != self._voices:
             self._voices = voices
-            self._writer.tell(Only(self._meeting, voices))
+            self._writer.put_command(OpenVoices(self._meeting, voices))
 
-    def standing(self, now: float) -> Standing:
+    def status(self, now: float) -> RecordingStatus:
         """Return what is recorded just now."""
         if not self.on:
-            return Standing()
-        trouble = self._writer.standing.get(self._meeting)
-        if not self._writer.is_alive() or (trouble is None and now - self._asked > BEGINNING):
+            return RecordingStatus()
+        trouble = self._writer.trouble.get(self._meeting)
+        if not self._writer.is_alive() or (
+            trouble is None and now - self._requested_at > START_SECONDS
+        ):
             trouble = FAILED
         if trouble or trouble is None:
-            return Standing(trouble=trouble or "")
-        behind = BEHIND if now - self._lost_at < BEHIND_FOR else ""
-        return Standing(self._sitting, behind or self._lacking(now), self._lost)
+            return RecordingStatus(trouble=trouble or "")
+        behind = BEHIND if now - self._lost_at < BEHIND_SECONDS else ""
+        return RecordingStatus(self._sitting, behind or self._missing_input(now), self._lost)
 
-    def _lacking(self, now: float) -> str:
+    def _missing_input(self, now: float) -> str:
         """Return what does not come in: an open folder is no recording yet."""
-        coming = {track for track, at in self._came.items() if now - at < COMING}
-        if Track.VOICE in coming:
+        active = {
+            track for track, at in self._last_packet_at.items() if now - at < INPUT_TIMEOUT_SECONDS
+        }
+        if Track.VOICE in active:
             return ""
-        return SOUNDLESS if coming else NOTHING
+        return SOUNDLESS if active else NOTHING
 
 
 class Recordings:
     """The recordings of all meetings, by the orders of their hubs."""
 
     def __init__(
-        self, root: Path, floor: int, over_quota: Callable[[], bool] = lambda: False
+        self, root: Path, min_free_bytes: int, over_quota: Callable[[], bool] = lambda: False
     ) -> None:
         self._root = root
-        self._writer = Writer(root, floor, over_quota)
+        self._writer = Writer(root, min_free_bytes, over_quota)
         self._recordings: dict[str, Recording] = {}
 
     async def order(
-        self, engine: Recordable, meeting: str, number: int, passing: Passing, clock: int
+        self, engine: Recordable, meeting: str, number: int, policy: Policy, clock: int
     ) -> None:
         """Take in what a hub says, by number and lease as the gates do."""
         recording = self._recordings.get(meeting)
         if recording is None:
-            if passing.recorded is None:
+            if policy.recorded is None:
                 return
             recording = self._begin(meeting)
         now, was = time.monotonic(), recording.on
-        if not recording.orders.take(number, passing, now):
+        if not recording.lease.renew(number, policy, now):
             return
-        recording.follow(recording.orders.standing(now), clock)
+        recording.apply(recording.lease.policy_at(now), clock)
         if recording.on != was:
             await engine.record(meeting, recording if recording.on else None)
 
-    def lapse(self) -> None:
+    def expire(self) -> None:
         """Pause where no hub says any more what may be recorded; called a few times a second."""
         now = time.monotonic()
         for recording in self._recordings.values():
-            if recording.on and recording.orders.lapsed(now):
-                recording.follow(CLOSED, 0)
+            if recording.on and recording.lease.expired(now):
+                recording.apply(CLOSED, 0)
 
-    def standing(self, meeting: str) -> Standing:
+    def status(self, meeting: str) -> RecordingStatus:
         """Return what is recorded of a meeting just now."""
         recording = self._recordings.get(meeting)
-        return recording.standing(time.monotonic()) if recording else Standing()
+        return recording.status(time.monotonic()) if recording else RecordingStatus()
 
     async def aclose(self) -> None:
         """End all files."""
-        await asyncio.to_thread(self._writer.stop, STOPPING)
+        await asyncio.to_thread(self._writer.stop, STOP_SECONDS)
 
     def _begin(self, meeting: str) -> Recording:
         if not self._writer.is_alive() and not self._recordings:

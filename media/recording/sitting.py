@@ -5,14 +5,14 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.meeting.media.gates import Track
-from media.recording.files import StageFile, VoiceFile, let_go
+from media.recording.files import StageFile, VoiceFile, close_quietly
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
     from hub.meeting.people import Party
     from media.recording.files import Folder
-    from media.rtp.retransmission import Kept
+    from media.rtp.retransmission import ForwardedPacket
 
 
 class SittingFiles:
@@ -24,20 +24,20 @@ class SittingFiles:
         self._stage: StageFile | None = None
 
     @property
-    def wanting(self) -> bool:
+    def needs_key_frame(self) -> bool:
         """Whether the film can only go on with a whole picture."""
-        return self._stage is not None and self._stage.wanting
+        return self._stage is not None and self._stage.needs_key_frame
 
-    def take(self, party: Party, track: Track, kept: Kept, at: float) -> None:
+    def receive(self, party: Party, track: Track, packet: ForwardedPacket, at: float) -> None:
         """Take a packet that has passed its gate."""
         if track is Track.VOICE:
-            self._take_voice(party, kept, at)
+            self._receive_audio(party, packet, at)
             if self._stage is not None and self._stage.party == party:
-                self._stage.take_voice(kept, at)
+                self._stage.receive_audio(packet, at)
         else:
-            self._take_picture(party, kept, at)
+            self._receive_video(party, packet, at)
 
-    def only(self, voices: frozenset[Party]) -> None:
+    def keep_voices(self, voices: frozenset[Party]) -> None:
         """End whatever is of a voice whose gate is closed."""
         for party in [entry for entry in self._voices if entry not in voices]:
             self._voices.pop(party).close()
@@ -46,41 +46,41 @@ class SittingFiles:
         """Write what is due, and end what is over; called a few times a second."""
         for party in [entry for entry, file in self._voices.items() if not file.write(now)]:
             self._voices.pop(party).close()
-        if self._stage is not None and self._stage.over(now):
-            self._end_film()
+        if self._stage is not None and self._stage.timed_out(now):
+            self._close_stage()
 
     def close(self) -> None:
         """End all files; they are whole."""
         while self._voices:
             self._voices.popitem()[1].close()
-        self._end_film()
+        self._close_stage()
 
-    def let_go(self) -> None:
+    def close_quietly(self) -> None:
         """End all files as far as they can be written."""
         files: Iterable[VoiceFile | StageFile | None] = (*self._voices.values(), self._stage)
         for file in files:
             if file is not None:
-                let_go(file)
+                close_quietly(file)
         self._voices, self._stage = {}, None
 
-    def _take_voice(self, party: Party, kept: Kept, at: float) -> None:
+    def _receive_audio(self, party: Party, packet: ForwardedPacket, at: float) -> None:
         file = self._voices.get(party)
-        if file is not None and file.take(kept, at):
+        if file is not None and file.receive(packet, at):
             return
         if file is not None:
             self._voices.pop(party).close()
-        self._voices[party] = file = VoiceFile(self._folder, party, kept, at)
-        file.take(kept, at)
+        self._voices[party] = file = VoiceFile(self._folder, party, packet, at)
+        file.receive(packet, at)
 
-    def _take_picture(self, party: Party, kept: Kept, at: float) -> None:
+    def _receive_video(self, party: Party, packet: ForwardedPacket, at: float) -> None:
         stage = self._stage
-        if stage is not None and stage.party == party and stage.take_picture(kept, at):
+        if stage is not None and stage.party == party and stage.receive_video(packet, at):
             return
-        self._end_film()
+        self._close_stage()
         self._stage = StageFile(self._folder, party)
-        self._stage.take_picture(kept, at)
+        self._stage.receive_video(packet, at)
 
-    def _end_film(self) -> None:
+    def _close_stage(self) -> None:
         if self._stage is not None:
             stage, self._stage = self._stage, None
             stage.close()

@@ -21,29 +21,29 @@ if TYPE_CHECKING:
 
     from hub.meeting.media.gates import Track
     from hub.meeting.people import Party
-    from media.rtp.retransmission import Kept
+    from media.rtp.retransmission import ForwardedPacket
 
 log = logging.getLogger("media")
-MOST_WAITING = 20_000  # packets: five seconds of a full council, while the disk thinks
-LOOK = 0.1
-DISK_LOOKED_AT = 1.0
-AGAIN = 5.0  # seconds until a folder that could not be written is tried again
-BACK = 1.1  # how much more than the least has to be free before it goes on
+MAX_QUEUED = 20_000  # packets: five seconds of a full council, while the disk thinks
+POLL_SECONDS = 0.1
+DISK_CHECK_SECONDS = 1.0
+RETRY_SECONDS = 5.0  # seconds until a folder that could not be written is tried again
+RESUME_FACTOR = 1.1  # how much more than the least has to be free before it goes on
 FULL, FAILED = "full", "failed"
 NO_SPACE = frozenset({errno.ENOSPC, errno.EDQUOT})
 
 
-class Taken(NamedTuple):
+class QueuedPacket(NamedTuple):
     """A packet that has passed its gate."""
 
     meeting: str
     party: Party
     track: Track
-    kept: Kept
+    packet: ForwardedPacket
     at: float
 
 
-class Begin(NamedTuple):
+class StartRecording(NamedTuple):
     """From now on a meeting is recorded into this folder."""
 
     meeting: str
@@ -51,14 +51,14 @@ class Begin(NamedTuple):
     clock: int
 
 
-class Only(NamedTuple):
+class OpenVoices(NamedTuple):
     """The voices whose gates are open, from now on."""
 
     meeting: str
     voices: frozenset[Party]
 
 
-class End(NamedTuple):
+class StopRecording(NamedTuple):
     """From now on a meeting is not recorded any more."""
 
     meeting: str
@@ -67,30 +67,30 @@ class End(NamedTuple):
 class Writer(Thread):
     """The thread; `standing` says of each meeting that is recorded whether anything is wrong."""
 
-    def __init__(self, root: Path, floor: int, over_quota: Callable[[], bool]) -> None:
+    def __init__(self, root: Path, min_free_bytes: int, over_quota: Callable[[], bool]) -> None:
         super().__init__(name="recorder", daemon=True)
-        self.standing: dict[str, str] = {}
-        self.wanting: frozenset[str] = frozenset()
-        self._root, self._floor, self._over_quota = root, floor, over_quota
-        self._queue: deque[Taken | Begin | Only | End] = deque()
+        self.trouble: dict[str, str] = {}
+        self.needs_key_frame: frozenset[str] = frozenset()
+        self._root, self._min_free_bytes, self._over_quota = root, min_free_bytes, over_quota
+        self._queue: deque[QueuedPacket | StartRecording | OpenVoices | StopRecording] = deque()
         self._wake, self._stopped = Event(), False
-        self._begun: dict[str, Begin] = {}
+        self._recordings: dict[str, StartRecording] = {}
         self._files: dict[str, SittingFiles] = {}
-        self._again: dict[str, float] = {}
-        self._full, self._looked = False, float("-inf")
+        self._retry_at: dict[str, float] = {}
+        self._full, self._disk_checked_at = False, float("-inf")
 
     # Called by the loop that passes on.
 
-    def take(self, taken: Taken) -> bool:
+    def put_packet(self, packet: QueuedPacket) -> bool:
         """Take a packet; False where there are too many already."""
-        if len(self._queue) >= MOST_WAITING:
+        if len(self._queue) >= MAX_QUEUED:
             return False
-        self._queue.append(taken)
+        self._queue.append(packet)
         return True
 
-    def tell(self, said: Begin | Only | End) -> None:
+    def put_command(self, item: StartRecording | OpenVoices | StopRecording) -> None:
         """Say what is recorded from now on; there are few of these, so there is always room."""
-        self._queue.append(said)
+        self._queue.append(item)
         self._wake.set()
 
     def stop(self, seconds: float) -> None:
@@ -105,97 +105,99 @@ class Writer(Thread):
     def run(self) -> None:
         try:
             while not self._stopped:
-                self._wake.wait(LOOK if self._begun else None)
+                self._wake.wait(POLL_SECONDS if self._recordings else None)
                 self._wake.clear()
                 self._work()
             self._work()
         except Exception:
             log.exception("recording has ended")
-            self.standing = dict.fromkeys(self._begun, FAILED)
+            self.trouble = dict.fromkeys(self._recordings, FAILED)
         finally:
             for files in self._files.values():
-                files.let_go()
+                files.close_quietly()
 
     def _work(self) -> None:
         while self._queue:
-            self._do(self._queue.popleft())
+            self._process(self._queue.popleft())
         now = time.monotonic()
-        if now - self._looked >= DISK_LOOKED_AT and self._begun:
-            self._looked = now
-            self._look_at_disk()
-        for meeting in list(self._begun):
-            self._attend(meeting, now)
-        self.wanting = frozenset(value for value, files in self._files.items() if files.wanting)
+        if now - self._disk_checked_at >= DISK_CHECK_SECONDS and self._recordings:
+            self._disk_checked_at = now
+            self._check_disk()
+        for meeting in list(self._recordings):
+            self._flush_or_open(meeting, now)
+        self.needs_key_frame = frozenset(
+            value for value, files in self._files.items() if files.needs_key_frame
+        )
 
-    def _do(self, said: Taken | Begin | Only | End) -> None:
-        files = self._files.get(said.meeting)
+    def _process(self, item: QueuedPacket | StartRecording | OpenVoices | StopRecording) -> None:
+        files = self._files.get(item.meeting)
         try:
-            match said:
-                case Taken() if files is not None:
-                    files.take(said.party, said.track, said.kept, said.at)
-                case Only() if files is not None:
-                    files.only(said.voices)
-                case Begin():
-                    self._end(said.meeting)
-                    self._begun[said.meeting] = said
-                    self._looked = float("-inf")
-                case End():
-                    self._end(said.meeting)
-        except (OSError, av.FFmpegError) as wrong:
-            self._fail(said.meeting, wrong)
+            match item:
+                case QueuedPacket() if files is not None:
+                    files.receive(item.party, item.track, item.packet, item.at)
+                case OpenVoices() if files is not None:
+                    files.keep_voices(item.voices)
+                case StartRecording():
+                    self._end(item.meeting)
+                    self._recordings[item.meeting] = item
+                    self._disk_checked_at = float("-inf")
+                case StopRecording():
+                    self._end(item.meeting)
+        except (OSError, av.FFmpegError) as error:
+            self._fail(item.meeting, error)
 
     def _end(self, meeting: str) -> None:
-        self._begun.pop(meeting, None)
-        self._again.pop(meeting, None)
+        self._recordings.pop(meeting, None)
+        self._retry_at.pop(meeting, None)
         files = self._files.pop(meeting, None)
-        self.standing.pop(meeting, None)
+        self.trouble.pop(meeting, None)
         if files is None:
             return
         try:
             files.close()
-        except (OSError, av.FFmpegError) as wrong:
-            self._fail(meeting, wrong)
-            files.let_go()
+        except (OSError, av.FFmpegError) as error:
+            self._fail(meeting, error)
+            files.close_quietly()
 
-    def _attend(self, meeting: str, now: float) -> None:
+    def _flush_or_open(self, meeting: str, now: float) -> None:
         """Write what is due; begin where it could not be written until now."""
         files = self._files.get(meeting)
         try:
             if files is not None:
                 files.write(now)
-            elif not self._full and now >= self._again.get(meeting, now):
-                begin = self._begun[meeting]
+            elif not self._full and now >= self._retry_at.get(meeting, now):
+                begin = self._recordings[meeting]
                 self._files[meeting] = SittingFiles(Folder(begin.path, begin.clock))
-                self.standing[meeting] = ""
-        except (OSError, av.FFmpegError) as wrong:
-            self._fail(meeting, wrong)
+                self.trouble[meeting] = ""
+        except (OSError, av.FFmpegError) as error:
+            self._fail(meeting, error)
 
-    def _fail(self, meeting: str, wrong: OSError | av.FFmpegError) -> None:
+    def _fail(self, meeting: str, error: OSError | av.FFmpegError) -> None:
         """Let go of what can't be written, and try again after a while."""
-        log.error("recording can't be written", extra={"meeting": meeting, "reason": str(wrong)})
+        log.error("recording can't be written", extra={"meeting": meeting, "reason": str(error)})
         files = self._files.pop(meeting, None)
         if files is not None:
-            files.let_go()
-        if meeting in self._begun:
-            self._again[meeting] = time.monotonic() + AGAIN
-            self.standing[meeting] = FULL if wrong.errno in NO_SPACE else FAILED
+            files.close_quietly()
+        if meeting in self._recordings:
+            self._retry_at[meeting] = time.monotonic() + RETRY_SECONDS
+            self.trouble[meeting] = FULL if error.errno in NO_SPACE else FAILED
 
     # The disk.
 
-    def _look_at_disk(self) -> None:
+    def _check_disk(self) -> None:
         """Stop while there is still room for everything else on this disk."""
         try:
             self._root.mkdir(mode=0o700, parents=True, exist_ok=True)
             result = os.statvfs(self._root)
-        except OSError as wrong:
-            for meeting in list(self._begun):
-                self._fail(meeting, wrong)
+        except OSError as error:
+            for meeting in list(self._recordings):
+                self._fail(meeting, error)
             return
         free = result.f_bavail * result.f_frsize
-        is_low = free < self._floor * (BACK if self._full else 1)
+        is_low = free < self._min_free_bytes * (RESUME_FACTOR if self._full else 1)
         was, self._full = self._full, is_low or self._over_quota()
         if self._full:
-            for meeting in self._begun:
+            for meeting in self._recordings:
                 self._stop_for_space(meeting)
         if was != self._full:
             log.warning("space for recordings: %s", "none" if self._full else "again")
@@ -203,5 +205,5 @@ class Writer(Thread):
     def _stop_for_space(self, meeting: str) -> None:
         files = self._files.pop(meeting, None)
         if files is not None:
-            files.let_go()
-        self.standing[meeting] = FULL
+            files.close_quietly()
+        self.trouble[meeting] = FULL

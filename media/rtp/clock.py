@@ -2,67 +2,70 @@
 
 from __future__ import annotations
 
-from media.rtp.wraparound import TIMES, nearest
+from media.rtp.wraparound import TIMESTAMP_SPAN, unwrap
 
-SETTLING = 1.0  # seconds in which every packet that hurried more is believed at once
-WINDOW, ENOUGH = 5.0, 200  # seconds and packets until it is looked at again
-HURRY = 0.04  # so much sooner than believed possible: what came before was all late
+SETTLE_SECONDS = 1.0  # seconds in which every packet that hurried more is believed at once
+WINDOW, WINDOW_PACKETS = 5.0, 200  # seconds and packets until it is looked at again
+EARLY_SECONDS = 0.04  # so much sooner than believed possible: what came before was all late
 STEP = 0.01  # clocks may run so far apart before that is made good
-TORN = 1.0  # seconds without a packet, or off the beat: the stream begins anew
+DISCONTINUITY_SECONDS = 1.0  # seconds without a packet, or off the beat: the stream begins anew
 
 
-class Moments:
+class RtpClock:
     """Puts the times of one stream on a steady clock.
 
     A packet can come late, never early: the one that hurried most says how both clocks stand. They
     run apart, so that is looked at again and again, and made good in steps that nobody hears.
     """
 
-    def __init__(self, rate: int, time: int, at: float) -> None:
+    def __init__(self, rate: int, timestamp: int, at: float) -> None:
         self._rate = rate
         self._first = self.newest = at
-        self._time = time
+        self._timestamp = timestamp
         self._count = 0
-        self._late = 0.0  # against a stream whose first packet came without delay
-        self._lowest, self._looked, self._since = 0.0, at, 0
+        self._delay = 0.0  # against a stream whose first packet came without delay
+        self._lowest, self._window_at, self._window_packets = 0.0, at, 0
         self._settled = False
 
-    def fits(self, time: int, at: float) -> bool:
+    def fits(self, timestamp: int, at: float) -> bool:
         """Say whether a packet goes on with this stream."""
-        late = self._lateness(time, at)
-        return at - self.newest <= TORN and abs(late - self._late) <= TORN
+        delay = self._delay_of(timestamp, at)
+        return (
+            at - self.newest <= DISCONTINUITY_SECONDS
+            and abs(delay - self._delay) <= DISCONTINUITY_SECONDS
+        )
 
-    def hurries(self, time: int, at: float) -> bool:
+    def is_early(self, timestamp: int, at: float) -> bool:
         """Say whether a packet comes so soon that all those before it must have been held up."""
-        return self._settled and self._lateness(time, at) < self._late - HURRY
+        return self._settled and self._delay_of(timestamp, at) < self._delay - EARLY_SECONDS
 
-    def settle(self) -> None:
+    def lock(self) -> None:
         """Hold on to what is believed by now."""
         self._settled = True
 
-    def take(self, time: int, at: float) -> int:
+    def update(self, timestamp: int, at: float) -> int:
         """Take in that a packet has come; return its time, counted on from the first one's."""
-        count = self.counted(time)
+        count = self.unwrap(timestamp)
         self._count, self.newest = max(self._count, count), max(self.newest, at)
-        late = at - self._first - count / self._rate
-        self._lowest = min(self._lowest, late)
-        self._since += 1
-        self._settled = self._settled or at - self._first > SETTLING
+        delay = at - self._first - count / self._rate
+        self._lowest = min(self._lowest, delay)
+        self._window_packets += 1
+        self._settled = self._settled or at - self._first > SETTLE_SECONDS
         if not self._settled:
-            self._late = min(self._late, late)
-        elif at - self._looked > WINDOW and self._since > ENOUGH:
-            if abs(self._lowest - self._late) > STEP:
-                self._late = self._lowest
-            self._lowest, self._looked, self._since = late, at, 0
+            self._delay = min(self._delay, delay)
+        elif at - self._window_at > WINDOW and self._window_packets > WINDOW_PACKETS:
+            if abs(self._lowest - self._delay) > STEP:
+                self._delay = self._lowest
+            self._lowest, self._window_at, self._window_packets = delay, at, 0
         return count
 
-    def moment(self, count: int) -> float:
+    def local_time(self, count: int) -> float:
         """Return when a sample came here at the earliest."""
-        return self._first + self._late + count / self._rate
+        return self._first + self._delay + count / self._rate
 
-    def _lateness(self, time: int, at: float) -> float:
-        return at - self._first - self.counted(time) / self._rate
+    def _delay_of(self, timestamp: int, at: float) -> float:
+        return at - self._first - self.unwrap(timestamp) / self._rate
 
-    def counted(self, time: int) -> int:
+    def unwrap(self, timestamp: int) -> int:
         """Return a time of the stream, counted on from the first one's."""
-        return nearest(self._time + self._count, time, TIMES) - self._time
+        return unwrap(self._timestamp + self._count, timestamp, TIMESTAMP_SPAN) - self._timestamp

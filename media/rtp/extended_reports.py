@@ -8,36 +8,36 @@ from __future__ import annotations
 
 from struct import Struct as Layout
 
-EXTENDED, ASKS, TELLS = 207, 4, 5
-READ = Layout("!BBHL").unpack_from
-BLOCK = Layout("!BBH").unpack_from
-MOMENT = Layout("!LL").unpack_from
-ANSWER = Layout("!BBHLBBHLLL").pack
+XR, RRTR, DLRR = 207, 4, 5
+READ_HEADER = Layout("!BBHL").unpack_from
+READ_BLOCK = Layout("!BBH").unpack_from
+READ_NTP = Layout("!LL").unpack_from
+PACK_DLRR = Layout("!BBHLBBHLLL").pack
 
 
-def asked(compound: bytes) -> tuple[int, int] | None:
+def find_rrtr(compound: bytes) -> tuple[int, int] | None:
     """Return who asks, and the middle 32 bits of the moment at which they did (NTP), if anybody."""
     start = 0
     while start + 8 <= len(compound):
-        _, kind, words, sender = READ(compound, start)
+        _, kind, words, sender = READ_HEADER(compound, start)
         end = start + 4 * (words + 1)
-        if kind == EXTENDED and (moment := _moment(compound[:end], start + 8)) is not None:
-            return sender, moment
+        if kind == XR and (timestamp := _rrtr_timestamp(compound[:end], start + 8)) is not None:
+            return sender, timestamp
         start = end
     return None
 
 
-def _moment(report: bytes, start: int) -> int | None:
+def _rrtr_timestamp(report: bytes, start: int) -> int | None:
     while start + 4 <= len(report):
-        kind, _, words = BLOCK(report, start)
-        if kind == ASKS and words == 2 and start + 12 <= len(report):
-            seconds, parts = MOMENT(report, start + 4)
-            middle: int = (seconds & 0xFFFF) << 16 | parts >> 16
+        kind, _, words = READ_BLOCK(report, start)
+        if kind == RRTR and words == 2 and start + 12 <= len(report):
+            seconds, fraction = READ_NTP(report, start + 4)
+            middle: int = (seconds & 0xFFFF) << 16 | fraction >> 16
             return middle
         start += 4 * (words + 1)
     return None
 
 
-def answer(ours: int, sender: int, moment: int) -> bytes:
+def dlrr(local_ssrc: int, sender: int, timestamp: int) -> bytes:
     """Return the answer, given at once."""
-    return ANSWER(0x80, EXTENDED, 5, ours, TELLS, 0, 3, sender, moment, 0)
+    return PACK_DLRR(0x80, XR, 5, local_ssrc, DLRR, 0, 3, sender, timestamp, 0)

@@ -5,49 +5,49 @@ from __future__ import annotations
 from typing import NamedTuple
 
 
-class PictureWanted(NamedTuple):
+class KeyFrameRequest(NamedTuple):
     """They can't go on without a whole picture of this stream (PLI, FIR)."""
 
     ssrc: int
 
 
-class Missed(NamedTuple):
+class Nack(NamedTuple):
     """They have not received these packets of this stream (NACK)."""
 
     ssrc: int
     sequences: tuple[int, ...]
 
 
-class Report(NamedTuple):
+class LossReport(NamedTuple):
     """How much of this stream was lost on the way to them, of 256 (receiver report)."""
 
     ssrc: int
     fraction_lost: int
 
 
-class Clock(NamedTuple):
+class SenderInfo(NamedTuple):
     """At this moment on their clock (NTP) the samples of this stream were at this time."""
 
     ssrc: int
-    at: int
-    time: int
+    ntp: int
+    timestamp: int
 
 
-class Limit(NamedTuple):
+class Remb(NamedTuple):
     """So many bits a second can reach them (REMB)."""
 
     rate: int
 
 
-Feedback = PictureWanted | Missed | Report | Clock | Limit
+Feedback = KeyFrameRequest | Nack | LossReport | SenderInfo | Remb
 
 
-class Arrived(NamedTuple):
+class ReportBlock(NamedTuple):
     """How a stream has arrived here, to be told to its sender."""
 
     ssrc: int
     fraction_lost: int
     lost: int
     highest: int
-    clock: int = 0  # the middle of their last report's NTP time,
-    delay: int = 0  # and how long ago it came, in 65536ths of a second
+    lsr: int = 0  # the middle of their last report's NTP time,
+    dlsr: int = 0  # and how long ago it came, in 65536ths of a second

@@ -12,7 +12,7 @@ ONE_BYTE, TWO_BYTES = 0xBEDE, 0x1000
 SILENT = 127  # an audio level (RFC 6464): decibels below the loudest there is
 
 
-class Packet(NamedTuple):
+class RtpPacket(NamedTuple):
     """What one RTP packet carries; `level` is how loud it claims to be, if it says so.
 
     A packet of nothing but padding has no payload; browsers send such to try out the line.
@@ -21,17 +21,17 @@ class Packet(NamedTuple):
     payload_type: int
     marker: int
     sequence: int
-    time: int
+    timestamp: int
     ssrc: int
     payload: bytes
     level: int | None = None
 
 
-def read(data: bytes, level_id: int = 0) -> Packet | None:
+def parse(data: bytes, level_id: int = 0) -> RtpPacket | None:
     """Return the packet, or nothing where its header does not fit what came."""
     if len(data) < HEADER or data[0] >> 6 != 2:
         return None
-    first, second, sequence, time, ssrc = READ(data)
+    first, second, sequence, timestamp, ssrc = READ(data)
     start, end, level = HEADER + 4 * (first & 15), len(data), None
     if first & 0x10:
         if end < start + 4:
@@ -46,7 +46,7 @@ def read(data: bytes, level_id: int = 0) -> Packet | None:
             return None
     if end < start:
         return None
-    return Packet(second & 0x7F, second >> 7, sequence, time, ssrc, data[start:end], level)
+    return RtpPacket(second & 0x7F, second >> 7, sequence, timestamp, ssrc, data[start:end], level)
 
 
 def _level(data: bytes, start: int, end: int, profile: int, level_id: int) -> int | None:

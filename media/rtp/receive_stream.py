@@ -2,72 +2,76 @@
 
 from __future__ import annotations
 
-from media.rtp.wraparound import SEQUENCES, nearest
+from media.rtp.wraparound import SEQUENCE_SPAN, unwrap
 
 WINDOW = 1024  # how far back a packet is still told from its copy
-MOST_MISSING = 128  # a bigger hole is not asked for: a new picture is cheaper
-RETRY, TRIES = 0.02, 20  # browsers send nothing twice within one round trip
+MAX_MISSING = 128  # a bigger hole is not asked for: a new picture is cheaper
+NACK_INTERVAL_SECONDS, MAX_NACKS = 0.02, 20  # browsers send nothing twice within one round trip
 
 
-class Received:
+class ReceiveStream:
     """Counts on the numbers of one stream, and knows its holes.
 
     Every number given to the outside is one that went on counting: it does not wrap around.
     """
 
-    def __init__(self, *, asks: bool = False) -> None:
-        self.asks = asks  # whether what is missing can be sent again
+    def __init__(self, *, sends_nacks: bool = False) -> None:
+        self.sends_nacks = sends_nacks  # whether what is missing can be sent again
         self.highest = -1
         self.count = 0
-        self.torn = False  # a hole too big to be filled has opened
+        self.needs_key_frame = False  # a hole too big to be filled has opened
         self._first = 0
         self._seen = [-1] * WINDOW
         self._missing: dict[int, tuple[int, float]] = {}
         self._reported = (0, 0)
 
-    def take(self, sequence: int) -> int | None:
+    def receive(self, sequence: int) -> int | None:
         """Return the packet's number, or nothing for a copy and for what is far too late."""
-        number = nearest(self.highest, sequence, SEQUENCES) if self.count else sequence + SEQUENCES
+        number = (
+            unwrap(self.highest, sequence, SEQUENCE_SPAN)
+            if self.count
+            else sequence + SEQUENCE_SPAN
+        )
         if self.count and number <= self.highest - WINDOW:
             return None
-        place = number % WINDOW
-        if self._seen[place] == number:
+        index = number % WINDOW
+        if self._seen[index] == number:
             return None
-        self._seen[place] = number
+        self._seen[index] = number
         if not self.count:
             self._first = self.highest = number
         self.count += 1
         self._missing.pop(number, None)
         if number > self.highest:
-            self._open_holes(number)
+            self._add_missing(number)
             self.highest = number
         return number
 
-    def _open_holes(self, number: int) -> None:
-        if not self.asks or number == self.highest + 1:
+    def _add_missing(self, number: int) -> None:
+        if not self.sends_nacks or number == self.highest + 1:
             return
-        hole = range(self.highest + 1, number)
-        if len(hole) + len(self._missing) > MOST_MISSING:
+        gap = range(self.highest + 1, number)
+        if len(gap) + len(self._missing) > MAX_MISSING:
             self._missing.clear()
-            self.torn = True
+            self.needs_key_frame = True
             return
-        self._missing.update((missing, (0, 0.0)) for missing in hole)
+        self._missing.update((missing, (0, 0.0)) for missing in gap)
 
-    def wanted(self, now: float) -> list[int]:
+    def due_nacks(self, now: float) -> list[int]:
         """Return what to ask for again just now, each at most TRIES times, RETRY seconds apart."""
-        asked = [number for number, (_, at) in self._missing.items() if now >= at]
-        for number in asked:
+        due = [number for number, (_, at) in self._missing.items() if now >= at]
+        for number in due:
             tries = self._missing[number][0] + 1
-            if tries >= TRIES:
+            if tries >= MAX_NACKS:
                 del self._missing[number]
             else:
-                self._missing[number] = tries, now + RETRY
-        return sorted(asked)
+                self._missing[number] = tries, now + NACK_INTERVAL_SECONDS
+        return sorted(due)
 
-    def forget_holes(self) -> None:
+    def clear_missing(self) -> None:
         """Ask for nothing any more of what is missing so far."""
         self._missing.clear()
-        self.torn = False
+        self.needs_key_frame = False
 
     @property
     def lost(self) -> int:

@@ -5,48 +5,52 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from media.rtp import vp8
-from media.rtp.wraparound import PICTURES, SEQUENCES, TIMES
+from media.rtp.wraparound import PICTURE_ID_SPAN, SEQUENCE_SPAN, TIMESTAMP_SPAN
 
-LAYERS = 1 << 8
+TL0_SPAN = 1 << 8
 
 
-class Standing(NamedTuple):
+class StreamPosition(NamedTuple):
     """The newest packet of a stream: its place, time, and the running numbers of its picture."""
 
-    place: int
-    time: int
-    picture: int = vp8.NONE
-    layer_zero: int = vp8.NONE
+    sequence: int
+    timestamp: int
+    picture_id: int = vp8.NONE
+    tl0_pic_idx: int = vp8.NONE
 
 
-class Rewriting:
+class StreamOffsets:
     """What is added to the numbers of a source so that they go on from the source before it."""
 
-    def __init__(self, place: int = 0, time: int = 0) -> None:
-        self.place = place
-        self.time = time
-        self.picture = 0
-        self.layer_zero = 0
+    def __init__(self, sequence: int = 0, timestamp: int = 0) -> None:
+        self.sequence = sequence
+        self.timestamp = timestamp
+        self.picture_id = 0
+        self.tl0_pic_idx = 0
 
-    def sent(self, of: Standing) -> Standing:
+    def apply(self, position: StreamPosition) -> StreamPosition:
         """Return how this packet of the source goes out."""
-        return Standing(
-            (of.place + self.place) % SEQUENCES,
-            (of.time + self.time) % TIMES,
-            vp8.NONE if of.picture < 0 else (of.picture + self.picture) % PICTURES,
-            vp8.NONE if of.layer_zero < 0 else (of.layer_zero + self.layer_zero) % LAYERS,
+        return StreamPosition(
+            (position.sequence + self.sequence) % SEQUENCE_SPAN,
+            (position.timestamp + self.timestamp) % TIMESTAMP_SPAN,
+            vp8.NONE
+            if position.picture_id < 0
+            else (position.picture_id + self.picture_id) % PICTURE_ID_SPAN,
+            vp8.NONE
+            if position.tl0_pic_idx < 0
+            else (position.tl0_pic_idx + self.tl0_pic_idx) % TL0_SPAN,
         )
 
-    def follow(self, last: Standing, first: Standing, elapsed: int) -> None:
+    def continue_after(self, last: StreamPosition, first: StreamPosition, elapsed: int) -> None:
         """Go on after `last` (as it went out) with `first` of another source.
 
         `elapsed` is the time between both on the clock of the samples: what is heard and seen keeps
         its pace over the change, and time never stands still.
         """
-        self.place = (last.place + 1 - first.place) % SEQUENCES
-        self.time = (last.time + max(elapsed, 1) - first.time) % TIMES
-        self.picture = _following(last.picture, first.picture, PICTURES)
-        self.layer_zero = _following(last.layer_zero, first.layer_zero, LAYERS)
+        self.sequence = (last.sequence + 1 - first.sequence) % SEQUENCE_SPAN
+        self.timestamp = (last.timestamp + max(elapsed, 1) - first.timestamp) % TIMESTAMP_SPAN
+        self.picture_id = _following(last.picture_id, first.picture_id, PICTURE_ID_SPAN)
+        self.tl0_pic_idx = _following(last.tl0_pic_idx, first.tl0_pic_idx, TL0_SPAN)
 
 
 def _following(last: int, first: int, span: int) -> int:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from media.rtp.wraparound import TIMES
+from media.rtp.wraparound import TIMESTAMP_SPAN
 
 SECOND = 1 << 32  # NTP counts in parts of a second of this size
 EPOCH = 2_208_988_800  # seconds from 1900, where NTP begins, to 1970
@@ -26,24 +26,24 @@ class SenderClock:
     """
 
     def __init__(self) -> None:
-        self._ahead: int | None = None
+        self._offset: int | None = None
 
-    def ours(self, theirs: int, arrived: int) -> int:
+    def to_local(self, remote: int, arrived: int) -> int:
         """Return a time of theirs (NTP) on our clock; their report came at `arrived`."""
-        distance = (arrived - theirs + NTP // 2) % NTP - NTP // 2
-        if self._ahead is None or distance < self._ahead:
-            self._ahead = distance
+        offset = (arrived - remote + NTP // 2) % NTP - NTP // 2
+        if self._offset is None or offset < self._offset:
+            self._offset = offset
         else:
-            self._ahead += min(distance - self._ahead, DRIFT)
-        return (theirs + self._ahead) % NTP
+            self._offset += min(offset - self._offset, DRIFT)
+        return (remote + self._offset) % NTP
 
 
 class SenderReport(NamedTuple):
     """At this moment on our clock (NTP) the track's samples were at this time."""
 
-    at: int
-    time: int
+    ntp: int
+    timestamp: int
 
-    def sent(self, offset: int) -> SenderReport:
+    def shifted(self, offset: int) -> SenderReport:
         """Return the report for a stream whose times are moved by `offset`."""
-        return SenderReport(self.at, (self.time + offset) % TIMES)
+        return SenderReport(self.ntp, (self.timestamp + offset) % TIMESTAMP_SPAN)

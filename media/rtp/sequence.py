@@ -4,29 +4,31 @@ from __future__ import annotations
 
 from collections import deque
 
-STEPS = 64
+MAX_STEPS = 64
 
 
-class Compaction:
+class SequenceManager:
     """Gives each packet that is passed on its place in a row without holes of our own making."""
 
     def __init__(self) -> None:
         self.highest = -1  # the last place given
-        self._gone = 0  # how far numbers and places are apart for the newest packets
+        self._offset = 0  # how far numbers and places are apart for the newest packets
         self._newest = -1
-        self._steps: deque[tuple[int, int]] = deque(maxlen=STEPS)  # from which number on, how far
+        self._steps: deque[tuple[int, int]] = deque(
+            maxlen=MAX_STEPS
+        )  # from which number on, how far
 
-    def place(self, number: int) -> int | None:
+    def map(self, number: int) -> int | None:
         """Return the place of a packet, or nothing where it is too late for one."""
         if number > self._newest:
             if self._newest < 0:
                 self._steps.append((number, 0))
             self._newest = number
-            self.highest = number - self._gone
+            self.highest = number - self._offset
             return self.highest
-        for since, gone in reversed(self._steps):
+        for since, offset in reversed(self._steps):
             if number >= since:
-                return number - gone
+                return number - offset
         return None
 
     def drop(self, number: int) -> bool:
@@ -38,7 +40,7 @@ class Compaction:
         if self._newest < 0:
             return True
         self._newest = number
-        self._step(number + 1, self._gone + 1)
+        self._step(number + 1, self._offset + 1)
         return True
 
     def resume(self, number: int) -> None:
@@ -47,6 +49,6 @@ class Compaction:
             self._steps.clear()
             self._step(number, number - self.highest - 1)
 
-    def _step(self, since: int, gone: int) -> None:
-        self._gone = gone
-        self._steps.append((since, gone))
+    def _step(self, since: int, offset: int) -> None:
+        self._offset = offset
+        self._steps.append((since, offset))

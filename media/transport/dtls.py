@@ -20,41 +20,41 @@ from aiortc.rtcdtlstransport import (
 )
 from OpenSSL import SSL
 
-from media.transport.srtp import Seals
+from media.transport.srtp import SrtpSession
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
 PINNED = {"aiortc": "1.16.", "pylibsrtp": "1.0."}
-WAITING = 64  # datagrams of a handshake that may lie unread
+MAX_QUEUED = 64  # datagrams of a handshake that may lie unread
 DAY = 86_400.0
 
 
-class Way(Protocol):
+class DatagramSender(Protocol):
     """How datagrams get to the other end just now."""
 
     def send(self, data: bytes | memoryview) -> None: ...
 
 
-class _Nowhere:
+class _NullSender:
     """The way to whoever has gone."""
 
     def send(self, data: bytes | memoryview) -> None:
         return
 
 
-NOWHERE = _Nowhere()
+NULL_SENDER = _NullSender()
 
 
-class _Line:
+class _IceAdapter:
     """What the DTLS transport takes for its ICE transport: datagrams in, datagrams out."""
 
     role = "controlled"
     state = "completed"
 
-    def __init__(self, way: Way) -> None:
-        self.way = way
-        self._queue: asyncio.Queue[bytes] = asyncio.Queue(WAITING)
+    def __init__(self, sender: DatagramSender) -> None:
+        self.sender = sender
+        self._queue: asyncio.Queue[bytes] = asyncio.Queue(MAX_QUEUED)
 
     def feed(self, data: bytes) -> None:
         if not self._queue.full():
@@ -64,7 +64,7 @@ class _Line:
         return await self._queue.get()
 
     async def _send(self, data: bytes) -> None:
-        self.way.send(data)
+        self.sender.send(data)
 
 
 class _Certificate(RTCCertificate):
@@ -86,26 +86,28 @@ def _certificate(day: int) -> RTCCertificate:
     return _Certificate.generateCertificate()
 
 
-class Handshake:
+class DtlsTransport:
     """Agrees on keys with the other end (DTLS), which proves itself by its fingerprint."""
 
-    def __init__(self, way: Way, closed: Callable[[], None], role: str = "server") -> None:
-        self._line = _Line(way)
-        self._dtls: Any = RTCDtlsTransport(self._line, [_certificate(int(time.time() // DAY))])  # type: ignore[arg-type]
+    def __init__(
+        self, sender: DatagramSender, on_closed: Callable[[], None], role: str = "server"
+    ) -> None:
+        self._ice = _IceAdapter(sender)
+        self._dtls: Any = RTCDtlsTransport(self._ice, [_certificate(int(time.time() // DAY))])  # type: ignore[arg-type]
         self._dtls._set_role(role)
-        self._closed = closed
+        self._on_closed = on_closed
 
     @property
     def fingerprint(self) -> str:
         """Our own fingerprint, by SHA-256."""
-        prints: list[RTCDtlsFingerprint] = self._dtls.getLocalParameters().fingerprints
-        return next(entry.value for entry in prints if entry.algorithm == "sha-256")
+        fingerprints: list[RTCDtlsFingerprint] = self._dtls.getLocalParameters().fingerprints
+        return next(entry.value for entry in fingerprints if entry.algorithm == "sha-256")
 
     def feed(self, data: bytes) -> None:
         """Hand over a datagram of the handshake, or one that ends the connection."""
-        self._line.feed(data)
+        self._ice.feed(data)
 
-    async def agree(self, algorithm: str, value: str, seconds: float) -> Seals:
+    async def handshake(self, algorithm: str, value: str, seconds: float) -> SrtpSession:
         """Return the keys; raise ConnectionError if it is not them or they take too long."""
         expected = RTCDtlsParameters(fingerprints=[RTCDtlsFingerprint(algorithm, value)])
         try:
@@ -116,7 +118,7 @@ class Handshake:
         if self._dtls.state != "connected":
             raise ConnectionError
         self._dtls.on("statechange", self._on_ended)
-        return Seals(self._dtls._rx_srtp, self._dtls._tx_srtp)
+        return SrtpSession(self._dtls._rx_srtp, self._dtls._tx_srtp)
 
     async def stop(self) -> None:
         """Say good-bye to the other end, and keep nothing.
@@ -131,14 +133,14 @@ class Handshake:
         if task is not None:
             await asyncio.gather(task, return_exceptions=True)
         self._dtls._ssl = self._dtls._rx_srtp = self._dtls._tx_srtp = None
-        self._line.way, self._closed = NOWHERE, nothing
+        self._ice.sender, self._on_closed = NULL_SENDER, ignore
 
     def _on_ended(self) -> None:
         if self._dtls.state in ("closed", "failed"):
-            self._closed()
+            self._on_closed()
 
 
-def nothing() -> None:
+def ignore() -> None:
     """Do nothing: what is called when a connection ends that nobody asks about."""
 
 

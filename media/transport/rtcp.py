@@ -7,51 +7,61 @@ from typing import TYPE_CHECKING, Any
 
 from aiortc import rtp
 
-from media.rtp.feedback import Arrived, Clock, Feedback, Limit, Missed, PictureWanted, Report
+from media.rtp.feedback import (
+    Feedback,
+    KeyFrameRequest,
+    LossReport,
+    Nack,
+    Remb,
+    ReportBlock,
+    SenderInfo,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
 
 
-def feedback(data: bytes) -> Iterator[Feedback]:
+def parse(data: bytes) -> Iterator[Feedback]:
     """Yield what a compound of feedback says; nothing where it is broken."""
     try:
         packets: list[Any] = list(rtp.RtcpPacket.parse(data))
     except (ValueError, IndexError, struct.error):
         return
     for packet in packets:
-        yield from _feedback(packet)
+        yield from _parse_packet(packet)
 
 
-def _feedback(packet: Any) -> Iterator[Feedback]:
+def _parse_packet(packet: Any) -> Iterator[Feedback]:
     if isinstance(packet, (rtp.RtcpSrPacket, rtp.RtcpRrPacket)):
-        yield from (Report(report.ssrc, report.fraction_lost) for report in packet.reports)
+        yield from (LossReport(report.ssrc, report.fraction_lost) for report in packet.reports)
     if isinstance(packet, rtp.RtcpSrPacket):
-        yield Clock(packet.ssrc, packet.sender_info.ntp_timestamp, packet.sender_info.rtp_timestamp)
+        yield SenderInfo(
+            packet.ssrc, packet.sender_info.ntp_timestamp, packet.sender_info.rtp_timestamp
+        )
     elif isinstance(packet, rtp.RtcpRtpfbPacket) and packet.fmt == rtp.RTCP_RTPFB_NACK:
-        yield Missed(packet.media_ssrc, tuple(value & 0xFFFF for value in packet.lost))
+        yield Nack(packet.media_ssrc, tuple(value & 0xFFFF for value in packet.lost))
     elif isinstance(packet, rtp.RtcpPsfbPacket):
-        yield from _wish(packet)
+        yield from _parse_psfb(packet)
 
 
-def _wish(packet: rtp.RtcpPsfbPacket) -> Iterator[Feedback]:
+def _parse_psfb(packet: rtp.RtcpPsfbPacket) -> Iterator[Feedback]:
     if packet.fmt == rtp.RTCP_PSFB_PLI:
-        yield PictureWanted(packet.media_ssrc)
+        yield KeyFrameRequest(packet.media_ssrc)
     elif packet.fmt == rtp.RTCP_PSFB_FIR:
         starts = range(0, len(packet.fci) - 7, 8)
-        yield from (PictureWanted(*struct.unpack_from("!L", packet.fci, at)) for at in starts)
+        yield from (KeyFrameRequest(*struct.unpack_from("!L", packet.fci, at)) for at in starts)
     elif packet.fmt == rtp.RTCP_PSFB_APP:
         try:
-            yield Limit(rtp.unpack_remb_fci(packet.fci)[0])
+            yield Remb(rtp.unpack_remb_fci(packet.fci)[0])
         except (ValueError, struct.error):
             return
 
 
-def picture_request(ours: int, theirs: int) -> bytes:
-    return bytes(rtp.RtcpPsfbPacket(fmt=rtp.RTCP_PSFB_PLI, ssrc=ours, media_ssrc=theirs))
+def pli(sender_ssrc: int, media_ssrc: int) -> bytes:
+    return bytes(rtp.RtcpPsfbPacket(fmt=rtp.RTCP_PSFB_PLI, ssrc=sender_ssrc, media_ssrc=media_ssrc))
 
 
-def resend_request(ours: int, theirs: int, sequences: Iterable[int]) -> bytes:
+def nack(sender_ssrc: int, media_ssrc: int, sequences: Iterable[int]) -> bytes:
     """Ask for these packets again, at least one; they are in ascending order, with a wrap."""
     runs: list[list[int]] = []
     for sequence in sequences:
@@ -60,16 +70,17 @@ def resend_request(ours: int, theirs: int, sequences: Iterable[int]) -> bytes:
         else:
             runs.append([sequence])
     return b"".join(
-        bytes(rtp.RtcpRtpfbPacket(rtp.RTCP_RTPFB_NACK, ours, theirs, run)) for run in runs
+        bytes(rtp.RtcpRtpfbPacket(rtp.RTCP_RTPFB_NACK, sender_ssrc, media_ssrc, run))
+        for run in runs
     )
 
 
-def limit(ours: int, rate: int, ssrcs: list[int]) -> bytes:
+def remb(sender_ssrc: int, rate: int, ssrcs: list[int]) -> bytes:
     fci = rtp.pack_remb_fci(rate, ssrcs)
-    return bytes(rtp.RtcpPsfbPacket(fmt=rtp.RTCP_PSFB_APP, ssrc=ours, media_ssrc=0, fci=fci))
+    return bytes(rtp.RtcpPsfbPacket(fmt=rtp.RTCP_PSFB_APP, ssrc=sender_ssrc, media_ssrc=0, fci=fci))
 
 
-def receiver_report(ours: int, arrived: Iterable[Arrived]) -> bytes:
+def receiver_report(sender_ssrc: int, blocks: Iterable[ReportBlock]) -> bytes:
     reports = [
         rtp.RtcpReceiverInfo(
             ssrc=entry.ssrc,
@@ -77,14 +88,14 @@ def receiver_report(ours: int, arrived: Iterable[Arrived]) -> bytes:
             packets_lost=rtp.clamp_packets_lost(entry.lost),
             highest_sequence=entry.highest,
             jitter=0,
-            lsr=entry.clock,
-            dlsr=entry.delay,
+            lsr=entry.lsr,
+            dlsr=entry.dlsr,
         )
-        for entry in arrived
+        for entry in blocks
     ]
-    return bytes(rtp.RtcpRrPacket(ssrc=ours, reports=reports))
+    return bytes(rtp.RtcpRrPacket(ssrc=sender_ssrc, reports=reports))
 
 
-def sender_report(ssrc: int, at: int, time: int, packets: int, octets: int) -> bytes:
-    info = rtp.RtcpSenderInfo(at, time, packets & 0xFFFFFFFF, octets & 0xFFFFFFFF)
+def sender_report(ssrc: int, ntp: int, timestamp: int, packets: int, octets: int) -> bytes:
+    info = rtp.RtcpSenderInfo(ntp, timestamp, packets & 0xFFFFFFFF, octets & 0xFFFFFFFF)
     return bytes(rtp.RtcpSrPacket(ssrc=ssrc, sender_info=info))

@@ -14,42 +14,44 @@ _buffer = ffi.new("char[]", BUFFER)
 _length = ffi.new("int *")
 OUT: memoryview = memoryview(ffi.buffer(_buffer)).cast("B")
 LENGTH: Any = _length
-LONGEST_OPEN = BUFFER - 160  # what a seal may add
+MAX_PLAIN_BYTES = BUFFER - 160  # what a seal may add
 
 
-class Seals:
+class SrtpSession:
     """The keys of one connection, and what they open and close."""
 
-    def __init__(self, received: Any, sent: Any) -> None:
-        self._received, self._sent = received, sent
-        self.handle: Any = ffi.gc(sent._srtp[0], lambda _: sent)  # whoever seals keeps the keys
+    def __init__(self, inbound: Any, outbound: Any) -> None:
+        self._inbound, self._outbound = inbound, outbound
+        self.handle: Any = ffi.gc(
+            outbound._srtp[0], lambda _: outbound
+        )  # whoever seals keeps the keys
 
-    def open(self, data: bytes) -> bytes | None:
+    def unprotect(self, data: bytes) -> bytes | None:
         """Return the packet that was sealed; nothing for a forged, damaged or repeated one."""
-        if len(data) > LONGEST_OPEN:
+        if len(data) > MAX_PLAIN_BYTES:
             return None
         OUT[: len(data)] = data
         LENGTH[0] = len(data)
-        if lib.srtp_unprotect(self._received._srtp[0], _buffer, LENGTH):
+        if lib.srtp_unprotect(self._inbound._srtp[0], _buffer, LENGTH):
             return None
         return bytes(OUT[: LENGTH[0]])
 
-    def open_feedback(self, data: bytes) -> bytes | None:
+    def unprotect_rtcp(self, data: bytes) -> bytes | None:
         try:
-            opened: bytes = self._received.unprotect_rtcp(data)
+            plain: bytes = self._inbound.unprotect_rtcp(data)
         except (Error, ValueError):
             return None
-        return opened
+        return plain
 
-    def close_feedback(self, data: bytes) -> bytes:
-        closed: bytes = self._sent.protect_rtcp(data)
-        return closed
+    def protect_rtcp(self, data: bytes) -> bytes:
+        protected: bytes = self._outbound.protect_rtcp(data)
+        return protected
 
 
-def close(handle: Any, length: int) -> int:
+def protect(handle: Any, length: int) -> int:
     """Seal the packet of this length in OUT; return how long it is now, or 0."""
     LENGTH[0] = length
     if lib.srtp_protect(handle, _buffer, LENGTH):
         return 0
-    sealed: int = LENGTH[0]
-    return sealed
+    protected: int = LENGTH[0]
+    return protected

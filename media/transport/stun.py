@@ -17,26 +17,28 @@ from struct import pack, unpack_from
 from typing import NamedTuple
 
 COOKIE = 0x2112A442
-REQUEST, RESPONSE, REFUSAL = 0x0001, 0x0101, 0x0111
+REQUEST, RESPONSE, ERROR_RESPONSE = 0x0001, 0x0101, 0x0111
 USERNAME, INTEGRITY, MAPPED, FINGERPRINT = 0x0006, 0x0008, 0x0020, 0x8028
 PRIORITY, USE_CANDIDATE, CONTROLLED = 0x0024, 0x0025, 0x8029
 ERROR, UNKNOWN = 0x0009, 0x000A
-MAY_BE_PASSED_OVER = 0x8000  # from here on; below it, who does not know an attribute must say so
+COMPREHENSION_OPTIONAL = (
+    0x8000  # from here on; below it, who does not know an attribute must say so
+)
 # What RFC 8489 itself has, but has no meaning in a request to us.
 UNEXPECTED = {0x0001, ERROR, UNKNOWN, 0x0014, 0x0015, 0x001C, 0x001D, 0x001E, MAPPED}
 KNOWN = frozenset({USERNAME, INTEGRITY, PRIORITY, USE_CANDIDATE} | UNEXPECTED)
-HEADER, LONGEST = 20, 1500  # as long as a packet of Ethernet
-LONGEST_NAME = 508
+HEADER, MAX_BYTES = 20, 1500  # as long as a packet of Ethernet
+MAX_USERNAME_BYTES = 508
 FINGERPRINT_XOR = 0x5354554E
 
 
-class Request(NamedTuple):
+class BindingRequest(NamedTuple):
     """A binding request; `ours` and `theirs` are the two halves of its user name."""
 
     transaction: bytes
-    ours: str
-    theirs: str
-    chosen: bool  # this is the way they want to use
+    local_ufrag: str
+    remote_ufrag: str
+    nominated: bool  # this is the way they want to use
     controlled: bool  # they leave the choice to us, which a lite side can't make
     unknown: tuple[int, ...]  # what it wants to be understood, and is not
     signed: bytes  # what the signature is over
@@ -47,63 +49,71 @@ class Request(NamedTuple):
         return hmac.compare_digest(_signature(self.signed, password), self.signature)
 
 
-def read(data: bytes) -> Request | None:
+def parse(data: bytes) -> BindingRequest | None:
     """Return the binding request, or nothing where what came is none that is signed."""
-    if not HEADER <= len(data) <= LONGEST or len(data) % 4:
+    if not HEADER <= len(data) <= MAX_BYTES or len(data) % 4:
         return None
     kind, length, cookie = unpack_from("!HHL", data)
     if (kind, length, cookie) != (REQUEST, len(data) - HEADER, COOKIE):
         return None
-    result, signed_until, at = dict[int, bytes](), 0, HEADER
+    attributes, signed_until, at = dict[int, bytes](), 0, HEADER
     while at + 4 <= len(data) and not signed_until:
         name, size = unpack_from("!HH", data, at)
         if at + 4 + size > len(data):
             return None
-        result.setdefault(name, data[at + 4 : at + 4 + size])
+        attributes.setdefault(name, data[at + 4 : at + 4 + size])
         signed_until = at if name == INTEGRITY else 0
         at += 4 + (size + 3) // 4 * 4
-    return _request(data, result, signed_until) if signed_until else None
+    return _request(data, attributes, signed_until) if signed_until else None
 
 
-def _request(data: bytes, result: dict[int, bytes], signed_until: int) -> Request | None:
+def _request(data: bytes, attributes: dict[int, bytes], signed_until: int) -> BindingRequest | None:
     """Return the request of these attributes; whatever follows the signature is not believed."""
-    signature = result[INTEGRITY]
-    name = result.get(USERNAME, b"")
-    ours, colon, theirs = name.decode("ascii", "replace").partition(":")
-    if len(signature) != sha1().digest_size or not colon or len(name) > LONGEST_NAME:
+    signature = attributes[INTEGRITY]
+    name = attributes.get(USERNAME, b"")
+    local_ufrag, colon, remote_ufrag = name.decode("ascii", "replace").partition(":")
+    if len(signature) != sha1().digest_size or not colon or len(name) > MAX_USERNAME_BYTES:
         return None
     length = signed_until + 4 + len(signature) - HEADER
     signed = data[:2] + pack("!H", length) + data[4:signed_until]
-    chosen, controlled = USE_CANDIDATE in result, CONTROLLED in result
-    unknown = tuple(value for value in result if value < MAY_BE_PASSED_OVER and value not in KNOWN)
-    return Request(data[8:HEADER], ours, theirs, chosen, controlled, unknown, signed, signature)
+    nominated, controlled = USE_CANDIDATE in attributes, CONTROLLED in attributes
+    unknown = tuple(
+        value for value in attributes if value < COMPREHENSION_OPTIONAL and value not in KNOWN
+    )
+    return BindingRequest(
+        data[8:HEADER], local_ufrag, remote_ufrag, nominated, controlled, unknown, signed, signature
+    )
 
 
-def knock(transaction: bytes, name: str, password: str) -> bytes:
+def binding_request(transaction: bytes, name: str, password: str) -> bytes:
     """Return the request by which a made-up device chooses its way."""
     named = pack("!HH", USERNAME, len(name)) + name.encode("ascii") + bytes(-len(name) % 4)
-    return _sealed(REQUEST, transaction, named + pack("!HH", USE_CANDIDATE, 0), password)
+    return _signed_message(REQUEST, transaction, named + pack("!HH", USE_CANDIDATE, 0), password)
 
 
-def answer(transaction: bytes, password: str, host: str, port: int) -> bytes:
+def binding_response(transaction: bytes, password: str, host: str, port: int) -> bytes:
     """Return the answer: from where the request was seen to come."""
     address = int(IPv4Address(host)) ^ COOKIE
     mapped = pack("!HHBBHL", MAPPED, 8, 0, 1, port ^ (COOKIE >> 16), address)
-    return _sealed(RESPONSE, transaction, mapped, password)
+    return _signed_message(RESPONSE, transaction, mapped, password)
 
 
-def refusal(transaction: bytes, password: str, unknown: tuple[int, ...]) -> bytes:
+def unknown_attributes_response(
+    transaction: bytes, password: str, unknown: tuple[int, ...]
+) -> bytes:
     """Return the answer to a request that wants more to be understood than we do (420)."""
     listed = pack(f"!{len(unknown)}H", *unknown)
-    said = pack("!HHHBB", ERROR, 4, 0, 4, 20) + pack("!HH", UNKNOWN, len(listed)) + listed
-    return _sealed(REFUSAL, transaction, said + bytes(-len(listed) % 4), password)
+    attributes = pack("!HHHBB", ERROR, 4, 0, 4, 20) + pack("!HH", UNKNOWN, len(listed)) + listed
+    return _signed_message(
+        ERROR_RESPONSE, transaction, attributes + bytes(-len(listed) % 4), password
+    )
 
 
-def _sealed(kind: int, transaction: bytes, said: bytes, password: str) -> bytes:
-    signed = pack("!HHL", kind, len(said) + 24, COOKIE) + transaction + said
-    whole = signed + pack("!HH", INTEGRITY, 20) + _signature(signed, password)
-    whole = whole[:2] + pack("!H", len(whole) - HEADER + 8) + whole[4:]
-    return whole + pack("!HHL", FINGERPRINT, 4, crc32(whole) ^ FINGERPRINT_XOR)
+def _signed_message(kind: int, transaction: bytes, attributes: bytes, password: str) -> bytes:
+    signed = pack("!HHL", kind, len(attributes) + 24, COOKIE) + transaction + attributes
+    message = signed + pack("!HH", INTEGRITY, 20) + _signature(signed, password)
+    message = message[:2] + pack("!H", len(message) - HEADER + 8) + message[4:]
+    return message + pack("!HHL", FINGERPRINT, 4, crc32(message) ^ FINGERPRINT_XOR)
 
 
 def _signature(signed: bytes, password: str) -> bytes:

@@ -13,27 +13,27 @@ import socket
 import time
 from typing import TYPE_CHECKING, NamedTuple, Protocol
 
-from media.rtp.token_bucket import Allowance
+from media.rtp.token_bucket import TokenBucket
 from media.transport import stun
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
 Address = tuple[str, int]
-LONGEST = 2048
-AT_ONCE = 128  # datagrams taken before others get their turn
-BUFFERS = 8 << 20
+MAX_BYTES = 2048
+READ_BATCH = 128  # datagrams taken before others get their turn
+SOCKET_BUFFER_BYTES = 8 << 20
 IP_FREEBIND = 15  # ip(7); Python has no name for it
-KNOCKS, KNOCKS_AT_ONCE = 40, 80  # a second, from addresses not known yet, for each name
+STUN_PER_SECOND, STUN_BURST = 40, 80  # a second, from addresses not known yet, for each name
 
 
 def is_taken(hosts: Iterable[str], port: int) -> bool:
     """Say whether another program has the port, on any of the addresses."""
     try:
         for host in hosts:
-            _bound(host, port).close()
-    except OSError as refused:
-        return refused.errno == errno.EADDRINUSE
+            _bind(host, port).close()
+    except OSError as error:
+        return error.errno == errno.EADDRINUSE
     return False
 
 
@@ -44,12 +44,12 @@ class UdpPath(NamedTuple):
     address: Address
 
 
-class Guest(Protocol):
+class IceSession(Protocol):
     """Somebody who is expected: known by name, proves it by the password."""
 
-    def password(self, name: str) -> str: ...
-    def came(self, way: UdpPath, *, chosen: bool, now: float) -> None: ...
-    def datagram(self, data: bytes, now: float) -> None: ...
+    def password(self, ufrag: str) -> str: ...
+    def on_binding(self, path: UdpPath, *, nominated: bool, now: float) -> None: ...
+    def on_datagram(self, data: bytes, now: float) -> None: ...
 
 
 class UdpPort:
@@ -59,20 +59,20 @@ class UdpPort:
         self._port = port  # 0 is any that is free, the same on all addresses
         self._sockets: dict[str, socket.socket] = {}
         self._hosts: tuple[str, ...] = ()
-        self._names: dict[str, Guest] = {}
-        self._ways: dict[tuple[int, Address], Guest] = {}
-        self._knocks: dict[str, Allowance] = {}
-        self.turned_away = 0
-        self.open_at(hosts)
+        self._by_ufrag: dict[str, IceSession] = {}
+        self._by_path: dict[tuple[int, Address], IceSession] = {}
+        self._stun_budgets: dict[str, TokenBucket] = {}
+        self.dropped = 0
+        self.bind(hosts)
 
-    def open_at(self, hosts: Iterable[str]) -> None:
+    def bind(self, hosts: Iterable[str]) -> None:
         """Be reached at these addresses from now on; whoever came by an earlier one stays."""
         wanted, loop = tuple(hosts), asyncio.get_running_loop()
         for host in wanted:
             if host not in self._sockets:
-                self._sockets[host] = one = _bound(host, self._port)
-                self._port = one.getsockname()[1]
-                loop.add_reader(one.fileno(), self._read, one)
+                self._sockets[host] = sock = _bind(host, self._port)
+                self._port = sock.getsockname()[1]
+                loop.add_reader(sock.fileno(), self._read, sock)
         self._hosts = wanted
 
     @property
@@ -80,19 +80,19 @@ class UdpPort:
         """Where we can be reached."""
         return tuple(self._sockets[host].getsockname()[:2] for host in self._hosts)
 
-    def expect(self, name: str, guest: Guest) -> None:
+    def add_ufrag(self, ufrag: str, session: IceSession) -> None:
         """Let in whoever knocks by this name and knows the password."""
-        self._names[name] = guest
-        self._knocks[name] = Allowance(KNOCKS, KNOCKS_AT_ONCE)
+        self._by_ufrag[ufrag] = session
+        self._stun_budgets[ufrag] = TokenBucket(STUN_PER_SECOND, STUN_BURST)
 
-    def forget_name(self, name: str) -> None:
+    def remove_ufrag(self, ufrag: str) -> None:
         """Expect nobody by this name any more."""
-        self._names.pop(name, None)
-        self._knocks.pop(name, None)
+        self._by_ufrag.pop(ufrag, None)
+        self._stun_budgets.pop(ufrag, None)
 
-    def forget_way(self, way: UdpPath) -> None:
+    def remove_path(self, path: UdpPath) -> None:
         """Take nothing more that comes on this way."""
-        self._ways.pop((way.socket.fileno(), way.address), None)
+        self._by_path.pop((path.socket.fileno(), path.address), None)
 
     def close(self) -> None:
         loop = asyncio.get_running_loop()
@@ -100,56 +100,58 @@ class UdpPort:
             loop.remove_reader(entry.fileno())
             entry.close()
 
-    def _read(self, ours: socket.socket) -> None:
-        now, number = time.monotonic(), ours.fileno()
-        for _ in range(AT_ONCE):
+    def _read(self, sock: socket.socket) -> None:
+        now, number = time.monotonic(), sock.fileno()
+        for _ in range(READ_BATCH):
             try:
-                data, address = ours.recvfrom(LONGEST)
+                data, address = sock.recvfrom(MAX_BYTES)
             except BlockingIOError:
                 return
             except OSError:  # an earlier datagram found nobody
                 continue
-            guest = self._ways.get((number, address))
+            session = self._by_path.get((number, address))
             if not data or data[0] < 4:
-                self._knock(ours, data, address, now)
-            elif guest is not None:
-                guest.datagram(data, now)
+                self._on_stun(sock, data, address, now)
+            elif session is not None:
+                session.on_datagram(data, now)
             else:
-                self.turned_away += 1
+                self.dropped += 1
 
-    def _knock(self, ours: socket.socket, data: bytes, address: Address, now: float) -> None:
-        request = stun.read(data)
-        guest = self._names.get(request.ours) if request else None
-        if request is None or guest is None or request.controlled:
-            self.turned_away += 1
+    def _on_stun(self, sock: socket.socket, data: bytes, address: Address, now: float) -> None:
+        request = stun.parse(data)
+        session = self._by_ufrag.get(request.local_ufrag) if request else None
+        if request is None or session is None or request.controlled:
+            self.dropped += 1
             return
-        known = self._ways.get((ours.fileno(), address)) is guest
-        password = guest.password(request.ours)
-        room = known or self._knocks[request.ours].take(now)
-        if not room or not request.authentic(password):
-            self.turned_away += 1
+        known = self._by_path.get((sock.fileno(), address)) is session
+        password = session.password(request.local_ufrag)
+        in_budget = known or self._stun_budgets[request.local_ufrag].take(now)
+        if not in_budget or not request.authentic(password):
+            self.dropped += 1
             return
         if request.unknown:
-            answer = stun.refusal(request.transaction, password, request.unknown)
+            response = stun.unknown_attributes_response(
+                request.transaction, password, request.unknown
+            )
         else:
-            answer = stun.answer(request.transaction, password, *address)
+            response = stun.binding_response(request.transaction, password, *address)
         with contextlib.suppress(OSError):
-            ours.sendto(answer, address)
+            sock.sendto(response, address)
         if not request.unknown:
-            self._ways[(ours.fileno(), address)] = guest
-            guest.came(UdpPath(ours, address), chosen=request.chosen, now=now)
+            self._by_path[(sock.fileno(), address)] = session
+            session.on_binding(UdpPath(sock, address), nominated=request.nominated, now=now)
 
 
-def _bound(host: str, port: int) -> socket.socket:
+def _bind(host: str, port: int) -> socket.socket:
     """Return a socket at an address, which may come to this machine later."""
-    one = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
-    one.setblocking(False)
+    sock = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+    sock.setblocking(False)
     for option in (socket.SO_RCVBUF, socket.SO_SNDBUF):
-        one.setsockopt(socket.SOL_SOCKET, option, BUFFERS)
-    one.setsockopt(socket.IPPROTO_IP, IP_FREEBIND, 1)
+        sock.setsockopt(socket.SOL_SOCKET, option, SOCKET_BUFFER_BYTES)
+    sock.setsockopt(socket.IPPROTO_IP, IP_FREEBIND, 1)
     try:
-        one.bind((host, port))
+        sock.bind((host, port))
     except OSError:
-        one.close()
+        sock.close()
         raise
-    return one
+    return sock

@@ -147,7 +147,7 @@ class Application:
         return HubFaults(
             disk=self.storage_monitor.disk is not None,
             damaged=self.record.damaged,
-            media_port=self.media.steering.port_taken if self.media else 0,
+            media_port=self.media.pool.port_taken if self.media else 0,
             portal_port=self.settings.portal_port if self.portal_blocked.is_set() else 0,
         )
 
@@ -249,8 +249,8 @@ class Application:
         if self.media is None:
             return ()
         supervised = self.settings.media == "serve"
-        missing = self.media.steering.missing if supervised else ()
-        pool = self.media.steering
+        missing = self.media.pool.missing if supervised else ()
+        pool = self.media.pool
         settings = self.settings
         processes = (
             MediaProcess(settings, share, unreachable, pool.blocked)
@@ -286,7 +286,7 @@ class Application:
             live.task.cancel()
             await asyncio.wait((live.task,))
         if self.media is not None:
-            self.media.steering.forget(str(live.processor.number))
+            self.media.pool.forget(str(live.processor.number))
         await asyncio.to_thread(live.processor.close)
 
     async def _resume_recordings(self) -> None:

@@ -47,7 +47,7 @@ def transcribe(model: Model, window: Window) -> Transcription:
 def samples_in(window: Window) -> Any:
     import numpy as np
 
-    from media.clips.decoder import Unreadable, sound
+    from media.clips.decoder import Unreadable, read_pcm
     from media.clips.pcm import RATE as RECORDED
     from media.clips.recorded import listed_in
 
@@ -58,12 +58,12 @@ def samples_in(window: Window) -> Any:
         for track in listed_in(folder, [])
         if track.kind == "voice" and track.began < window.ended
     ]
-    latest = {track.whose: track for track in begun}
+    latest = {track.party_key: track for track in begun}
     for file in (latest[voice] for voice in window.voices if voice in latest):
         with suppress(Unreadable):
             offset = window.began - file.began
             length = window.ended - window.began
-            pcm = np.frombuffer(b"".join(sound(folder / file.file, offset, length)), np.int16)
+            pcm = np.frombuffer(b"".join(read_pcm(folder / file.file, offset, length)), np.int16)
             samples = pcm[: len(pcm) // factor * factor].reshape(-1, factor).mean(axis=1) / 32_768
             if np.abs(samples).max() > AUDIBLE:
                 return samples.astype(np.float32)

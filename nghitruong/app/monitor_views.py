@@ -106,7 +106,7 @@ class MonitorViews:
             clock=clock_shape(current.processor.meeting) if current else None,
             disk=self._app.storage_monitor.disk or "",
             damaged=self._app.record.damaged,
-            media_port_taken=self._app.media.steering.port_taken if self._app.media else 0,
+            media_port_taken=self._app.media.pool.port_taken if self._app.media else 0,
             wall=_wall_trouble(current.hybrid) if current and current.hybrid else "",
         )
 

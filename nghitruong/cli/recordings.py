@@ -90,11 +90,11 @@ def _read(rows: Iterable[Row], sitting: str | None) -> tuple[Meeting, list[Audio
 
 def make(folder: Path, plan: Plan, loudness: float, tell: Callable[[Progress], None]) -> None:
     """Make one sitting; Stopped when somebody else does, or the disk takes nothing."""
-    from media.clips.builder import Making
+    from media.clips.builder import ClipBuilder
     from media.clips.workspace import Busy  # loaded for this alone: it brings FFmpeg with it
 
     try:
-        Making(folder, plan, loudness, tell).make()
+        ClipBuilder(folder, plan, loudness, tell).make()
     except Busy as busy:
         raise CommandError("cli.recordings_busy", sitting=plan.sitting) from busy
     except OSError as full:

@@ -13,7 +13,7 @@ from hub.app import recordings
 from hub.app.recordings import RecordingCutter
 from hub.meeting.media.clips import ASKED, Step
 from hub.processor import MeetingProcessor
-from media.clips.workspace import LOCK, Desk
+from media.clips.workspace import LOCK, Workspace
 from tests.hub.forked import ForkedHub
 from tests.hub.served import Hub, a_hub
 from tests.media.clips.tones import Recording, tone
@@ -66,11 +66,11 @@ async def test_what_can_not_be_cut_is_given_up_until_it_is_asked_for(
     hub: Hub, recording: Recording, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(recordings, "TRIES", 2)
-    desk = Desk(recording.folder)
+    desk = Workspace(recording.folder)
     (recording.made / "floor.opus").mkdir(parents=True)  # where the mix is to lie
 
     def stands_at(step: Step) -> bool:
-        told = desk.told()
+        told = desk.read_progress()
         return told is not None and told.step is step
 
     await working(hub, lambda: stands_at(Step.FAILED))
@@ -85,12 +85,14 @@ async def test_what_can_not_be_cut_is_given_up_until_it_is_asked_for(
 async def test_a_hub_that_ends_takes_the_cutting_with_it_and_the_next_one_goes_on(
     hub: Hub, recording: Recording
 ) -> None:
-    desk = Desk(recording.folder)
+    desk = Workspace(recording.folder)
     await working(hub, desk.is_busy)
     assert not desk.is_busy()
-    told = desk.told()
+    told = desk.read_progress()
     assert told is None or not told.over
-    await working(hub, lambda: (told := desk.told()) is not None and told.step is Step.DONE)
+    await working(
+        hub, lambda: (told := desk.read_progress()) is not None and told.step is Step.DONE
+    )
 
 
 async def test_what_somebody_else_is_cutting_is_left_to_them(
@@ -103,5 +105,5 @@ async def test_what_somebody_else_is_cutting_is_left_to_them(
         part = RecordingCutter(settings.load(hub.data, hub.environment), lambda: {1: meeting})
         await asyncio.to_thread(wait_until, lambda: recordings.is_quiet(recording.folder), 90)
         assert part._next_job() is None
-    assert not Desk(recording.folder).is_busy()
+    assert not Workspace(recording.folder).is_busy()
     assert part._next_job() is not None

@@ -22,20 +22,20 @@ from av import AudioFrame, VideoFrame
 
 from hub.meeting.media.gates import Gate, Track
 from hub.meeting.people import Party
-from media.engines.embedded.engine import Embedded
-from media.engines.interface import Place, Publishing, Subscribing
-from media.engines.janus.engine import Janus
-from media.engines.janus.servers import Servers
-from media.forwarding.policy import RENEWED, Passing
+from media.engines.embedded.engine import EmbeddedEngine
+from media.engines.interface import PublishRequest, SlotSpec, SubscribeRequest
+from media.engines.janus.engine import JanusEngine
+from media.engines.janus.servers import JanusServers
+from media.forwarding.policy import RENEW_SECONDS, Policy
 from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Callable, Iterable
 
     from media.engines.embedded.publisher import Publisher
-    from media.engines.interface import Engine, Happening
+    from media.engines.interface import Engine, EngineEvent
     from media.engines.janus.publisher import Stream
-    from media.forwarding.producer import Incoming
+    from media.forwarding.producer import Producer
     from tests.media.servers import Server
 
 RATE, SAMPLES = 48_000, 960
@@ -125,7 +125,7 @@ class Device:
         """Send these tracks, and wait until we are connected."""
         offer = await self.offer(tracks.values())
         named = {str(place): track for place, track in enumerate(tracks)}
-        asked = Publishing(
+        asked = PublishRequest(
             meeting=MEETING,
             connection=self.connection,
             party=self.party,
@@ -141,14 +141,16 @@ class Device:
 
     async def subscribe(self, engine: Engine, *kinds: str, room: str = HALL) -> Self:
         """Receive in slots of these kinds, and wait until we are connected."""
-        asked = Subscribing(
+        asked = SubscribeRequest(
             meeting=MEETING,
             connection=self.connection,
             party=self.party,
             room=room,
-            places=tuple(Place(kind, "stage") for kind in kinds),
+            slots=tuple(SlotSpec(kind, "stage") for kind in kinds),
         )
-        await engine.answered(self.connection, await self.answer(await engine.subscribe(asked)))
+        await engine.accept_answer(
+            self.connection, await self.answer(await engine.subscribe(asked))
+        )
         await until(lambda: self.pc.connectionState == "connected")
         return self
 
@@ -222,14 +224,16 @@ class World:
     """An engine on this machine, and a hub that says its orders again and again."""
 
     def __init__(self, server: Server | None = None, host: str = "127.0.0.1") -> None:
-        self.told: list[Happening] = []
+        self.told: list[EngineEvent] = []
         self.engine: Any = (  # tests of one engine alone look inside
-            Embedded([host], 0, self.told.append)
+            EmbeddedEngine([host], 0, self.told.append)
             if server is None
-            else Janus(Servers(tuple(server.where.split()), server.secret), self.told.append)
+            else JanusEngine(
+                JanusServers(tuple(server.where.split()), server.secret), self.told.append
+            )
         )
         self.number = 0
-        self.passing = Passing()
+        self.passing = Policy()
         self.devices: list[Device] = []
 
     def device(self, party: Party) -> Device:
@@ -251,7 +255,7 @@ class World:
     async def order(self, *gates: tuple[str, Track], listening: str = "", room: str = HALL) -> None:
         """Open these gates and no others from now on, for these listeners, as the next event."""
         self.number += 1
-        self.passing = Passing(
+        self.passing = Policy(
             frozenset(Gate(Party(person=who), track, room) for who, track in gates),
             frozenset(Party(person=who) for who in listening.split()),
         )
@@ -265,13 +269,13 @@ class World:
     ) -> None:
         await self.engine.switch(device.connection, place, (Party(person=who), track))
 
-    def incoming(self, device: Connected, track: Track = Track.VOICE) -> Incoming:
+    def producer(self, device: Connected, track: Track = Track.VOICE) -> Producer:
         """Return what is held of a track where it comes in; Janus forwards to it what passes."""
-        exchange = self.engine._exchanges[MEETING]
-        if isinstance(self.engine, Janus):
-            stream: Stream = exchange.senders[device.connection].streams[track]
-            return stream.incoming
-        publisher: Publisher = exchange.publishers[device.connection]
+        router = self.engine._routers[MEETING]
+        if isinstance(self.engine, JanusEngine):
+            stream: Stream = router.publishers[device.connection].streams[track]
+            return stream.producer
+        publisher: Publisher = router.publishers[device.connection]
         return publisher.tracks[track]
 
 
@@ -280,8 +284,8 @@ async def a_world(server: Server | None = None, host: str = "127.0.0.1") -> Asyn
     """Yield an engine with a hub that never sleeps."""
     world = World(server, host)
     async with world.engine as engine:
-        if isinstance(engine, Janus):
-            await until(lambda: all(line.up.is_set() for line in engine.lines))
+        if isinstance(engine, JanusEngine):
+            await until(lambda: all(line.connected.is_set() for line in engine.clients))
         renewing = asyncio.create_task(_renewing(world))
         try:
             yield world
@@ -293,5 +297,5 @@ async def a_world(server: Server | None = None, host: str = "127.0.0.1") -> Asyn
 
 async def _renewing(world: World) -> None:
     while True:
-        await asyncio.sleep(RENEWED)
+        await asyncio.sleep(RENEW_SECONDS)
         await world.renew()

@@ -7,32 +7,36 @@ from contextlib import asynccontextmanager
 from typing import TYPE_CHECKING, Any
 
 from media.engines.embedded.subscriber import Slot
-from media.rtp.packet import Packet, read
-from media.transport.dtls import Handshake
+from media.rtp.packet import RtpPacket, parse
+from media.transport.dtls import DtlsTransport
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator
 
-    from media.transport.srtp import Seals
+    from media.transport.srtp import SrtpSession
 
 
 class _Across:
     """A way that leads straight to the other end."""
 
-    other: Handshake
+    other: DtlsTransport
 
     def send(self, data: bytes | memoryview) -> None:
         self.other.feed(bytes(data))
 
 
 @asynccontextmanager
-async def a_pair() -> AsyncIterator[tuple[Seals, Seals]]:
+async def a_pair() -> AsyncIterator[tuple[SrtpSession, SrtpSession]]:
     """Yield the keys of two ends that have agreed."""
     there, back = _Across(), _Across()
-    one, other = Handshake(there, lambda: None), Handshake(back, lambda: None, role="client")
+    one, other = (
+        DtlsTransport(there, lambda: None),
+        DtlsTransport(back, lambda: None, role="client"),
+    )
     there.other, back.other = other, one
     yield await asyncio.gather(
-        one.agree("sha-256", other.fingerprint, 5.0), other.agree("sha-256", one.fingerprint, 5.0)
+        one.handshake("sha-256", other.fingerprint, 5.0),
+        other.handshake("sha-256", one.fingerprint, 5.0),
     )
     await asyncio.gather(one.stop(), other.stop())
 
@@ -40,20 +44,22 @@ async def a_pair() -> AsyncIterator[tuple[Seals, Seals]]:
 class Screen:
     """A slot of a device, and every packet that has reached it."""
 
-    def __init__(self, kind: str, ours: Seals, theirs: Seals, *, repeats: bool = True) -> None:
+    def __init__(
+        self, kind: str, ours: SrtpSession, theirs: SrtpSession, *, repeats: bool = True
+    ) -> None:
         self.slot = Slot(kind, "stage")
-        self.slot._types = (96, (self.slot.offered.repeated_ssrc, 97) if repeats else None)
-        self.slot.unlock(ours.handle)
-        self.got: list[Packet] = []
+        self.slot._types = (96, (self.slot.offered.rtx_ssrc, 97) if repeats else None)
+        self.slot.on_connected(ours.handle)
+        self.got: list[RtpPacket] = []
         self._theirs = theirs
-        assert self.slot.listener is not None
-        self.listener = self.slot.listener
+        assert self.slot.consumer is not None
+        self.listener = self.slot.consumer
         self.listener.send, self.listener.address = self._take, None
 
     def _take(self, data: memoryview, address: Any) -> None:
-        opened = self._theirs.open(bytes(data))
+        opened = self._theirs.unprotect(bytes(data))
         assert opened is not None
-        packet = read(opened)
+        packet = parse(opened)
         assert packet is not None
         self.got.append(packet)
 

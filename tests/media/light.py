@@ -8,8 +8,8 @@ from struct import pack
 from typing import TYPE_CHECKING
 
 from hub.meeting.media.gates import Track
-from media.engines.interface import Place, Publishing, Subscribing
-from media.transport.sdp import PICTURE_TYPE, VOICE_TYPE
+from media.engines.interface import PublishRequest, SlotSpec, SubscribeRequest
+from media.transport.sdp import OPUS_PAYLOAD_TYPE, VP8_PAYLOAD_TYPE
 from nghitruong.demo.afar.connection import FEEDBACK, Connection
 from tests.media.devices import HALL, MEETING
 from tests.media.packets import packet
@@ -38,8 +38,8 @@ class Light(Connection):
 
     # What is said about it.
 
-    def publishing(self) -> Publishing:
-        return Publishing(
+    def publishing(self) -> PublishRequest:
+        return PublishRequest(
             meeting=MEETING,
             connection=self.connection,
             party=self.party,
@@ -47,13 +47,13 @@ class Light(Connection):
             offer=self.offer(),
         )
 
-    def subscribing(self) -> Subscribing:
-        return Subscribing(
+    def subscribing(self) -> SubscribeRequest:
+        return SubscribeRequest(
             meeting=MEETING,
             connection=self.connection,
             party=self.party,
             room=HALL,
-            places=(Place("audio", "stage"), Place("video", "stage")),
+            slots=(SlotSpec("audio", "stage"), SlotSpec("video", "stage")),
         )
 
     # The connection.
@@ -62,8 +62,8 @@ class Light(Connection):
         """Send 20 ms of voice and a whole picture."""
         at, self._sent = self._sent, self._sent + 1
         seen = pack("!BBHB", 0x90, 0xC0, 0x8000 | at & 0x7FFF, 0) + PICTURE
-        self._seal(at, 960, SOUND, ssrc=self.ssrc(0), payload_type=VOICE_TYPE, level=20)
-        self._seal(at, 1800, seen, ssrc=self.ssrc(1), payload_type=PICTURE_TYPE, marker=1)
+        self._seal(at, 960, SOUND, ssrc=self.ssrc(0), payload_type=OPUS_PAYLOAD_TYPE, level=20)
+        self._seal(at, 1800, seen, ssrc=self.ssrc(1), payload_type=VP8_PAYLOAD_TYPE, marker=1)
 
     async def vanish(self) -> None:
         """Be gone without a word."""
@@ -73,9 +73,9 @@ class Light(Connection):
     def _seal(self, at: int, lasting: int, payload: bytes, **how: int) -> None:
         self.seal(packet(at & 0xFFFF, at * lasting & 0xFFFFFFFF, payload, **how))
 
-    def take(self, seals: srtp.Seals, data: bytes) -> None:
+    def take(self, keys: srtp.SrtpSession, data: bytes) -> None:
         if data[1] in FEEDBACK:
-            said = seals.open_feedback(data)
+            said = keys.unprotect_rtcp(data)
             self.heard["reports"] += said is not None
-        elif opened := seals.open(data):
-            self.heard["voice" if opened[1] & 0x7F == VOICE_TYPE else "picture"] += 1
+        elif opened := keys.unprotect(data):
+            self.heard["voice" if opened[1] & 0x7F == OPUS_PAYLOAD_TYPE else "picture"] += 1

@@ -26,7 +26,7 @@ def packet(
     return header + extension + payload + tail
 
 
-def picture(number: int, *, key: bool = False, layer_zero: int = 0, begins: bool = True) -> bytes:
+def picture(number: int, *, key: bool = False, tl0_pic_idx: int = 0, begins: bool = True) -> bytes:
     """Return the payload of a VP8 packet with a picture number of 15 bits."""
     first = 0x80 | (0x10 if begins else 0)
-    return pack("!BBHB", first, 0xC0, 0x8000 | number, layer_zero) + bytes([not key]) + b"pixels"
+    return pack("!BBHB", first, 0xC0, 0x8000 | number, tl0_pic_idx) + bytes([not key]) + b"pixels"

@@ -6,7 +6,7 @@ from contextlib import asynccontextmanager
 from typing import TYPE_CHECKING, Any
 
 from hub.meeting.people import Party
-from media.engines.interface import Place, Publishing, Subscribing
+from media.engines.interface import PublishRequest, SlotSpec, SubscribeRequest
 from tests.browsing import WHOLE, started
 from tests.media.devices import HALL, MEETING, Device
 
@@ -166,7 +166,7 @@ class BrowserDevice:
         return self
 
     async def agree(self, engine: Engine, expression: str) -> None:
-        asked = Publishing(
+        asked = PublishRequest(
             meeting=MEETING,
             connection=self.connection,
             party=self.party,
@@ -181,15 +181,15 @@ class BrowserDevice:
         return self
 
     async def agree_to_offer(self, engine: Engine, *kinds: str) -> None:
-        asked = Subscribing(
+        asked = SubscribeRequest(
             meeting=MEETING,
             connection=self.connection,
             party=self.party,
             room=HALL,
-            places=tuple(Place(kind, "stage") for kind in kinds),
+            slots=tuple(SlotSpec(kind, "stage") for kind in kinds),
         )
         offer = await engine.subscribe(asked)
-        await engine.answered(
+        await engine.accept_answer(
             self.connection, await self.page.evaluate("sdp => answered(sdp)", offer)
         )
 

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.addresses import lan_addresses
-from media.engines.janus.process import UNIX, Program
+from media.engines.janus.process import UNIX, JanusProcess
 from tests.machine import require
 
 if TYPE_CHECKING:
@@ -36,7 +36,7 @@ def a_janus(secret: str = "", port: int = 0, host: str = "") -> Iterator[Server]
     """
     require("janus")
     secret = secret or secrets.token_hex(16)
-    program = Program("janus", (host,) if host else reachable(), PORTS, secret)
+    program = JanusProcess("janus", (host,) if host else reachable(), PORTS, secret)
     where = program.prepare()
     if port:
         where = over_the_network(Path(where.removeprefix(UNIX)), port)

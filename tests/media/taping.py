@@ -15,7 +15,7 @@ from av import AudioFrame
 from hub.meeting.media.gates import Gate, Track
 from hub.meeting.media.recording import Recorded
 from hub.meeting.people import Party
-from media.forwarding.policy import Passing
+from media.forwarding.policy import Policy
 from media.recording.recorder import Recordings
 from tests.media.devices import HALL, MEETING, RATE, SAMPLES, Tone, World, a_world, until
 
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from collections.abc import AsyncIterator
     from pathlib import Path
 
-    from media.recording.recorder import Standing
+    from media.recording.recorder import RecordingStatus
 
 PIP, EACH = 0.06, 0.5
 
@@ -62,8 +62,8 @@ class Taped:
         self.stage: tuple[Party, ...] = ()
 
     @property
-    def standing(self) -> Standing:
-        return self.recordings.standing(MEETING)
+    def standing(self) -> RecordingStatus:
+        return self.recordings.status(MEETING)
 
     def folder(self, sitting: str = "B1") -> Path:
         return self.root / MEETING / sitting
@@ -75,7 +75,7 @@ class Taped:
         world.number = max(number, world.number)
         recorded = Recorded(sitting, self.stage) if sitting else None
         opened = frozenset(Gate(Party(person=who), track, HALL) for who, track in gates)
-        passing = Passing(opened, frozenset(), recorded)
+        passing = Policy(opened, frozenset(), recorded)
         if number == world.number:
             world.passing = passing
         await world.engine.order(MEETING, number, passing)
@@ -87,9 +87,9 @@ class Taped:
 
     async def passed(self, device: Any, packets: int, track: Track = Track.VOICE) -> None:
         """Wait until so many packets more have passed the gate."""
-        incoming = self.world.incoming(device, track)
-        enough = incoming.passed + packets
-        await until(lambda: incoming.passed >= enough)
+        incoming = self.world.producer(device, track)
+        enough = incoming.packets + packets
+        await until(lambda: incoming.packets >= enough)
 
     async def ended(self) -> None:
         """End the recording, so that all files are whole."""

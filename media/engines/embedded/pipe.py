@@ -16,8 +16,17 @@ from typing import TYPE_CHECKING, cast
 
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
-from media.forwarding.pipe_producer import Arriving
-from media.rtp.pipe_messages import CLOCK, GONE, HERE, PACKET, WANTED, Name, Parcel, Parcels
+from media.forwarding.pipe_producer import PipeProducer
+from media.rtp.pipe_messages import (
+    KEY_FRAME_REQUEST,
+    RTP,
+    SENDER_REPORT,
+    TRACK_ADDED,
+    TRACK_REMOVED,
+    PipeMessage,
+    PipeParser,
+    TrackId,
+)
 from media.rtp.sender_reports import SenderReport
 from media.transport.unix import listening
 
@@ -26,165 +35,173 @@ if TYPE_CHECKING:
     from pathlib import Path
 
     from media.engines.embedded.publisher import Publisher
-    from media.engines.embedded.router import Exchange
-    from media.forwarding.policy import Orders
-    from media.forwarding.producer import Incoming
-    from media.rtp.retransmission import Kept
+    from media.engines.embedded.router import EmbeddedRouter
+    from media.forwarding.policy import Lease
+    from media.forwarding.producer import Producer
+    from media.rtp.retransmission import ForwardedPacket
 
 log = logging.getLogger("media")
-AGAIN = 0.1  # seconds until the next try to reach another process
-MOST_UNREAD = 1 << 20
+RETRY_SECONDS = 0.1  # seconds until the next try to reach another process
+MAX_BUFFERED_BYTES = 1 << 20
 
 
-def way(steered: Path) -> Path:
+def pipe_path(control_sockets: Path) -> Path:
     """Return where a process is reached by the others, which is steered at this socket."""
-    return steered.with_suffix(".between")
+    return control_sockets.with_suffix(".between")
 
 
-class Way:
+class PipeConsumer:
     """One track of ours, as the other processes get it."""
 
-    def __init__(self, name: bytes, of: Publisher, orders: Orders, between: Between) -> None:
-        self.name, self.of = name, of
-        self._orders, self._between = orders, between
+    def __init__(
+        self, name: bytes, publisher: Publisher, lease: Lease, pipes: PipeTransport
+    ) -> None:
+        self.name, self.publisher = name, publisher
+        self._lease, self._pipes = lease, pipes
 
-    def packet(self, kept: Kept) -> None:
-        if self._between.taking:
-            number, name = self._orders.number, self.name
-            self._between.say(Parcel(PACKET, name, number, *kept))
+    def send_rtp(self, packet: ForwardedPacket) -> None:
+        if self._pipes.outbound:
+            number, name = self._lease.number, self.name
+            self._pipes.broadcast(PipeMessage(RTP, name, number, *packet))
 
-    def clock(self, report: SenderReport) -> None:
-        self._between.say(Parcel(CLOCK, self.name, self._orders.number, *report))
+    def send_sender_report(self, report: SenderReport) -> None:
+        self._pipes.broadcast(PipeMessage(SENDER_REPORT, self.name, self._lease.number, *report))
 
 
-class Between:
+class PipeTransport:
     """All links of one process, as long as it is open; one that is alone has none."""
 
-    def __init__(self, share: int, steered: Sequence[Path], exchanges: Mapping[str, Exchange]):
-        self.exchanges = exchanges
-        self.taking: set[asyncio.WriteTransport] = set()  # links by which others take from us
-        self._paths = {at: way(path) for at, path in enumerate(steered)}
+    def __init__(
+        self, share: int, control_sockets: Sequence[Path], routers: Mapping[str, EmbeddedRouter]
+    ):
+        self.routers = routers
+        self.outbound: set[asyncio.WriteTransport] = set()  # links by which others take from us
+        self._paths = {index: pipe_path(path) for index, path in enumerate(control_sockets)}
         self._own = self._paths.pop(share, None)
         self._server: asyncio.Server | None = None
-        self._reaching: list[asyncio.Task[None]] = []
-        self._links: set[Link] = set()  # by which we take from others
-        self._ways: dict[bytes, tuple[Way, Incoming]] = {}
+        self._connect_tasks: list[asyncio.Task[None]] = []
+        self._inbound: set[InboundPipe] = set()  # by which we take from others
+        self._consumers: dict[bytes, tuple[PipeConsumer, Producer]] = {}
 
     async def open(self) -> None:
         """Listen, and go to the others."""
         if self._own is None or not self._paths:
             return
-        loop, ours = asyncio.get_running_loop(), listening(self._own)
-        self._server = await loop.create_unix_server(lambda: Taker(self), sock=ours)
-        self._reaching = [asyncio.create_task(self._reach(path)) for path in self._paths.values()]
+        loop, listener = asyncio.get_running_loop(), listening(self._own)
+        self._server = await loop.create_unix_server(lambda: OutboundPipe(self), sock=listener)
+        self._connect_tasks = [
+            asyncio.create_task(self._keep_connected(path)) for path in self._paths.values()
+        ]
 
     async def close(self) -> None:
         """Part with the others; they go on."""
-        for task in self._reaching:
+        for task in self._connect_tasks:
             task.cancel()
-        await asyncio.gather(*self._reaching, return_exceptions=True)
-        while self.taking:
-            self.taking.pop().abort()
+        await asyncio.gather(*self._connect_tasks, return_exceptions=True)
+        while self.outbound:
+            self.outbound.pop().abort()
         if self._server is not None:
             self._server.close()
 
     # What we have for others.
 
-    def follow(self, meeting: str, publisher: Publisher, orders: Orders) -> None:
+    def add_publisher(self, meeting: str, publisher: Publisher, lease: Lease) -> None:
         """Offer the tracks that a device publishes by now, and no others of it."""
         if self._server is None:
             return
         tracks = publisher.tracks.values()
         self._withdraw(publisher, keeping=tuple(tracks))
-        for incoming in tracks:
-            if incoming.beyond is None:
-                name = Name(meeting, incoming.party.key, incoming.track, secrets.token_hex(4))
-                incoming.beyond = result = Way(name.written(), publisher, orders, self)
-                self._ways[result.name] = result, incoming
-                self.say(Parcel(HERE, result.name))
+        for producer in tracks:
+            if producer.pipe is None:
+                name = TrackId(meeting, producer.party.key, producer.track, secrets.token_hex(4))
+                producer.pipe = consumer = PipeConsumer(name.encode(), publisher, lease, self)
+                self._consumers[consumer.name] = consumer, producer
+                self.broadcast(PipeMessage(TRACK_ADDED, consumer.name))
 
-    def forget(self, publisher: Publisher) -> None:
+    def remove_publisher(self, publisher: Publisher) -> None:
         """Offer nothing more of a device."""
         self._withdraw(publisher, keeping=())
 
-    def _withdraw(self, publisher: Publisher, *, keeping: tuple[Incoming, ...]) -> None:
-        for name, (one, incoming) in list(self._ways.items()):
-            if one.of is publisher and incoming not in keeping:
-                del self._ways[name]
-                incoming.beyond = None
-                self.say(Parcel(GONE, name))
+    def _withdraw(self, publisher: Publisher, *, keeping: tuple[Producer, ...]) -> None:
+        for name, (consumer, producer) in list(self._consumers.items()):
+            if consumer.publisher is publisher and producer not in keeping:
+                del self._consumers[name]
+                producer.pipe = None
+                self.broadcast(PipeMessage(TRACK_REMOVED, name))
 
-    def say(self, parcel: Parcel) -> None:
+    def broadcast(self, message: PipeMessage) -> None:
         """Tell all others; who lies too far behind is cut off and comes back when it can."""
-        written = parcel.written()
-        for transport in list(self.taking):
-            transport.write(written)
-            if transport.get_write_buffer_size() > MOST_UNREAD:
+        encoded = message.encode()
+        for transport in list(self.outbound):
+            transport.write(encoded)
+            if transport.get_write_buffer_size() > MAX_BUFFERED_BYTES:
                 transport.abort()
-                self.taking.discard(transport)
+                self.outbound.discard(transport)
 
-    def welcome(self, transport: asyncio.WriteTransport) -> None:
+    def add_outbound(self, transport: asyncio.WriteTransport) -> None:
         """Tell another process what there is."""
-        self.taking.add(transport)
-        transport.write(b"".join(Parcel(HERE, name).written() for name in self._ways))
+        self.outbound.add(transport)
+        transport.write(
+            b"".join(PipeMessage(TRACK_ADDED, name).encode() for name in self._consumers)
+        )
 
-    def wanted(self, name: bytes) -> None:
+    def request_key_frame(self, name: bytes) -> None:
         """Ask for a whole picture that is wanted elsewhere."""
-        if name in self._ways:
-            self._ways[name][1].want_picture(time.monotonic())
+        if name in self._consumers:
+            self._consumers[name][1].request_key_frame(time.monotonic())
 
     # What others have for us.
 
-    async def _reach(self, path: Path) -> None:
+    async def _keep_connected(self, path: Path) -> None:
         loop = asyncio.get_running_loop()
         while True:
-            link = Link(self)
+            pipe = InboundPipe(self)
             with contextlib.suppress(OSError):
-                await loop.create_unix_connection(lambda link=link: link, str(path))  # type: ignore[misc]
-                self._links.add(link)
+                await loop.create_unix_connection(lambda pipe=pipe: pipe, str(path))  # type: ignore[misc]
+                self._inbound.add(pipe)
                 try:
-                    await link.ended.wait()
+                    await pipe.ended.wait()
                 finally:
-                    self._links.discard(link)
-                    link.close()
-            await asyncio.sleep(AGAIN)
+                    self._inbound.discard(pipe)
+                    pipe.close()
+            await asyncio.sleep(RETRY_SECONDS)
 
     def tick(self, now: float) -> None:
         """Make up for wishes that came too soon; called a few times a second."""
-        for link in self._links:
-            for source, _ in link.sources.values():
+        for pipe in self._inbound:
+            for source, _ in pipe.sources.values():
                 source.tick(now)
 
 
-class Taker(asyncio.Protocol):
+class OutboundPipe(asyncio.Protocol):
     """Another process that takes from us, and what it wants."""
 
-    def __init__(self, between: Between) -> None:
-        self._between, self._parcels = between, Parcels()
+    def __init__(self, pipes: PipeTransport) -> None:
+        self._pipes, self._parser = pipes, PipeParser()
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         self._transport = cast("asyncio.WriteTransport", transport)  # uvloop's own is no subclass
-        self._between.welcome(self._transport)
+        self._pipes.add_outbound(self._transport)
 
     def data_received(self, data: bytes) -> None:
         try:
-            for parcel in self._parcels.feed(data):
-                self._between.wanted(parcel.name)
+            for message in self._parser.feed(data):
+                self._pipes.request_key_frame(message.name)
         except ValueError:
             log.warning("another process says what can't be")
             self._transport.abort()
 
     def connection_lost(self, exc: Exception | None) -> None:
-        self._between.taking.discard(self._transport)
+        self._pipes.outbound.discard(self._transport)
 
 
-class Link(asyncio.Protocol):
+class InboundPipe(asyncio.Protocol):
     """Our way to another process, and the tracks that it has for us."""
 
-    def __init__(self, between: Between) -> None:
+    def __init__(self, pipes: PipeTransport) -> None:
         self.ended = asyncio.Event()
-        self.sources: dict[bytes, tuple[Arriving, Exchange]] = {}
-        self._between, self._parcels = between, Parcels()
+        self.sources: dict[bytes, tuple[PipeProducer, EmbeddedRouter]] = {}
+        self._pipes, self._parser = pipes, PipeParser()
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         self._transport = cast("asyncio.WriteTransport", transport)  # uvloop's own is no subclass
@@ -192,47 +209,49 @@ class Link(asyncio.Protocol):
     def data_received(self, data: bytes) -> None:
         now = time.monotonic()
         try:
-            for parcel in self._parcels.feed(data):
-                self._take(parcel, now)
+            for message in self._parser.feed(data):
+                self._handle(message, now)
         except ValueError:
             log.warning("another process says what can't be")
             self._transport.abort()
 
     def connection_lost(self, exc: Exception | None) -> None:
         for name in list(self.sources):
-            self._part(name, time.monotonic())
+            self._remove_track(name, time.monotonic())
         self.ended.set()
 
     def close(self) -> None:
         self._transport.abort()
 
-    def _take(self, parcel: Parcel, now: float) -> None:
-        if parcel.kind == HERE:
-            self._meet(parcel.name, now)
-        elif parcel.name not in self.sources:
+    def _handle(self, message: PipeMessage, now: float) -> None:
+        if message.kind == TRACK_ADDED:
+            self._add_track(message.name, now)
+        elif message.name not in self.sources:
             return
-        elif parcel.kind == GONE:
-            self._part(parcel.name, now)
-        elif parcel.kind == CLOCK:
-            self._clock(parcel)
+        elif message.kind == TRACK_REMOVED:
+            self._remove_track(message.name, now)
+        elif message.kind == SENDER_REPORT:
+            self._on_sender_report(message)
         else:
-            self.sources[parcel.name][0].take(parcel.kept, parcel.number, now)
+            self.sources[message.name][0].receive(message.packet, message.number, now)
 
-    def _clock(self, parcel: Parcel) -> None:
-        source, _ = self.sources[parcel.name]
+    def _on_sender_report(self, message: PipeMessage) -> None:
+        source, _ = self.sources[message.name]
         if source.rooms:
-            source.report = SenderReport(parcel.place, parcel.time)
+            source.report = SenderReport(message.sequence, message.timestamp)
 
-    def _meet(self, written: bytes, now: float) -> None:
-        name = Name.read(written)
-        source = Arriving(Party.of(name.party), Track(name.track), lambda: self._want(written))
-        exchange = self._between.exchanges[name.meeting]
-        self.sources[written] = source, exchange
-        exchange.arrives(source, now)
+    def _add_track(self, encoded: bytes, now: float) -> None:
+        name = TrackId.decode(encoded)
+        source = PipeProducer(
+            Party.of(name.party), Track(name.track), lambda: self._request_key_frame(encoded)
+        )
+        router = self._pipes.routers[name.meeting]
+        self.sources[encoded] = source, router
+        router.add_pipe_producer(source, now)
 
-    def _part(self, name: bytes, now: float) -> None:
-        source, exchange = self.sources.pop(name)
-        exchange.departs(source, now)
+    def _remove_track(self, name: bytes, now: float) -> None:
+        source, router = self.sources.pop(name)
+        router.remove_pipe_producer(source, now)
 
-    def _want(self, name: bytes) -> None:
-        self._transport.write(Parcel(WANTED, name).written())
+    def _request_key_frame(self, name: bytes) -> None:
+        self._transport.write(PipeMessage(KEY_FRAME_REQUEST, name).encode())

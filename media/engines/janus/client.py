@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any
 from websockets.asyncio.client import connect, unix_connect
 from websockets.exceptions import WebSocketException
 
-from media.engines.interface import Turned
+from media.engines.interface import RequestError
 from media.engines.janus.process import UNIX
 
 if TYPE_CHECKING:
@@ -25,16 +25,16 @@ if TYPE_CHECKING:
     from websockets.asyncio.client import ClientConnection
 
 log = logging.getLogger("media")
-Frame = dict[str, Any]
-PATIENCE = 3.0  # for an answer; what comes later is as good as none
-AGAIN = 0.5  # seconds until the next try to reach it
-KEPT_ALIVE = 1.0
-MOST_ASKED = 2000
-LONGEST = 1 << 20
+Json = dict[str, Any]
+TIMEOUT_SECONDS = 3.0  # for an answer; what comes later is as good as none
+RETRY_SECONDS = 0.5  # seconds until the next try to reach it
+KEEPALIVE_SECONDS = 1.0
+MAX_PENDING_REQUESTS = 2000
+MAX_BYTES = 1 << 20
 PLUGIN = "janus.plugin.videoroom"
 
 
-class Objection(Exception):
+class JanusError(Exception):
     """Janus has answered that it can't do this; `code` is its number for why."""
 
     def __init__(self, code: int, text: str) -> None:
@@ -46,20 +46,20 @@ class JanusClient:
     """One Janus, reached by `where`: a WebSocket address, or `unix:` and the path of a socket."""
 
     def __init__(
-        self, where: str, secret: str, lost: Callable[[JanusClient], Awaitable[None]]
+        self, url: str, secret: str, on_lost: Callable[[JanusClient], Awaitable[None]]
     ) -> None:
-        self.where = where
-        self.up = asyncio.Event()
-        self._secret, self._lost = secret, lost
+        self.url = url
+        self.connected = asyncio.Event()
+        self._secret, self._on_lost = secret, on_lost
         self._socket: ClientConnection | None = None
         self._session = 0
-        self._asked: dict[str, asyncio.Future[Frame]] = {}
-        self._handles: dict[int, Callable[[Frame], None]] = {}
+        self._pending: dict[str, asyncio.Future[Json]] = {}
+        self._handles: dict[int, Callable[[Json], None]] = {}
 
     @property
-    def near(self) -> str:
+    def local_host(self) -> str:
         """Our own address as Janus sees it, to which it can forward packets."""
-        if self._socket is None or self.where.startswith(UNIX):
+        if self._socket is None or self.url.startswith(UNIX):
             return "127.0.0.1"
         return str(self._socket.local_address[0])
 
@@ -67,136 +67,136 @@ class JanusClient:
         """Keep the line up until cancelled."""
         while True:
             try:
-                await self._talk()
-            except (OSError, WebSocketException, Turned, Objection, ValueError) as error:
-                if self.up.is_set():
+                await self._connect_and_read()
+            except (OSError, WebSocketException, RequestError, JanusError, ValueError) as error:
+                if self.connected.is_set():
                     log.warning("janus can't be reached", extra={"reason": type(error).__name__})
             finally:
-                await self._on_over()
-            await asyncio.sleep(AGAIN)
+                await self._on_disconnected()
+            await asyncio.sleep(RETRY_SECONDS)
 
-    def drop(self) -> None:
+    def abort(self) -> None:
         """Hang up without a good-bye, which ends everything that hangs on this line."""
         if self._socket is not None:
             self._socket.transport.abort()
 
     # Asking.
 
-    async def attach(self, heard: Callable[[Frame], None]) -> int:
+    async def attach(self, on_event: Callable[[Json], None]) -> int:
         """Return a new handle, whose events go to `heard`."""
-        result = await self._ask({"janus": "attach", "plugin": PLUGIN})
+        result = await self._request({"janus": "attach", "plugin": PLUGIN})
         handle = int(result["data"]["id"])
-        self._handles[handle] = heard
+        self._handles[handle] = on_event
         return handle
 
     async def detach(self, handle: int) -> None:
         """Give up a handle, with the connection that belongs to it; one that is gone is none."""
         if self._handles.pop(handle, None) is not None:
-            with contextlib.suppress(Objection):
-                await self._ask({"janus": "detach", "handle_id": handle})
+            with contextlib.suppress(JanusError):
+                await self._request({"janus": "detach", "handle_id": handle})
 
-    async def say(self, handle: int, body: Frame, sdp: tuple[str, str] | None = None) -> Frame:
+    async def message(self, handle: int, body: Json, sdp: tuple[str, str] | None = None) -> Json:
         """Ask the video room plugin; return its answer, with what it describes under `jsep`.
 
         Raise Objection where it says no, Turned with `media_away` where it says nothing.
         """
-        asked: Frame = {"janus": "message", "handle_id": handle, "body": body}
+        request: Json = {"janus": "message", "handle_id": handle, "body": body}
         if sdp is not None:
-            asked["jsep"] = dict(zip(("type", "sdp"), sdp, strict=True)) | {"trickle": False}
-        answer = await self._ask(asked)
-        data: Frame = answer.get("plugindata", {}).get("data", {})
+            request["jsep"] = dict(zip(("type", "sdp"), sdp, strict=True)) | {"trickle": False}
+        answer = await self._request(request)
+        data: Json = answer.get("plugindata", {}).get("data", {})
         if "error_code" in data:
-            raise Objection(int(data["error_code"]), str(data.get("error", "")))
+            raise JanusError(int(data["error_code"]), str(data.get("error", "")))
         return data | {"jsep": answer.get("jsep", {})}
 
-    async def _ask(self, request: Frame) -> Frame:
+    async def _request(self, request: Json) -> Json:
         socket = self._socket
-        if socket is None or len(self._asked) >= MOST_ASKED:
-            raise Turned("media_away")
-        name = f"{request['janus']} {secrets.token_hex(8)}"
-        self._asked[name] = asyncio.get_running_loop().create_future()
+        if socket is None or len(self._pending) >= MAX_PENDING_REQUESTS:
+            raise RequestError("media_away")
+        transaction = f"{request['janus']} {secrets.token_hex(8)}"
+        self._pending[transaction] = asyncio.get_running_loop().create_future()
         try:
-            async with asyncio.timeout(PATIENCE):
-                await socket.send(self._written(request, name))
-                return await self._asked[name]
+            async with asyncio.timeout(TIMEOUT_SECONDS):
+                await socket.send(self._encode(request, transaction))
+                return await self._pending[transaction]
         except (TimeoutError, WebSocketException):
-            raise Turned("media_away") from None
+            raise RequestError("media_away") from None
         finally:
-            del self._asked[name]
+            del self._pending[transaction]
 
-    def _written(self, request: Frame, name: str) -> str:
-        whole = request | {"transaction": name}
+    def _encode(self, request: Json, transaction: str) -> str:
+        fields = request | {"transaction": transaction}
         if self._session:
-            whole["session_id"] = self._session
+            fields["session_id"] = self._session
         if self._secret:
-            whole["apisecret"] = self._secret
-        return json.dumps(whole)
+            fields["apisecret"] = self._secret
+        return json.dumps(fields)
 
     # The line itself.
 
-    async def _talk(self) -> None:
-        given: Any = {
+    async def _connect_and_read(self) -> None:
+        options: Any = {
             "subprotocols": ["janus-protocol"],
-            "max_size": LONGEST,
+            "max_size": MAX_BYTES,
             "compression": None,
             "close_timeout": 1,
         }
-        if self.where.startswith(UNIX):
-            opening = unix_connect(self.where.removeprefix(UNIX), "ws://localhost/", **given)
+        if self.url.startswith(UNIX):
+            opening = unix_connect(self.url.removeprefix(UNIX), "ws://localhost/", **options)
         else:
-            opening = connect(self.where, **given)
+            opening = connect(self.url, **options)
         async with opening as self._socket:
-            steering = asyncio.create_task(self._begin())
+            keepalive = asyncio.create_task(self._keep_session())
             try:
                 async for text in self._socket:
-                    self._take(json.loads(text))
+                    self._handle(json.loads(text))
             finally:
-                steering.cancel()
-                await asyncio.gather(steering, return_exceptions=True)
+                keepalive.cancel()
+                await asyncio.gather(keepalive, return_exceptions=True)
 
-    async def _begin(self) -> None:
+    async def _keep_session(self) -> None:
         """Open a session and keep it alive; hang up where Janus does not answer any more."""
         try:
-            result = await self._ask({"janus": "create"})
+            result = await self._request({"janus": "create"})
             self._session = int(result["data"]["id"])
-            self.up.set()
+            self.connected.set()
             while True:
-                await asyncio.sleep(KEPT_ALIVE)
-                await self._ask({"janus": "keepalive"})
-        except (Turned, Objection, KeyError, ValueError) as error:
+                await asyncio.sleep(KEEPALIVE_SECONDS)
+                await self._request({"janus": "keepalive"})
+        except (RequestError, JanusError, KeyError, ValueError) as error:
             log.warning("janus does not answer", extra={"reason": str(error)})
-            self.drop()
+            self.abort()
 
-    async def _on_over(self) -> None:
-        was_up = self.up.is_set()
-        self.up.clear()
+    async def _on_disconnected(self) -> None:
+        was_up = self.connected.is_set()
+        self.connected.clear()
         self._socket, self._session = None, 0
         self._handles.clear()
-        for waiting in self._asked.values():
-            if not waiting.done():
-                waiting.set_exception(Turned("media_away"))
+        for future in self._pending.values():
+            if not future.done():
+                future.set_exception(RequestError("media_away"))
         if was_up:
-            await self._lost(self)
+            await self._on_lost(self)
 
-    def _take(self, said: Frame) -> None:
-        kind = said.get("janus")
-        waiting = self._asked.get(said.get("transaction", ""))
-        if waiting is not None and not _goes_ahead(said):
-            if waiting.done():
+    def _handle(self, message: Json) -> None:
+        kind = message.get("janus")
+        future = self._pending.get(message.get("transaction", ""))
+        if future is not None and not _precedes_response(message):
+            if future.done():
                 return
             if kind == "error":
-                wrong = said.get("error", {})
-                code, text = int(wrong.get("code", 0)), str(wrong.get("reason", ""))
-                waiting.set_exception(Objection(code, text))
+                error = message.get("error", {})
+                code, text = int(error.get("code", 0)), str(error.get("reason", ""))
+                future.set_exception(JanusError(code, text))
             else:
-                waiting.set_result(said)
-        elif (heard := self._handles.get(said.get("sender", 0))) is not None:
-            heard(said)
+                future.set_result(message)
+        elif (on_event := self._handles.get(message.get("sender", 0))) is not None:
+            on_event(message)
 
 
-def _goes_ahead(said: Frame) -> bool:
+def _precedes_response(message: Json) -> bool:
     """Say whether this goes ahead of an answer: that it will come, or an offer beside it."""
-    if said.get("janus") == "ack":
-        return not str(said.get("transaction", "")).startswith("keepalive ")
-    data: Frame = said.get("plugindata", {}).get("data", {})
+    if message.get("janus") == "ack":
+        return not str(message.get("transaction", "")).startswith("keepalive ")
+    data: Json = message.get("plugindata", {}).get("data", {})
     return data.get("videoroom") == "updated"

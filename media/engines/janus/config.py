@@ -7,11 +7,13 @@ from pathlib import Path
 
 from msgspec import Struct
 
-SILENT = 3  # seconds without a word from us after which Janus ends all it does for us
-KEPT = 1000  # milliseconds for which a packet can be sent again
+SESSION_TIMEOUT_SECONDS = (
+    3  # seconds without a word from us after which Janus ends all it does for us
+)
+NACK_QUEUE_MS = 1000  # milliseconds for which a packet can be sent again
 
 
-class Wanted(Struct, frozen=True, kw_only=True):
+class JanusConfig(Struct, frozen=True, kw_only=True):
     """What differs from one Janus to the next."""
 
     folder: Path
@@ -21,60 +23,60 @@ class Wanted(Struct, frozen=True, kw_only=True):
     ports: tuple[int, int]
     plugins: Path
     transports: Path
-    unused: tuple[str, str]  # plugins and transports that stay off
+    disabled: tuple[str, str]  # plugins and transports that stay off
 
 
-def written(wanted: Wanted) -> dict[str, str]:
+def config_files(config: JanusConfig) -> dict[str, str]:
     """Return the files by their names."""
     return {
-        "janus.jcfg": _general(wanted) + _ways(wanted) + _unused(wanted),
+        "janus.jcfg": _general(config) + _ice(config) + _disabled(config),
         "janus.plugin.videoroom.jcfg": "general: { events = false }\n",
-        "janus.transport.websockets.jcfg": _api(wanted),
+        "janus.transport.websockets.jcfg": _api(config),
     }
 
 
-def _general(wanted: Wanted) -> str:
+def _general(config: JanusConfig) -> str:
     return f"""general: {{
-    configs_folder = "{wanted.folder}"
-    plugins_folder = "{wanted.plugins}"
-    transports_folder = "{wanted.transports}"
-    events_folder = "{wanted.folder}"
-    loggers_folder = "{wanted.folder}"
+    configs_folder = "{config.folder}"
+    plugins_folder = "{config.plugins}"
+    transports_folder = "{config.transports}"
+    events_folder = "{config.folder}"
+    loggers_folder = "{config.folder}"
     debug_level = 2
-    api_secret = "{wanted.secret}"
+    api_secret = "{config.secret}"
     event_loops = {os.cpu_count() or 1}
-    session_timeout = {SILENT}
+    session_timeout = {SESSION_TIMEOUT_SECONDS}
     hide_dependencies = true
 }}
 """
 
 
-def _ways(wanted: Wanted) -> str:
-    first, last = wanted.ports
+def _ice(config: JanusConfig) -> str:
+    first, last = config.ports
     # Told of no address, Janus looks at the machine's own for each connection.
-    bound = f'ice_enforce_list = "{",".join(wanted.hosts)}"' if wanted.hosts else ""
+    bound = f'ice_enforce_list = "{",".join(config.hosts)}"' if config.hosts else ""
     return f"""nat: {{
     ice_lite = true
     {bound}
     ignore_mdns = true
 }}
-media: {{ rtp_port_range = "{first}-{last}", min_nack_queue = {KEPT} }}
+media: {{ rtp_port_range = "{first}-{last}", min_nack_queue = {NACK_QUEUE_MS} }}
 """
 
 
-def _unused(wanted: Wanted) -> str:
-    plugins, transports = wanted.unused
+def _disabled(config: JanusConfig) -> str:
+    plugins, transports = config.disabled
     return f"""plugins: {{ disable = "{plugins}" }}
 transports: {{ disable = "{transports}" }}
 """
 
 
-def _api(wanted: Wanted) -> str:
+def _api(config: JanusConfig) -> str:
     return f"""general: {{
     events = false
     json = "compact"
     ws = true
-    ws_unix = "{wanted.socket}"
+    ws_unix = "{config.socket}"
     wss = false
 }}
 admin: {{ admin_ws = false, admin_wss = false }}

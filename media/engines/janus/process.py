@@ -10,27 +10,27 @@ from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from media.engines.janus.config import Wanted, written
+from media.engines.janus.config import JanusConfig, config_files
 
 if TYPE_CHECKING:
     from asyncio.subprocess import Process
     from collections.abc import Iterable
 
 log = logging.getLogger("media")
-AGAIN, AT_MOST = 0.5, 10.0  # seconds until it is started anew
-STEADY = 20.0
-STOPPING = 3.0
+RETRY_SECONDS, MAX_RETRY_SECONDS = 0.5, 10.0  # seconds until it is started anew
+STEADY_SECONDS = 20.0
+STOP_SECONDS = 3.0
 UNIX, SOCKET = "unix:", "api.sock"
-LONGEST_PATH = 100  # of a socket, with some air
+MAX_SOCKET_PATH = 100  # of a socket, with some air
 VIDEO_ROOM = "libjanus_videoroom.so"
 WEBSOCKETS = "libjanus_websockets.so"
 
 
-class NoProgram(OSError):
+class JanusNotInstalled(OSError):
     """There is no such program, or it is not a Janus with what we need."""
 
 
-class Program:
+class JanusProcess:
     """A Janus process, with a folder for its settings and its socket: `kept`, or one for now."""
 
     def __init__(
@@ -43,45 +43,52 @@ class Program:
     ) -> None:
         result = shutil.which(program)
         if result is None:
-            raise NoProgram(f"{program}: no such program")
+            raise JanusNotInstalled(f"{program}: no such program")
         self._program, self.ports, self._secret = result, ports, secret
         self._plugins, self._transports = _folders(result)
         self._hosts = tuple(hosts)
-        self._folder, self._kept = Path(), path
-        self._home: tempfile.TemporaryDirectory[str] | None = None
+        self._folder, self._fixed_folder = Path(), path
+        self._temporary: tempfile.TemporaryDirectory[str] | None = None
 
     def prepare(self) -> str:
         """Write the settings; return where it is reached when it runs."""
-        if self._kept is not None and len(str(self._kept / SOCKET)) < LONGEST_PATH:
-            self._kept.mkdir(mode=0o700, parents=True, exist_ok=True)
-            self._folder = self._kept
+        if (
+            self._fixed_folder is not None
+            and len(str(self._fixed_folder / SOCKET)) < MAX_SOCKET_PATH
+        ):
+            self._fixed_folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+            self._folder = self._fixed_folder
         else:
-            self._home = tempfile.TemporaryDirectory(prefix="nghitruong-janus-")
-            self._folder = Path(self._home.name)
-        for name, text in written(self._wanted()).items():
+            self._temporary = tempfile.TemporaryDirectory(prefix="nghitruong-janus-")
+            self._folder = Path(self._temporary.name)
+        for name, text in config_files(self._config()).items():
             (self._folder / name).write_text(text, encoding="utf-8")
         return f"{UNIX}{self._folder / SOCKET}"
 
     def close(self) -> None:
         """Leave nothing behind."""
-        if self._home is not None:
-            self._home.cleanup()
+        if self._temporary is not None:
+            self._temporary.cleanup()
 
     def command(self) -> tuple[str, ...]:
         """Return how it is started."""
-        return (*_that_dies_with_us(), self._program, "-F", str(self._folder))
+        return (*_die_with_parent(), self._program, "-F", str(self._folder))
 
     async def run(self) -> None:
         """Keep the process at work until cancelled."""
-        pause, loop = AGAIN, asyncio.get_running_loop()
+        pause, loop = RETRY_SECONDS, asyncio.get_running_loop()
         while True:
             since = loop.time()
-            status = await self._once()
+            status = await self._run_once()
             log.warning("janus has ended", extra={"status": status})
-            pause = AGAIN if loop.time() - since > STEADY else min(pause * 2, AT_MOST)
+            pause = (
+                RETRY_SECONDS
+                if loop.time() - since > STEADY_SECONDS
+                else min(pause * 2, MAX_RETRY_SECONDS)
+            )
             await asyncio.sleep(pause)
 
-    async def _once(self) -> int:
+    async def _run_once(self) -> int:
         (self._folder / SOCKET).unlink(missing_ok=True)
         process = await asyncio.create_subprocess_exec(
             *self.command(),
@@ -91,10 +98,10 @@ class Program:
         try:
             return await process.wait()
         finally:
-            await _on_stopped(process)
+            await _terminate(process)
 
-    def _wanted(self) -> Wanted:
-        return Wanted(
+    def _config(self) -> JanusConfig:
+        return JanusConfig(
             folder=self._folder,
             socket=self._folder / SOCKET,
             secret=self._secret,
@@ -102,7 +109,10 @@ class Program:
             ports=self.ports,
             plugins=self._plugins,
             transports=self._transports,
-            unused=(_but(self._plugins, VIDEO_ROOM), _but(self._transports, WEBSOCKETS)),
+            disabled=(
+                _libraries_except(self._plugins, VIDEO_ROOM),
+                _libraries_except(self._transports, WEBSOCKETS),
+            ),
         )
 
 
@@ -112,28 +122,28 @@ def _folders(program: str) -> tuple[Path, Path]:
     for path in (*root.glob("janus/plugins"), *root.glob("*/janus/plugins")):
         if list(path.glob(f"{VIDEO_ROOM}*")):
             return path, path.parent / "transports"
-    raise NoProgram(f"{program}: its video room plugin is not installed")
+    raise JanusNotInstalled(f"{program}: its video room plugin is not installed")
 
 
-def _but(folder: Path, wanted: str) -> str:
+def _libraries_except(folder: Path, wanted: str) -> str:
     """Return the names of everything in a folder that is to stay off."""
     names = sorted({f"{path.name.split('.so')[0]}.so" for path in folder.glob("*.so*")})
     return ",".join(name for name in names if name != wanted)
 
 
-def _that_dies_with_us() -> tuple[str, ...]:
+def _die_with_parent() -> tuple[str, ...]:
     """Return the words before a command that let it end when this process is killed."""
     setpriv = shutil.which("setpriv")
     return (setpriv, "--pdeathsig", "TERM", "--") if setpriv else ()
 
 
-async def _on_stopped(process: Process) -> None:
+async def _terminate(process: Process) -> None:
     if process.returncode is not None:
         return
     with suppress(ProcessLookupError):
         process.terminate()
         try:
-            async with asyncio.timeout(STOPPING):
+            async with asyncio.timeout(STOP_SECONDS):
                 await process.wait()
         except TimeoutError:
             process.kill()

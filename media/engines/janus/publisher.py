@@ -9,18 +9,18 @@ import time
 from typing import TYPE_CHECKING
 
 from hub.meeting.media.gates import Track
-from media.engines.interface import Turned
-from media.engines.janus.client import Objection
-from media.engines.janus.sdp_munging import taken
-from media.forwarding.producer import Incoming
-from media.transport.sdp import LEVEL, RATES, BadDescription, declared
+from media.engines.interface import RequestError
+from media.engines.janus.client import JanusError
+from media.engines.janus.sdp_munging import sanitize
+from media.forwarding.producer import Producer
+from media.transport.sdp import AUDIO_LEVEL_URI, MAX_BITRATES, BadDescription, track_sections
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
     from hub.meeting.people import Party
-    from media.engines.janus.client import Frame
-    from media.engines.janus.videoroom import Room
+    from media.engines.janus.client import Json
+    from media.engines.janus.videoroom import VideoRoom
     from media.forwarding.producer import Recorder
     from media.transport.sdp import Description, Section
 
@@ -28,89 +28,95 @@ if TYPE_CHECKING:
 class Stream:
     """A track at Janus: `open` is what Janus may be letting pass, `incoming` what it forwards."""
 
-    def __init__(self, sender: Sender, track: Track, section: Section) -> None:
-        self.sender, self.track, self.mid = sender, track, section.mid
+    def __init__(self, publisher: JanusPublisher, track: Track, section: Section) -> None:
+        self.publisher, self.track, self.mid = publisher, track, section.mid
         self.open = True
         self.since = time.monotonic()
-        self.incoming = Incoming(sender.party, track, self._ask, lambda _lost: None)
-        self._level_id = section.extensions.get(LEVEL, 0)
-        self._forwarded: tuple[int, int] | None = None  # our name for it, Janus's number for it
+        self.producer = Producer(
+            publisher.party, track, self._request_key_frame, lambda _lost: None
+        )
+        self._level_id = section.extensions.get(AUDIO_LEVEL_URI, 0)
+        self._forwarder: tuple[int, int] | None = None  # our name for it, Janus's number for it
 
-    async def turn(self, *, on: bool) -> None:
+    async def set_open(self, *, on: bool) -> None:
         """Open or close the gate at Janus; return when that is confirmed."""
-        room = self.sender.room
+        videoroom = self.publisher.videoroom
         if on:
             self.open = True  # from the moment it is asked for
-        await room.mute(self.sender.feed, self.mid, muted=not on)
+        await videoroom.mute(self.publisher.feed, self.mid, muted=not on)
         self.open = on
 
-    async def forward(self, *, wanted: bool) -> None:
+    async def set_forwarded(self, *, wanted: bool) -> None:
         """Have what passes forwarded to us, or no more."""
-        room, feed = self.sender.room, self.sender.feed
-        if wanted and self._forwarded is None:
-            ssrc = room.forwarded.expect(self.incoming, self._level_id)
+        videoroom, feed = self.publisher.videoroom, self.publisher.feed
+        if wanted and self._forwarder is None:
+            ssrc = videoroom.rtp_port.register(self.producer, self._level_id)
             try:
-                self._forwarded = ssrc, await room.forward(feed, self.mid, ssrc)
-            except (Objection, Turned):
-                room.forwarded.forget(ssrc)
+                self._forwarder = ssrc, await videoroom.start_forward(feed, self.mid, ssrc)
+            except (JanusError, RequestError):
+                videoroom.rtp_port.unregister(ssrc)
                 raise
-        elif not wanted and self._forwarded is not None:
-            (ssrc, number), self._forwarded = self._forwarded, None
-            room.forwarded.forget(ssrc)
-            await room.forward_no_more(feed, number)
+        elif not wanted and self._forwarder is not None:
+            (ssrc, number), self._forwarder = self._forwarder, None
+            videoroom.rtp_port.unregister(ssrc)
+            await videoroom.stop_forward(feed, number)
 
-    def forget(self) -> None:
-        if self._forwarded is not None:
-            self.sender.room.forwarded.forget(self._forwarded[0])
+    def unregister(self) -> None:
+        if self._forwarder is not None:
+            self.publisher.videoroom.rtp_port.unregister(self._forwarder[0])
 
-    def _ask(self) -> None:
-        self.sender.want_picture(self.mid)
+    def _request_key_frame(self) -> None:
+        self.publisher.request_key_frame(self.mid)
 
 
-class Sender:
+class JanusPublisher:
     """One device that publishes."""
 
-    def __init__(self, room: Room, party: Party, heard: Callable[[Frame], None]) -> None:
-        self.room, self.party = room, party
+    def __init__(
+        self, videoroom: VideoRoom, party: Party, on_event: Callable[[Json], None]
+    ) -> None:
+        self.videoroom, self.party = videoroom, party
         self.handle = 0
-        self.up = False  # before that Janus shows it to nobody
+        self.connected = False  # before that Janus shows it to nobody
         self.feed = secrets.randbelow(1 << 50) + 1
         self.streams: dict[Track, Stream] = {}
         self.fingerprint = ("", "")
         self._mids: list[str] = []
-        self._heard = heard
-        self._asking: set[asyncio.Task[Frame]] = set()
+        self._on_event = on_event
+        self._key_frame_requests: set[asyncio.Task[Json]] = set()
 
     async def publish(
         self, description: Description, offer: str, tracks: Mapping[str, Track]
     ) -> str:
         """Return the answer of Janus, every new stream shut; the device can't come before."""
         sections = self._sections(description, tracks)
-        line = self.room.line
+        client = self.videoroom.client
         first = not self.handle
         if first:
-            self.handle = await line.attach(self._heard)
-            who = {"request": "join", "ptype": "publisher", "room": self.room.number}
-            await line.say(self.handle, who | {"id": self.feed})
-        asked = {"request": "publish" if first else "configure"}
-        rate = {"bitrate": sum(RATES[track] for track in sections)}
-        said = await line.say(self.handle, asked | rate, ("offer", taken(offer, tracks)))
+            self.handle = await client.attach(self._on_event)
+            join = {"request": "join", "ptype": "publisher", "room": self.videoroom.number}
+            await client.message(self.handle, join | {"id": self.feed})
+        request = {"request": "publish" if first else "configure"}
+        rate = {"bitrate": sum(MAX_BITRATES[track] for track in sections)}
+        response = await client.message(
+            self.handle, request | rate, ("offer", sanitize(offer, tracks))
+        )
         new = {
             track: Stream(self, track, section)
             for track, section in sections.items()
             if track not in self.streams
         }
-        await asyncio.gather(*(stream.turn(on=False) for stream in new.values()))
+        await asyncio.gather(*(stream.set_open(on=False) for stream in new.values()))
         self.streams |= new
         self.fingerprint = description.fingerprint
         self._mids = [section.mid for section in description.sections]
-        return str(said["jsep"]["sdp"])
+        return str(response["jsep"]["sdp"])
 
     def _sections(
         self, description: Description, tracks: Mapping[str, Track]
     ) -> dict[Track, Section]:
         """Return the section of each track: those known before are where they were."""
-        sections = declared(description, tracks)
+        sections = track_sections(description, tracks)
         mids = [section.mid for section in description.sections]
         if mids[: len(self._mids)] != self._mids:
             raise BadDescription("other sections than before")
@@ -122,28 +128,28 @@ class Sender:
     async def record(self, recorder: Recorder | None) -> None:
         """Hand what passes to a recorder; voices are forwarded in any case, for their levels."""
         for track, stream in self.streams.items():
-            stream.incoming.recorder = recorder
+            stream.producer.recorder = recorder
             wanted = recorder is not None or track is Track.VOICE
-            await stream.forward(wanted=wanted)
+            await stream.set_forwarded(wanted=wanted)
 
-    def want_picture(self, mid: str) -> None:
+    def request_key_frame(self, mid: str) -> None:
         """Ask the device for a whole picture; nobody waits for it."""
-        asked = {"request": "configure", "streams": [{"mid": mid, "keyframe": True}]}
-        task = asyncio.create_task(self._say(asked))
-        self._asking.add(task)
-        task.add_done_callback(self._asking.discard)
+        request = {"request": "configure", "streams": [{"mid": mid, "keyframe": True}]}
+        task = asyncio.create_task(self._send_ignoring_errors(request))
+        self._key_frame_requests.add(task)
+        task.add_done_callback(self._key_frame_requests.discard)
 
-    async def _say(self, asked: Frame) -> Frame:
-        with contextlib.suppress(Objection, Turned):
-            return await self.room.line.say(self.handle, asked)
+    async def _send_ignoring_errors(self, request: Json) -> Json:
+        with contextlib.suppress(JanusError, RequestError):
+            return await self.videoroom.client.message(self.handle, request)
         return {}
 
     async def close(self) -> None:
         """Say good-bye, and take nothing more of them; where Janus does not confirm, hang up."""
         for stream in self.streams.values():
-            stream.forget()
+            stream.unregister()
         try:
-            await self.room.kick(self.feed)
-            await self.room.line.detach(self.handle)
-        except (Objection, Turned):
-            self.room.line.drop()
+            await self.videoroom.kick(self.feed)
+            await self.videoroom.client.detach(self.handle)
+        except (JanusError, RequestError):
+            self.videoroom.client.abort()

@@ -8,26 +8,26 @@ from collections import defaultdict
 from typing import TYPE_CHECKING
 
 from hub.meeting.media.gates import Track
-from media.engines.interface import Turned
-from media.engines.janus.client import Objection
-from media.forwarding.policy import CLOSED, Orders, Passing
+from media.engines.interface import RequestError
+from media.engines.janus.client import JanusError
+from media.forwarding.policy import CLOSED, Lease, Policy
 
 if TYPE_CHECKING:
     from collections.abc import Coroutine, Iterable
 
     from hub.meeting.people import Party
     from media.engines.janus.client import JanusClient
-    from media.engines.janus.publisher import Sender, Stream
-    from media.engines.janus.subscriber import Receiver, Slot
-    from media.engines.janus.videoroom import Room
+    from media.engines.janus.publisher import JanusPublisher, Stream
+    from media.engines.janus.subscriber import JanusSubscriber, Slot
+    from media.engines.janus.videoroom import VideoRoom
     from media.forwarding.producer import Recorder
 
-DRAINED = 0.02  # seconds in which a packet that Janus has taken in before it was told is out
+DRAIN_SECONDS = 0.02  # seconds in which a packet that Janus has taken in before it was told is out
 NOBODY: frozenset[str] = frozenset()
 Key = tuple["Party", Track]
 
 
-class Exchange:
+class JanusRouter:
     """One meeting's connections, under the orders of its hubs.
 
     Nothing passes but by two openings: the stream's gate at Janus, and a slot that Janus feeds
@@ -35,208 +35,216 @@ class Exchange:
     """
 
     def __init__(self) -> None:
-        self.orders = Orders()
-        self.rooms: dict[JanusClient, Room] = {}
-        self.senders: dict[str, Sender] = {}
-        self.receivers: dict[str, Receiver] = {}
+        self.lease = Lease()
+        self.rooms: dict[JanusClient, VideoRoom] = {}
+        self.publishers: dict[str, JanusPublisher] = {}
+        self.subscribers: dict[str, JanusSubscriber] = {}
         self._recorder: Recorder | None = None
-        self._unforwarded = False
-        self._passing = CLOSED
-        self._turning = asyncio.Lock()
+        self._forward_pending = False
+        self._policy = CLOSED
+        self._lock = asyncio.Lock()
         self._closing: set[asyncio.Task[None]] = set()
-        self._settling: asyncio.Task[None] | None = None
-        self._doubtful = float("-inf")
+        self._reconciling: asyncio.Task[None] | None = None
+        self._unconfirmed_until = float("-inf")
 
     # Who is connected.
 
     def connection_of(self, party: Party) -> str | None:
         """Return the connection by which a party publishes."""
-        result = (key for key, sender in self.senders.items() if sender.party == party)
+        result = (key for key, publisher in self.publishers.items() if publisher.party == party)
         return next(result, None)
 
-    def leave(self, connection: str) -> None:
+    def remove(self, connection: str) -> None:
         """A device has gone; what it showed is shown nowhere any more."""
-        self.receivers.pop(connection, None)
-        sender = self.senders.pop(connection, None)
-        if sender is None:
+        self.subscribers.pop(connection, None)
+        publisher = self.publishers.pop(connection, None)
+        if publisher is None:
             return
         now = time.monotonic()
-        for stream in sender.streams.values():
-            stream.incoming.open_into(NOBODY, now, now)
-        for receiver in self.receivers.values():
-            for slot in receiver.slots:
-                if slot.source is not None and slot.source.sender is sender:
+        for stream in publisher.streams.values():
+            stream.producer.set_gate(NOBODY, now, now)
+        for subscriber in self.subscribers.values():
+            for slot in subscriber.slots:
+                if slot.source is not None and slot.source.publisher is publisher:
                     slot.source = None
 
-    def close(self, device: Sender | Receiver) -> None:
+    def close(self, peer: JanusPublisher | JanusSubscriber) -> None:
         """Part with a device; nothing is settled until that is confirmed."""
-        closing = asyncio.create_task(device.close())
+        closing = asyncio.create_task(peer.close())
         self._closing.add(closing)
         closing.add_done_callback(self._closing.discard)
 
-    def up(self, device: Sender | Receiver) -> None:
+    def on_connected(self, peer: JanusPublisher | JanusSubscriber) -> None:
         """A device is connected: what waits for it can be shown."""
-        device.up = True
-        self._settling = asyncio.create_task(self._settle_again(self._settling))
+        peer.connected = True
+        self._reconciling = asyncio.create_task(self._reconcile_after(self._reconciling))
 
-    async def _settle_again(self, before: asyncio.Task[None] | None) -> None:
+    async def _reconcile_after(self, before: asyncio.Task[None] | None) -> None:
         if before is not None:
             await asyncio.gather(before, return_exceptions=True)
-        await self.settle()
+        await self.reconcile()
 
-    async def closed(self) -> None:
+    async def wait_closed(self) -> None:
         """Wait until every device that has been parted with is gone."""
         await asyncio.gather(*self._closing)
 
-    async def end(self) -> None:
+    async def destroy(self) -> None:
         """Leave nothing behind at any Janus."""
-        if self._settling is not None:
-            await asyncio.gather(self._settling, return_exceptions=True)
-        await self.closed()
+        if self._reconciling is not None:
+            await asyncio.gather(self._reconciling, return_exceptions=True)
+        await self.wait_closed()
         await asyncio.gather(*(room.close() for room in self.rooms.values()))
 
-    def doubt(self, seconds: float) -> None:
+    def suspend_confirmations(self, seconds: float) -> None:
         """Be sure of nothing for so long: a Janus that can't be told may not have ended yet."""
-        self._doubtful = max(self._doubtful, time.monotonic() + seconds)
+        self._unconfirmed_until = max(self._unconfirmed_until, time.monotonic() + seconds)
 
     # What passes.
 
-    async def order(self, number: int, passing: Passing) -> bool:
+    async def order(self, number: int, policy: Policy) -> bool:
         """Let this pass and nothing else; True when it is so."""
-        if not self.orders.take(number, passing, time.monotonic()):
+        if not self.lease.renew(number, policy, time.monotonic()):
             return False
-        return await self.settle() and time.monotonic() > self._doubtful
+        return await self.reconcile() and time.monotonic() > self._unconfirmed_until
 
-    async def lapse(self, now: float) -> bool:
+    async def expire(self, now: float) -> bool:
         """Close everything where no order holds any more; say whether this has just happened."""
-        if self._passing is CLOSED or not self.orders.lapsed(now):
+        if self._policy is CLOSED or not self.lease.expired(now):
             return False
-        await self.settle()
+        await self.reconcile()
         return True
 
-    async def settle(self) -> bool:
+    async def reconcile(self) -> bool:
         """Bring gates and slots in line with the orders and with who is there.
 
         What has to be shut is shut first; False where a Janus has not confirmed it.
         """
-        async with self._turning:
+        async with self._lock:
             now = time.monotonic()
-            standing = self.orders.standing(now)
-            rooms = _rooms(standing)
+            policy = self.lease.policy_at(now)
+            rooms = _rooms(policy)
             self._open_here(rooms, now)
-            shut = await self._shut(standing, rooms)
-            await self.closed()
-            if shut:
-                await self._open(standing, rooms)
-            if self._unforwarded:
-                await self.forward()
-            self._passing = standing
-            return shut
+            confirmed = await self._close_gates(policy, rooms)
+            await self.wait_closed()
+            if confirmed:
+                await self._open_gates(policy, rooms)
+            if self._forward_pending:
+                await self.update_forwarders()
+            self._policy = policy
+            return confirmed
 
     def _open_here(self, rooms: dict[Key, set[str]], now: float) -> None:
         """Open and close our own gate as well: before the recorder, and for levels."""
         for stream in self._streams():
-            open_into = frozenset(rooms.get(_key(stream), NOBODY))
-            stream.incoming.open_into(open_into, now, self.orders.until)
+            set_gate = frozenset(rooms.get(_key(stream), NOBODY))
+            stream.producer.set_gate(set_gate, now, self.lease.until)
 
-    async def _shut(self, standing: Passing, rooms: dict[Key, set[str]]) -> bool:
+    async def _close_gates(self, policy: Policy, rooms: dict[Key, set[str]]) -> bool:
         work: list[tuple[JanusClient, Coroutine[None, None, None]]] = [
-            (stream.sender.room.line, stream.turn(on=False))
+            (stream.publisher.videoroom.client, stream.set_open(on=False))
             for stream in self._streams()
             if stream.open and _key(stream) not in rooms
         ]
-        for receiver in self.receivers.values():
-            away: dict[Slot, Stream | None] = {
+        for subscriber in self.subscribers.values():
+            cleared: dict[Slot, Stream | None] = {
                 slot: None
-                for slot in receiver.slots
+                for slot in subscriber.slots
                 if slot.source is not None
-                and not (slot.wish and _may(receiver, slot.source, standing, rooms))
+                and not (slot.selected and _may(subscriber, slot.source, policy, rooms))
             }
-            if away:
-                work.append((receiver.room.line, receiver.show(away)))
+            if cleared:
+                work.append((subscriber.videoroom.client, subscriber.switch(cleared)))
         if not work:
             return True
         done = await asyncio.gather(*(entry for _, entry in work), return_exceptions=True)
-        await asyncio.sleep(DRAINED)
-        unconfirmed = {line for (line, _), what in zip(work, done, strict=True) if _failed(what)}
-        for line in unconfirmed:
-            line.drop()  # which ends all that hangs on it
+        await asyncio.sleep(DRAIN_SECONDS)
+        unconfirmed = {
+            client for (client, _), outcome in zip(work, done, strict=True) if _failed(outcome)
+        }
+        for client in unconfirmed:
+            client.abort()  # which ends all that hangs on it
         return not unconfirmed
 
-    async def _open(self, standing: Passing, rooms: dict[Key, set[str]]) -> None:
-        closed = (stream for stream in self._streams() if not stream.open and _key(stream) in rooms)
+    async def _open_gates(self, policy: Policy, rooms: dict[Key, set[str]]) -> None:
+        muted = (stream for stream in self._streams() if not stream.open and _key(stream) in rooms)
         opened = await asyncio.gather(
-            *(stream.turn(on=True) for stream in closed), return_exceptions=True
+            *(stream.set_open(on=True) for stream in muted), return_exceptions=True
         )
-        here = {_key(stream): stream for stream in self._streams() if stream.sender.up}
-        showing = []
-        for receiver in self.receivers.values():
-            wanted = {slot: here.get(slot.wish) for slot in receiver.slots if slot.wish}
+        live = {_key(stream): stream for stream in self._streams() if stream.publisher.connected}
+        switches = []
+        for subscriber in self.subscribers.values():
+            wanted = {slot: live.get(slot.selected) for slot in subscriber.slots if slot.selected}
             changes: dict[Slot, Stream | None] = {
                 slot: stream
                 for slot, stream in wanted.items()
                 if stream is not None
                 and stream is not slot.source
-                and _may(receiver, stream, standing, rooms)
+                and _may(subscriber, stream, policy, rooms)
             }
-            if changes and receiver.answered:
-                showing.append(receiver.show(changes))
-        for what in (*opened, *await asyncio.gather(*showing, return_exceptions=True)):
-            _failed(what)  # opened with what comes next, or gone
+            if changes and subscriber.answered:
+                switches.append(subscriber.switch(changes))
+        for outcome in (*opened, *await asyncio.gather(*switches, return_exceptions=True)):
+            _failed(outcome)  # opened with what comes next, or gone
 
     def _streams(self) -> Iterable[Stream]:
-        return [stream for sender in self.senders.values() for stream in sender.streams.values()]
+        return [
+            stream
+            for publisher in self.publishers.values()
+            for stream in publisher.streams.values()
+        ]
 
     def tick(self, now: float) -> None:
         """Make up for requests for pictures that came too soon."""
         for stream in self._streams():
-            stream.incoming.tick(now)
+            stream.producer.tick(now)
 
     # What is known of it.
 
     async def record(self, recorder: Recorder | None) -> None:
         """Hand what passes to a recorder as well."""
         self._recorder = recorder
-        await self.forward()
+        await self.update_forwarders()
 
-    async def forward(self) -> None:
+    async def update_forwarders(self) -> None:
         """Have forwarded to us what is wanted; what fails is tried again with the next order."""
-        work = (sender.record(self._recorder) for sender in list(self.senders.values()))
+        work = (publisher.record(self._recorder) for publisher in list(self.publishers.values()))
         done = await asyncio.gather(*work, return_exceptions=True)
         failed = [_failed(entry) for entry in done]
-        self._unforwarded = any(failed)
+        self._forward_pending = any(failed)
 
     def levels(self, now: float) -> dict[Party, int]:
         """Return how loud the open voices are."""
         return {
-            stream.sender.party: stream.incoming.level.at(now)
+            stream.publisher.party: stream.producer.level.at(now)
             for stream in self._streams()
-            if stream.track is Track.VOICE and stream.incoming.rooms
+            if stream.track is Track.VOICE and stream.producer.rooms
         }
 
 
 def _key(stream: Stream) -> Key:
-    return stream.sender.party, stream.track
+    return stream.publisher.party, stream.track
 
 
-def _rooms(standing: Passing) -> dict[Key, set[str]]:
+def _rooms(policy: Policy) -> dict[Key, set[str]]:
     """Return the rooms into which each open gate lets pass."""
     rooms: dict[Key, set[str]] = defaultdict(set)
-    for gate in standing.open:
+    for gate in policy.open:
         rooms[gate.party, gate.track].add(gate.room)
     return dict(rooms)
 
 
-def _may(receiver: Receiver, stream: Stream, standing: Passing, rooms: dict[Key, set[str]]) -> bool:
+def _may(
+    subscriber: JanusSubscriber, stream: Stream, policy: Policy, rooms: dict[Key, set[str]]
+) -> bool:
     """Say whether the orders let this device have a stream: nobody has their own voice."""
-    own_voice = stream.track is Track.VOICE and stream.sender.party == receiver.party
-    here = receiver.business in rooms.get(_key(stream), NOBODY)
-    together = receiver.room is stream.sender.room
-    return receiver.party in standing.listening and here and together and not own_voice
+    own_voice = stream.track is Track.VOICE and stream.publisher.party == subscriber.party
+    live = subscriber.room in rooms.get(_key(stream), NOBODY)
+    together = subscriber.videoroom is stream.publisher.videoroom
+    return subscriber.party in policy.listening and live and together and not own_voice
 
 
-def _failed(what: BaseException | None) -> bool:
+def _failed(outcome: BaseException | None) -> bool:
     """Say whether something could not be confirmed; what nobody has thought of is a bug."""
-    if what is not None and not isinstance(what, (Turned, Objection)):
-        raise what
-    return what is not None
+    if outcome is not None and not isinstance(outcome, (RequestError, JanusError)):
+        raise outcome
+    return outcome is not None

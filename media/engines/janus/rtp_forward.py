@@ -8,21 +8,21 @@ import time
 from struct import Struct as Layout
 from typing import TYPE_CHECKING
 
-from media.rtp.packet import read
+from media.rtp.packet import parse
 
 if TYPE_CHECKING:
-    from media.forwarding.producer import Incoming
+    from media.forwarding.producer import Producer
 
-STREAM = Layout("!L").unpack_from
-SHORTEST = 12
+READ_SSRC = Layout("!L").unpack_from
+RTP_HEADER_BYTES = 12
 
 
-class Forwarded(asyncio.DatagramProtocol):
+class RtpForwardPort(asyncio.DatagramProtocol):
     """A UDP port; each forwarded stream is known by a name (SSRC) that we have made up."""
 
     def __init__(self) -> None:
         self.port = 0
-        self._streams: dict[int, tuple[Incoming, int]] = {}
+        self._streams: dict[int, tuple[Producer, int]] = {}
         self._transport: asyncio.DatagramTransport | None = None
 
     async def open(self, host: str) -> None:
@@ -39,23 +39,23 @@ class Forwarded(asyncio.DatagramProtocol):
         self.port = 0
         self._streams.clear()
 
-    def expect(self, incoming: Incoming, level_id: int) -> int:
+    def register(self, producer: Producer, level_id: int) -> int:
         """Return the name under which a track is to be forwarded."""
         ssrc = secrets.randbelow((1 << 32) - 1) + 1
-        self._streams[ssrc] = incoming, level_id
+        self._streams[ssrc] = producer, level_id
         return ssrc
 
-    def forget(self, ssrc: int) -> None:
+    def unregister(self, ssrc: int) -> None:
         self._streams.pop(ssrc, None)
 
     def datagram_received(self, data: bytes, _address: object) -> None:
         """Take a packet; one whose name nobody has given out is nobody's."""
-        if len(data) < SHORTEST:
+        if len(data) < RTP_HEADER_BYTES:
             return
-        result = self._streams.get(STREAM(data, 8)[0])
-        packet = read(data, result[1]) if result else None
+        result = self._streams.get(READ_SSRC(data, 8)[0])
+        packet = parse(data, result[1]) if result else None
         if result is not None and packet is not None:
-            result[0].take(packet, time.monotonic())
+            result[0].receive(packet, time.monotonic())
 
-    def error_received(self, _wrong: Exception) -> None:
+    def error_received(self, _error: Exception) -> None:
         """What finds nobody is lost, as on any network."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import secrets
 from typing import TYPE_CHECKING, Self
 
-from media.engines.janus.process import UNIX, Program
+from media.engines.janus.process import UNIX, JanusProcess
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -13,10 +13,10 @@ if TYPE_CHECKING:
 
     from hub.settings import Settings
 
-ELSEWHERE = ("ws://", "wss://", UNIX)
+URL_PREFIXES = ("ws://", "wss://", UNIX)
 
 
-class Servers:
+class JanusServers:
     """The servers by the words of the settings: each a program, or where one is reached."""
 
     def __init__(
@@ -27,12 +27,14 @@ class Servers:
         ports: tuple[int, int] = (0, 0),
         folder: Path | None = None,
     ) -> None:
-        self._elsewhere = [name for name in names if name.startswith(ELSEWHERE)]
-        self._secret, self._ours = secret, secrets.token_hex(16)
-        started = [name for name in names if not name.startswith(ELSEWHERE)]
-        parts = zip(started, _parts(ports, len(started)), strict=True)
-        self.programs = [
-            Program(name, hosts, part, self._ours, folder / str(number) if folder else None)
+        self._external = [name for name in names if name.startswith(URL_PREFIXES)]
+        self._secret, self._managed_secret = secret, secrets.token_hex(16)
+        managed = [name for name in names if not name.startswith(URL_PREFIXES)]
+        parts = zip(managed, _split_ports(ports, len(managed)), strict=True)
+        self.processes = [
+            JanusProcess(
+                name, hosts, part, self._managed_secret, folder / str(number) if folder else None
+            )
             for number, (name, part) in enumerate(parts)
         ]
         self.addresses = tuple((host, ports[0]) for host in hosts)
@@ -50,17 +52,17 @@ class Servers:
 
     def prepare(self) -> Iterator[tuple[str, str]]:
         """Yield where each is reached, and the word it asks for."""
-        for name in self._elsewhere:
+        for name in self._external:
             yield name, self._secret
-        for program in self.programs:
-            yield program.prepare(), self._ours
+        for process in self.processes:
+            yield process.prepare(), self._managed_secret
 
     def close(self) -> None:
-        for program in self.programs:
-            program.close()
+        for process in self.processes:
+            process.close()
 
 
-def _parts(ports: tuple[int, int], count: int) -> Iterator[tuple[int, int]]:
+def _split_ports(ports: tuple[int, int], count: int) -> Iterator[tuple[int, int]]:
     """Yield for each program a range of ports of its own."""
     first, last = ports
     size = (last - first + 1) // count if count else 0

@@ -7,25 +7,25 @@ import contextlib
 import secrets
 from typing import TYPE_CHECKING
 
-from media.engines.interface import Turned
-from media.engines.janus.client import Objection
+from media.engines.interface import RequestError
+from media.engines.janus.client import JanusError
 
 if TYPE_CHECKING:
-    from media.engines.janus.client import Frame, JanusClient
-    from media.engines.janus.rtp_forward import Forwarded
+    from media.engines.janus.client import JanusClient, Json
+    from media.engines.janus.rtp_forward import RtpForwardPort
 
-MOST_SENDING = 1000
+MAX_PUBLISHERS = 1000
 NO_SUCH_FEED, NO_SUCH_ROOM = 428, 426
-PLACEHOLDERS = {"audio": "0", "video": "1"}  # what a slot shows while it shows nothing
+DUMMY_MIDS = {"audio": "0", "video": "1"}  # what a slot shows while it shows nothing
 
 
-class Room:
+class VideoRoom:
     """A VideoRoom, its placeholders, and what can be asked of it as its owner."""
 
-    def __init__(self, line: JanusClient, forwarded: Forwarded) -> None:
-        self.line, self.forwarded = line, forwarded
+    def __init__(self, client: JanusClient, rtp_port: RtpForwardPort) -> None:
+        self.client, self.rtp_port = client, rtp_port
         self.number = secrets.randbelow(1 << 50) + 1
-        self.nobody = 0  # the feed of the placeholders
+        self.dummy_feed = 0  # the feed of the placeholders
         self._secret = secrets.token_hex(16)
         self._handle = 0
         self._opening = asyncio.Lock()
@@ -33,57 +33,57 @@ class Room:
     async def open(self) -> None:
         """Make the room, once; raise Turned where Janus can't be reached."""
         async with self._opening:
-            if not self.nobody:
-                self._handle = await self.line.attach(lambda _: None)
-                await self.line.say(self._handle, self._made())
-                self.nobody = await self._placeholders()
+            if not self.dummy_feed:
+                self._handle = await self.client.attach(lambda _: None)
+                await self.client.message(self._handle, self._create_request())
+                self.dummy_feed = await self._find_dummy_feed()
 
     async def close(self) -> None:
         """Leave nothing behind at a Janus that goes on without us."""
-        with contextlib.suppress(Objection, Turned):
-            await self._own({"request": "destroy"})
-            await self.line.detach(self._handle)
+        with contextlib.suppress(JanusError, RequestError):
+            await self._admin_request({"request": "destroy"})
+            await self.client.detach(self._handle)
 
     async def mute(self, feed: int, mid: str, *, muted: bool) -> None:
         """Close or open the gate of a stream; one that is gone is closed."""
-        asked = {"request": "moderate", "id": feed, "mid": mid, "mute": muted}
-        with _gone_is_closed():
-            await self._own(asked)
+        request = {"request": "moderate", "id": feed, "mid": mid, "mute": muted}
+        with _ignore_missing():
+            await self._admin_request(request)
 
     async def kick(self, feed: int) -> None:
         """Take nothing more from a publisher, from this moment on."""
-        with _gone_is_closed():
-            await self._own({"request": "kick", "id": feed})
+        with _ignore_missing():
+            await self._admin_request({"request": "kick", "id": feed})
 
-    async def forward(self, feed: int, mid: str, ssrc: int) -> int:
+    async def start_forward(self, feed: int, mid: str, ssrc: int) -> int:
         """Have what passes the gate of a stream forwarded to us; return the forwarder's number."""
-        host = self.line.near
-        streams = [{"mid": mid, "host": host, "port": self.forwarded.port, "ssrc": ssrc}]
-        asked = {"request": "rtp_forward", "publisher_id": feed, "streams": streams}
-        result = await self._own(asked | {"host": host})
+        host = self.client.local_host
+        streams = [{"mid": mid, "host": host, "port": self.rtp_port.port, "ssrc": ssrc}]
+        request = {"request": "rtp_forward", "publisher_id": feed, "streams": streams}
+        result = await self._admin_request(request | {"host": host})
         return int(result["forwarders"][0]["stream_id"])
 
-    async def forward_no_more(self, feed: int, forwarder: int) -> None:
-        asked = {"request": "stop_rtp_forward", "publisher_id": feed, "stream_id": forwarder}
-        with _gone_is_closed():
-            await self._own(asked)
+    async def stop_forward(self, feed: int, forwarder: int) -> None:
+        request = {"request": "stop_rtp_forward", "publisher_id": feed, "stream_id": forwarder}
+        with _ignore_missing():
+            await self._admin_request(request)
 
-    async def _own(self, asked: Frame) -> Frame:
-        return await self.line.say(
-            self._handle, asked | {"room": self.number, "secret": self._secret}
+    async def _admin_request(self, request: Json) -> Json:
+        return await self.client.message(
+            self._handle, request | {"room": self.number, "secret": self._secret}
         )
 
-    async def _placeholders(self) -> int:
-        payload = await self._own({"request": "listparticipants"})
+    async def _find_dummy_feed(self) -> int:
+        payload = await self._admin_request({"request": "listparticipants"})
         return int(next(entry["id"] for entry in payload["participants"] if entry.get("dummy")))
 
-    def _made(self) -> Frame:
+    def _create_request(self) -> Json:
         return {
             "request": "create",
             "room": self.number,
             "secret": self._secret,
             "is_private": True,
-            "publishers": MOST_SENDING,
+            "publishers": MAX_PUBLISHERS,
             "audiocodec": "opus",
             "videocodec": "vp8",
             "dummy_publisher": True,
@@ -96,9 +96,9 @@ class Room:
 
 
 @contextlib.contextmanager
-def _gone_is_closed():  # type: ignore[no-untyped-def]
+def _ignore_missing():  # type: ignore[no-untyped-def]
     try:
         yield
-    except Objection as objection:
-        if objection.code not in (NO_SUCH_FEED, NO_SUCH_ROOM):
+    except JanusError as error:
+        if error.code not in (NO_SUCH_FEED, NO_SUCH_ROOM):
             raise

@@ -10,8 +10,15 @@ import socket
 from typing import TYPE_CHECKING, Self
 
 from media.transport import srtp, stun
-from media.transport.dtls import Handshake
-from media.transport.sdp import LEVEL, OPUS, PICTURE_TYPE, REPEATED_TYPE, VOICE_TYPE, read
+from media.transport.dtls import DtlsTransport
+from media.transport.sdp import (
+    AUDIO_LEVEL_URI,
+    OPUS,
+    OPUS_PAYLOAD_TYPE,
+    RTX_PAYLOAD_TYPE,
+    VP8_PAYLOAD_TYPE,
+    parse,
+)
 from media.transport.srtp import OUT
 
 if TYPE_CHECKING:
@@ -20,12 +27,16 @@ if TYPE_CHECKING:
 LEVEL_ID = 1
 CANDIDATE = re.compile(r"a=candidate:\S+ 1 udp \d+ ([\d.]+) (\d+) ")
 WRITTEN = {
-    "audio": (f"{VOICE_TYPE}", f"a=rtpmap:{VOICE_TYPE} {OPUS}", f"a=extmap:{LEVEL_ID} {LEVEL}"),
+    "audio": (
+        f"{OPUS_PAYLOAD_TYPE}",
+        f"a=rtpmap:{OPUS_PAYLOAD_TYPE} {OPUS}",
+        f"a=extmap:{LEVEL_ID} {AUDIO_LEVEL_URI}",
+    ),
     "video": (
-        f"{PICTURE_TYPE} {REPEATED_TYPE}",
-        f"a=rtpmap:{PICTURE_TYPE} VP8/90000",
-        f"a=rtpmap:{REPEATED_TYPE} rtx/90000",
-        f"a=fmtp:{REPEATED_TYPE} apt={PICTURE_TYPE}",
+        f"{VP8_PAYLOAD_TYPE} {RTX_PAYLOAD_TYPE}",
+        f"a=rtpmap:{VP8_PAYLOAD_TYPE} VP8/90000",
+        f"a=rtpmap:{RTX_PAYLOAD_TYPE} rtx/90000",
+        f"a=fmtp:{RTX_PAYLOAD_TYPE} apt={VP8_PAYLOAD_TYPE}",
     ),
 }
 FEEDBACK = range(192, 224)  # the second byte of RTCP
@@ -40,9 +51,9 @@ class Connection:
         self.over = False
         self._reached = reached
         self._socket: socket.socket | None = None
-        self._handshake = Handshake(self, self._on_ended, role="client")
+        self._handshake = DtlsTransport(self, self._on_ended, role="client")
         self._answered = asyncio.Event()
-        self._seals: srtp.Seals | None = None
+        self._keys: srtp.SrtpSession | None = None
         self._ssrc = secrets.randbelow(1 << 28) * 16 + 1
         self._knocks = b""
 
@@ -56,7 +67,7 @@ class Connection:
 
     def answer(self, offer: str) -> str:
         """Take everything that is offered."""
-        kinds = [section.kind for section in read(offer).sections]
+        kinds = [section.kind for section in parse(offer).sections]
         return self._described("active", "recvonly", kinds)
 
     def _described(self, setup: str, direction: str, kinds: Sequence[str]) -> str:
@@ -75,19 +86,21 @@ class Connection:
     async def connect(self, text: str) -> Self:
         """Connect to the address that the other end has described, and agree on keys."""
         await self.move(text)
-        self._seals = await self._handshake.agree(*read(text).fingerprint, self.patience)
+        self._keys = await self._handshake.handshake(*parse(text).fingerprint, self.patience)
         return self
 
     async def move(self, text: str) -> None:
         """Knock from a new address."""
         self._shut()
-        there, reached = read(text), self._reached or _first_address(text)
+        there, reached = parse(text), self._reached or _first_address(text)
         self._socket = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
         self._socket.setblocking(False)
         asyncio.get_running_loop().add_reader(self._socket.fileno(), self._read, self._socket)
         self._socket.connect(reached)
         self._answered.clear()
-        self._knocks = stun.knock(secrets.token_bytes(12), f"{there.username}:here", there.password)
+        self._knocks = stun.binding_request(
+            secrets.token_bytes(12), f"{there.username}:here", there.password
+        )
         self.stay()
         async with asyncio.timeout(self.patience):
             await self._answered.wait()
@@ -98,21 +111,21 @@ class Connection:
 
     def seal(self, packet: bytes) -> None:
         """Send a packet of sound or picture."""
-        if self._seals is not None:
+        if self._keys is not None:
             OUT[: len(packet)] = packet
-            self.send(OUT[: srtp.close(self._seals.handle, len(packet))])
+            self.send(OUT[: srtp.protect(self._keys.handle, len(packet))])
 
     def report(self, feedback: bytes) -> None:
         """Send a report on what was sent or has come."""
-        if self._seals is not None:
-            self.send(self._seals.close_feedback(feedback))
+        if self._keys is not None:
+            self.send(self._keys.protect_rtcp(feedback))
 
     def send(self, data: bytes | memoryview) -> None:
         if self._socket is not None:
             with contextlib.suppress(OSError):  # what finds no room, or nobody, is lost
                 self._socket.send(data)
 
-    def take(self, seals: srtp.Seals, data: bytes) -> None:
+    def take(self, keys: srtp.SrtpSession, data: bytes) -> None:
         """Take a sealed packet; a device that only sends has no use for any."""
 
     async def bye(self) -> None:
@@ -138,8 +151,8 @@ class Connection:
                 self._answered.set()
             elif data[0] < 64:
                 self._handshake.feed(data)
-            elif self._seals is not None:
-                self.take(self._seals, data)
+            elif self._keys is not None:
+                self.take(self._keys, data)
 
     def _on_ended(self) -> None:
         self.over = True

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from hub.meeting.media.gates import Track
 from media.rtp.sender_reports import ntp
 from media.transport import rtcp
-from media.transport.sdp import PICTURE_TYPE, VOICE_TYPE
+from media.transport.sdp import OPUS_PAYLOAD_TYPE, VP8_PAYLOAD_TYPE
 from nghitruong.demo.afar.connection import LEVEL_ID, Connection
 from nghitruong.demo.afar.reels import LOOP, TICK, WHOLE_EVERY
 
@@ -32,14 +32,16 @@ class Stream:
         self._packets = self._octets = self._pictures = 0
 
     def sound(self, tick: int, data: bytes, level: int) -> None:
-        self._send(0x90, VOICE_TYPE, tick, pack("!HHBBxx", 0xBEDE, 1, LEVEL_ID << 4, level) + data)
+        self._send(
+            0x90, OPUS_PAYLOAD_TYPE, tick, pack("!HHBBxx", 0xBEDE, 1, LEVEL_ID << 4, level) + data
+        )
 
     def picture(self, tick: int, data: bytes) -> None:
         self._pictures += 1
         for at in range(0, len(data), PAYLOAD):
             head = pack("!BBH", 0x80 if at else 0x90, 0x80, 0x8000 | self._pictures & 0x7FFF)
             marker = 0x80 if at + PAYLOAD >= len(data) else 0
-            self._send(0x80, marker | PICTURE_TYPE, tick, head + data[at : at + PAYLOAD])
+            self._send(0x80, marker | VP8_PAYLOAD_TYPE, tick, head + data[at : at + PAYLOAD])
 
     def report(self, tick: int, moment: float) -> None:
         """Say when a tick was: by this receivers keep lips and voice together."""

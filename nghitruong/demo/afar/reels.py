@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, NamedTuple
 import av
 
 from hub.meeting.media.gates import Track
-from media.clips.encoder import PictureEncoder
+from media.clips.encoder import Vp8Encoder
 from nghitruong.demo.afar import voice
 from nghitruong.demo.afar.pictures import Pose, draw_picture
 
@@ -62,7 +62,7 @@ def _reel(sound: array[int], picture: Callable[[Pose], av.VideoFrame]) -> Reel:
     levels = [_level(samples) for samples in ticks]
     frames = {Track.VOICE: _voice(ticks)}
     for track, (every, size) in PICTURES.items():
-        encoder = PictureEncoder(size, qmin="8", qmax="8")  # or flat colours flicker
+        encoder = Vp8Encoder(size, qmin="8", qmax="8")  # or flat colours flicker
         frames[track] = {
             tick: encoder.encode(picture(_pose(tick, levels[tick])), key=tick % WHOLE_EVERY == 0)
             for tick in range(0, LOOP, every)

@@ -1,8 +1,8 @@
 """A device's RTP and RTCP packets after decryption. An input is several, with `GAP` between."""
 
 from media.rtp import opus, vp8
-from media.rtp.feedback import Arrived
-from media.rtp.frame_assembler import Pictures
+from media.rtp.feedback import ReportBlock
+from media.rtp.frame_assembler import FrameAssembler
 from media.transport import rtcp, srtp
 from tests.media.engines.embedded.test_publisher import RESENT, VIDEO, VOICE, unencrypted_publisher
 from tests.media.packets import packet, picture
@@ -23,8 +23,8 @@ def seeds() -> list[bytes]:
     ]
     feedback = [
         rtcp.sender_report(VIDEO, 1 << 63, 960, 3, 7) + ASKS_DISTANCE,
-        rtcp.receiver_report(1, [Arrived(VOICE, 9, 2, 70)]) + rtcp.limit(1, 10**6, [2]),
-        rtcp.picture_request(1, VIDEO) + rtcp.resend_request(1, VIDEO, [1, 2, 40]),
+        rtcp.receiver_report(1, [ReportBlock(VOICE, 9, 2, 70)]) + rtcp.remb(1, 10**6, [2]),
+        rtcp.pli(1, VIDEO) + rtcp.nack(1, VIDEO, [1, 2, 40]),
     ]
     return [GAP.join(packets), *(GAP.join([packets[2], said]) for said in feedback)]
 
@@ -33,19 +33,19 @@ class Recorder:
     """Reads the payloads, as the real one does."""
 
     def __init__(self) -> None:
-        self.pictures = Pictures()
+        self.pictures = FrameAssembler()
 
-    def take(self, party, track, kept, at) -> None:
-        opus.samples(kept.payload), opus.channels(kept.payload), vp8.size(kept.payload)
-        self.pictures.take(kept)
+    def receive(self, party, track, kept, at) -> None:
+        opus.samples(kept.payload), opus.channels(kept.payload), vp8.frame_size(kept.payload)
+        self.pictures.push(kept)
 
 
 def parse(data: bytes) -> bool:
     publisher = unencrypted_publisher()
     for track in publisher.tracks.values():
         track.recorder = Recorder()
-        track.open_into(frozenset({"hall"}), 0, float("inf"))
+        track.set_gate(frozenset({"hall"}), 0, float("inf"))
     for now, datagram in enumerate(filter(None, data.split(GAP))):
-        publisher.peer.datagram(datagram[: srtp.LONGEST_OPEN], now)
-        publisher.report(now)
-    return any(track.passed for track in publisher.tracks.values())
+        publisher.transport.on_datagram(datagram[: srtp.MAX_PLAIN_BYTES], now)
+        publisher.send_reports(now)
+    return any(track.packets for track in publisher.tracks.values())

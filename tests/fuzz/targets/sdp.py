@@ -15,10 +15,12 @@ def seeds() -> list[bytes]:
 
 def parse(data: bytes) -> bool:
     with suppress(sdp.BadDescription):
-        offer = sdp.read(data.decode(errors="replace"))
-        for section in sdp.declared(offer, TRACKS).values():
-            first = section.payload_type(sdp.written_as(section.kind))
-            assert {first, section.repeating(first)} <= {None, *range(128)}, "RTP has seven bits"
+        offer = sdp.parse(data.decode(errors="replace"))
+        for section in sdp.track_sections(offer, TRACKS).values():
+            first = section.payload_type(sdp.codec_of(section.kind))
+            assert {first, section.rtx_payload_type(first)} <= {None, *range(128)}, (
+                "RTP has seven bits"
+            )
         sdp.write_answer(offer, TRACKS, END)
         return True
     return False

@@ -12,13 +12,13 @@ import pytest
 
 from hub.meeting.media.gates import Gate, Track
 from hub.meeting.people import Party
-from media.broadcast.compositor import Studio
+from media.broadcast.compositor import Compositor
 from media.broadcast.encoder import STEPS
-from media.clips.encoder import PictureEncoder
-from media.control.messages import Tap, Tapped
+from media.clips.encoder import Vp8Encoder
+from media.control.messages import Tap, TappedPacket
 from media.control.tap import Tee
-from media.forwarding.policy import LEASE, Passing
-from media.rtp.retransmission import Kept
+from media.forwarding.policy import LEASE_SECONDS, Policy
+from media.rtp.retransmission import ForwardedPacket
 
 HALL, HOME, GROUP = Party(room="hall"), Party(person="A82"), Party(person="A83")
 
@@ -32,20 +32,22 @@ def voice(party: Party, hertz: int):
         frame.planes[0].update(wave.tobytes())
         frame.sample_rate, frame.pts = 48_000, n * 960
         for packet in codec.encode(frame):
-            yield Tapped(party, Track.VOICE, Kept(n, n * 960, 0, bytes(packet)), n / 50, 7)
+            yield TappedPacket(
+                party, Track.VOICE, ForwardedPacket(n, n * 960, 0, bytes(packet)), n / 50, 7
+            )
 
 
-def picture(party: Party, grey: int, at: float) -> Tapped:
+def picture(party: Party, grey: int, at: float) -> TappedPacket:
     frame = av.VideoFrame.from_bytes(bytes([grey]) * 90 * 160 * 4, 90, 160)
-    data = b"\x10" + PictureEncoder((90, 160)).encode(frame)
-    return Tapped(party, Track.FULL, Kept(0, 0, 1, data), at, 7)
+    data = b"\x10" + Vp8Encoder((90, 160)).encode(frame)
+    return TappedPacket(party, Track.FULL, ForwardedPacket(0, 0, 1, data), at, 7)
 
 
-def segments(count: int, *packets: Tapped):
-    studio = Studio(0)
+def segments(count: int, *packets: TappedPacket):
+    studio = Compositor(0)
     studio.stage = HOME, HALL
     for packet in packets:
-        studio.take(packet)
+        studio.receive(packet)
     return [it for _ in range(count * STEPS) if (it := studio.step())]
 
 
@@ -66,7 +68,7 @@ def test_voices_are_mixed_without_a_seam_at_the_cost_that_the_page_names():
 
 @pytest.mark.slow
 def test_the_hall_replaces_a_lost_speaker_and_each_segment_plays_alone():
-    broken = Tapped(HOME, Track.VOICE, Kept(0, 0, 0, b"\xff\xff"), 0, 7)
+    broken = TappedPacket(HOME, Track.VOICE, ForwardedPacket(0, 0, 0, b"\xff\xff"), 0, 7)
     made = segments(4, broken, picture(HOME, 255, 0), picture(HALL, 120, 1.8))
     assert [it.seen for it in made] == [True, True, False, False]
     for segment, grey in zip(made, (235, 119, 16, 16), strict=True):
@@ -84,14 +86,14 @@ async def test_only_the_plenary_is_tapped_and_the_recorder_loses_nothing():
     engine.record.assert_awaited_with("1", recorder)
     rooms = {HALL: "hall", HOME: "hall", GROUP: "group1"}
     gates = [Gate(party, track, room) for party, room in rooms.items() for track in Track]
-    tee.orders.take(1, Passing(frozenset(gates)), now)
+    tee.lease.renew(1, Policy(frozenset(gates)), now)
     tee.tap(Tap("1", (HALL, GROUP), ()), got.append)
-    for at in (now, now + LEASE):
+    for at in (now, now + LEASE_SECONDS):
         for gate in gates:
-            tee.take(gate.party, gate.track, Kept(0, 0, 0, b"x"), at)
+            tee.receive(gate.party, gate.track, ForwardedPacket(0, 0, 0, b"x"), at)
     assert [(it.party, it.track) for it in got] == [
         (HALL, "voice"),
         (HALL, "full"),
         (HOME, "voice"),
     ]
-    assert recorder.take.call_count == 2 * len(gates)
+    assert recorder.receive.call_count == 2 * len(gates)

@@ -10,8 +10,8 @@ import msgspec
 import pytest
 
 from hub.meeting.media.clips import Made, Problem, Progress, Step, Subject, Wanted
-from media.clips.builder import Making
-from media.clips.workspace import Busy, Desk
+from media.clips.builder import ClipBuilder
+from media.clips.workspace import Busy, Workspace
 from tests.media.clips.tones import (
     Recording,
     heard,
@@ -38,7 +38,7 @@ def recording(tmp_path: Path) -> Recording:
 
 
 def make(recording: Recording, wished: Plan, told: list[Progress] | None = None) -> Progress:
-    return Making(
+    return ClipBuilder(
         recording.folder, wished, TARGET, (told if told is not None else []).append
     ).make()
 
@@ -299,5 +299,5 @@ def test_a_clip_whose_file_was_lost_is_made_again(recording: Recording) -> None:
 
 
 def test_two_do_not_work_on_one_sitting(recording: Recording) -> None:
-    with Desk(recording.folder).locked(), pytest.raises(Busy):
+    with Workspace(recording.folder).locked(), pytest.raises(Busy):
         make(recording, plan())

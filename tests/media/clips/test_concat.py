@@ -11,7 +11,7 @@ from playwright.async_api import async_playwright
 
 from hub.meeting.people import Party
 from media.clips.recorded import recorded_in
-from media.recording.files import Film, Folder
+from media.recording.files import Folder, WebmFile
 from tests.browsing import CHROMIUM
 from tests.machine import needs
 from tests.media.clips.test_builder import HALL, A, B, make
@@ -106,8 +106,8 @@ def test_who_has_no_camera_is_heard_under_the_picture_of_the_hall(tmp_path: Path
 
 def test_two_films_that_begin_in_one_moment_are_both_recorded(tmp_path: Path) -> None:
     for party in (Party(room="hall"), Party(person="A5")):
-        Film(Folder(tmp_path, 0), party, 1.0, (64, 48)).close()
-    films = [(one.whose, one.began) for one in recorded_in(tmp_path).films]
+        WebmFile(Folder(tmp_path, 0), party, 1.0, (64, 48)).close()
+    films = [(one.party_key, one.began) for one in recorded_in(tmp_path).films]
     assert films == [("room/hall", 1_000_000), ("person/A5", 1_000_001)]
 
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 from media.clips.decoder import SECOND, length_of
-from media.clips.pcm import Writing
+from media.clips.pcm import AudioWriter
 from tests.media.clips.tones import frames, tone
 
 if TYPE_CHECKING:
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 def test_a_tag_that_is_no_text_costs_no_sound(tmp_path: Path) -> None:
     file, title = tmp_path / "voice.mp3", "Phát biểu"
-    with Writing(file, file.suffix, {"title": title}) as writing:
+    with AudioWriter(file, file.suffix, {"title": title}) as writing:
         for frame in frames(tone(440, 1)):
             writing.put(frame)
     before, after = file.read_bytes().split(title.encode())

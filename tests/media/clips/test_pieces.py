@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from hub.meeting.media.clips import Span
-from media.clips.pieces import Piece, Spell, mixed, pieces_of, without
+from media.clips.pieces import Piece, SourceFile, mixed, pieces_of, without
 
 
-def spell(voice: str, began: int, ended: int) -> Spell:
-    return Spell(file=f"{voice}{began}", voice=voice, began=began, length=ended - began)
+def spell(voice: str, began: int, ended: int) -> SourceFile:
+    return SourceFile(file=f"{voice}{began}", voice=voice, began=began, length=ended - began)
 
 
 def laid(pieces: tuple[Piece, ...]) -> list[tuple[str, int, int, int]]:
-    return [(one.spell.file, one.offset, one.at, one.length) for one in pieces]
+    return [(one.source.file, one.offset, one.at, one.length) for one in pieces]
 
 
 def test_a_clip_is_put_together_from_all_spells_of_its_time() -> None:

@@ -17,8 +17,14 @@ from hub.meeting.people import Party
 from media.control import messages, sharding
 from media.control.messages import InForce
 from media.control.pool import ProcessPool
-from media.engines.interface import Lapsed, Place, Publishing, Subscribing, Turned
-from media.forwarding.policy import Passing
+from media.engines.interface import (
+    LeaseExpired,
+    PublishRequest,
+    RequestError,
+    SlotSpec,
+    SubscribeRequest,
+)
+from media.forwarding.policy import Policy
 from tests.media.control.test_process import ROOT
 from tests.media.devices import HALL, Device, Grey, Tone, until
 from tests.pace import PATIENCE
@@ -29,7 +35,7 @@ if TYPE_CHECKING:
 
     from aiortc import MediaStreamTrack
 
-    from media.control.client import Heard
+    from media.control.client import Notification
 
 # a busy machine takes its time to connect devices
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
@@ -44,7 +50,7 @@ class Hub:
     """One hub's lines to both processes, and what it has heard on them."""
 
     def __init__(self, data: Path) -> None:
-        self.heard: list[Heard] = []
+        self.heard: list[Notification] = []
         paths = (data / "media.sock", data / "media1.sock")
         self.lines = ProcessPool(paths, self.heard.append, lambda: None)
         self.running = asyncio.create_task(self.lines.run())
@@ -65,13 +71,13 @@ class Hub:
 
     def say(self, *gates: Gate, meeting: str = ONE) -> InForce:
         number = next(NUMBERS)
-        self.lines.order(meeting, number, Passing(frozenset(gates), frozenset({A1})))
+        self.lines.order(meeting, number, Policy(frozenset(gates), frozenset({A1})))
         return InForce(meeting, number)
 
     async def publish(self, tone: int, grey: int = 0, meeting: str = ONE) -> Device:
         device = Device(A82)
         tracks: list[MediaStreamTrack] = [Tone(tone)] + [Grey(grey)] * bool(grey)
-        asked = Publishing(
+        asked = PublishRequest(
             meeting=meeting,
             connection=f"{meeting}/sends",
             party=device.party,
@@ -85,18 +91,18 @@ class Hub:
         """Return a device that receives at this process: a voice, and a picture if it sees."""
         device = Device(A1)
         names = (f"{meeting}/{number}/receives" for number in NAMES)
-        known = next(name for name in names if sharding.of_receiver(name, MANY) == at)
+        known = next(name for name in names if sharding.subscriber_shard(name, MANY) == at)
         kinds = {"audio": Track.VOICE} | ({"video": Track.THUMBNAIL} if sees else {})
-        asked = Subscribing(
+        asked = SubscribeRequest(
             meeting=meeting,
             connection=known,
             party=device.party,
             room=HALL,
-            places=tuple(Place(kind, "stage") for kind in kinds),
+            slots=tuple(SlotSpec(kind, "stage") for kind in kinds),
         )
         offer = await self.lines.request(lambda id: messages.Subscribe(id, asked))
         answer = await device.answer(offer)
-        await self.lines.request(lambda id: messages.Answered(id, known, answer))
+        await self.lines.request(lambda id: messages.Answer(id, known, answer))
         for place, track in enumerate(kinds.values()):
             await self.switch(known, place, track)
         return device
@@ -160,7 +166,7 @@ async def test_whoever_sends_at_one_is_heard_and_cut_at_both(hall: Hall, hub: Hu
     await hub.order(VOICE, FACE)
     speaker = await hub.publish(440, 90)
     near, far = [await hub.subscribe(at, sees=True) for at in (1, 0)]
-    assert sharding.of_meeting(ONE, MANY) == 1
+    assert sharding.meeting_shard(ONE, MANY) == 1
     for device in (near, far):
         await device.hears(440)
         await device.sees(90, 1)
@@ -217,8 +223,8 @@ async def test_one_that_is_killed_leaves_the_other_session_alone(hall: Hall, hub
     while await home.received() < before + 60:
         await home.frame(0)
     await home.hears(440)
-    assert not any(isinstance(one, Lapsed) for one in hub.heard)
-    with pytest.raises(Turned, match="media_away"):
+    assert not any(isinstance(one, LeaseExpired) for one in hub.heard)
+    with pytest.raises(RequestError, match="media_away"):
         await hub.subscribe(0)
     waits = hub.say(VOICE)
     await speaker.sends_on(30)  # long confirmed where it works

@@ -17,10 +17,18 @@ import pytest
 from hub.meeting.media.gates import Gate, Track
 from hub.meeting.people import Party
 from media.control import messages
-from media.control.client import Steering
+from media.control.client import ControlClient
 from media.control.messages import InForce, Levels
-from media.engines.interface import Gone, Joined, Lapsed, Place, Publishing, Subscribing, Turned
-from media.forwarding.policy import Passing
+from media.engines.interface import (
+    Connected,
+    Disconnected,
+    LeaseExpired,
+    PublishRequest,
+    RequestError,
+    SlotSpec,
+    SubscribeRequest,
+)
+from media.forwarding.policy import Policy
 from tests.media.devices import HALL, MEETING, Device, Tone, until
 from tests.pace import PATIENCE, Pace
 from tests.ports import free_port
@@ -29,23 +37,23 @@ if TYPE_CHECKING:
     from asyncio.subprocess import Process
     from collections.abc import AsyncIterator
 
-    from media.control.client import Heard
+    from media.control.client import Notification
 
 # a busy machine takes its time to connect devices
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 ROOT = Path(__file__).parents[3]
 A82, A1 = Party(person="A82"), Party(person="A1")
-OPEN = Passing(frozenset({Gate(A82, Track.VOICE, HALL)}), frozenset({A1}))
+OPEN = Policy(frozenset({Gate(A82, Track.VOICE, HALL)}), frozenset({A1}))
 
 
 class Hub:
     """One hub's line to the media process, and what it has heard on it."""
 
     def __init__(self, data: Path) -> None:
-        self.heard: list[Heard] = []
+        self.heard: list[Notification] = []
         self.away = True
-        self.steering = Steering(data / "media.sock", self.heard.append, self.is_away)
-        self.running = asyncio.create_task(self.steering.run())
+        self.client = ControlClient(data / "media.sock", self.heard.append, self.is_away)
+        self.running = asyncio.create_task(self.client.run())
 
     def is_away(self, away: bool) -> None:
         self.away = away
@@ -55,30 +63,28 @@ class Hub:
         await asyncio.gather(self.running, return_exceptions=True)
 
     async def publish(self, device: Device, tone: int) -> Device:
-        asked = Publishing(
+        asked = PublishRequest(
             meeting=MEETING,
             connection=device.connection,
             party=device.party,
             tracks={"0": Track.VOICE},
             offer=await device.offer([Tone(tone)]),
         )
-        await device.take_answer(
-            await self.steering.request(lambda id: messages.Publish(id, asked))
-        )
+        await device.take_answer(await self.client.request(lambda id: messages.Publish(id, asked)))
         return device
 
     async def subscribe(self, device: Device) -> Device:
-        asked = Subscribing(
+        asked = SubscribeRequest(
             meeting=MEETING,
             connection=device.connection,
             party=device.party,
             room=HALL,
-            places=(Place("audio", "stage"),),
+            slots=(SlotSpec("audio", "stage"),),
         )
-        offer = await self.steering.request(lambda id: messages.Subscribe(id, asked))
+        offer = await self.client.request(lambda id: messages.Subscribe(id, asked))
         answer, known = await device.answer(offer), device.connection
-        await self.steering.request(lambda id: messages.Answered(id, known, answer))
-        await self.steering.request(lambda id: messages.Switch(id, known, 0, A82, Track.VOICE))
+        await self.client.request(lambda id: messages.Answer(id, known, answer))
+        await self.client.request(lambda id: messages.Switch(id, known, 0, A82, Track.VOICE))
         return device
 
 
@@ -115,7 +121,7 @@ async def test_a_burst_of_questions_is_answered_and_not_turned_away(data: Path) 
         hub = Hub(data)
         await until(lambda: not hub.away)
         burst = (
-            hub.steering.request(lambda id: messages.Switch(id, "nobody", 0, A82, Track.VOICE))
+            hub.client.request(lambda id: messages.Switch(id, "nobody", 0, A82, Track.VOICE))
             for _ in range(300)
         )
         answers = await asyncio.gather(*burst, return_exceptions=True)
@@ -130,21 +136,21 @@ async def test_hubs_steer_it_and_one_dead_hub_cuts_nobody(data: Path, loopback: 
         assert stat.S_IMODE((data / "media.sock").stat().st_mode) == 0o600
         speaker = await one.publish(Device(A82), 440)
         listener = await other.subscribe(Device(A1))
-        one.steering.order(MEETING, 5, OPEN)
-        other.steering.order(MEETING, 5, OPEN)
+        one.client.order(MEETING, 5, OPEN)
+        other.client.order(MEETING, 5, OPEN)
         await until(lambda: InForce(MEETING, 5) in one.heard and InForce(MEETING, 5) in other.heard)
         await listener.hears(440)
-        joined = {item.connection for item in one.heard if isinstance(item, Joined)}
+        joined = {item.connection for item in one.heard if isinstance(item, Connected)}
         assert joined == {speaker.connection, listener.connection}
         await until(lambda: any(isinstance(one, Levels) for one in other.heard))
         await one.die()
         del other.heard[:]
         await until(lambda: other.heard.count(InForce(MEETING, 5)) > 5)
-        assert Lapsed(MEETING) not in other.heard
+        assert LeaseExpired(MEETING) not in other.heard
         await listener.hears(440)
         await other.die()
         third = Hub(data)
-        await until(lambda: Lapsed(MEETING) in third.heard)
+        await until(lambda: LeaseExpired(MEETING) in third.heard)
         await third.die()
         await asyncio.gather(speaker.close(), listener.close())
 
@@ -155,13 +161,13 @@ async def test_a_cut_is_confirmed_at_once_and_what_is_older_is_not(
     async with a_process(data):
         hub, late = Hub(data), Hub(data)
         await until(lambda: not hub.away and not late.away)
-        hub.steering.order(MEETING, 8, OPEN)
+        hub.client.order(MEETING, 8, OPEN)
         await until(lambda: InForce(MEETING, 8) in late.heard)
         began = asyncio.get_running_loop().time()
-        hub.steering.order(MEETING, 9, Passing())
+        hub.client.order(MEETING, 9, Policy())
         await until(lambda: InForce(MEETING, 9) in hub.heard)
         assert asyncio.get_running_loop().time() - began < pace.bar(1)
-        late.steering.order(MEETING, 8, OPEN)
+        late.client.order(MEETING, 8, OPEN)
         await until(lambda: hub.heard.count(InForce(MEETING, 9)) > 3)
         after = hub.heard[hub.heard.index(InForce(MEETING, 9)) :]
         assert InForce(MEETING, 8) not in after
@@ -173,8 +179,8 @@ async def test_an_order_that_is_not_urgent_goes_with_the_next_renewal(data: Path
     async with a_process(data):
         hub = Hub(data)
         await until(lambda: not hub.away)
-        hub.steering.order(MEETING, 8, OPEN, urgent=False)
-        hub.steering.order(MEETING, 9, OPEN, urgent=False)
+        hub.client.order(MEETING, 8, OPEN, urgent=False)
+        hub.client.order(MEETING, 9, OPEN, urgent=False)
         await until(lambda: InForce(MEETING, 9) in hub.heard)
         assert InForce(MEETING, 8) not in hub.heard
         await hub.die()
@@ -182,12 +188,12 @@ async def test_an_order_that_is_not_urgent_goes_with_the_next_renewal(data: Path
 
 async def test_it_comes_back_and_the_hub_finds_it_again(data: Path) -> None:
     hub = Hub(data)
-    with pytest.raises(Turned, match="media_away"):
-        await hub.steering.request(lambda id: messages.Kick(id, "c1"))
+    with pytest.raises(RequestError, match="media_away"):
+        await hub.client.request(lambda id: messages.Kick(id, "c1"))
     for _ in range(2):
         async with a_process(data) as process:
             await until(lambda: not hub.away)
-            hub.steering.order(MEETING, 5, OPEN)
+            hub.client.order(MEETING, 5, OPEN)
             await until(lambda: InForce(MEETING, 5) in hub.heard)
             process.kill()
             await until(lambda: hub.away)
@@ -199,20 +205,20 @@ async def test_a_question_has_one_answer_and_nonsense_ends_the_line(data: Path) 
     async with a_process(data):
         hub = Hub(data)
         await until(lambda: not hub.away)
-        asked = Subscribing(meeting="m", connection="c", party=A1, room=HALL, places=())
-        with pytest.raises(Turned, match="too_many_slots"):
-            await hub.steering.request(lambda id: messages.Subscribe(id, asked))
-        with pytest.raises(Turned, match="unknown_connection"):
-            await hub.steering.request(lambda id: messages.Switch(id, "c", 0))
-        assert await hub.steering.request(lambda id: messages.Kick(id, "c")) == ""
-        for nonsense in (b"{}\n", b"x" * (messages.LONGEST + 1) + b"\n", b'{"type":"order"}\n'):
+        asked = SubscribeRequest(meeting="m", connection="c", party=A1, room=HALL, slots=())
+        with pytest.raises(RequestError, match="too_many_slots"):
+            await hub.client.request(lambda id: messages.Subscribe(id, asked))
+        with pytest.raises(RequestError, match="unknown_connection"):
+            await hub.client.request(lambda id: messages.Switch(id, "c", 0))
+        assert await hub.client.request(lambda id: messages.Kick(id, "c")) == ""
+        for nonsense in (b"{}\n", b"x" * (messages.MAX_BYTES + 1) + b"\n", b'{"type":"order"}\n'):
             reader, writer = await asyncio.open_unix_connection(data / "media.sock")
-            messages.said(await reader.readline())
+            messages.decode_from_process(await reader.readline())
             writer.write(nonsense)
             async with asyncio.timeout(PATIENCE):
                 assert await reader.read() == b""
             writer.close()
-        assert await hub.steering.request(lambda id: messages.Kick(id, "c")) == ""
+        assert await hub.client.request(lambda id: messages.Kick(id, "c")) == ""
         await hub.die()
 
 
@@ -223,7 +229,7 @@ async def test_it_says_good_bye_to_devices_when_it_is_stopped(data: Path, loopba
         speaker = await hub.publish(Device(A82), 440)
         process.send_signal(signal.SIGTERM)
         assert await asyncio.wait_for(process.wait(), PATIENCE) == 0
-        await until(lambda: Gone(MEETING, speaker.connection, "stopped") in hub.heard)
+        await until(lambda: Disconnected(MEETING, speaker.connection, "stopped") in hub.heard)
         await until(lambda: speaker.pc.connectionState == "closed")
         await hub.die()
 
@@ -235,7 +241,7 @@ async def test_a_port_that_is_taken_is_said(data: Path) -> None:
         second = await started(data)
         _, error = await asyncio.wait_for(second.communicate(), PATIENCE)
         assert second.returncode == 2
-        [(_, port)] = hub.steering.addresses
+        [(_, port)] = hub.client.addresses
         assert re.fullmatch(rf".* UDP (port )?{port}\b.*\n", error.decode())
         await hub.die()
 

@@ -11,8 +11,8 @@ import pytest
 import pytest_asyncio
 
 from hub.meeting.media.gates import Track
-from media.engines.embedded.engine import Embedded
-from media.engines.interface import Gone
+from media.engines.embedded.engine import EmbeddedEngine
+from media.engines.interface import Disconnected
 from tests.media.devices import MEETING, RATE, World, a_world, until
 from tests.media.pages import BrowserDevice, a_device, talking_browser
 
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
     from playwright.async_api import Browser
 
-    from media.forwarding.consumer import Listener
+    from media.forwarding.consumer import Consumer
     from media.transport.udp import Address
     from tests.media.pages import BrowserDevice
     from tests.media.servers import Server
@@ -84,7 +84,9 @@ async def test_a_stage_changes_from_speaker_to_speaker_and_a_cut_is_a_cut(
         await chair.hears(hertz)
         await chair.sees(colour)
     picture = await chair.counted("video")
-    most = 0 if isinstance(stage.engine, Embedded) else 2  # Janus shows nothing until it is whole
+    most = (
+        0 if isinstance(stage.engine, EmbeddedEngine) else 2
+    )  # Janus shows nothing until it is whole
     assert picture["freezeCount"] <= pace.bar(most)
     assert picture["packetsLost"] == 0
     await cut(stage, chair, one, other)
@@ -94,8 +96,8 @@ async def cut(stage: World, chair: BrowserDevice, *speakers: BrowserDevice) -> N
     """Close everything, and see that nothing more comes of those who still send."""
     one = speakers[0]
     await stage.order(listening="A1")
-    voices = [stage.incoming(device) for device in speakers]
-    passed = sum(voice.passed for voice in voices)
+    voices = [stage.producer(device) for device in speakers]
+    passed = sum(voice.packets for voice in voices)
     sent = (await one.counted("audio", "outbound-rtp"))["packetsSent"]
     more = "counted('outbound-rtp', 'audio').then(all => all.packetsSent > {})"
     received, later = -1, await came(chair)
@@ -106,7 +108,7 @@ async def cut(stage: World, chair: BrowserDevice, *speakers: BrowserDevice) -> N
             break
     await one.until(more.format(sent + more_sent + 50))
     assert await came(chair) == received
-    assert sum(voice.passed for voice in voices) == passed
+    assert sum(voice.packets for voice in voices) == passed
     await chair.until("heard() === 0")
 
 
@@ -140,11 +142,11 @@ async def test_a_new_way_to_a_device_keeps_its_connection(stage: World, talking:
     await chair.agree_to_offer(stage.engine, "audio")
     await speaker.has_another_way(ways[0])
     await chair.has_another_way(ways[1])
-    voice = stage.incoming(speaker)
-    passed = voice.passed
-    await until(lambda: voice.passed > passed + 50)
+    voice = stage.producer(speaker)
+    passed = voice.packets
+    await until(lambda: voice.packets > passed + 50)
     await chair.hears(440)
-    assert not [one for one in stage.told if isinstance(one, Gone)]
+    assert not [one for one in stage.told if isinstance(one, Disconnected)]
 
 
 async def test_a_browser_whose_first_knock_holds_its_handshake_is_heard(tmp_path: Path) -> None:
@@ -171,15 +173,15 @@ async def test_a_page_loaded_again_takes_its_place_again(stage: World, talking: 
     speaker.connection += "again"
     await speaker.publish(stage.engine, "published(1000)", VOICE)
     await chair.hears(1000)
-    gone = [one for one in stage.told if isinstance(one, Gone)]
+    gone = [one for one in stage.told if isinstance(one, Disconnected)]
     assert [one.connection for one in gone] == [before]
-    assert gone[0].why in {"left", "replaced"}
+    assert gone[0].reason in {"left", "replaced"}
 
 
 class Lossy:
     """Loses every tenth packet to a device, also when the device changes its way to us."""
 
-    def __init__(self, to: Listener) -> None:
+    def __init__(self, to: Consumer) -> None:
         self._to, self._deliver, self._sent = to, to.send, 0
         self._send = self._lossy  # the same each time it is looked at
 
@@ -203,12 +205,12 @@ async def test_ten_packets_of_a_hundred_lost_freeze_no_picture(
     await chair.subscribe(stage.engine, "video")
     await stage.show(chair, 0, "A82", THUMBNAIL)
     await chair.sees("red")
-    (to,) = stage.incoming(speaker, THUMBNAIL).listeners
+    (to,) = stage.producer(speaker, THUMBNAIL).consumers
     line = Lossy(to)
-    await until(lambda: line.loses() and to.sent_again >= 4)
+    await until(lambda: line.loses() and to.retransmitted >= 4)
     figures = await chair.counted("video")
     assert figures["freezeCount"] <= pace.bar(0)
     assert figures["pliCount"] <= pace.bar(2)
     assert figures["nackCount"] >= 1
-    subscriber = stage.engine._exchanges[MEETING].subscribers[chair.connection]
-    assert subscriber.peer.measured > 0  # it has asked how far away we are
+    subscriber = stage.engine._routers[MEETING].subscribers[chair.connection]
+    assert subscriber.transport.dlrr_sent_at > 0  # it has asked how far away we are

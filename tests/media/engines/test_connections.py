@@ -13,10 +13,17 @@ from aiortc import MediaStreamTrack
 
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
-from media.engines.interface import Comes, Gone, Place, Publishing, Subscribing, Turned
-from media.rtp.extended_reports import ASKS, EXTENDED
+from media.engines.interface import (
+    Disconnected,
+    PublishRequest,
+    RequestError,
+    SlotSpec,
+    SubscribeRequest,
+    TrackActivity,
+)
+from media.rtp.extended_reports import RRTR, XR
 from media.transport.udp import UdpPort
-from media.transport.webrtc import MEASURED
+from media.transport.webrtc import DLRR_INTERVAL_SECONDS
 from tests.media.devices import MEETING, Grey, Tone, until
 from tests.pace import PATIENCE
 
@@ -34,7 +41,7 @@ async def test_whoever_comes_again_takes_the_place_of_the_device_before(either: 
     await either.show(listener, 0, "A82")
     await listener.hears(440)
     await either.speaker("A82", 880)
-    assert Gone(MEETING, before.connection, "replaced") in either.told
+    assert Disconnected(MEETING, before.connection, "replaced") in either.told
     await listener.hears(880)
 
 
@@ -42,21 +49,21 @@ async def test_a_device_can_be_shown_the_door(world: World) -> None:
     speaker = await world.speaker("A82")
     await world.order(("A82", VOICE))
     await world.engine.kick(speaker.connection)
-    assert Gone(MEETING, speaker.connection, "kicked") in world.told
+    assert Disconnected(MEETING, speaker.connection, "kicked") in world.told
     await until(lambda: speaker.pc.connectionState == "closed")
     assert world.engine.levels(MEETING) == {}
-    assert not world.engine.udp._names
+    assert not world.engine.udp._by_ufrag
 
 
 async def test_what_a_device_leaves_behind_is_nothing(world: World) -> None:
     speaker, listener = await world.speaker("A82"), await world.listener("A1")
     await speaker.close()
     await listener.close()
-    gone = {Gone(MEETING, one.connection, "left") for one in (speaker, listener)}
+    gone = {Disconnected(MEETING, one.connection, "left") for one in (speaker, listener)}
     await until(lambda: gone <= set(world.told))
     await until(lambda: not world.engine._leaving)
-    assert not world.engine.udp._names
-    assert not world.engine.udp._ways
+    assert not world.engine.udp._by_ufrag
+    assert not world.engine.udp._by_path
     assert not world.engine._tasks
 
 
@@ -64,11 +71,11 @@ async def test_what_a_device_leaves_behind_is_nothing(world: World) -> None:
 async def test_who_never_comes_or_falls_silent_is_gone(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("media.transport.webrtc.COMING", 0.2)
+    monkeypatch.setattr("media.transport.webrtc.CONNECT_SECONDS", 0.2)
     absent = world.device(Party(person="A83"))
     offer = await absent.offer([Tone(440)])
     await world.engine.publish(
-        Publishing(
+        PublishRequest(
             meeting=MEETING,
             connection=absent.connection,
             party=absent.party,
@@ -76,34 +83,34 @@ async def test_who_never_comes_or_falls_silent_is_gone(
             offer=offer,
         )
     )
-    await until(lambda: Gone(MEETING, absent.connection, "never_came") in world.told)
+    await until(lambda: Disconnected(MEETING, absent.connection, "never_came") in world.told)
     listener = await world.listener("A1")
-    monkeypatch.setattr("media.transport.webrtc.CONSENT", 0.2)
-    await until(lambda: Gone(MEETING, listener.connection, "lost") in world.told)
+    monkeypatch.setattr("media.transport.webrtc.CONSENT_SECONDS", 0.2)
+    await until(lambda: Disconnected(MEETING, listener.connection, "lost") in world.told)
 
 
 async def test_an_offer_nobody_answers_is_forgotten(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("media.engines.embedded.engine.ANSWERING", 0.2)
-    asked = Subscribing(
+    monkeypatch.setattr("media.engines.embedded.engine.ANSWER_SECONDS", 0.2)
+    asked = SubscribeRequest(
         meeting=MEETING,
         connection="c0",
         party=Party(person="A1"),
         room="hall",
-        places=(Place("audio", "stage"),),
+        slots=(SlotSpec("audio", "stage"),),
     )
     await world.engine.subscribe(asked)
-    assert world.engine.udp._names
-    await until(lambda: world.told == [Gone(MEETING, "c0", "never_came")])
-    assert not world.engine.udp._names
+    assert world.engine.udp._by_ufrag
+    await until(lambda: world.told == [Disconnected(MEETING, "c0", "never_came")])
+    assert not world.engine.udp._by_ufrag
 
 
 async def test_all_addresses_share_one_port() -> None:
     doors = UdpPort(["127.0.0.1", "127.0.0.2"], 0)
     (one, port), (other, same) = doors.addresses
     assert (one, other, port) == ("127.0.0.1", "127.0.0.2", same)
-    doors.open_at(["127.0.0.3"])  # the network has changed
+    doors.bind(["127.0.0.3"])  # the network has changed
     assert doors.addresses == (("127.0.0.3", port),)
     doors.close()
 
@@ -117,15 +124,15 @@ async def test_what_can_not_be_done_is_refused(either: World) -> None:
         (listener.connection, 1, VOICE, "no_such_slot"),
         (listener.connection, 0, THUMBNAIL, "no_such_slot"),
     ):
-        with pytest.raises(Turned, match=reason):
+        with pytest.raises(RequestError, match=reason):
             await either.engine.switch(connection, place, (Party(person="A82"), track))
-    with pytest.raises(Turned, match="too_many_slots"):
+    with pytest.raises(RequestError, match="too_many_slots"):
         await either.listener("A2", *["audio"] * 41)
     device = either.device(Party(person="A3"))
     device.connection = speaker.connection
-    with pytest.raises(Turned, match="connection_taken"):
+    with pytest.raises(RequestError, match="connection_taken"):
         await device.publish(either.engine, {VOICE: Tone(440)})
-    with pytest.raises(Turned, match="bad_description"):
+    with pytest.raises(RequestError, match="bad_description"):
         await either.device(Party(person="A3")).publish(either.engine, {VOICE: Grey(9)})
 
 
@@ -144,16 +151,16 @@ async def test_of_whom_nothing_comes_for_seconds_is_told_and_that_they_are_back(
     either: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for engine in ("embedded.publisher", "janus.connections"):
-        monkeypatch.setattr(f"media.engines.{engine}.STILL", 0.5)
+        monkeypatch.setattr(f"media.engines.{engine}.INACTIVE_SECONDS", 0.5)
     world = either
     tracks: dict[Track, MediaStreamTrack] = {VOICE: Tone(440), THUMBNAIL: Covered()}
     speaker = await world.device(Party(person="A82")).publish(world.engine, tracks)
-    without_picture = Comes(MEETING, speaker.connection, voice=True, picture=False)
+    without_picture = TrackActivity(MEETING, speaker.connection, audio=True, video=False)
     await until(lambda: without_picture in world.told)
     sending, _ = speaker.pc.getSenders()
     track = sending.track
     sending.replaceTrack(None)
-    nothing = Comes(MEETING, speaker.connection, voice=False, picture=False)
+    nothing = TrackActivity(MEETING, speaker.connection, audio=False, video=False)
     await until(lambda: nothing in world.told)
     sending.replaceTrack(track)
     await until(lambda: world.told[-1] == without_picture)
@@ -164,17 +171,17 @@ async def test_who_asks_how_far_away_we_are_is_told_twice_a_second(world: World)
     told: list[tuple[float, int]] = []
 
     async def noted(data: bytes) -> None:
-        if data[1] == EXTENDED:
+        if data[1] == XR:
             told.append((time.monotonic(), int.from_bytes(data[16:20])))
 
     listener.transport._handle_rtcp_data = noted
     moment = count(7)
     async with asyncio.timeout(PATIENCE):
         while len(told) < 2:
-            asks = pack("!BBHLBBHLL", 0x80, EXTENDED, 4, 1, ASKS, 0, 2, next(moment), 0)
+            asks = pack("!BBHLBBHLL", 0x80, XR, 4, 1, RRTR, 0, 2, next(moment), 0)
             await listener.transport._send_rtp(asks)
             await asyncio.sleep(0.01)
     (first, asked), (second, later) = told
     assert asked == 7 << 16
     assert later > asked
-    assert second - first > MEASURED / 2
+    assert second - first > DLRR_INTERVAL_SECONDS / 2

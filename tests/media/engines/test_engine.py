@@ -9,14 +9,14 @@ import pytest
 
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
-from media.engines.interface import Joined, Lapsed
-from media.transport.sdp import REPEATED_TYPE
+from media.engines.interface import Connected, LeaseExpired
+from media.transport.sdp import RTX_PAYLOAD_TYPE
 from tests.media.devices import MEETING, Grey, Tone, a_world, until
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from media.rtp.retransmission import Kept
+    from media.rtp.retransmission import ForwardedPacket
     from tests.media.devices import Device, World
 
 pytestmark = pytest.mark.timeout(60)  # a busy machine takes its time to connect devices
@@ -38,7 +38,7 @@ async def test_a_voice_and_a_picture_arrive(world: World) -> None:
     await world.show(listener, 1, "A82", THUMBNAIL)
     await listener.hears(440, 0)
     await listener.sees(200, 1)
-    assert {one.connection for one in world.told if isinstance(one, Joined)} == {
+    assert {one.connection for one in world.told if isinstance(one, Connected)} == {
         speaker.connection,
         listener.connection,
     }
@@ -49,12 +49,12 @@ async def test_a_voice_and_a_picture_arrive(world: World) -> None:
 async def test_a_closed_gate_lets_nothing_pass_while_the_device_still_sends(world: World) -> None:
     speaker, listener = await world.speaker("A82"), await world.listener("A1")
     await world.show(listener, 0, "A82")
-    voice = world.incoming(speaker)
+    voice = world.producer(speaker)
     await speaker.sends_on(30)
-    assert (voice.passed, await listener.received()) == (0, 0)
+    assert (voice.packets, await listener.received()) == (0, 0)
     await world.order(("A82", THUMBNAIL), ("A83", VOICE), listening="A1")
     await speaker.sends_on(30)
-    assert (voice.passed, await listener.received()) == (0, 0)
+    assert (voice.packets, await listener.received()) == (0, 0)
     assert world.engine.levels(MEETING) == {}
 
 
@@ -64,13 +64,13 @@ async def test_after_a_cut_is_confirmed_not_one_packet_more_comes(world: World) 
     await world.order(("A82", VOICE), listening="A1")
     await world.show(listener, 0, "A82")
     await listener.hears(440)
-    voice = world.incoming(speaker)
+    voice = world.producer(speaker)
     await world.order(listening="A1")
-    passed = voice.passed
+    passed = voice.packets
     await speaker.sends_on(5)  # what was under way has come
     received = await listener.received()
     await speaker.sends_on(100)
-    assert (await listener.received(), voice.passed) == (received, passed)
+    assert (await listener.received(), voice.packets) == (received, passed)
     await world.order(("A82", VOICE), listening="A1")
     await listener.hears(440)
 
@@ -82,7 +82,7 @@ async def test_an_outdated_order_changes_nothing(world: World) -> None:
     opened = world.passing
     await world.order(listening="A1")
     assert not await world.engine.order(MEETING, world.number - 1, opened)
-    assert not world.incoming(speaker).rooms
+    assert not world.producer(speaker).rooms
 
 
 @pytest.mark.slow
@@ -92,12 +92,12 @@ async def test_without_a_hub_everything_closes_and_is_said(world: World) -> None
     await world.show(listener, 0, "A82")
     await listener.hears(440)
     world.number -= 1  # what this hub still says is outdated from now on
-    await until(lambda: Lapsed(MEETING) in world.told)
-    voice = world.incoming(speaker)
-    passed = voice.passed
+    await until(lambda: LeaseExpired(MEETING) in world.told)
+    voice = world.producer(speaker)
+    passed = voice.packets
     await speaker.sends_on(30)
-    assert voice.passed == passed
-    assert world.told.count(Lapsed(MEETING)) == 1
+    assert voice.packets == passed
+    assert world.told.count(LeaseExpired(MEETING)) == 1
 
 
 @pytest.mark.slow
@@ -126,7 +126,7 @@ async def test_who_does_not_belong_to_the_room_or_is_shut_out_hears_nothing(worl
         await world.show(listener, 0, "A82")
     await world.order(("A82", VOICE), listening="A1 A4")
     await hall.hears(440)
-    assert world.incoming(speaker).passed > 10
+    assert world.producer(speaker).packets > 10
     assert (await group.received(), await out.received()) == (0, 0)
     await world.order(("A82", VOICE), listening="I1", room="group1")
     await speaker.sends_on(5)  # what was under way has come
@@ -145,7 +145,7 @@ async def test_nobody_hears_themselves(world: World) -> None:
         await world.show(listener, 0, "A82")
     await world.order(("A82", VOICE), listening="A1 A82")
     await other.hears(440)
-    assert world.incoming(speaker).passed > 10
+    assert world.producer(speaker).packets > 10
     assert await own.received() == 0
 
 
@@ -158,7 +158,7 @@ async def test_a_large_picture_passes_by_a_gate_of_its_own(world: World) -> None
     await world.show(listener, 0, "A82", THUMBNAIL)
     await world.show(listener, 1, "A82", Track.FULL)
     await listener.sees(60, 0)
-    assert world.incoming(speaker, Track.FULL).passed == 0
+    assert world.producer(speaker, Track.FULL).packets == 0
     await world.order(("A82", THUMBNAIL), ("A82", Track.FULL), listening="A1")
     await listener.sees(200, 1)
 
@@ -177,9 +177,9 @@ class Tape:
     """Keeps what has passed the gate."""
 
     def __init__(self) -> None:
-        self.taken: list[tuple[Party, Track, Kept]] = []
+        self.taken: list[tuple[Party, Track, ForwardedPacket]] = []
 
-    def take(self, party: Party, track: Track, kept: Kept, at: float) -> None:
+    def receive(self, party: Party, track: Track, kept: ForwardedPacket, at: float) -> None:
         self.taken.append((party, track, kept))
 
 
@@ -196,7 +196,7 @@ async def test_what_is_recorded_is_what_has_passed_the_gate(world: World) -> Non
     await speaker.sends_on(30)
     assert len(tape.taken) == count
     assert {party for party, _, _ in tape.taken} == {Party(person="A82")}
-    places = [kept.place for _, track, kept in tape.taken if track is VOICE]
+    places = [kept.sequence for _, track, kept in tape.taken if track is VOICE]
     assert places == list(range(places[0], places[0] + len(places)))
     await world.engine.record(MEETING, None)
 
@@ -206,7 +206,7 @@ def loses(device: Device, every: int) -> Callable[[], int]:
     arrived, seen = device.transport._handle_rtp_data, [0]
 
     async def lossy(data: bytes, arrival_time_ms: int) -> None:
-        again = data[1] & 0x7F == REPEATED_TYPE
+        again = data[1] & 0x7F == RTX_PAYLOAD_TYPE
         seen[0] += not again
         if again or seen[0] % every:
             await arrived(data, arrival_time_ms)

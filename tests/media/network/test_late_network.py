@@ -12,11 +12,11 @@ import pytest
 
 from hub.meeting.people import Party
 from media.control import messages
-from media.engines.interface import Place, Subscribing, Turned
+from media.engines.interface import RequestError, SlotSpec, SubscribeRequest
 from tests.machine import needs
 from tests.media.control.test_process import Hub, a_process
 from tests.media.devices import HALL, MEETING, until
-from tests.media.transport.test_stun import knock
+from tests.media.transport.test_stun import binding_request
 from tests.pace import PATIENCE
 from tests.places import places
 
@@ -26,20 +26,20 @@ if TYPE_CHECKING:
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 FLAGS = re.MULTILINE
 ADDRESS, TABLET = "10.77.0.2", "10.77.0.9"
-ASKED = Subscribing(
+ASKED = SubscribeRequest(
     meeting=MEETING,
     connection="c1",
     party=Party(person="A1"),
     room=HALL,
-    places=(Place("audio", "stage"),),
+    slots=(SlotSpec("audio", "stage"),),
 )
 
 
 async def offered(hub: Hub) -> tuple[dict[str, str], dict[str, int]]:
     """Ask how a device is to come in: name and password, and the port at each address."""
     try:
-        offer = await hub.steering.request(lambda id: messages.Subscribe(id, ASKED))
-    except Turned:  # Janus is being started
+        offer = await hub.client.request(lambda id: messages.Subscribe(id, ASKED))
+    except RequestError:  # Janus is being started
         return {}, {}
     found = re.findall(r"^a=candidate:\S+ 1 udp \d+ (\S+) (\d+) ", offer, FLAGS)
     return dict(re.findall(r"^a=(ice-\w+):(\S+)", offer, FLAGS)), {at: int(to) for at, to in found}
@@ -76,6 +76,8 @@ async def test_an_address_that_comes_later_is_offered_and_answers(
             with hall.inside():
                 tablet = stack.enter_context(socket.socket(socket.AF_INET, socket.SOCK_DGRAM))
             tablet.setblocking(False)
-            tablet.sendto(knock(f"{told['ice-ufrag']}:x", told["ice-pwd"]), (ADDRESS, port))
+            tablet.sendto(
+                binding_request(f"{told['ice-ufrag']}:x", told["ice-pwd"]), (ADDRESS, port)
+            )
             answer = asyncio.get_running_loop().sock_recv(tablet, 2048)
             assert (await asyncio.wait_for(answer, PATIENCE))[:2] == b"\1\1"

@@ -13,7 +13,7 @@ from hub.meeting.people import Party
 from media.recording import files as recording_files
 from media.recording.files import INDEX, Folder
 from media.recording.sitting import SittingFiles
-from media.rtp.retransmission import Kept
+from media.rtp.retransmission import ForwardedPacket
 from tests.media import recorded
 
 if TYPE_CHECKING:
@@ -49,15 +49,17 @@ class Sent:
     def shows(self, pictures: list[bytes], since: int = 0) -> None:
         for picture in pictures:
             self._place += 1
-            kept = Kept(self._place, since + round(self.now * 90_000), 1, b"\x10" + picture)
-            self.files.take(A82, Track.FULL, kept, self.now)
+            kept = ForwardedPacket(
+                self._place, since + round(self.now * 90_000), 1, b"\x10" + picture
+            )
+            self.files.receive(A82, Track.FULL, kept, self.now)
             self._goes_on(1 / 15)
 
     def says(self, packets: list[bytes], since: int = 0) -> None:
         for packet in packets:
             self._place += 1
-            kept = Kept(self._place, since + round(self.now * 48_000), 0, packet)
-            self.files.take(A82, Track.VOICE, kept, self.now)
+            kept = ForwardedPacket(self._place, since + round(self.now * 48_000), 0, packet)
+            self.files.receive(A82, Track.VOICE, kept, self.now)
             self._goes_on(1 / 50)
 
     def _goes_on(self, seconds: float) -> None:
@@ -85,7 +87,7 @@ def test_a_picture_of_another_size_begins_another_film(sent: Sent) -> None:
 def test_a_film_begins_with_a_whole_picture(sent: Sent) -> None:
     pictures = filmed(160, 96, 20)
     sent.shows(pictures[5:])
-    assert sent.files.wanting
+    assert sent.files.needs_key_frame
     assert not (sent.folder.path / INDEX).exists()
     sent.shows(pictures)
     sent.says(recorded.encoded(440, 0.5))
@@ -124,7 +126,7 @@ def test_a_film_goes_on_in_another_file_where_its_clock_begins_anew(sent: Sent) 
 def test_a_voice_that_begins_anew_has_another_file(
     sent: Sent, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(recording_files, "SYNCED", 0.1)
+    monkeypatch.setattr(recording_files, "SYNC_SECONDS", 0.1)
     said = recorded.encoded(440, 2.0)
     sent.says(said)
     sent.says(said, since=48_000_000)
@@ -139,7 +141,7 @@ def test_a_voice_that_begins_anew_has_another_file(
 def test_a_line_that_a_crash_left_unfinished_spoils_no_other(sent: Sent) -> None:
     (sent.folder.path / INDEX).write_text('{"file":"voi')
     sent.says(recorded.encoded(440, 1.0))
-    sent.files.only(frozenset())
+    sent.files.keep_voices(frozenset())
     torn, whole = (sent.folder.path / INDEX).read_text().splitlines()
     assert torn == '{"file":"voi'
     assert whole.startswith('{"file":"voice-')
@@ -148,8 +150,8 @@ def test_a_line_that_a_crash_left_unfinished_spoils_no_other(sent: Sent) -> None
 def test_what_can_not_be_written_any_more_is_let_go(sent: Sent) -> None:
     sent.shows(filmed(160, 96, 20))
     sent.says(recorded.encoded(440, 1.0))
-    sent.files.let_go()
-    assert not sent.files.wanting
+    sent.files.close_quietly()
+    assert not sent.files.needs_key_frame
     assert len(recorded.index(sent.folder.path)) == 2
     with pytest.raises(NotADirectoryError):
         Folder(sent.folder.path / INDEX / "no folder", 0)

@@ -9,8 +9,8 @@ import pytest
 
 from hub.meeting.media.clips import Plan, Span, Step, Subject, Wanted, folder_name
 from hub.meeting.media.gates import Track
-from media.clips.builder import Making
-from media.recording.filenames import safe
+from media.clips.builder import ClipBuilder
+from media.recording.filenames import safe_name
 from tests.media.clips.tones import heard, loudness
 from tests.media.taping import Taped, taped
 
@@ -54,7 +54,7 @@ async def test_who_spoke_is_heard_for_their_turn(tape: Taped) -> None:
     await tape.order(sitting="")
     await tape.ended()
     plan = turns([round(one * 1_000_000) for one in moments])
-    done = Making(tape.folder(), plan, -23.0, lambda _: None).make()
+    done = ClipBuilder(tape.folder(), plan, -23.0, lambda _: None).make()
     assert (done.step, done.problems) == (Step.DONE, ())
     for number, tone in enumerate(TONES.values()):
         file = tape.folder() / "made" / f"speech-{number}.mp3"
@@ -64,4 +64,4 @@ async def test_who_spoke_is_heard_for_their_turn(tape: Taped) -> None:
 
 @pytest.mark.parametrize("sitting", ["B1", "new-12", "B1-sáng", "..", "a/~b", "", "ễ" * 60])
 def test_a_sittings_folder_is_called_alike_by_who_writes_and_who_reads(sitting: str) -> None:
-    assert folder_name(sitting) == safe(sitting)
+    assert folder_name(sitting) == safe_name(sitting)

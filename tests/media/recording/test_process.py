@@ -15,8 +15,8 @@ from hub.meeting.media.gates import Gate, Track
 from hub.meeting.media.recording import Recorded
 from media.control import messages
 from media.control.messages import InForce
-from media.engines.interface import Publishing
-from media.forwarding.policy import Passing
+from media.engines.interface import PublishRequest
+from media.forwarding.policy import Policy
 from tests.machine import require
 from tests.media import recorded
 from tests.media.control.test_process import A1, A82, ROOT, Hub, a_process, data
@@ -30,21 +30,21 @@ if TYPE_CHECKING:
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 __all__ = ["data"]
 GATES = frozenset(Gate(A82, track, HALL) for track in (Track.VOICE, Track.FULL))
-OPEN = Passing(GATES, frozenset(), Recorded("B1", (A82,)))
+OPEN = Policy(GATES, frozenset(), Recorded("B1", (A82,)))
 DISK = 24 << 20
 
 
 async def speaking(hub: Hub) -> Device:
     """Return a device that sends a tone and a large picture."""
     device = Device(A82)
-    asked = Publishing(
+    asked = PublishRequest(
         meeting=MEETING,
         connection=device.connection,
         party=A82,
         tracks={"0": Track.VOICE, "1": Track.FULL},
         offer=await device.offer([Tone(440), Grey(200)]),
     )
-    await device.take_answer(await hub.steering.request(lambda id: messages.Publish(id, asked)))
+    await device.take_answer(await hub.client.request(lambda id: messages.Publish(id, asked)))
     return device
 
 
@@ -69,7 +69,7 @@ async def one_life(data: Path, hub: Hub, folder: Path, begun: frozenset[str]) ->
     async with a_process(data) as process:
         await until(lambda: not hub.away)
         device = await speaking(hub)
-        hub.steering.order(MEETING, 5, OPEN, clock())
+        hub.client.order(MEETING, 5, OPEN, clock())
         await until(lambda: (one := said(hub)) is not None and one.recorded == "B1")
         await until(lambda: grown(folder, "voice-*", 12_000, begun))
         await until(lambda: grown(folder, "stage-*", 20_000, begun))
@@ -135,7 +135,7 @@ async def test_a_full_disk_ends_the_recording_cleanly_and_nothing_else(
     async with on_a_small_disk(small) as disk:
         await until(lambda: not hub.away)
         device, listener = await speaking(hub), await hub.subscribe(Device(A1))
-        hub.steering.order(MEETING, 5, Passing(GATES, frozenset({A1}), OPEN.recorded), clock())
+        hub.client.order(MEETING, 5, Policy(GATES, frozenset({A1}), OPEN.recorded), clock())
         folder, big = disk / MEETING / "B1", disk / "something else"
         await until(lambda: grown(folder, "voice-*.opus", 12_000))
         await asyncio.to_thread(big.write_bytes, bytes(DISK - (7 << 20)))

@@ -10,7 +10,7 @@ import pytest
 
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
-from media.forwarding.policy import LEASE
+from media.forwarding.policy import LEASE_SECONDS
 from media.recording import writer
 from tests.failures import expects_error
 from tests.media import recorded
@@ -21,8 +21,8 @@ if TYPE_CHECKING:
     from collections.abc import AsyncIterator
     from pathlib import Path
 
-    from media.forwarding.producer import Incoming
-    from media.rtp.packet import Packet
+    from media.forwarding.producer import Producer
+    from media.rtp.packet import RtpPacket
     from tests.pace import Pace
 
 pytestmark = pytest.mark.timeout(60)  # a busy machine takes its time to connect devices
@@ -96,11 +96,11 @@ async def test_a_cut_ends_the_file_and_nothing_said_later_is_in_it(tape: Taped) 
     await tape.order(("A82", VOICE))
     await tape.runs()
     await tape.passed(speaker, 60)
-    incoming = tape.world.incoming(speaker)
+    incoming = tape.world.producer(speaker)
     await tape.order()
     cut = time.monotonic()
-    stopped = incoming.stopped
-    await until(lambda: incoming.stopped > stopped + 20)
+    stopped = incoming.blocked
+    await until(lambda: incoming.blocked > stopped + 20)
     assert tape.standing.recorded == "B1"  # of others
     await tape.order(("A82", VOICE))
     await tape.passed(speaker, 60)
@@ -139,35 +139,35 @@ async def test_without_a_hub_it_pauses_and_what_is_outdated_changes_nothing(tape
     await tape.runs()
     await tape.order(("A82", VOICE), sitting="", number=6)
     assert tape.standing.recorded == "B1"
-    tape.recordings.lapse()
+    tape.recordings.expire()
     assert tape.standing.recorded == "B1"
     began = time.monotonic()
-    await until(lambda: time.monotonic() > began + LEASE)
-    tape.recordings.lapse()
+    await until(lambda: time.monotonic() > began + LEASE_SECONDS)
+    tape.recordings.expire()
     assert tape.standing.recorded == ""
     await tape.order(("A82", VOICE), number=7)
     await tape.runs()
     await tape.passed(speaker, 60)
 
 
-def loses(incoming: Incoming, lost: int) -> None:
+def loses(incoming: Producer, lost: int) -> None:
     """Lose one packet of twenty on the way here, and nearly all of what is silence."""
-    take, count = incoming.take, [lost]
+    take, count = incoming.receive, [lost]
 
-    def lossy(packet: Packet, now: float) -> None:
+    def lossy(packet: RtpPacket, now: float) -> None:
         count[0] += 1
         quiet = len(packet.payload) < 20 and count[0] % 15
         if count[0] % 20 and not quiet:
             take(packet, now)
 
-    incoming.take = lossy  # type: ignore[method-assign]
+    incoming.receive = lossy  # type: ignore[method-assign]
 
 
 @pytest.mark.soak  # nothing but time: a device that the machine holds up sends when it can
 async def test_second_t_of_a_file_is_the_moment_t_after_it_began(tape: Taped) -> None:
     pips = Pips(1000)
     speaker = await tape.world.device(A82).publish(tape.world.engine, {VOICE: pips})
-    loses(tape.world.incoming(speaker), 3)
+    loses(tape.world.producer(speaker), 3)
     await tape.order(("A82", VOICE))
     await tape.runs()
     began = time.monotonic()
@@ -237,7 +237,7 @@ async def test_a_used_up_quota_is_told_like_a_full_disk(loopback: None, tmp_path
 async def test_a_folder_that_can_not_be_written_is_told_and_tried_again(
     loopback: None, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(writer, "AGAIN", 0.2)
+    monkeypatch.setattr(writer, "RETRY_SECONDS", 0.2)
     (tmp_path / "recordings").write_text("in the way")
     async with taped(tmp_path / "recordings") as tape:
         speaker = await tape.world.speaker("A82", 440)
@@ -259,7 +259,7 @@ async def test_what_a_slow_disk_can_not_take_is_counted_and_told(
     speaker = await tape.world.speaker("A82", 440)
     await tape.order(("A82", VOICE))
     await tape.runs()
-    monkeypatch.setattr(writer, "MOST_WAITING", 0)
+    monkeypatch.setattr(writer, "MAX_QUEUED", 0)
     await tape.passed(speaker, 5)
     assert tape.standing.recorded == "B1"
     assert tape.standing.trouble == "behind"

@@ -6,7 +6,7 @@ from struct import pack
 
 import pytest
 
-from media.rtp.extended_reports import answer, asked
+from media.rtp.extended_reports import dlrr, find_rrtr
 
 REPORT = pack("!BBHL", 0x80, 201, 1, 7)  # a receiver report that reports nothing
 OTHER = pack("!BBHL", 7, 0, 1, 0)
@@ -22,8 +22,8 @@ def extended(*blocks: bytes) -> bytes:
     "compound", [extended(ASKING), REPORT + extended(OTHER, ASKING), extended(ASKING) + REPORT]
 )
 def test_who_asks_is_answered_with_their_own_moment(compound: bytes) -> None:
-    assert asked(compound) == (7, 0xABCDEF01)
-    told = answer(1, *(asked(compound) or (0, 0)))
+    assert find_rrtr(compound) == (7, 0xABCDEF01)
+    told = dlrr(1, *(find_rrtr(compound) or (0, 0)))
     assert told == pack("!BBHLBBHLLL", 0x80, 207, 5, 1, 5, 0, 3, 7, 0xABCDEF01, 0)
     assert len(told) == 4 * (5 + 1)
 
@@ -33,4 +33,4 @@ def test_who_asks_is_answered_with_their_own_moment(compound: bytes) -> None:
     [b"", REPORT, extended(), extended(OTHER), extended(ASKING[:8]), extended(ASKING)[:-1]],
 )
 def test_where_nobody_asks_nothing_is_told(compound: bytes) -> None:
-    assert asked(compound) is None
+    assert find_rrtr(compound) is None

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from media.rtp.ogg import Pages, checksum
+from media.rtp.ogg import OggWriter, checksum
 from tests.media.recorded import packets
 
 
@@ -23,8 +23,8 @@ def test_the_checksum_is_the_one_that_is_laid_down() -> None:
 
 def test_packets_of_all_lengths_come_back() -> None:
     sent = [bytes([5]) * length for length in (0, 1, 254, 255, 256, 510, 1275)]
-    pages = Pages(1)
-    file = pages.opening(1)
+    pages = OggWriter(1)
+    file = pages.headers(1)
     for place, packet in enumerate(sent):
         file += pages.add(packet, 960 * (place + 1))
     file += pages.flush(last=True)

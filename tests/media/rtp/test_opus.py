@@ -31,7 +31,7 @@ def test_the_first_byte_says_how_long(packet: bytes, lasting: int) -> None:
 def test_silence_fills_what_it_is_asked_to() -> None:
     for lasting in (0, 119, 120, 960, 2000, 48_000):
         made = list(opus.silence(lasting))
-        assert 0 <= lasting - sum(size for size, _ in made) < opus.SHORTEST
+        assert 0 <= lasting - sum(size for size, _ in made) < opus.MIN_SAMPLES
         assert all(opus.samples(packet) == size for size, packet in made)
 
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 from media.rtp import opus
-from media.rtp.opus_muxer import Spell
+from media.rtp.opus_muxer import OpusMuxer
 from tests.media.recorded import encoded, packets, sound
 
 if TYPE_CHECKING:
@@ -22,17 +22,17 @@ RANDOM_START = 4_294_900_000  # the time on the wire begins anywhere, and wraps
 
 def spoken(
     said: Iterable[tuple[int, bytes, float]], start: int = RANDOM_START
-) -> tuple[Spell, bytes]:
+) -> tuple[OpusMuxer, bytes]:
     """Return a spell, and its file, of packets at a number of samples that came at a moment."""
     spell, out = None, b""
     for time, payload, at in said:
         stamp = (start + time) % (1 << 32)
-        spell = spell or Spell(7, stamp + opus.samples(payload), at)
+        spell = spell or OpusMuxer(7, stamp + opus.samples(payload), at)
         assert spell.fits(stamp, payload, at)
-        spell.take(stamp, payload, at)
-        out += spell.out()
+        spell.push(stamp, payload, at)
+        out += spell.drain()
     assert spell is not None
-    return spell, out + spell.out(last=True)
+    return spell, out + spell.drain(last=True)
 
 
 def marked(number: int, kind: bytes = b"\xf8") -> bytes:
@@ -121,17 +121,17 @@ def test_what_would_be_heard_twice_is_left_out() -> None:
 
 
 def test_what_can_not_be_read_is_left_out() -> None:
-    spell = Spell(7, 0, 1.0)
-    spell.take(0, b"\xfb", 1.0)  # says a number of frames and does not give it
-    spell.take(0, b"", 1.0)
-    assert spell.out(last=True) == b""
+    spell = OpusMuxer(7, 0, 1.0)
+    spell.push(0, b"\xfb", 1.0)  # says a number of frames and does not give it
+    spell.push(0, b"", 1.0)
+    assert spell.drain(last=True) == b""
 
 
 def test_nothing_is_written_before_a_page_is_due_and_then_at_least_each_second() -> None:
-    spell, pages = Spell(7, 0, 10.0), []
+    spell, pages = OpusMuxer(7, 0, 10.0), []
     for n in range(200):
-        spell.take(n * FRAME, marked(n), 10 + n / 50)
-        if spell.out():
+        spell.push(n * FRAME, marked(n), 10 + n / 50)
+        if spell.drain():
             pages.append(10 + n / 50)
     gaps = [later - sooner for sooner, later in itertools.pairwise(pages)]
     assert pages[0] < 11
@@ -140,31 +140,31 @@ def test_nothing_is_written_before_a_page_is_due_and_then_at_least_each_second()
 
 def test_every_page_plays_though_the_last_are_missing(tmp_path: Path) -> None:
     sent = encoded(600, 4.0)
-    spell, file = Spell(7, FRAME, 10.0), b""
+    spell, file = OpusMuxer(7, FRAME, 10.0), b""
     for n, one in enumerate(sent):
-        spell.take(n * FRAME, one, 10 + n / 50)
-        file += spell.out()
+        spell.push(n * FRAME, one, 10 + n / 50)
+        file += spell.drain()
     for torn in (file, file[:-100], file[: len(file) // 2]):
         (tmp_path / "torn.opus").write_bytes(torn)
         assert sound(tmp_path / "torn.opus").seconds > 1
 
 
 def test_a_stream_that_begins_anew_or_was_silent_is_another_spell() -> None:
-    spell = Spell(7, 500, 10.0)
-    spell.take(500, marked(1), 10.0)
+    spell = OpusMuxer(7, 500, 10.0)
+    spell.push(500, marked(1), 10.0)
     assert spell.fits(500 + FRAME, marked(2), 10.02)
     assert not spell.fits(500 + FRAME, marked(2), 11.1)
     assert not spell.fits(500 + 3 * opus.RATE, marked(2), 10.02)
-    assert not spell.over(10.9)
-    assert spell.over(11.1)
+    assert not spell.timed_out(10.9)
+    assert spell.timed_out(11.1)
 
 
 def test_where_all_before_was_held_up_another_spell_begins_and_nothing_is_left_out() -> None:
-    spell = Spell(7, FRAME, 10.3)
+    spell = OpusMuxer(7, FRAME, 10.3)
     for n in range(60):
         assert spell.fits(n * FRAME, marked(n), 10.3 + n / 50)
-        spell.take(n * FRAME, marked(n), 10.3 + n / 50)
-        spell.out()
+        spell.push(n * FRAME, marked(n), 10.3 + n / 50)
+        spell.drain()
     assert spell.fits(60 * FRAME, marked(60), 10.28 + 60 / 50)
     assert not spell.fits(60 * FRAME, marked(60), 10.0 + 60 / 50)
 

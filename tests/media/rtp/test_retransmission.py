@@ -3,28 +3,28 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
-from media.rtp.retransmission import SIZE, Cache, Kept
-from media.rtp.wraparound import SEQUENCES
+from media.rtp.retransmission import SIZE, ForwardedPacket, RetransmissionBuffer
+from media.rtp.wraparound import SEQUENCE_SPAN
 
 
-def kept(place: int) -> Kept:
-    return Kept(place, 3000, 0, str(place).encode())
+def kept(place: int) -> ForwardedPacket:
+    return ForwardedPacket(place, 3000, 0, str(place).encode())
 
 
 def test_the_last_are_kept_over_the_end_of_the_numbers() -> None:
-    cache = Cache()
+    cache = RetransmissionBuffer()
     assert cache.find(5) is None
-    start = 3 * SEQUENCES - 10
+    start = 3 * SEQUENCE_SPAN - 10
     for place in range(start, start + SIZE + 1):
         cache.put(kept(place))
-    assert cache.find((start + 1) % SEQUENCES) == kept(start + 1)
-    assert cache.find(start % SEQUENCES) is None
-    assert cache.find((start + SIZE) % SEQUENCES) == kept(start + SIZE)
-    assert cache.find((start + SIZE + 1) % SEQUENCES) is None
+    assert cache.find((start + 1) % SEQUENCE_SPAN) == kept(start + 1)
+    assert cache.find(start % SEQUENCE_SPAN) is None
+    assert cache.find((start + SIZE) % SEQUENCE_SPAN) == kept(start + SIZE)
+    assert cache.find((start + SIZE + 1) % SEQUENCE_SPAN) is None
 
 
 def test_what_comes_too_late_pushes_nothing_out() -> None:
-    cache = Cache()
+    cache = RetransmissionBuffer()
     cache.put(kept(1000))
     cache.put(kept(1000 - SIZE))
     assert cache.find(1000) == kept(1000)
@@ -32,7 +32,7 @@ def test_what_comes_too_late_pushes_nothing_out() -> None:
 
 
 def test_nothing_is_left_after_clearing() -> None:
-    cache = Cache()
+    cache = RetransmissionBuffer()
     cache.put(kept(7))
     cache.clear()
     assert cache.find(7) is None
@@ -42,9 +42,9 @@ def test_nothing_is_left_after_clearing() -> None:
 def test_all_of_a_window_are_found_in_whatever_order_they_came(
     start: int, places: set[int]
 ) -> None:
-    cache = Cache()
+    cache = RetransmissionBuffer()
     for place in places:
         cache.put(kept(start + place))
     for place in range(SIZE):
-        found = cache.find((start + place) % SEQUENCES)
+        found = cache.find((start + place) % SEQUENCE_SPAN)
         assert found == (kept(start + place) if place in places else None)

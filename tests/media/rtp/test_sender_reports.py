@@ -5,9 +5,9 @@ import itertools
 from hypothesis import given
 from hypothesis import strategies as st
 
-from media.rtp.audio_level import Level, loudest
+from media.rtp.audio_level import AudioLevel, loudest
 from media.rtp.sender_reports import DRIFT, NTP, SECOND, SenderClock, SenderReport, ntp
-from media.rtp.wraparound import TIMES
+from media.rtp.wraparound import TIMESTAMP_SPAN
 
 
 def test_a_time_of_day_is_counted_from_1900() -> None:
@@ -16,15 +16,15 @@ def test_a_time_of_day_is_counted_from_1900() -> None:
 
 def test_the_earliest_report_tells_the_distance() -> None:
     clock = SenderClock()
-    assert clock.ours(100 * SECOND, 500 * SECOND) == 500 * SECOND
-    late = clock.ours(101 * SECOND, 501 * SECOND + SECOND // 2)
+    assert clock.to_local(100 * SECOND, 500 * SECOND) == 500 * SECOND
+    late = clock.to_local(101 * SECOND, 501 * SECOND + SECOND // 2)
     assert late == 501 * SECOND + DRIFT
-    assert clock.ours(102 * SECOND, 502 * SECOND - 9) == 502 * SECOND - 9
+    assert clock.to_local(102 * SECOND, 502 * SECOND - 9) == 502 * SECOND - 9
 
 
 @given(st.integers(0, NTP - 1), st.integers(0, NTP - 1))
 def test_the_first_report_is_put_where_it_came(theirs: int, arrived: int) -> None:
-    assert SenderClock().ours(theirs, arrived) == arrived
+    assert SenderClock().to_local(theirs, arrived) == arrived
 
 
 @given(st.lists(st.integers(0, SECOND // 4), min_size=1, max_size=30))
@@ -33,7 +33,7 @@ def test_a_voice_and_its_picture_are_never_moved_apart_by_more_than_a_drift(
 ) -> None:
     clock, base = SenderClock(), 1000 * SECOND
     offsets = [
-        clock.ours(at * SECOND, base + at * SECOND + delay) - at * SECOND - base
+        clock.to_local(at * SECOND, base + at * SECOND + delay) - at * SECOND - base
         for at, delay in enumerate(delays)
     ]
     steps = [later - sooner for sooner, later in itertools.pairwise(offsets)]
@@ -42,15 +42,15 @@ def test_a_voice_and_its_picture_are_never_moved_apart_by_more_than_a_drift(
 
 
 def test_a_report_is_moved_with_the_stream() -> None:
-    assert SenderReport(7, TIMES - 1).sent(3) == SenderReport(7, 2)
+    assert SenderReport(7, TIMESTAMP_SPAN - 1).shifted(3) == SenderReport(7, 2)
 
 
 def test_a_level_rises_at_once_and_falls_slowly() -> None:
-    level = Level()
+    level = AudioLevel()
     assert level.at(0.0) == 127
-    level.take(30, 1.0)
+    level.update(30, 1.0)
     assert level.at(1.0) == 30
-    level.take(127, 1.02)
+    level.update(127, 1.02)
     assert level.at(1.02) == 38
     assert level.at(1.6) == 127
 

@@ -20,7 +20,7 @@ from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import GiveFloorTo
 from media.engines.embedded.engine import MOST_OF_A_PERSON
-from media.engines.interface import Gone, Publishing, Turned
+from media.engines.interface import Disconnected, PublishRequest, RequestError
 from tests.hub.meeting.media.test_gates import without_operator
 from tests.hub.meeting.sentences import CHAIR
 from tests.media.devices import MEETING, Grey, Tone, until
@@ -32,7 +32,7 @@ from tests.media.through_hub import (
     media_process,
     reached,
 )
-from tests.media.transport.test_stun import knock
+from tests.media.transport.test_stun import binding_request
 from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
@@ -146,7 +146,7 @@ def publishing(sdp: str) -> dict[str, object]:
 @pytest.mark.slow
 async def test_a_flood_of_knocks_takes_no_memory(heard: Heard) -> None:
     process, address = media_process(heard.hall.hub.data), ("127.0.0.1", heard.hall.port)
-    flood = [knock(f"{secrets.token_hex(4)}:x") for _ in range(500)] + [b"\0" * 600]
+    flood = [binding_request(f"{secrets.token_hex(4)}:x") for _ in range(500)] + [b"\0" * 600]
 
     async def flooded() -> int:
         for _ in range(40):
@@ -169,9 +169,9 @@ async def test_nobody_takes_all_places_for_themselves(
     await world.order(("A82", Track.VOICE), listening="A1 A83")
     await world.show(first, 0, "A82")
     greedy = [await world.listener("A83") for _ in range(MOST_OF_A_PERSON + 1)]
-    assert Gone(MEETING, greedy[0].connection, "replaced") in world.told
-    monkeypatch.setattr("media.engines.embedded.engine.MOST_CONNECTIONS", MOST_OF_A_PERSON + 2)
-    with pytest.raises(Turned, match="full"):
+    assert Disconnected(MEETING, greedy[0].connection, "replaced") in world.told
+    monkeypatch.setattr("media.engines.embedded.engine.MAX_CONNECTIONS", MOST_OF_A_PERSON + 2)
+    with pytest.raises(RequestError, match="full"):
         await world.listener("A2")
     await first.hears(440)
     assert speaker.pc.connectionState == "connected"
@@ -181,7 +181,7 @@ async def test_ever_new_offers_leave_nothing_behind(world: World) -> None:
     speaker, listener = await world.speaker("A82"), await world.listener("A1")
     await world.order(("A82", Track.VOICE), listening="A1")
     await world.show(listener, 0, "A82")
-    asked = Publishing(
+    asked = PublishRequest(
         meeting=MEETING,
         connection=speaker.connection,
         party=A82,
@@ -189,8 +189,8 @@ async def test_ever_new_offers_leave_nothing_behind(world: World) -> None:
         offer=speaker.pc.localDescription.sdp,
     )
     await world.engine.publish(asked)
-    names, tasks = len(world.engine.udp._names), len(world.engine._tasks)
+    names, tasks = len(world.engine.udp._by_ufrag), len(world.engine._tasks)
     for _ in range(200):
         await world.engine.publish(asked)
-    assert (len(world.engine.udp._names), len(world.engine._tasks)) == (names, tasks)
+    assert (len(world.engine.udp._by_ufrag), len(world.engine._tasks)) == (names, tasks)
     await listener.hears(440)

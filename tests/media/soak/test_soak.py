@@ -16,8 +16,8 @@ from hub.meeting.media.recording import Recorded
 from hub.meeting.people import Party
 from media.control import messages
 from media.control.messages import InForce
-from media.engines.interface import Joined
-from media.forwarding.policy import Passing
+from media.engines.interface import Connected
+from media.forwarding.policy import Policy
 from tests.media.control.test_process import A1, A82, Hub, a_process, data
 from tests.media.devices import HALL, MEETING, until
 from tests.media.light import Light
@@ -48,9 +48,9 @@ class Soak:
         """Open the gates, in a sitting that is recorded or in a break."""
         self.orders += 1
         sitting = Recorded(f"B{self.orders}", (A82,)) if recorded else None
-        passing = Passing(OPEN if recorded else frozenset(), LISTENING, sitting)
+        passing = Policy(OPEN if recorded else frozenset(), LISTENING, sitting)
         clock = (time.time_ns() - time.monotonic_ns()) // 1000
-        self.hub.steering.order(MEETING, self.orders, passing, clock)
+        self.hub.client.order(MEETING, self.orders, passing, clock)
         name = sitting.sitting if sitting else ""
         await until(lambda: any(self._holds(one, name) for one in self.hub.heard))
 
@@ -58,33 +58,31 @@ class Soak:
         return isinstance(said, InForce) and (said.number, said.recorded) == (self.orders, sitting)
 
     async def speaker(self, party: Party) -> Light:
-        device = Light(party, self.hub.steering.addresses[0])
+        device = Light(party, self.hub.client.addresses[0])
         return await device.connect(await self.described(device))
 
     async def described(self, device: Light) -> str:
         """Let a device send; return how it gets to us."""
         self.connections += 1
         asked = device.publishing()
-        return await self.hub.steering.request(lambda id: messages.Publish(id, asked))
+        return await self.hub.client.request(lambda id: messages.Publish(id, asked))
 
     async def listener(self, party: Party, seen: Party) -> Light:
         """Let a device receive the voice of who speaks all the time and a picture."""
         self.connections += 1
-        device = Light(party, self.hub.steering.addresses[0])
+        device = Light(party, self.hub.client.addresses[0])
         known, asked = device.connection, device.subscribing()
-        offer = await self.hub.steering.request(lambda id: messages.Subscribe(id, asked))
-        await self.hub.steering.request(
-            lambda id: messages.Answered(id, known, device.answer(offer))
-        )
+        offer = await self.hub.client.request(lambda id: messages.Subscribe(id, asked))
+        await self.hub.client.request(lambda id: messages.Answer(id, known, device.answer(offer)))
         for place, shown in enumerate(((A82, Track.VOICE), (seen, Track.FULL))):
-            await self.hub.steering.request(
+            await self.hub.client.request(
                 lambda id, place=place, shown=shown: messages.Switch(id, known, place, *shown)  # type: ignore[misc]
             )
         return await device.connect(offer)
 
     async def kick(self, device: Light) -> None:
         known = device.connection
-        await self.hub.steering.request(lambda id: messages.Kick(id, known))
+        await self.hub.client.request(lambda id: messages.Kick(id, known))
         await until(lambda: device.over)
 
 
@@ -111,7 +109,7 @@ async def come_and_go(soak: Soak, number: int) -> None:
     speaker, listener = await soak.speaker(guest), await soak.listener(other, guest)
     joined = {speaker.connection, listener.connection}
     heard = soak.hub.heard
-    await until(lambda: joined <= {one.connection for one in heard if isinstance(one, Joined)})
+    await until(lambda: joined <= {one.connection for one in heard if isinstance(one, Connected)})
     async with speaking(speaker):
         await until(lambda: listener.heard["voice"] and listener.heard["picture"])
         if number % 3 == 0:

@@ -6,20 +6,20 @@ from hypothesis import strategies as st
 
 from hub.meeting.media.gates import Track
 from media.transport.sdp import (
-    LEVEL,
-    LONGEST,
-    MOST_SECTIONS,
+    AUDIO_LEVEL_URI,
+    MAX_BYTES,
+    MAX_SECTIONS,
     BadDescription,
     Codec,
-    End,
-    Offered,
-    read,
+    LocalTransport,
+    OfferedSlot,
+    parse,
     write_answer,
     write_offer,
 )
 
-END = End("name", "secret", "AA:BB", (("192.0.2.1", 8001),), 3)
-SLOTS = [Offered("audio", "stage", 11, 12), Offered("video", "stage", 21, 22)]
+END = LocalTransport("name", "secret", "AA:BB", (("192.0.2.1", 8001),), 3)
+SLOTS = [OfferedSlot("audio", "stage", 11, 12), OfferedSlot("video", "stage", 21, 22)]
 BROWSER = f"""v=0
 o=- 1 2 IN IP4 127.0.0.1
 a=group:BUNDLE 0 1
@@ -29,7 +29,7 @@ a=ice-pwd:0123456789
 a=fingerprint:sha-256 aa:bb:cc
 a=setup:actpass
 a=mid:0
-a=extmap:1/sendonly {LEVEL}
+a=extmap:1/sendonly {AUDIO_LEVEL_URI}
 a=sendonly
 a=rtpmap:111 opus/48000/2
 a=fmtp:111 minptime=10;useinbandfec=1
@@ -54,23 +54,23 @@ TRACKS = {"0": Track.VOICE, "1": Track.THUMBNAIL}
 
 
 def test_what_a_browser_offers_is_understood() -> None:
-    found = read(BROWSER)
+    found = parse(BROWSER)
     assert (found.username, found.password, found.setup) == ("abcd", "0123456789", "actpass")
     assert found.fingerprint == ("sha-256", "AA:BB:CC")
     voice, picture, refused = found.sections
     assert (voice.kind, voice.mid, voice.direction) == ("audio", "0", "sendonly")
-    assert (voice.ssrcs, voice.extensions) == ([1001], {LEVEL: 1})
+    assert (voice.ssrcs, voice.extensions) == ([1001], {AUDIO_LEVEL_URI: 1})
     assert voice.payload_type("opus/48000/2") == 111
     assert picture.payload_type("vp8/90000") == 96
-    assert picture.repeating(96) == 97
+    assert picture.rtx_payload_type(96) == 97
     assert picture.codecs[97] == Codec("rtx/90000", 96)
-    assert picture.pairs == {2001: 2002}
+    assert picture.rtx_ssrcs == {2001: 2002}
     assert (refused.rejected, refused.payload_type("vp8/90000")) == (True, None)
 
 
 def test_our_answer_takes_what_was_asked_and_refuses_the_rest() -> None:
-    said = write_answer(read(BROWSER), TRACKS, END)
-    found = read(said)
+    said = write_answer(parse(BROWSER), TRACKS, END)
+    found = parse(said)
     assert "a=ice-lite" in said.splitlines()
     assert "a=group:BUNDLE 0 1" in said.splitlines()
     assert (found.username, found.password, found.setup) == ("name", "secret", "passive")
@@ -78,15 +78,15 @@ def test_our_answer_takes_what_was_asked_and_refuses_the_rest() -> None:
     assert [one.direction for one in found.sections] == ["recvonly", "recvonly", "inactive"]
     assert found.sections[0].formats == (111,)
     assert found.sections[1].formats == (96, 97)
-    assert found.sections[0].extensions == {LEVEL: 1}
+    assert found.sections[0].extensions == {AUDIO_LEVEL_URI: 1}
     assert said.count("192.0.2.1 8001 typ host") == 2
 
 
 def test_our_offer_names_its_streams() -> None:
-    found = read(write_offer(SLOTS, END))
+    found = parse(write_offer(SLOTS, END))
     assert found.setup == "actpass"
     assert [one.ssrcs for one in found.sections] == [[11], [21, 22]]
-    assert [one.pairs for one in found.sections] == [{}, {21: 22}]
+    assert [one.rtx_ssrcs for one in found.sections] == [{}, {21: 22}]
     assert [one.direction for one in found.sections] == ["sendonly", "sendonly"]
 
 
@@ -103,19 +103,19 @@ def changed(before: str, after: str) -> str:
 
 @pytest.mark.parametrize("number", ["-1", "128", "999"])
 def test_a_payload_type_that_fits_no_packet_is_not_used_to_send_again(number: str) -> None:
-    offer = read(changed("97", number))
-    assert offer.sections[1].repeating(96) is None
-    assert read(write_answer(offer, TRACKS, END)).sections[1].formats == (96,)
+    offer = parse(changed("97", number))
+    assert offer.sections[1].rtx_payload_type(96) is None
+    assert parse(write_answer(offer, TRACKS, END)).sections[1].formats == (96,)
 
 
 @pytest.mark.parametrize(
     "text",
     [
         "",
-        "x" * (LONGEST + 1),
+        "x" * (MAX_BYTES + 1),
         BROWSER + "a=x\n" * 3000,
         BROWSER + "a=" + "x" * 2000,
-        BROWSER + "m=audio 9 X 0\na=mid:9\n" * MOST_SECTIONS,
+        BROWSER + "m=audio 9 X 0\na=mid:9\n" * MAX_SECTIONS,
         changed("a=mid:1", "a=mid:0"),
         changed("a=mid:1", "a=mid:1 2"),
         changed("a=ssrc:2001", "a=ssrc:1001"),
@@ -130,7 +130,7 @@ def test_a_payload_type_that_fits_no_packet_is_not_used_to_send_again(number: st
 )
 def test_what_is_no_browsers_word_is_refused(text: str) -> None:
     with pytest.raises(BadDescription):
-        read(text)
+        parse(text)
 
 
 WORDS = st.sampled_from(
@@ -142,7 +142,7 @@ WORDS = st.sampled_from(
 @given(st.lists(st.one_of(WORDS, st.text(max_size=40)), max_size=60))
 def test_whatever_is_said_is_understood_or_refused(lines: list[str]) -> None:
     try:
-        found = read("\n".join(lines))
+        found = parse("\n".join(lines))
     except BadDescription:
         return
     assert found.sections

@@ -5,19 +5,19 @@ from aiortc import RTCDtlsTransport
 from hypothesis import given
 from hypothesis import strategies as st
 
-from media.rtp.feedback import Clock, Limit, Missed, PictureWanted
+from media.rtp.feedback import KeyFrameRequest, Nack, Remb, SenderInfo
 from media.transport import dtls, rtcp, self_test
-from media.transport.self_test import ContractBroken
+from media.transport.self_test import SelfTestFailed
 
 
 async def test_the_installed_versions_keep_the_contract() -> None:
-    await self_test.prove()
+    await self_test.run()
 
 
 async def test_another_version_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(dtls.PINNED, "aiortc", "1.17.")
-    with pytest.raises(ContractBroken, match=r"aiortc .*, not 1\.17\."):
-        await self_test.prove()
+    with pytest.raises(SelfTestFailed, match=r"aiortc .*, not 1\.17\."):
+        await self_test.run()
 
 
 @pytest.mark.parametrize("name", ["_do_handshake", "_setup_srtp", "_recv_next", "_set_role"])
@@ -25,28 +25,28 @@ async def test_a_part_that_is_no_longer_there_is_noticed(
     monkeypatch: pytest.MonkeyPatch, name: str
 ) -> None:
     monkeypatch.delattr(RTCDtlsTransport, name)
-    with pytest.raises(ContractBroken):
-        await self_test.prove()
+    with pytest.raises(SelfTestFailed):
+        await self_test.run()
 
 
 async def test_a_stranger_with_another_fingerprint_is_refused(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(dtls.Handshake, "fingerprint", "AA:BB")
-    with pytest.raises(ContractBroken):
-        await self_test.prove()
+    monkeypatch.setattr(dtls.DtlsTransport, "fingerprint", "AA:BB")
+    with pytest.raises(SelfTestFailed):
+        await self_test.run()
 
 
 def test_wishes_for_pictures_come_in_two_forms() -> None:
     fir = bytes.fromhex("84ce0004 00000001 00000000 00000007 01000000")
-    assert list(rtcp.feedback(fir)) == [PictureWanted(7)]
-    assert list(rtcp.feedback(rtcp.picture_request(1, 9))) == [PictureWanted(9)]
+    assert list(rtcp.parse(fir)) == [KeyFrameRequest(7)]
+    assert list(rtcp.parse(rtcp.pli(1, 9))) == [KeyFrameRequest(9)]
 
 
 def test_a_clock_is_told_as_it_was() -> None:
     said = rtcp.sender_report(5, 1 << 63, 960, 1 << 33, 7)
-    assert list(rtcp.feedback(said)) == [Clock(5, 1 << 63, 960)]
-    assert list(rtcp.feedback(rtcp.limit(1, 3_000_000, [2]))) == [Limit(3_000_000 & ~15)]
+    assert list(rtcp.parse(said)) == [SenderInfo(5, 1 << 63, 960)]
+    assert list(rtcp.parse(rtcp.remb(1, 3_000_000, [2]))) == [Remb(3_000_000 & ~15)]
 
 
 @pytest.mark.slow
@@ -55,16 +55,16 @@ def test_every_missing_packet_is_asked_for_over_the_end_of_the_numbers(
     missing: set[int], start: int
 ) -> None:
     sequences = [(start + one) % 65536 for one in sorted(missing)]
-    said = list(rtcp.feedback(rtcp.resend_request(1, 2, sequences)))
-    assert all(isinstance(one, Missed) for one in said)
-    assert [one for part in said if isinstance(part, Missed) for one in part.sequences] == sequences
+    said = list(rtcp.parse(rtcp.nack(1, 2, sequences)))
+    assert all(isinstance(one, Nack) for one in said)
+    assert [one for part in said if isinstance(part, Nack) for one in part.sequences] == sequences
 
 
 @given(st.binary(max_size=200))
 def test_broken_feedback_says_nothing(data: bytes) -> None:
     for kind in range(200, 208):
         head = bytes([0x81, kind]) + (len(data) // 4).to_bytes(2, "big")
-        for _ in rtcp.feedback(head + data[: len(data) // 4 * 4]):
+        for _ in rtcp.parse(head + data[: len(data) // 4 * 4]):
             pass
-    for _ in rtcp.feedback(data):
+    for _ in rtcp.parse(data):
         pass

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from media.clips.workspace import Desk
+from media.clips.workspace import Workspace
 from office.kit.priority import NICE
 from tests.hub.served import Hub, a_hub
 from tests.office.record.recordings.recorded import held, recorded
@@ -67,7 +67,7 @@ def test_a_disk_that_takes_no_more_is_named_and_no_clip_is_given_up_for_it(
 
 @pytest.mark.no_cover
 def test_a_second_one_at_the_same_sitting_is_sent_away(hub: Hub, recording: Recording) -> None:
-    with Desk(recording.folder).locked():
+    with Workspace(recording.folder).locked():
         busy = make(hub)
     assert (busy.returncode, busy.stderr) == (2, "Another process is cutting sitting B1.\n")
 

@@ -12,16 +12,16 @@ from OpenSSL import SSL
 from pylibsrtp import Session
 
 from hub.meeting.media.gates import Gate, Track
-from media.engines.embedded.engine import Embedded
+from media.engines.embedded.engine import EmbeddedEngine
 from media.engines.embedded.publisher import Publisher
 from media.engines.embedded.subscriber import Slot, Subscriber
-from media.forwarding.consumer import Listener
-from media.forwarding.policy import Passing
-from media.forwarding.producer import Incoming
+from media.forwarding.consumer import Consumer
+from media.forwarding.policy import Policy
+from media.forwarding.producer import Producer
 from media.transport import rtcp, srtp
-from media.transport.dtls import Handshake
-from media.transport.srtp import OUT, Seals
-from media.transport.webrtc import Peer
+from media.transport.dtls import DtlsTransport
+from media.transport.srtp import OUT, SrtpSession
+from media.transport.webrtc import WebRtcTransport
 from tests.media.control.test_process import A1, A82
 from tests.media.devices import HALL, MEETING, until
 from tests.media.keys import a_pair
@@ -33,9 +33,9 @@ if TYPE_CHECKING:
 
 pytestmark = pytest.mark.slow
 
-BORROWED = (SSL.Connection, SSL.Context, Session, Handshake, Seals)
-OURS = (*BORROWED, Peer, Publisher, Incoming, Subscriber, Slot, Listener, asyncio.Task)
-PASSING = Passing(
+BORROWED = (SSL.Connection, SSL.Context, Session, DtlsTransport, SrtpSession)
+OURS = (*BORROWED, WebRtcTransport, Publisher, Producer, Subscriber, Slot, Consumer, asyncio.Task)
+PASSING = Policy(
     frozenset(Gate(A82, track, HALL) for track in (Track.VOICE, Track.FULL)), frozenset({A1})
 )
 
@@ -53,13 +53,13 @@ def alive(kinds: tuple[type[Any], ...]) -> Counter[str]:
     return Counter(type(one).__name__ for one in gc.get_objects() if type(one) in kinds)
 
 
-async def come_and_go(engine: Embedded, *, kicked: bool) -> None:
+async def come_and_go(engine: EmbeddedEngine, *, kicked: bool) -> None:
     """Let one speak and one listen, and both leave or be sent away."""
     (reached,) = engine.addresses
     speaker, listener = Light(A82, reached), Light(A1, reached)
     await speaker.connect(await engine.publish(speaker.publishing()))
     offer = await engine.subscribe(listener.subscribing())
-    await engine.answered(listener.connection, listener.answer(offer))
+    await engine.accept_answer(listener.connection, listener.answer(offer))
     await listener.connect(offer)
     for place, track in enumerate((Track.VOICE, Track.FULL)):
         await engine.switch(listener.connection, place, (A82, track))
@@ -78,7 +78,7 @@ async def test_keys_are_free_once_a_connection_has_ended() -> None:
     before = alive(BORROWED)
     for _ in range(10):
         async with a_pair() as (ours, theirs):
-            assert theirs.open_feedback(ours.close_feedback(rtcp.receiver_report(1, [])))
+            assert theirs.unprotect_rtcp(ours.protect_rtcp(rtcp.receiver_report(1, [])))
         del ours, theirs
     assert alive(BORROWED) == before
 
@@ -91,13 +91,13 @@ async def test_whoever_still_seals_keeps_the_keys() -> None:
     assert alive((Session,))["Session"] == before + 1
     data = packet(1)
     OUT[: len(data)] = data
-    assert srtp.close(handle, len(data)) > len(data)
+    assert srtp.protect(handle, len(data)) > len(data)
     del handle
     assert alive((Session,))["Session"] == before
 
 
 async def test_devices_that_have_left_are_free_at_once() -> None:
-    async with Embedded(["127.0.0.1"], 0, lambda _: None) as engine:
+    async with EmbeddedEngine(["127.0.0.1"], 0, lambda _: None) as engine:
         before = Counter[str]()
         for number in range(12):
             await engine.order(MEETING, 1, PASSING)

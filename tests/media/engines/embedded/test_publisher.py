@@ -13,16 +13,18 @@ VOICE, VIDEO, RESENT = 1001, 2001, 2002  # as `BROWSER` declares them
 
 def unencrypted_publisher() -> Publisher:
     publisher = Publisher(SimpleNamespace(), "person/A1", print, lambda: 1e9)
-    publisher.peer.seals = SimpleNamespace(open=bytes, open_feedback=bytes, close_feedback=bytes)
-    publisher.declare(sdp.read(BROWSER), TRACKS)
+    publisher.transport.srtp = SimpleNamespace(
+        unprotect=bytes, unprotect_rtcp=bytes, protect_rtcp=bytes
+    )
+    publisher.declare(sdp.parse(BROWSER), TRACKS)
     return publisher
 
 
 def test_a_sender_report_of_yesterday_is_answered_with_the_longest_delay() -> None:
     publisher, sent = unencrypted_publisher(), []
-    publisher.peer.send = sent.append
-    publisher.peer.datagram(rtcp.sender_report(VIDEO, 1 << 63, 960, 3, 7), now=0)
-    publisher.report(now=2)
-    publisher.report(now=24 * 3600)
+    publisher.transport.send = sent.append
+    publisher.transport.on_datagram(rtcp.sender_report(VIDEO, 1 << 63, 960, 3, 7), now=0)
+    publisher.send_reports(now=2)
+    publisher.send_reports(now=24 * 3600)
     delays = [RtcpPacket.parse(report)[0].reports[1].dlsr for report in sent]
     assert delays == [2 * 65536, 2**32 - 1]

@@ -14,7 +14,13 @@ import pytest
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
 from media.control.messages import InForce
-from media.engines.interface import Gone, Place, Publishing, Subscribing, Turned
+from media.engines.interface import (
+    Disconnected,
+    PublishRequest,
+    RequestError,
+    SlotSpec,
+    SubscribeRequest,
+)
 from tests.machine import needs
 from tests.media.control.test_process import A1, A82, OPEN, Hub, a_process, started
 from tests.media.devices import MEETING, Device, Grey, Tone, World, a_world, until
@@ -51,7 +57,7 @@ async def heard(world: World, tone: int = 440) -> tuple[Device, Device]:
 async def test_a_device_can_be_shown_the_door(world: World) -> None:
     speaker, _ = await heard(world)
     await world.engine.kick(speaker.connection)
-    assert Gone(MEETING, speaker.connection, "kicked") in world.told
+    assert Disconnected(MEETING, speaker.connection, "kicked") in world.told
     await until(lambda: speaker.pc.connectionState == "closed")
     assert world.engine.levels(MEETING) == {}
 
@@ -61,17 +67,17 @@ async def test_what_a_device_leaves_behind_is_nothing(world: World) -> None:
     speaker, listener = await heard(world)
     await speaker.close()
     await listener.close()
-    gone = {Gone(MEETING, one.connection, "left") for one in (speaker, listener)}
+    gone = {Disconnected(MEETING, one.connection, "left") for one in (speaker, listener)}
     await until(lambda: gone <= set(world.told))
     assert not world.engine._connections.known
-    assert not world.engine._exchanges[MEETING].senders
+    assert not world.engine._routers[MEETING].publishers
 
 
 @pytest.mark.slow
 async def test_a_slot_goes_on_when_somebody_else_comes(world: World) -> None:
     speaker, listener = await heard(world)
     await speaker.close()
-    await until(lambda: Gone(MEETING, speaker.connection, "left") in world.told)
+    await until(lambda: Disconnected(MEETING, speaker.connection, "left") in world.told)
     await world.speaker("A83", 880)
     await world.order(("A83", VOICE), listening="A1")
     await world.show(listener, 0, "A83")
@@ -82,10 +88,10 @@ async def test_a_slot_goes_on_when_somebody_else_comes(world: World) -> None:
 async def test_who_never_comes_or_does_not_answer_is_gone(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("media.engines.janus.connections.COMING", 0.2)
-    monkeypatch.setattr("media.engines.janus.connections.ANSWERING", 0.2)
+    monkeypatch.setattr("media.engines.janus.connections.CONNECT_SECONDS", 0.2)
+    monkeypatch.setattr("media.engines.janus.connections.ANSWER_SECONDS", 0.2)
     absent = world.device(Party(person="A83"))
-    publishing = Publishing(
+    publishing = PublishRequest(
         meeting=MEETING,
         connection=absent.connection,
         party=absent.party,
@@ -93,26 +99,26 @@ async def test_who_never_comes_or_does_not_answer_is_gone(
         offer=await absent.offer([Tone(440)]),
     )
     await world.engine.publish(publishing)
-    await until(lambda: Gone(MEETING, absent.connection, "never_came") in world.told)
-    asked = Subscribing(
+    await until(lambda: Disconnected(MEETING, absent.connection, "never_came") in world.told)
+    asked = SubscribeRequest(
         meeting=MEETING,
         connection="c0",
         party=Party(person="A1"),
         room="hall",
-        places=(Place("audio", "stage"),),
+        slots=(SlotSpec("audio", "stage"),),
     )
     await world.engine.subscribe(asked)
-    await until(lambda: Gone(MEETING, "c0", "never_came") in world.told)
+    await until(lambda: Disconnected(MEETING, "c0", "never_came") in world.told)
 
 
 @pytest.mark.slow
 async def test_a_device_of_which_nothing_comes_is_lost(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("media.engines.janus.connections.CONSENT", 0.2)
+    monkeypatch.setattr("media.engines.janus.connections.CONSENT_SECONDS", 0.2)
     speaker, _ = await heard(world)
     speaker.pc.getTransceivers()[0].sender.replaceTrack(None)
-    await until(lambda: Gone(MEETING, speaker.connection, "lost") in world.told)
+    await until(lambda: Disconnected(MEETING, speaker.connection, "lost") in world.told)
 
 
 @pytest.mark.slow
@@ -125,7 +131,7 @@ async def test_a_track_may_come_later_but_not_in_anothers_place(world: World) ->
         ({"0": VOICE, "1": THUMBNAIL}, ""),
     ):
         await speaker.pc.setLocalDescription(await speaker.pc.createOffer())
-        asked = Publishing(
+        asked = PublishRequest(
             meeting=MEETING,
             connection=speaker.connection,
             party=speaker.party,
@@ -133,7 +139,7 @@ async def test_a_track_may_come_later_but_not_in_anothers_place(world: World) ->
             offer=speaker.pc.localDescription.sdp,
         )
         if reason:
-            with pytest.raises(Turned, match=reason):
+            with pytest.raises(RequestError, match=reason):
                 await world.engine.publish(asked)
     await speaker.take_answer(await world.engine.publish(asked))
     viewer = await world.listener("A2", "video")
@@ -147,7 +153,7 @@ async def test_a_track_may_come_later_but_not_in_anothers_place(world: World) ->
 async def test_a_track_not_declared_is_refused_by_janus_too(world: World) -> None:
     device = world.device(Party(person="A82"))
     offer = await device.offer([Tone(440), Tone(880)])
-    asked = Publishing(
+    asked = PublishRequest(
         meeting=MEETING,
         connection=device.connection,
         party=device.party,
@@ -157,14 +163,14 @@ async def test_a_track_not_declared_is_refused_by_janus_too(world: World) -> Non
     answer = await world.engine.publish(asked)
     assert answer.count("m=audio 0 ") == 1
     assert "a=ice-lite" in answer
-    other = Publishing(
+    other = PublishRequest(
         meeting=MEETING,
         connection=device.connection,
         party=Party(person="A83"),
         tracks={"0": VOICE},
         offer=offer,
     )
-    with pytest.raises(Turned, match="connection_taken"):
+    with pytest.raises(RequestError, match="connection_taken"):
         await world.engine.publish(other)
 
 
@@ -180,7 +186,7 @@ async def test_a_cut_that_janus_does_not_confirm_is_not_called_one(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr("aioice.ice.get_host_addresses", lambda **_: [*reachable()])
-    monkeypatch.setattr("media.engines.janus.client.PATIENCE", 0.5)
+    monkeypatch.setattr("media.engines.janus.client.TIMEOUT_SECONDS", 0.5)
     with a_janus() as server:
         async with a_world(server) as world:
             speaker, _ = await heard(world)
@@ -189,10 +195,10 @@ async def test_a_cut_that_janus_does_not_confirm_is_not_called_one(
             world.number += 1
             world.passing = type(world.passing)()
             assert not await world.engine.order(MEETING, world.number, world.passing)
-            await until(lambda: Gone(MEETING, speaker.connection, "lost") in world.told)
+            await until(lambda: Disconnected(MEETING, speaker.connection, "lost") in world.told)
             assert not await world.engine.order(MEETING, world.number, world.passing)
             os.kill(server.process.pid, signal.SIGCONT)
-            await until(world.engine.lines[0].up.is_set)
+            await until(world.engine.clients[0].connected.is_set)
             await heard(world, 880)
             await until(lambda: world.engine.levels(MEETING)[A82] < 60)
 
@@ -204,7 +210,7 @@ async def test_without_us_janus_ends_everything_by_itself(
     monkeypatch.setattr("aioice.ice.get_host_addresses", lambda **_: [*reachable()])
     async with a_world(janus) as world:
         _, listener = await heard(world)
-        world.engine.lines[0]._socket.transport.abort()
+        world.engine.clients[0]._socket.transport.abort()
         await until(lambda: listener.pc.connectionState == "closed")
         received = await listener.received()
         await asyncio.gather(*(device.close() for device in world.devices))
@@ -220,16 +226,16 @@ async def test_a_meeting_is_at_one_of_several_and_another_that_fails_cuts_nobody
         both = one._replace(where=f"{one.where} {other.where}")
         async with a_world(both) as world:
             speaker, listener = await heard(world)
-            (room,) = world.engine._exchanges[MEETING].rooms.values()
-            mine, its = (one, other) if room.line.where == one.where else (other, one)
+            (room,) = world.engine._routers[MEETING].rooms.values()
+            mine, its = (one, other) if room.client.url == one.where else (other, one)
             its.process.kill()
-            away = next(line for line in world.engine.lines if line.where == its.where)
-            await until(lambda: not away.up.is_set())
+            away = next(line for line in world.engine.clients if line.url == its.where)
+            await until(lambda: not away.connected.is_set())
             await world.order(("A82", VOICE), listening="A1")
             await listener.hears(440)
-            assert not [one for one in world.told if isinstance(one, Gone)]
+            assert not [one for one in world.told if isinstance(one, Disconnected)]
             mine.process.kill()
-            await until(lambda: Gone(MEETING, speaker.connection, "lost") in world.told)
+            await until(lambda: Disconnected(MEETING, speaker.connection, "lost") in world.told)
 
 
 def children(process: int) -> list[Path]:
@@ -250,7 +256,7 @@ async def test_the_media_process_brings_its_own_janus_and_takes_it_along(
         hub = Hub(tmp_path)
         await until(lambda: not hub.away)
         speaker, listener = await hub.publish(Device(A82), 440), Device(A1)
-        hub.steering.order(MEETING, 5, OPEN)
+        hub.client.order(MEETING, 5, OPEN)
         await until(lambda: InForce(MEETING, 5) in hub.heard)
         await (await hub.subscribe(listener)).hears(440)
         (child,) = children(process.pid)

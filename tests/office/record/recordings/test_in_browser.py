@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from hub.auth.service import Door
 from hub.meeting.media.clips import Problem, Step
-from media.clips.workspace import Desk
+from media.clips.workspace import Workspace
 from tests.browsing import faults, pictured_now
 from tests.hub.meeting.sentences import items, people, plan
 from tests.hub.web.test_in_browser import SIDEWAYS, SIZES
@@ -123,22 +123,22 @@ def test_the_page_tells_how_far_the_cutting_is_and_shows_what_there_is(
 ) -> None:
     recording = recorded(office.hub, held(office.hub, long_names()))
     assert make(office).returncode == 0
-    desk = Desk(recording.folder)
-    done = desk.told()
+    desk = Workspace(recording.folder)
+    done = desk.read_progress()
     assert done is not None
     context, page = page_in(chromium, office, *LOOKS[2])
     with desk.locked():  # as long as somebody else is at work the hub leaves it to them
         torn = (Problem("voice-1796000000000000-p-A5.opus", "unreadable"),)
-        desk.tell(replace(done, step=Step.CUTTING, done=2, problems=torn))
+        desk.write_progress(replace(done, step=Step.CUTTING, done=2, problems=torn))
         office.hub.start()
         page.goto(B1)
         page.locator("details.fold").evaluate("one => one.open = true")
         look_at(page, f"recordings-making-{'-'.join(LOOKS[2])}")
-        desk.tell(replace(done, step=Step.MIXING, done=4))
+        desk.write_progress(replace(done, step=Step.MIXING, done=4))
         page.wait_for_selector("text=Mixing the sound of the whole sitting: 4 of 5")
-        desk.tell(done)
+        desk.write_progress(done)
         page.wait_for_selector("text=All is cut: 5 parts")
-    desk.tell(replace(done, step=Step.FAILED))
+    desk.write_progress(replace(done, step=Step.FAILED))
     page.goto(B1)
     look_at(page, f"recordings-failed-{'-'.join(LOOKS[2])}")
     context.close()
