@@ -15,9 +15,9 @@ from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Set
+    from collections.abc import Mapping
 
-    from media.forwarding.policy import Policy
+    from media.forwarding.policy import Policy, SourceKey
     from media.forwarding.producer import Recorder
 
 MAX_SLOTS = 40
@@ -103,11 +103,6 @@ class LeaseExpired(Struct, frozen=True, tag="lapsed"):
 EngineEvent = Connected | Disconnected | TrackActivity | LeaseExpired
 
 
-def audio_and_video(tracks: Set[Track]) -> tuple[bool, bool]:
-    """Say of these tracks whether sound is among them, and any picture that is not a screen's."""
-    return Track.VOICE in tracks, not tracks.isdisjoint({Track.THUMBNAIL, Track.FULL})
-
-
 class Engine(Protocol):
     """Every method returns when it is done: after `order` no packet passes a gate it closed."""
 
@@ -123,9 +118,7 @@ class Engine(Protocol):
     async def order(self, meeting: str, number: int, policy: Policy) -> bool:
         """Let this pass and nothing else, for as long as the lease; False if it is outdated."""
 
-    async def switch(
-        self, connection: str, slot: int, source_key: tuple[Party, Track] | None
-    ) -> None:
+    async def switch(self, connection: str, slot: int, source_key: SourceKey | None) -> None:
         """Say what a slot of a device shows, as soon as it is there and may pass."""
 
     async def record(self, meeting: str, recorder: Recorder | None) -> None:

@@ -8,12 +8,15 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from hub.meeting.media.gates import Gate
+from hub.meeting.media.gates import Gate, Track
 from hub.meeting.media.recording import Recorded
 from hub.meeting.people import Party
 
 LEASE_SECONDS = 2.0
 RENEW_SECONDS = 0.5  # how often hubs say it anew
+
+SourceKey = tuple[Party, Track]
+NO_ROOMS: frozenset[str] = frozenset()
 
 
 class Policy(Struct, frozen=True):
@@ -26,6 +29,13 @@ class Policy(Struct, frozen=True):
     def __and__(self, other: Policy) -> Policy:
         recorded = self.recorded if self.recorded == other.recorded else None
         return Policy(self.open & other.open, self.listening & other.listening, recorded)
+
+    def rooms_by_source(self) -> dict[SourceKey, frozenset[str]]:
+        """Return the rooms that each track may reach. A track with no open gate is left out."""
+        rooms: dict[SourceKey, set[str]] = {}
+        for gate in self.open:
+            rooms.setdefault((gate.party, gate.track), set()).add(gate.room)
+        return {key: frozenset(reached) for key, reached in rooms.items()}
 
 
 CLOSED = Policy()

@@ -15,6 +15,7 @@ if TYPE_CHECKING:
 
     from hub.meeting.people import Party
     from media.forwarding.consumer import Consumer
+    from media.forwarding.policy import Policy
     from media.rtp.retransmission import ForwardedPacket
     from media.rtp.sender_reports import SenderReport
     from media.rtp.vp8 import Descriptor
@@ -62,6 +63,11 @@ class Source:
     def is_open(self, now: float) -> bool:
         """Say whether the gate is open just now."""
         return bool(self.rooms) and now < self.until
+
+    def may_reach(self, party: Party, room: str, policy: Policy) -> bool:
+        """Return whether a subscriber may receive this track. Nobody gets their own voice."""
+        own_voice = self.track is Track.VOICE and self.party == party
+        return party in policy.listening and room in self.rooms and not own_voice
 
     def forward(
         self, packet: ForwardedPacket, descriptor: Descriptor | None, now: float, *, newest: bool

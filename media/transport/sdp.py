@@ -319,3 +319,14 @@ def track_sections(description: Description, tracks: Mapping[str, Track]) -> dic
             raise BadDescription("a track that can't be passed on")
         result[track] = section
     return result
+
+
+def check_answer(answer: Description, kinds: Sequence[str]) -> None:
+    """Raise BadDescription unless the answer accepts every offered slot, of these kinds."""
+    if [section.mid for section in answer.sections] != [str(mid) for mid in range(len(kinds))]:
+        raise BadDescription("other slots than were offered")
+    if answer.setup != "active":
+        raise BadDescription("the peer must be the DTLS client")
+    for kind, section in zip(kinds, answer.sections, strict=True):
+        if section.rejected or section.kind != kind or section.payload_type(codec_of(kind)) is None:
+            raise BadDescription("a slot was rejected")

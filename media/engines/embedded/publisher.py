@@ -8,7 +8,7 @@ from struct import Struct as Layout
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.meeting.media.gates import Track
-from media.engines.interface import audio_and_video
+from media.engines.base import INACTIVE_SECONDS
 from media.forwarding.producer import Producer
 from media.rtp.bitrate import BitrateEstimator
 from media.rtp.feedback import Feedback, SenderInfo
@@ -27,7 +27,6 @@ if TYPE_CHECKING:
 
 READ_SSRC = Layout("!L").unpack_from
 READ_ORIGINAL_SEQUENCE = Layout("!H").unpack_from
-INACTIVE_SECONDS = 3.0  # seconds without a packet until it is told that nothing comes
 
 
 class RtpStream(NamedTuple):
@@ -138,18 +137,9 @@ class Publisher:
             compound += rtcp.remb(LOCAL_SSRC, rate, video_ssrcs)
         self.transport.send_rtcp(compound)
 
-    def activity(self, now: float) -> tuple[bool, bool]:
-        """Say whether sound comes, and whether any picture does."""
-        active = {
-            track for track, at in self._last_packet_at.items() if now - at < INACTIVE_SECONDS
-        }
-        return audio_and_video(active)
-
-    def tick(self) -> None:
-        """Make up for requests that came too soon."""
-        now = time.monotonic()
-        for producer in self.tracks.values():
-            producer.tick(now)
+    def active_tracks(self, now: float) -> set[Track]:
+        """Return the tracks whose packets still arrive."""
+        return {track for track, at in self._last_packet_at.items() if now - at < INACTIVE_SECONDS}
 
 
 def _send_pli(transport: WebRtcTransport, ssrcs: Mapping[Track, int], track: Track) -> None:

@@ -5,20 +5,25 @@ from __future__ import annotations
 import secrets
 from typing import TYPE_CHECKING
 
-from hub.meeting.media.gates import Track
 from media.forwarding.consumer import Consumer
 from media.rtp import vp8
 from media.rtp.feedback import Feedback, KeyFrameRequest, LossReport, Nack
 from media.rtp.token_bucket import TokenBucket
 from media.transport import rtcp
-from media.transport.sdp import BadDescription, Description, OfferedSlot, Section, codec_of, kind_of
+from media.transport.sdp import (
+    Description,
+    OfferedSlot,
+    Section,
+    check_answer,
+    codec_of,
+)
 from media.transport.webrtc import WebRtcTransport
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
 
     from hub.meeting.people import Party
-    from media.forwarding.policy import Policy
+    from media.forwarding.policy import Policy, SourceKey
     from media.forwarding.source import Source
     from media.rtp.rewriter import StreamOffsets, StreamPosition
     from media.rtp.sender_reports import SenderReport
@@ -39,9 +44,7 @@ class Slot:
         ssrc, rtx = (secrets.randbelow(1 << 31) + 1 for _ in range(2))
         self.kind = kind
         self.offered = OfferedSlot(kind, stream, ssrc, rtx)
-        self.selected: tuple[Party, Track] | None = (
-            None  # what is to be shown as soon as it is there
-        )
+        self.selected: SourceKey | None = None  # what is to be shown as soon as it is there
         self.wanted: Source | None = None
         self.source: Source | None = None
         self.consumer: Consumer | None = None
@@ -49,10 +52,8 @@ class Slot:
         self._last: tuple[StreamPosition, float] | None = None
 
     def accept(self, section: Section) -> None:
-        """Take how the device wants to receive it; raise BadDescription if it can't."""
-        payload_type = section.payload_type(codec_of(self.kind))
-        if section.rejected or payload_type is None or section.kind != self.kind:
-            raise BadDescription("a slot that was refused")
+        """Adopt the payload types of the answer's section."""
+        payload_type = section.payload_type(codec_of(self.kind)) or 0
         rtx_type = section.rtx_payload_type(payload_type)
         rtx = None if rtx_type is None else (self.offered.rtx_ssrc, rtx_type)
         self._types = payload_type, rtx
@@ -132,12 +133,7 @@ class Subscriber:
 
     def accept(self, description: Description) -> None:
         """Take the device's answer; raise BadDescription if it does not fit the offer."""
-        if [entry.mid for entry in description.sections] != [
-            str(n) for n in range(len(self.slots))
-        ]:
-            raise BadDescription("other slots than were offered")
-        if description.setup != "active":
-            raise BadDescription("the device has to begin")
+        check_answer(description, [slot.kind for slot in self.slots])
         for slot, section in zip(self.slots, description.sections, strict=True):
             slot.accept(section)
 
@@ -150,22 +146,12 @@ class Subscriber:
 
     def reconcile(self, policy: Policy, now: float) -> None:
         """Let each slot have what the orders let pass to this device, and nothing else."""
-        listens = self.party in policy.listening
 
         def allowed(source: Source) -> bool:
-            own_voice = source.track is Track.VOICE and source.party == self.party
-            return listens and self.room in source.rooms and not own_voice
+            return source.may_reach(self.party, self.room, policy)
 
         for slot in self.slots:
             slot.reconcile(now, allowed)
-
-    def select(self, slot: int, source_key: tuple[Party, Track] | None) -> None:
-        """Say what a slot is to show; raise ValueError where it can't."""
-        if not 0 <= slot < len(self.slots):
-            raise ValueError("no such slot")
-        if source_key is not None and kind_of(source_key[1]) != self.slots[slot].kind:
-            raise ValueError("a slot of another kind")
-        self.slots[slot].selected = source_key
 
     # What the connection says.
 

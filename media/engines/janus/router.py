@@ -4,30 +4,27 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections import defaultdict
 from typing import TYPE_CHECKING
 
-from hub.meeting.media.gates import Track
 from media.engines.interface import RequestError
 from media.engines.janus.client import JanusError
-from media.forwarding.policy import CLOSED, Lease, Policy
+from media.engines.router import Router
+from media.forwarding.policy import NO_ROOMS
 
 if TYPE_CHECKING:
     from collections.abc import Coroutine, Iterable
 
-    from hub.meeting.people import Party
     from media.engines.janus.client import JanusClient
     from media.engines.janus.publisher import JanusPublisher, Stream
     from media.engines.janus.subscriber import JanusSubscriber, Slot
     from media.engines.janus.videoroom import VideoRoom
-    from media.forwarding.producer import Recorder
+    from media.forwarding.policy import Policy, SourceKey
+    from media.forwarding.producer import Producer, Recorder
 
 DRAIN_SECONDS = 0.02  # seconds in which a packet that Janus has taken in before it was told is out
-NOBODY: frozenset[str] = frozenset()
-Key = tuple["Party", Track]
 
 
-class JanusRouter:
+class JanusRouter(Router["JanusPublisher", "JanusSubscriber"]):
     """One meeting's connections, under the orders of its hubs.
 
     Nothing passes but by two openings: the stream's gate at Janus, and a slot that Janus feeds
@@ -35,24 +32,15 @@ class JanusRouter:
     """
 
     def __init__(self) -> None:
-        self.lease = Lease()
+        super().__init__()
         self.rooms: dict[JanusClient, VideoRoom] = {}
-        self.publishers: dict[str, JanusPublisher] = {}
-        self.subscribers: dict[str, JanusSubscriber] = {}
-        self._recorder: Recorder | None = None
         self._forward_pending = False
-        self._policy = CLOSED
         self._lock = asyncio.Lock()
         self._closing: set[asyncio.Task[None]] = set()
         self._reconciling: asyncio.Task[None] | None = None
         self._unconfirmed_until = float("-inf")
 
     # Who is connected.
-
-    def connection_of(self, party: Party) -> str | None:
-        """Return the connection by which a party publishes."""
-        result = (key for key, publisher in self.publishers.items() if publisher.party == party)
-        return next(result, None)
 
     def remove(self, connection: str) -> None:
         """A device has gone; what it showed is shown nowhere any more."""
@@ -62,7 +50,7 @@ class JanusRouter:
             return
         now = time.monotonic()
         for stream in publisher.streams.values():
-            stream.producer.set_gate(NOBODY, now, now)
+            stream.producer.set_gate(NO_ROOMS, now, now)
         for subscriber in self.subscribers.values():
             for slot in subscriber.slots:
                 if slot.source is not None and slot.source.publisher is publisher:
@@ -107,13 +95,6 @@ class JanusRouter:
             return False
         return await self.reconcile() and time.monotonic() > self._unconfirmed_until
 
-    async def expire(self, now: float) -> bool:
-        """Close everything where no order holds any more; say whether this has just happened."""
-        if self._policy is CLOSED or not self.lease.expired(now):
-            return False
-        await self.reconcile()
-        return True
-
     async def reconcile(self) -> bool:
         """Bring gates and slots in line with the orders and with who is there.
 
@@ -122,35 +103,34 @@ class JanusRouter:
         async with self._lock:
             now = time.monotonic()
             policy = self.lease.policy_at(now)
-            rooms = _rooms(policy)
-            self._open_here(rooms, now)
-            confirmed = await self._close_gates(policy, rooms)
+            self._set_local_gates(policy, now)
+            confirmed = await self._close_gates(policy)
             await self.wait_closed()
             if confirmed:
-                await self._open_gates(policy, rooms)
+                await self._open_gates(policy)
             if self._forward_pending:
                 await self.update_forwarders()
             self._policy = policy
             return confirmed
 
-    def _open_here(self, rooms: dict[Key, set[str]], now: float) -> None:
-        """Open and close our own gate as well: before the recorder, and for levels."""
+    def _set_local_gates(self, policy: Policy, now: float) -> None:
+        """Set the gates of our own copies, which feed the recorder and the audio levels."""
+        rooms = policy.rooms_by_source()
         for stream in self._streams():
-            set_gate = frozenset(rooms.get(_key(stream), NOBODY))
-            stream.producer.set_gate(set_gate, now, self.lease.until)
+            stream.producer.set_gate(rooms.get(_key(stream), NO_ROOMS), now, self.lease.until)
 
-    async def _close_gates(self, policy: Policy, rooms: dict[Key, set[str]]) -> bool:
+    async def _close_gates(self, policy: Policy) -> bool:
         work: list[tuple[JanusClient, Coroutine[None, None, None]]] = [
             (stream.publisher.videoroom.client, stream.set_open(on=False))
             for stream in self._streams()
-            if stream.open and _key(stream) not in rooms
+            if stream.open and not stream.producer.rooms
         ]
         for subscriber in self.subscribers.values():
             cleared: dict[Slot, Stream | None] = {
                 slot: None
                 for slot in subscriber.slots
                 if slot.source is not None
-                and not (slot.selected and _may(subscriber, slot.source, policy, rooms))
+                and not (slot.selected and _may(subscriber, slot.source, policy))
             }
             if cleared:
                 work.append((subscriber.videoroom.client, subscriber.switch(cleared)))
@@ -165,8 +145,8 @@ class JanusRouter:
             client.abort()  # which ends all that hangs on it
         return not unconfirmed
 
-    async def _open_gates(self, policy: Policy, rooms: dict[Key, set[str]]) -> None:
-        muted = (stream for stream in self._streams() if not stream.open and _key(stream) in rooms)
+    async def _open_gates(self, policy: Policy) -> None:
+        muted = (stream for stream in self._streams() if not stream.open and stream.producer.rooms)
         opened = await asyncio.gather(
             *(stream.set_open(on=True) for stream in muted), return_exceptions=True
         )
@@ -179,7 +159,7 @@ class JanusRouter:
                 for slot, stream in wanted.items()
                 if stream is not None
                 and stream is not slot.source
-                and _may(subscriber, stream, policy, rooms)
+                and _may(subscriber, stream, policy)
             }
             if changes and subscriber.answered:
                 switches.append(subscriber.switch(changes))
@@ -193,10 +173,8 @@ class JanusRouter:
             for stream in publisher.streams.values()
         ]
 
-    def tick(self, now: float) -> None:
-        """Make up for requests for pictures that came too soon."""
-        for stream in self._streams():
-            stream.producer.tick(now)
+    def producers(self) -> Iterable[Producer]:
+        return [stream.producer for stream in self._streams()]
 
     # What is known of it.
 
@@ -212,35 +190,15 @@ class JanusRouter:
         failed = [_failed(entry) for entry in done]
         self._forward_pending = any(failed)
 
-    def levels(self, now: float) -> dict[Party, int]:
-        """Return how loud the open voices are."""
-        return {
-            stream.publisher.party: stream.producer.level.at(now)
-            for stream in self._streams()
-            if stream.track is Track.VOICE and stream.producer.rooms
-        }
 
-
-def _key(stream: Stream) -> Key:
+def _key(stream: Stream) -> SourceKey:
     return stream.publisher.party, stream.track
 
 
-def _rooms(policy: Policy) -> dict[Key, set[str]]:
-    """Return the rooms into which each open gate lets pass."""
-    rooms: dict[Key, set[str]] = defaultdict(set)
-    for gate in policy.open:
-        rooms[gate.party, gate.track].add(gate.room)
-    return dict(rooms)
-
-
-def _may(
-    subscriber: JanusSubscriber, stream: Stream, policy: Policy, rooms: dict[Key, set[str]]
-) -> bool:
-    """Say whether the orders let this device have a stream: nobody has their own voice."""
-    own_voice = stream.track is Track.VOICE and stream.publisher.party == subscriber.party
-    live = subscriber.room in rooms.get(_key(stream), NOBODY)
+def _may(subscriber: JanusSubscriber, stream: Stream, policy: Policy) -> bool:
+    """Return whether the policy lets a subscriber have a stream of its own VideoRoom."""
     together = subscriber.videoroom is stream.publisher.videoroom
-    return subscriber.party in policy.listening and live and together and not own_voice
+    return together and stream.producer.may_reach(subscriber.party, subscriber.room, policy)
 
 
 def _failed(outcome: BaseException | None) -> bool:

@@ -10,17 +10,17 @@ from media.engines.interface import RequestError
 from media.engines.janus.client import JanusError
 from media.engines.janus.sdp_munging import sanitize, set_msids
 from media.engines.janus.videoroom import DUMMY_MIDS
-from media.transport.sdp import BadDescription, codec_of, kind_of
+from media.transport.sdp import check_answer
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
-    from hub.meeting.media.gates import Track
     from hub.meeting.people import Party
     from media.engines.interface import SlotSpec
     from media.engines.janus.client import Json
     from media.engines.janus.publisher import Stream
     from media.engines.janus.videoroom import VideoRoom
+    from media.forwarding.policy import SourceKey
     from media.transport.sdp import Description
 
 
@@ -29,7 +29,7 @@ class Slot:
 
     def __init__(self, spec: SlotSpec) -> None:
         self.kind, self.stream = spec.kind, spec.stream
-        self.selected: tuple[Party, Track] | None = None
+        self.selected: SourceKey | None = None
         self.source: Stream | None = None
 
 
@@ -75,15 +75,8 @@ class JanusSubscriber:
 
     async def accept(self, description: Description, answer: str) -> None:
         """Take the device's answer; raise BadDescription if it does not fit the offer."""
-        mids = [entry.mid for entry in description.sections]
-        if mids != [str(place) for place in range(len(self.slots))]:
-            raise BadDescription("other slots than were offered")
-        if description.setup != "active":
-            raise BadDescription("the device has to begin")
-        for slot, section in zip(self.slots, description.sections, strict=True):
-            written = section.payload_type(codec_of(slot.kind))
-            if section.rejected or written is None or section.kind != slot.kind:
-                raise BadDescription("a slot that was refused")
+        check_answer(description, [slot.kind for slot in self.slots])
+        mids = [section.mid for section in description.sections]
         self._answer, self._offer = sanitize(answer, mids), ""
         self.fingerprint = description.fingerprint
         await self.videoroom.client.message(
@@ -93,14 +86,6 @@ class JanusSubscriber:
     @property
     def answered(self) -> bool:
         return bool(self._answer)
-
-    def select(self, slot: int, source_key: tuple[Party, Track] | None) -> None:
-        """Say what a slot is to show; raise ValueError where it can't."""
-        if not 0 <= slot < len(self.slots):
-            raise ValueError("no such slot")
-        if source_key is not None and kind_of(source_key[1]) != self.slots[slot].kind:
-            raise ValueError("a slot of another kind")
-        self.slots[slot].selected = source_key
 
     async def switch(self, changes: Mapping[Slot, Stream | None]) -> None:
         """Have Janus feed slots with streams, or with nothing; return when that is confirmed."""

@@ -61,7 +61,7 @@ async def test_what_a_device_leaves_behind_is_nothing(world: World) -> None:
     await listener.close()
     gone = {Disconnected(MEETING, one.connection, "left") for one in (speaker, listener)}
     await until(lambda: gone <= set(world.told))
-    await until(lambda: not world.engine._leaving)
+    await until(lambda: not world.engine._closing)
     assert not world.engine.udp._by_ufrag
     assert not world.engine.udp._by_path
     assert not world.engine._tasks
@@ -150,7 +150,7 @@ class Covered(MediaStreamTrack):
 async def test_of_whom_nothing_comes_for_seconds_is_told_and_that_they_are_back(
     either: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    for engine in ("embedded.publisher", "janus.connections"):
+    for engine in ("embedded.publisher", "janus.liveness"):
         monkeypatch.setattr(f"media.engines.{engine}.INACTIVE_SECONDS", 0.5)
     world = either
     tracks: dict[Track, MediaStreamTrack] = {VOICE: Tone(440), THUMBNAIL: Covered()}

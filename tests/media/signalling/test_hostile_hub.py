@@ -19,7 +19,7 @@ from hub.meeting.people import Party
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import GiveFloorTo
-from media.engines.embedded.engine import MOST_OF_A_PERSON
+from media.engines.base import MAX_SUBSCRIBERS_PER_PERSON
 from media.engines.interface import Disconnected, PublishRequest, RequestError
 from tests.hub.meeting.media.test_gates import without_operator
 from tests.hub.meeting.sentences import CHAIR
@@ -163,14 +163,15 @@ async def test_a_flood_of_knocks_takes_no_memory(heard: Heard) -> None:
 
 @pytest.mark.slow
 async def test_nobody_takes_all_places_for_themselves(
-    world: World, monkeypatch: pytest.MonkeyPatch
+    either: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    world = either
     speaker, first = await world.speaker("A82"), await world.listener("A1")
     await world.order(("A82", Track.VOICE), listening="A1 A83")
     await world.show(first, 0, "A82")
-    greedy = [await world.listener("A83") for _ in range(MOST_OF_A_PERSON + 1)]
+    greedy = [await world.listener("A83") for _ in range(MAX_SUBSCRIBERS_PER_PERSON + 1)]
     assert Disconnected(MEETING, greedy[0].connection, "replaced") in world.told
-    monkeypatch.setattr("media.engines.embedded.engine.MAX_CONNECTIONS", MOST_OF_A_PERSON + 2)
+    monkeypatch.setattr("media.engines.base.MAX_CONNECTIONS", MAX_SUBSCRIBERS_PER_PERSON + 2)
     with pytest.raises(RequestError, match="full"):
         await world.listener("A2")
     await first.hears(440)

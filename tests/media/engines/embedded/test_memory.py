@@ -102,7 +102,7 @@ async def test_devices_that_have_left_are_free_at_once() -> None:
         for number in range(12):
             await engine.order(MEETING, 1, PASSING)
             await come_and_go(engine, kicked=bool(number % 2))
-            await until(lambda: not engine._meetings and not engine._leaving)
+            await until(lambda: not engine._meetings and not engine._closing)
             await asyncio.sleep(0)
             before = before or alive(OURS)
         assert alive(OURS) == before

@@ -69,7 +69,7 @@ async def test_what_a_device_leaves_behind_is_nothing(world: World) -> None:
     await listener.close()
     gone = {Disconnected(MEETING, one.connection, "left") for one in (speaker, listener)}
     await until(lambda: gone <= set(world.told))
-    assert not world.engine._connections.known
+    assert not world.engine._meetings
     assert not world.engine._routers[MEETING].publishers
 
 
@@ -88,8 +88,8 @@ async def test_a_slot_goes_on_when_somebody_else_comes(world: World) -> None:
 async def test_who_never_comes_or_does_not_answer_is_gone(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("media.engines.janus.connections.CONNECT_SECONDS", 0.2)
-    monkeypatch.setattr("media.engines.janus.connections.ANSWER_SECONDS", 0.2)
+    monkeypatch.setattr("media.engines.janus.liveness.CONNECT_SECONDS", 0.2)
+    monkeypatch.setattr("media.engines.janus.liveness.ANSWER_SECONDS", 0.2)
     absent = world.device(Party(person="A83"))
     publishing = PublishRequest(
         meeting=MEETING,
@@ -115,7 +115,7 @@ async def test_who_never_comes_or_does_not_answer_is_gone(
 async def test_a_device_of_which_nothing_comes_is_lost(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("media.engines.janus.connections.CONSENT_SECONDS", 0.2)
+    monkeypatch.setattr("media.engines.janus.liveness.CONSENT_SECONDS", 0.2)
     speaker, _ = await heard(world)
     speaker.pc.getTransceivers()[0].sender.replaceTrack(None)
     await until(lambda: Disconnected(MEETING, speaker.connection, "lost") in world.told)
