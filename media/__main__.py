@@ -1,4 +1,4 @@
-"""The media process: `python -m media --data FOLDER` passes on sound and picture until stopped."""
+"""The media process: `python -m media --data FOLDER` forwards audio and video until stopped."""
 
 from __future__ import annotations
 
@@ -36,14 +36,12 @@ if TYPE_CHECKING:
 
 log = logging.getLogger("media")
 ADDRESS_POLL_SECONDS = 1.0
-SWITCH_INTERVAL_SECONDS = (
-    0.001  # seconds after which the thread that records gives way to who passes on
-)
+SWITCH_INTERVAL_SECONDS = 0.001  # after this, the recorder's thread yields the GIL to forwarding
 TEMPORARY_ERRORS = (errno.EADDRNOTAVAIL, errno.ENOSPC)  # an address may come later than the service
 
 
 def main(argv: Sequence[str] | None = None) -> int:
-    """Run until told to stop; what keeps it from starting is said on stderr and ends with 2."""
+    """Run until stopped. If it cannot start, print why and return a failing status."""
     parser = ArgumentParser(prog="python -m media", description=__doc__)
     parser.add_argument("--data", type=Path, default=Path("data"))
     share = "which of media_processes this is, the first being 0"
@@ -63,7 +61,7 @@ def main(argv: Sequence[str] | None = None) -> int:
 
 
 def run_until_stopped(arguments: Namespace) -> int:
-    """Pass on until told to stop; say in the reader's language what keeps it from that."""
+    """Run the engine, and explain a failure in the terminal's language."""
     language = terminal_language()
     try:
         settings = load(arguments.data)
@@ -85,13 +83,13 @@ def run_until_stopped(arguments: Namespace) -> int:
 
 
 def fail(message: str, *, temporary: bool = False) -> int:
-    """Say in a sentence why nothing is passed on; return the status for whoever started us."""
+    """Print the message, and return the exit status for the supervisor."""
     print(message, file=sys.stderr)
     return exit_status(temporary=temporary)
 
 
 async def run(settings: Settings, share: int = 0, *, watched: bool = False) -> None:
-    """Open the port and the socket, and work until a signal comes."""
+    """Open the UDP port and the control socket, and run until a signal arrives."""
     stopped, loop = asyncio.Event(), asyncio.get_running_loop()
     for number in (signal.SIGTERM, signal.SIGINT):
         loop.add_signal_handler(number, stopped.set)
@@ -125,19 +123,19 @@ async def run(settings: Settings, share: int = 0, *, watched: bool = False) -> N
             task.cancel()
         await asyncio.gather(*tasks - {engine.ticker}, return_exceptions=True)
         for task in done:
-            task.result()  # what ended by itself has failed
+            task.result()  # a task that ended by itself has failed
 
 
 async def follow_addresses(settings: Settings, engine: EmbeddedEngine | JanusEngine) -> None:
-    """Be reached at the machine's addresses as they come and change, until cancelled."""
+    """Bind to the machine's addresses as they change, until cancelled."""
     failed: tuple[str, ...] = ()
     while True:
         await asyncio.sleep(ADDRESS_POLL_SECONDS)
         hosts = await asyncio.to_thread(lambda: settings.media_addresses)
         try:
-            if isinstance(engine, EmbeddedEngine):  # Janus looks by itself for each connection
+            if isinstance(engine, EmbeddedEngine):  # Janus gathers candidates for each connection
                 engine.udp.bind(hosts)
-        except OSError as failure:  # somebody else has the port there
+        except OSError as failure:  # another program has the port there
             if hosts != failed:
                 log.warning("not reached at every address: %s", failure.strerror)
             failed = hosts

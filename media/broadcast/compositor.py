@@ -1,4 +1,4 @@
-"""Mixes all voices and shows the first of the stage who sends a picture. It reads no clock."""
+"""Mixes all voices, and shows the first party on the stage who sends video. It reads no clock."""
 
 from __future__ import annotations
 

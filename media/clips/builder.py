@@ -46,7 +46,7 @@ PROGRESS_INTERVAL = 60 * SECOND  # of the mix
 
 
 class ClipBuilder:
-    """One sitting's making; `make` takes as long as it takes."""
+    """Builds the clips of one sitting; `make` blocks until it is done."""
 
     def __init__(
         self, folder: Path, plan: Plan, loudness: float, on_progress: Callable[[Progress], None]
@@ -141,7 +141,7 @@ class ClipBuilder:
             self._problems.append(Problem(name, "unreadable"))
 
     def _is_complete(self, result: Made) -> bool:
-        """Say whether a clip's files are all there; one that was given up is tried again."""
+        """Return whether a clip's files are all there; one that was given up is tried again."""
         if not result.peaks:
             return "given_up" not in result.problems
         return all((self._workspace.folder / f"{result.id}{kind}").is_file() for kind in FORMATS)

@@ -65,7 +65,7 @@ def video_pieces(spans: Sequence[Span], films: Iterable[tuple[Film, str]]) -> tu
 
 
 def is_whole(pieces: Sequence[Piece], length: int, voice: str) -> bool:
-    """Say whether one recorded film has all of a clip, with the right voice: it needs no other."""
+    """Return whether one recorded video covers the whole clip, with the right voice."""
     return pieces[0].length == length and pieces[0].source.voice in (voice, "")
 
 

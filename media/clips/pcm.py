@@ -1,4 +1,4 @@
-"""Plain sound, mono at 48 kHz: how it is measured, levelled and written as MP3 and Opus."""
+"""Mono PCM at 48 kHz: measuring, levelling and encoding it as MP3 and Opus."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Writes the recorded picture of the stage anew, unencoded, so that any moment can be played."""
+"""Remuxes the recorded stage video with an index, so that players can seek in it."""
 
 from __future__ import annotations
 

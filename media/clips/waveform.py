@@ -1,4 +1,4 @@
-"""The picture of a clip's sound: dark on light, light on dark, as whoever looks has chosen."""
+"""Draws a clip's waveform as an SVG for light and dark themes."""
 
 from __future__ import annotations
 

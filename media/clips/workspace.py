@@ -1,4 +1,4 @@
-"""Where a sitting's clips are made: by one maker at a time, each file whole or not there."""
+"""The folder in which a sitting's clips are built: one builder at a time, with atomic writes."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ if TYPE_CHECKING:
 Kind = TypeVar("Kind")
 
 LOCK, UNFINISHED = ".lock", ".unfinished-"
-MAX_ATTEMPTS = 3  # a clip on which the maker died so often is given up
+MAX_ATTEMPTS = 3  # a clip that crashed the builder this often is skipped
 
 
 class Busy(Exception):
-    """Somebody else is at work on this sitting."""
+    """Another process is building this sitting's clips."""
 
 
 class Workspace:
@@ -34,7 +34,7 @@ class Workspace:
 
     @contextmanager
     def locked(self) -> Iterator[None]:
-        """Hold the folder, or raise Busy; what a maker that died has left is thrown away."""
+        """Lock the folder, or raise Busy. Delete what a crashed builder left."""
         self.folder.mkdir(mode=0o700, exist_ok=True)
         with (self.folder / LOCK).open("a") as held:
             try:
@@ -52,7 +52,7 @@ class Workspace:
             left.unlink()
 
     def is_busy(self) -> bool:
-        """Say whether somebody is at work here."""
+        """Return whether another process holds the lock."""
         try:
             with (self.folder / LOCK).open("a") as held:
                 fcntl.flock(held, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -73,18 +73,18 @@ class Workspace:
             self.unfinished(name).replace(self.folder / name)
 
     def write(self, name: str, value: object) -> None:
-        """Write something down, whole or not at all."""
+        """Write a value as JSON, atomically."""
         with self.unfinished(name).open("wb") as file:
             file.write(msgspec.json.encode(value))
             os.fsync(file.fileno())
         self.finish(name)
 
     def write_progress(self, progress: Progress) -> None:
-        """Write down how far the making has come."""
+        """Store the build's progress."""
         self.write(PROGRESS, progress)
 
     def read_progress(self) -> Progress | None:
-        """Return how far the making had come."""
+        """Return the stored progress."""
         return read(self.folder / PROGRESS, Progress)
 
     def made(self, clip: str) -> Made | None:
@@ -92,7 +92,7 @@ class Workspace:
         return read(self.folder / f"{clip}.json", Made)
 
     def count_attempt(self, clip: str) -> bool:
-        """Count a try at a clip; False when the maker has died on it too often."""
+        """Count an attempt at a clip; False if it has crashed the builder too often."""
         file = self.folder / f".tries-{clip}"
         tries = read(file, int) or 0
         if tries < MAX_ATTEMPTS:
@@ -105,7 +105,7 @@ class Workspace:
 
 
 def read(file: Path, kind: type[Kind]) -> Kind | None:
-    """Return what was written down, if it was and can be read."""
+    """Return a stored JSON value, or None if it is missing or unreadable."""
     try:
         return msgspec.json.decode(file.read_bytes(), type=kind)
     except (OSError, msgspec.MsgspecError):

@@ -1,4 +1,4 @@
-"""The hub's end of the socket: says what may pass, again and again, and asks for connections."""
+"""The hub's end of the control socket: renews orders and sends requests."""
 
 from __future__ import annotations
 
@@ -24,20 +24,19 @@ if TYPE_CHECKING:
     from media.control.messages import HubMessage, ProcessMessage, Request
     from media.forwarding.policy import Policy
 
-RETRY_SECONDS = 0.1  # seconds until the next try to reach the media process
-TIMEOUT_SECONDS = 5.0  # for an answer
-MAX_PENDING_REQUESTS = 2048  # a new speaker turns the places of every screen at once
-MAX_IN_FLIGHT = (
-    16  # the others wait here: the media process takes only so many, of all hubs together
-)
+RETRY_SECONDS = 0.1  # until the next attempt to connect
+TIMEOUT_SECONDS = 5.0  # for a reply
+MAX_PENDING_REQUESTS = 2048  # a new speaker switches the slots of every screen at once
+MAX_IN_FLIGHT = 16  # the rest wait here: the media process limits the requests of all hubs together
 
 Notification = InForce | Levels | Connected | Disconnected | TrackActivity | LeaseExpired
 
 
 class ControlClient:
-    """One hub's line to the media process; it comes back by itself when it breaks.
+    """One hub's connection to a media process. It reconnects by itself.
 
-    `heard` is told what the media process says unasked, `away` when it can be reached or not.
+    `on_notification` gets the messages that are not replies, and `on_away` whether the process is
+    unreachable.
     """
 
     def __init__(
@@ -47,7 +46,7 @@ class ControlClient:
         on_away: Callable[[bool], None],
     ) -> None:
         self.addresses: tuple[tuple[str, int], ...] = ()
-        self.connected: tuple[str, ...] = ()  # when the line came up
+        self.connected: tuple[str, ...] = ()  # as listed in `hello`
         self._path, self._on_notification, self._on_away = path, on_notification, on_away
         self._orders: dict[str, Order] = {}
         self._pending: dict[int, asyncio.Future[str]] = {}
@@ -56,7 +55,7 @@ class ControlClient:
         self._writer: asyncio.StreamWriter | None = None
 
     async def run(self) -> None:
-        """Keep the line up until cancelled."""
+        """Stay connected until cancelled."""
         while True:
             with contextlib.suppress(OSError, EOFError, ValueError):
                 await self._connect_and_read()
@@ -66,10 +65,10 @@ class ControlClient:
     def order(
         self, meeting: str, number: int, policy: Policy, clock: int = 0, *, urgent: bool = True
     ) -> None:
-        """Let this pass and nothing else, at once and from now on until the next order.
+        """Replace a meeting's policy, and keep renewing it.
 
-        `clock` is how far the journal's clock is ahead of the machine's steady one (µs). An order
-        that is not `urgent` goes with the next renewal.
+        `clock` is how far the journal's clock is ahead of the monotonic one, in microseconds. An
+        order that is not `urgent` waits for the next renewal.
         """
         last = self._orders.get(meeting)
         if last is None or number >= last.number:
@@ -80,13 +79,13 @@ class ControlClient:
                 self._send(self._orders[meeting])
 
     def forget(self, meeting: str) -> None:
-        """Say nothing more about a meeting: its gates close when the lease is over."""
+        """Stop renewing a meeting's order. Its gates close when the lease expires."""
         self._orders.pop(meeting, None)
 
     async def request(self, build_request: Callable[[int], Request]) -> str:
-        """Ask for something under a number of our own; return the description that comes of it.
+        """Send a request under a new id, and return the SDP of its reply.
 
-        Raise Turned where it can't be done, with `media_away` where nobody answers.
+        Raise RequestError if it is refused, with `media_away` if no reply comes.
         """
         if self._writer is None or len(self._pending) >= MAX_PENDING_REQUESTS:
             raise RequestError("media_away")
@@ -95,7 +94,7 @@ class ControlClient:
         self._pending[number] = asyncio.get_running_loop().create_future()
         try:
             async with asyncio.timeout(TIMEOUT_SECONDS), self._in_flight:
-                if not self._pending[number].done():  # else the line has broken meanwhile
+                if not self._pending[number].done():  # else the connection has broken meanwhile
                     self._send(build_request(number))
                 return await self._pending[number]
         except TimeoutError:
@@ -138,12 +137,12 @@ class ControlClient:
             await asyncio.sleep(RENEW_SECONDS)
 
     def _send(self, message: HubMessage) -> None:
-        """Say it if there is a line; orders are said again, questions run out of time."""
+        """Send a message if connected. If not, orders are renewed later and requests time out."""
         if self._writer is None or self._writer.is_closing():
             return
         self._writer.write(messages.encode(message))
         if self._writer.transport.get_write_buffer_size() > messages.MAX_BYTES:
-            self._writer.transport.abort()  # it does not read: what lies there is outdated anyway
+            self._writer.transport.abort()  # the process has stopped reading
 
     def _on_disconnected(self) -> None:
         if self._writer is not None:

@@ -11,9 +11,9 @@ if TYPE_CHECKING:
 
 
 class Confirmations:
-    """One meeting's confirmations; it is recorded by the process called `home`.
+    """One meeting's confirmations. The process `home` records the meeting.
 
-    A process that is away confirms nothing, so nothing newer is in force until it is back.
+    An unreachable process confirms nothing, so no newer order is in force until it is back.
     """
 
     def __init__(self, processes: int, home: int) -> None:
@@ -24,13 +24,13 @@ class Confirmations:
 
     @property
     def in_force(self) -> InForce | None:
-        """What holds for all, if they all obey."""
+        """The order that all processes enforce, or None."""
         if self._home_confirmation is None or self._expired:
             return None
         return replace(self._home_confirmation, number=min(self._numbers))
 
     def on_confirmed(self, process: int, confirmation: InForce) -> InForce | None:
-        """Take in what a process has confirmed; return what holds for all, if they all obey."""
+        """Store one process's confirmation, and return `in_force`."""
         self._numbers[process] = confirmation.number
         self._expired.discard(process)
         if process == self._home:
@@ -38,11 +38,11 @@ class Confirmations:
         return self.in_force
 
     def on_expired(self, process: int) -> None:
-        """Take note that a process has closed everything, as no hub was heard."""
+        """Note that a process's lease has expired."""
         self._expired.add(process)
 
     def on_disconnected(self, process: int) -> None:
-        """Take note that a process is away: what it was told last is not known any more."""
+        """Note that a process is unreachable, so that its state is unknown."""
         self._expired.discard(process)
         if process == self._home:
             self._home_confirmation = None

@@ -1,7 +1,8 @@
-"""What hubs and the media process say to each other: one frame of JSON a line, over a local socket.
+"""The messages between hubs and a media process, one line of JSON each.
 
-A hub asks with an `id` and is answered once, by `done` or `refused`. Unasked it hears what happens
-to connections, how loud the open voices are, and which orders are in force.
+A request has an `id` and gets one reply, `done` or `refused`. The process also sends events, audio
+levels and confirmations of orders. `rename` keeps the released field names, because a process can
+outlive an upgraded hub.
 """
 
 from __future__ import annotations
@@ -28,7 +29,7 @@ MAX_BYTES = 1 << 20
 class Publish(
     Struct, frozen=True, tag="publish", rename={"request": "asked"}, forbid_unknown_fields=True
 ):
-    """Let a device send; answered with our description."""
+    """Create or renegotiate a publisher. The reply holds our answer."""
 
     id: int
     request: PublishRequest
@@ -37,14 +38,14 @@ class Publish(
 class Subscribe(
     Struct, frozen=True, tag="subscribe", rename={"request": "asked"}, forbid_unknown_fields=True
 ):
-    """Let a device receive; answered with our offer."""
+    """Create or renegotiate a subscriber. The reply holds our offer."""
 
     id: int
     request: SubscribeRequest
 
 
 class Answer(Struct, frozen=True, tag="answered", forbid_unknown_fields=True):
-    """What a device answers to our offer."""
+    """A subscriber's answer to our offer."""
 
     id: int
     connection: str
@@ -54,7 +55,7 @@ class Answer(Struct, frozen=True, tag="answered", forbid_unknown_fields=True):
 class Switch(
     Struct, frozen=True, tag="switch", rename={"slot": "place"}, forbid_unknown_fields=True
 ):
-    """What a slot of a device is to show; no party: nothing."""
+    """Choose a slot's source. Without a party, the slot is emptied."""
 
     id: int
     connection: str
@@ -64,18 +65,17 @@ class Switch(
 
 
 class Kick(Struct, frozen=True, tag="kick", forbid_unknown_fields=True):
-    """Part with a device."""
+    """Close a connection."""
 
     id: int
     connection: str
 
 
 class Order(Struct, frozen=True, tag="order", forbid_unknown_fields=True):
-    """Every gate of a meeting that is open by its journal up to `number`, and who may listen.
+    """A meeting's whole policy at the journal number `number`.
 
-    Said anew every half second, or it lapses after two; answered to everybody by `in_force`. What
-    is `recorded` is, at times of the journal's clock: `clock` microseconds ahead of the machine's
-    steady one.
+    Hubs renew it every half second, and it expires after two. Every hub gets `in_force`. `clock` is
+    how far the journal's clock is ahead of the monotonic one, in microseconds.
     """
 
     meeting: str
@@ -89,7 +89,7 @@ class Order(Struct, frozen=True, tag="order", forbid_unknown_fields=True):
 class Tap(
     Struct, frozen=True, tag="tap", rename={"key_frames_for": "wanting"}, forbid_unknown_fields=True
 ):
-    """Copy the plenary's voices and the cameras of `stage`; those `wanting` need a key frame."""
+    """Ask for the plenary's voices and the cameras of `stage`, and for some key frames."""
 
     meeting: str
     stage: tuple[Party, ...]
@@ -97,7 +97,7 @@ class Tap(
 
 
 class TappedPacket(Struct, frozen=True, tag="tapped", rename={"packet": "kept"}):
-    """A packet that passed under the order of this `number`. Only who taps gets it."""
+    """A packet that passed under the order `number`, for the sender of `tap` only."""
 
     party: Party
     track: Track
@@ -106,14 +106,14 @@ class TappedPacket(Struct, frozen=True, tag="tapped", rename={"packet": "kept"})
     number: int
 
 
-Request = Publish | Subscribe | Answer | Switch | Kick  # each has one answer
+Request = Publish | Subscribe | Answer | Switch | Kick  # each gets one reply
 HubMessage = Request | Order | Tap
 
 
 class Hello(Struct, frozen=True, tag="hello", rename={"inactive": "lacking"}):
-    """The first frame: where devices reach the media process, and which are connected.
+    """The first message: the process's addresses and its current connections.
 
-    `lacking` is what was last said of those of which sound or pictures do not come.
+    `inactive` lists the publishers whose audio or video has stopped.
     """
 
     addresses: tuple[tuple[str, int], ...]
@@ -122,25 +122,25 @@ class Hello(Struct, frozen=True, tag="hello", rename={"inactive": "lacking"}):
 
 
 class Done(Struct, frozen=True, tag="done"):
-    """What was asked is done."""
+    """A request has succeeded."""
 
     id: int
     sdp: str = ""
 
 
 class Refused(Struct, frozen=True, tag="refused"):
-    """What was asked can't be done."""
+    """A request has failed."""
 
     id: int
     reason: str
 
 
 class InForce(Struct, frozen=True, tag="in_force"):
-    """The orders up to this number are in force: no packet passes a gate they have closed.
+    """The orders up to this number are enforced: no packet passes a gate that they closed.
 
-    `recorded` is the sitting that is really being recorded; `trouble` says what is wrong with that:
-    `full` (the disk), `failed`, or `behind`, when `lost` packets came too fast to be written;
-    `nothing` while neither sound nor picture comes in, `soundless` while only a picture does.
+    `recorded` is the sitting being recorded. `trouble` is `full` (the disk), `failed`, `behind`
+    (`lost` packets came too fast to be written), `nothing` (no audio or video arrives) or
+    `soundless` (only video does).
     """
 
     meeting: str
@@ -151,7 +151,7 @@ class InForce(Struct, frozen=True, tag="in_force"):
 
 
 class Levels(Struct, frozen=True, tag="levels"):
-    """How loud the open voices are, in decibels below the loudest there is."""
+    """The audio levels of the open voices, in -dBov (RFC 6464)."""
 
     meeting: str
     levels: tuple[tuple[Party, int], ...]
@@ -175,15 +175,15 @@ _encoder = msgspec.json.Encoder()
 
 
 def encode(message: HubMessage | ProcessMessage | TappedPacket) -> bytes:
-    """Return a frame as it is sent."""
+    """Encode a message as one line."""
     return _encoder.encode(message) + b"\n"
 
 
 def decode_from_hub(text: bytes) -> HubMessage:
-    """Return what a hub asks; raise msgspec.DecodeError for anything else."""
+    """Decode a hub's message, or raise msgspec.DecodeError."""
     return _hub_decoder.decode(text)
 
 
 def decode_from_process(text: bytes) -> ProcessMessage:
-    """Return what the media process says; raise msgspec.DecodeError for anything else."""
+    """Decode a media process's message, or raise msgspec.DecodeError."""
     return _process_decoder.decode(text)

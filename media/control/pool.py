@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 
 
 class PoolMember:
-    """The line to one process, and what is connected there."""
+    """The client of one process, and the connections that the process has."""
 
     def __init__(
         self,
@@ -42,11 +42,11 @@ class PoolMember:
         self.missing = asyncio.Event()
         self.missing.set()
         self.joined: set[str] = set()
-        self.requested: set[str] = set()  # some of these may not have come yet
+        self.requested: set[str] = set()  # some may not have connected yet
         self.inactive: dict[str, TrackActivity] = {}
 
     def on_notification(self, message: Notification) -> None:
-        """Take note of who comes and goes."""
+        """Track which connections exist, and which are inactive."""
         if isinstance(message, Connected):
             self.joined.add(message.connection)
         elif isinstance(message, TrackActivity):
@@ -57,7 +57,7 @@ class PoolMember:
             self.inactive.pop(message.connection, None)
 
     def on_reachability(self, away: bool) -> None:
-        """Take note that the process can be reached, or not; what it says first is all there is."""
+        """Note whether the process is reachable. Its `hello` replaces all earlier state."""
         if away:
             self.missing.set()
             return
@@ -66,7 +66,7 @@ class PoolMember:
         self.inactive.clear()
 
     async def connect(self, connection: str, build_request: Callable[[int], Request]) -> str:
-        """Ask for a connection; it is known from then on, until it is refused or goes."""
+        """Request a connection. It counts as known until it is refused or ends."""
         self.requested.add(connection)
         try:
             return await self.client.request(build_request)
@@ -76,9 +76,10 @@ class PoolMember:
 
 
 class ProcessPool:
-    """The lines to all processes; a meeting's devices send to one, and receive from any of them.
+    """Clients of all processes. A meeting's publishers use one process, its subscribers any.
 
-    `heard` is told what they say unasked, `turned` when one of them can be reached or not.
+    `on_notification` gets their notifications. `on_reachability` is called when a process becomes
+    reachable or unreachable.
     """
 
     def __init__(
@@ -101,26 +102,26 @@ class ProcessPool:
 
     @property
     def missing(self) -> tuple[asyncio.Event, ...]:
-        """What is set while a process can't be reached, for each of them."""
+        """For each process, an event that is set while it is unreachable."""
         return tuple(member.missing for member in self._members)
 
     @property
     def connected(self) -> frozenset[str]:
-        """Every connection that stands, as far as is known."""
+        """The established connections."""
         return frozenset().union(*(member.joined for member in self._members))
 
     @property
     def known(self) -> frozenset[str]:
-        """Every connection that stands or has been asked for."""
+        """The established and the requested connections."""
         return self.connected.union(*(member.requested for member in self._members))
 
     def blocked(self, port: int) -> None:
-        """Take note that another program has the port of a process; 0: not any more."""
+        """Note the port that another program holds, or 0 once it is free."""
         self.port_taken = port
         self._on_reachability()
 
     async def run(self) -> None:
-        """Keep the lines up until cancelled."""
+        """Stay connected until cancelled."""
         async with asyncio.TaskGroup() as tasks:
             for member in self._members:
                 tasks.create_task(member.client.run())
@@ -128,22 +129,22 @@ class ProcessPool:
     def order(
         self, meeting: str, number: int, policy: Policy, clock: int = 0, *, urgent: bool = True
     ) -> None:
-        """Let this pass and nothing else, at all processes; one of them records."""
+        """Send a meeting's policy to all processes. Only one of them records."""
         home = self._home(meeting)
         for index, member in enumerate(self._members):
             here = policy if index == home else replace(policy, recorded=None)
             member.client.order(meeting, number, here, clock, urgent=urgent)
 
     def forget(self, meeting: str) -> None:
-        """Say nothing more about a meeting."""
+        """Stop renewing a meeting's order."""
         self._confirmations.pop(meeting, None)
         for member in self._members:
             member.client.forget(meeting)
 
     async def request(self, build_request: Callable[[int], Request]) -> str:
-        """Ask the process that it concerns; raise Turned where it can't be done."""
+        """Send a request to the process that it concerns, or raise RequestError."""
         request = build_request(0)
-        if isinstance(request, Kick):  # it may send or receive
+        if isinstance(request, Kick):  # it may be a publisher or a subscriber
             await asyncio.gather(
                 *(member.client.request(build_request) for member in self._members)
             )
@@ -182,7 +183,7 @@ class ProcessPool:
         self._replay_state()
 
     def _replay_state(self) -> None:
-        """Say what is known; whoever was told that a process has turned begins anew."""
+        """Repeat the current state, which listeners reset when reachability changes."""
         for member in self._members:
             for entry in member.inactive.values():
                 self._on_notification(entry)

@@ -1,4 +1,4 @@
-"""The control socket: a local socket on which hubs steer the media process."""
+"""The media process's end of the control socket."""
 
 from __future__ import annotations
 
@@ -25,29 +25,29 @@ if TYPE_CHECKING:
     from media.recording.recorder import Recordings
 
 log = logging.getLogger("media")
-MAX_BUFFERED_BYTES = (
-    1 << 20
-)  # a hub that lies so far behind is cut off; it asks anew when it comes back
+MAX_BUFFERED_BYTES = 1 << 20  # a hub this far behind is disconnected, and starts afresh
 MAX_PENDING_REQUESTS = 64
 LEVELS_INTERVAL_SECONDS = 0.2
 ORPHAN_SECONDS = 60.0
 
 
 class ControlServer:
-    """The hubs that are connected, and what they ask of the engine."""
+    """Passes the connected hubs' requests to the engine, and its events to them."""
 
     def __init__(
         self, addresses: Callable[[], tuple[tuple[str, int], ...]], recordings: Recordings
     ) -> None:
-        self._addresses = addresses  # where devices reach us just now
+        self._addresses = addresses  # the current candidate addresses
         self._recordings = recordings
         self._hubs: set[asyncio.StreamWriter] = set()
         self._pending: set[asyncio.Task[None]] = set()
         self._meetings: dict[str, Tee] = {}
-        self._joined: dict[str, TrackActivity | None] = {}  # and what is lacking of each
+        self._joined: dict[
+            str, TrackActivity | None
+        ] = {}  # with the last report, if a track is inactive
 
     async def serve(self, engine: Engine, path: Path) -> None:
-        """Listen on the socket until cancelled; nobody but the owner of the process may open it."""
+        """Listen on the socket until cancelled. Only its owner can open it."""
         server = await asyncio.start_unix_server(
             lambda reader, writer: self._serve_hub(engine, reader, writer),
             sock=listening(path),
@@ -57,14 +57,14 @@ class ControlServer:
             await self._publish_levels(engine)
 
     async def wait_until_orphaned(self) -> None:
-        """Return when no hub has been there for a minute."""
+        """Return when no hub has been connected for a minute."""
         since = time.monotonic()
         while time.monotonic() - since < ORPHAN_SECONDS:
             await asyncio.sleep(1)
             since = time.monotonic() if self._hubs else since
 
     def on_event(self, event: EngineEvent) -> None:
-        """Tell every hub what has happened to a connection or a meeting."""
+        """Send an engine's event to every hub."""
         if isinstance(event, Connected):
             self._joined.setdefault(event.connection)
         elif isinstance(event, Disconnected):
@@ -87,7 +87,7 @@ class ControlServer:
         except (DecodeError, ValueError, ConnectionError) as error:
             log.warning("hub cut off", extra={"reason": type(error).__name__})
         except asyncio.CancelledError:
-            pass  # we stop; Python 3.11 would print the cancelling of a connection as an error
+            pass  # shutting down; Python 3.11 would log the cancellation as an error
         finally:
             self._hubs.discard(writer)
             writer.close()
@@ -95,7 +95,7 @@ class ControlServer:
     async def _handle(
         self, engine: Engine, message: HubMessage, writer: asyncio.StreamWriter
     ) -> None:
-        """Carry out orders at once and in their order; whatever may take time beside them."""
+        """Apply orders at once and in sequence; run requests concurrently."""
         if isinstance(message, messages.Order):
             await self._apply_order(engine, message)
             return

@@ -1,4 +1,4 @@
-"""Which of several media processes serves whom: every hub finds the same one without asking."""
+"""Assigns meetings and subscribers to processes, so that hubs agree without coordinating."""
 
 from __future__ import annotations
 
@@ -6,10 +6,10 @@ from zlib import crc32
 
 
 def meeting_shard(meeting: str, processes: int) -> int:
-    """Return the process to which a meeting's devices send; meetings are taken in turn."""
+    """Return the process of a meeting's publishers. Meetings are assigned in turn."""
     return int.from_bytes(meeting.encode(), "big") % processes
 
 
 def subscriber_shard(connection: str, processes: int) -> int:
-    """Return the process from which a device receives; chance spreads those of each meeting."""
+    """Return the process of a subscriber, by a hash of its name."""
     return crc32(connection.encode()) % processes

@@ -1,8 +1,7 @@
-"""What the hub asks of sound and picture, whichever engine does the work.
+"""The interface of an engine: its requests, events and methods.
 
-The embedded engine passes packets on in this process; another one can be a server of its own that
-is asked for the same. The hub is the only one browsers speak to: it carries descriptions (SDP)
-between them and the engine, and says under its own rules who may connect.
+Browsers signal only to the hub. It decides who may connect, and carries the SDP between them and
+the engine. `rename` keeps the released field names on the control socket.
 """
 
 from __future__ import annotations
@@ -24,7 +23,7 @@ MAX_SLOTS = 40
 
 
 class RequestError(Exception):
-    """What was asked can't be done; `reason` is a word for the hub to explain."""
+    """A request is refused. `reason` is a code that the hub explains to the user."""
 
     def __init__(self, reason: str) -> None:
         super().__init__(reason)
@@ -32,16 +31,16 @@ class RequestError(Exception):
 
 
 class SlotSpec(Struct, frozen=True):
-    """A slot to be offered; places of one `stream` belong together, voice and picture."""
+    """A slot to offer. Slots with the same `stream` (msid) are synchronised."""
 
     kind: str  # audio, video
     stream: str
 
 
 class PublishRequest(Struct, frozen=True, kw_only=True):
-    """A device would publish: which section of its offer is which track.
+    """A peer's offer to publish; `tracks` maps its mids to tracks.
 
-    Asked again for the same connection it changes the way to the device, and adds tracks.
+    Repeat it for the same connection to restart ICE or add tracks.
     """
 
     meeting: str
@@ -52,9 +51,9 @@ class PublishRequest(Struct, frozen=True, kw_only=True):
 
 
 class SubscribeRequest(Struct, frozen=True, kw_only=True, rename={"slots": "places"}):
-    """A device would receive, in the room whose business it takes part in.
+    """A peer's request to receive what passes into `room`.
 
-    Asked again for the same connection it makes a new offer, which changes the way to the device.
+    Repeat it for the same connection to restart ICE.
     """
 
     meeting: str
@@ -65,15 +64,14 @@ class SubscribeRequest(Struct, frozen=True, kw_only=True, rename={"slots": "plac
 
 
 class Connected(Struct, frozen=True, tag="joined"):
-    """A device is connected."""
+    """A peer has connected."""
 
     meeting: str
     connection: str
 
 
 class Disconnected(Struct, frozen=True, tag="gone", rename={"reason": "why"}):
-    """A device is connected no longer: left, lost, never_came, broken,
-    replaced, kicked or stopped."""
+    """A connection has ended: left, lost, never_came, broken, replaced, kicked or stopped."""
 
     meeting: str
     connection: str
@@ -83,9 +81,9 @@ class Disconnected(Struct, frozen=True, tag="gone", rename={"reason": "why"}):
 class TrackActivity(
     Struct, frozen=True, tag="comes", rename={"audio": "voice", "video": "picture"}
 ):
-    """Whether sound and pictures still come from a device that is connected.
+    """Whether a publisher's audio and video still arrive.
 
-    Said when it changes; who has just joined is taken to send both.
+    It is sent on a change. A new publisher is assumed to send both.
     """
 
     meeting: str
@@ -95,7 +93,7 @@ class TrackActivity(
 
 
 class LeaseExpired(Struct, frozen=True, tag="lapsed"):
-    """No hub has said for too long what may pass: everything is closed."""
+    """No hub has renewed the meeting's order in time, so all its gates are closed."""
 
     meeting: str
 
@@ -104,28 +102,28 @@ EngineEvent = Connected | Disconnected | TrackActivity | LeaseExpired
 
 
 class Engine(Protocol):
-    """Every method returns when it is done: after `order` no packet passes a gate it closed."""
+    """Each method returns when it has taken effect: no packet passes a gate that `order` closed."""
 
     async def publish(self, request: PublishRequest) -> str:
-        """Return the answer to a device's offer; raise Turned if it can't publish."""
+        """Return the answer to a publisher's offer, or raise RequestError."""
 
     async def subscribe(self, request: SubscribeRequest) -> str:
-        """Return our offer to a device; raise Turned if it can't receive."""
+        """Return our offer to a subscriber, or raise RequestError."""
 
     async def accept_answer(self, connection: str, answer: str) -> None:
-        """Take a device's answer to our offer; raise Turned if it does not fit."""
+        """Apply a subscriber's answer, or raise RequestError."""
 
     async def order(self, meeting: str, number: int, policy: Policy) -> bool:
-        """Let this pass and nothing else, for as long as the lease; False if it is outdated."""
+        """Enforce a policy until its lease expires. Return False if the order is outdated."""
 
     async def switch(self, connection: str, slot: int, source_key: SourceKey | None) -> None:
-        """Say what a slot of a device shows, as soon as it is there and may pass."""
+        """Choose a slot's source. It starts once it exists and the policy allows it."""
 
     async def record(self, meeting: str, recorder: Recorder | None) -> None:
-        """Hand everything that passes the gates to a recorder as well, or to none any more."""
+        """Set or remove the recorder, which gets every packet that passes a gate."""
 
     def levels(self, meeting: str) -> Mapping[Party, int]:
-        """Return how loud the open voices are, in decibels below the loudest there is."""
+        """Return the audio levels of the open voices, in -dBov."""
 
     async def kick(self, connection: str) -> None:
-        """Part with a device at once."""
+        """Close a connection at once."""

@@ -1,7 +1,6 @@
-"""The hot path: rewrites, encrypts and sends one RTP packet to each subscriber.
+"""The hot path: rewrites, encrypts and sends one RTP packet to each consumer.
 
-Each gets the packet under their own numbers, sealed with their own key, all in one buffer and
-without anything being made anew for it.
+Each consumer has its own numbering and SRTP key. All use one buffer, to avoid allocations.
 """
 
 from __future__ import annotations
@@ -26,23 +25,23 @@ PACK_UINT16 = Layout("!H").pack
 
 
 class Consumer:
-    """Where the packets of one slot go, and as what."""
+    """The sending side of one slot: its SSRC, payload type, key and destination."""
 
     def __init__(
         self, handle: Any, ssrc: int, payload_type: int, rtx: tuple[int, int] | None
     ) -> None:
         self.handle = handle
         self.ssrc, self.payload_type = ssrc, payload_type
-        self.rtx = rtx  # the stream and payload type for packets sent again
+        self.rtx = rtx  # SSRC and payload type for retransmissions
         self.offsets = StreamOffsets()
-        self.first_sequence = 0  # the first place of the source that was sent
+        self.first_sequence = 0  # of the current source
         self.send: Callable[[memoryview, Any], object] = _not_connected
         self.address: Any = None
         self.unsent = self.retransmitted = 0
         self._rtx_sequence = 0
 
     def retransmit(self, packet: ForwardedPacket, descriptor: Descriptor | None) -> None:
-        """Send a packet once more, in the stream for that where there is one."""
+        """Resend a packet, as RTX (RFC 4588) if that was negotiated."""
         offsets = self.offsets
         sequence, timestamp = (
             (packet.sequence + offsets.sequence) & 0xFFFF,
@@ -67,11 +66,11 @@ class Consumer:
         self.protect_and_send(end)
 
     def protect_and_send(self, end: int) -> None:
-        """Seal and send what stands in the buffer."""
+        """Encrypt and send the packet in the shared buffer."""
         try:
             if length := protect(self.handle, end):
                 self.send(OUT[:length], self.address)
-        except OSError:  # no room, as on any network
+        except OSError:  # the socket buffer is full
             self.unsent += 1
 
 
@@ -82,7 +81,7 @@ def fan_out(
     *,
     newest: bool,
 ) -> None:
-    """Send a packet to all these; one that comes late only to those who were there in time."""
+    """Send a packet to all consumers. A late one goes only to those attached before it."""
     sequence, timestamp, payload = packet.sequence, packet.timestamp, packet.payload
     end, marker = HEADER + len(payload), packet.marker << 7
     if end > MAX_PLAIN_BYTES:
@@ -107,7 +106,7 @@ def fan_out(
 
 
 def rewrite_vp8(descriptor: Descriptor, offsets: StreamOffsets, start: int) -> None:
-    """Move the running numbers of the picture in the buffer, whose payload begins at `start`."""
+    """Shift the picture id and TL0PICIDX in the shared buffer, whose payload is at `start`."""
     if descriptor.picture_id >= 0:
         picture_id = (descriptor.picture_id + offsets.picture_id) % PICTURE_ID_SPAN
         if descriptor.long_picture_id:
@@ -121,4 +120,4 @@ def rewrite_vp8(descriptor: Descriptor, offsets: StreamOffsets, start: int) -> N
 
 
 def _not_connected(data: memoryview, address: Any) -> object:
-    raise OSError("nobody has come yet")
+    raise OSError("not connected")

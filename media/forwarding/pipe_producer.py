@@ -16,9 +16,9 @@ if TYPE_CHECKING:
 
 
 class PipeProducer(Source):
-    """A track that has passed the gate where it came in; here it has to pass another like it.
+    """A track from another process, which must pass this process's gate too.
 
-    What passed there under older orders than those that opened this gate is late: it is stopped.
+    A packet that passed there under an order older than the one that set this gate is blocked.
     """
 
     def __init__(self, party: Party, track: Track, send_pli: Callable[[], None]) -> None:
@@ -27,13 +27,13 @@ class PipeProducer(Source):
         self._highest = -1
 
     def apply_order(self, rooms: frozenset[str], now: float, until: float, number: int) -> None:
-        """Pass into these rooms and no other, by the orders of this number."""
+        """Set the gate, by the order with this number."""
         if rooms != self.rooms:
             self._opened_by = number
         self.set_gate(rooms, now, until)
 
     def receive(self, packet: ForwardedPacket, number: int, now: float) -> None:
-        """Take in what has passed the other gate: stop it at this one, or pass it on."""
+        """Forward a packet that passed the other process's gate, unless this one blocks it."""
         if number < self._opened_by or not self.is_open(now):
             self.blocked += 1
             return

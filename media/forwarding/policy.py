@@ -1,7 +1,7 @@
-"""What the hubs have said may pass, and for how long that holds: nothing passes without them.
+"""A meeting's forwarding policy, and the lease under which it holds.
 
-Any hub says the whole set, with the number of the journal it follows from. What is older than what
-is known changes nothing. Each word holds for LEASE seconds; once none holds, everything is closed.
+A hub's order carries the whole policy and its journal number. An older order changes nothing. Each
+holds for LEASE_SECONDS; without a renewal, every gate closes.
 """
 
 from __future__ import annotations
@@ -13,14 +13,14 @@ from hub.meeting.media.recording import Recorded
 from hub.meeting.people import Party
 
 LEASE_SECONDS = 2.0
-RENEW_SECONDS = 0.5  # how often hubs say it anew
+RENEW_SECONDS = 0.5  # how often hubs renew an order
 
 SourceKey = tuple[Party, Track]
 NO_ROOMS: frozenset[str] = frozenset()
 
 
 class Policy(Struct, frozen=True):
-    """Which gates are open, who may receive what passes them, and whether it is recorded."""
+    """The open gates, the parties that may receive, and what is recorded."""
 
     open: frozenset[Gate] = frozenset()
     listening: frozenset[Party] = frozenset()
@@ -42,7 +42,7 @@ CLOSED = Policy()
 
 
 class Lease:
-    """The orders for one meeting; times are seconds on any clock that does not run backwards."""
+    """The current policy and its expiry. Times are seconds on a monotonic clock."""
 
     def __init__(self) -> None:
         self.number = -1
@@ -50,9 +50,9 @@ class Lease:
         self.until = float("-inf")
 
     def renew(self, number: int, policy: Policy, now: float) -> bool:
-        """Take in what a hub says; False where it is older than what is known.
+        """Apply an order. Return False if a later one is known.
 
-        Two hubs that disagree at the same number can't both be right: then what both say passes.
+        If two hubs disagree at the same number, only what both allow passes.
         """
         if number < self.number:
             return False
@@ -62,9 +62,9 @@ class Lease:
         return True
 
     def policy_at(self, now: float) -> Policy:
-        """Return what passes just now."""
+        """Return the policy, or CLOSED if it has expired."""
         return self._policy if now < self.until else CLOSED
 
     def expired(self, now: float) -> bool:
-        """Say whether no hub has said anything for too long."""
+        """Return whether the last order has expired."""
         return now >= self.until

@@ -23,23 +23,23 @@ if TYPE_CHECKING:
 
 
 class Recorder(Protocol):
-    """Somebody who keeps what has passed the gate; `at` is seconds on a steady clock."""
+    """Receives the packets that pass a gate. `at` is seconds on the monotonic clock."""
 
     def receive(
         self, party: Party, track: Track, packet: ForwardedPacket, at: float
     ) -> bool | None:
-        """Keep a packet; return True to ask for a whole picture of its track."""
+        """Store a packet. Return True to request a key frame of its track."""
 
 
 class Pipe(Protocol):
-    """Other processes, which hand on to their own devices what has passed the gate here."""
+    """Passes a track to the other media processes."""
 
     def send_rtp(self, packet: ForwardedPacket) -> None: ...
     def send_sender_report(self, report: SenderReport) -> None: ...
 
 
 class Producer(Source):
-    """A published track. `ask` asks its device for a whole picture, `again` for what is missing."""
+    """A published track. `send_pli` and `send_nack` send that feedback to its publisher."""
 
     def __init__(
         self,
@@ -55,7 +55,7 @@ class Producer(Source):
         self.duplicates = 0
         self._stream = ReceiveStream(sends_nacks=self.is_video)
         self._sequence = SequenceManager()
-        self._resuming = True  # the next one passed on is the first since the gate opened
+        self._resuming = True  # nothing has been forwarded since the gate opened
         self._send_nack = send_nack
 
     def set_gate(self, rooms: frozenset[str], now: float, until: float) -> None:
@@ -66,7 +66,7 @@ class Producer(Source):
         super().set_gate(rooms, now, until)
 
     def receive(self, packet: RtpPacket, now: float) -> None:
-        """Take in a packet: count it, stop it at the gate, or pass it on."""
+        """Count a packet, and forward it unless it is a duplicate or the gate is closed."""
         number = self._stream.receive(packet.sequence)
         if number is None:
             self.duplicates += 1
@@ -79,7 +79,7 @@ class Producer(Source):
             self._request_repairs(now)
 
     def on_sender_report(self, report: SenderReport) -> None:
-        """Take in what the track's clock says."""
+        """Store the track's sender report, and pass it to other processes."""
         self.report = report
         if self.pipe is not None and self.rooms:
             self.pipe.send_sender_report(report)
@@ -106,7 +106,7 @@ class Producer(Source):
             self.request_key_frame(now)
 
     def _request_repairs(self, now: float) -> None:
-        """Ask for what is missing, or for a new picture where too much is."""
+        """Send NACKs for missing packets, or request a key frame if too many are missing."""
         if self._stream.needs_key_frame:
             self._stream.clear_missing()
             self.request_key_frame(now)
@@ -116,12 +116,10 @@ class Producer(Source):
     def tick(self, now: float) -> None:
         super().tick(now)
         if self.is_video and self.rooms:
-            self._request_repairs(
-                now
-            )  # what was asked for and lost again is not only missed with the next
+            self._request_repairs(now)  # repeat NACKs without waiting for the next packet
 
     def report_block(self, ssrc: int) -> ReportBlock:
-        """Return how the stream has arrived since this was last asked."""
+        """Return the reception statistics since the last call."""
         stream = self._stream
         return ReportBlock(
             ssrc, stream.fraction_lost(), stream.lost, max(stream.highest, 0) % (1 << 32)

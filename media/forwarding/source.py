@@ -22,15 +22,15 @@ if TYPE_CHECKING:
 
 
 class WaitingSlot(Protocol):
-    """A slot that would like to show a track from its next suitable packet on."""
+    """A slot that attaches to a source at its next key frame or audio packet."""
 
     def attach(self, source: Source, first: StreamPosition, now: float) -> Consumer: ...
 
 
 class Source:
-    """A track that can be shown. Its gate is closed until `rooms` are said that it passes into.
+    """A track that slots can attach to. Its gate is closed while `rooms` is empty.
 
-    `ask` asks for a whole picture, wherever the track comes from.
+    `send_pli` requests a key frame from wherever the track comes.
     """
 
     def __init__(self, party: Party, track: Track, send_pli: Callable[[], None]) -> None:
@@ -40,7 +40,7 @@ class Source:
         self.consumers: list[Consumer] = []
         self.report: SenderReport | None = None
         self.cache = RetransmissionBuffer()
-        self.position: StreamPosition | None = None  # the newest packet passed on
+        self.position: StreamPosition | None = None  # of the newest forwarded packet
         self.last_packet_at = 0.0
         self.packets = self.octets = self.blocked = 0
         self.is_video = track is not Track.VOICE
@@ -51,7 +51,7 @@ class Source:
     # The gate.
 
     def set_gate(self, rooms: frozenset[str], now: float, until: float) -> None:
-        """Pass into these rooms for so long, and into no other; none closes the gate."""
+        """Open the gate into exactly these rooms until `until`. No rooms closes it."""
         opens = bool(rooms) and not self.rooms
         self.rooms, self.until = rooms, until
         if not rooms:
@@ -61,7 +61,7 @@ class Source:
             self.request_key_frame(now)
 
     def is_open(self, now: float) -> bool:
-        """Say whether the gate is open just now."""
+        """Return whether the gate is open and its lease has not expired."""
         return bool(self.rooms) and now < self.until
 
     def may_reach(self, party: Party, room: str, policy: Policy) -> bool:
@@ -72,7 +72,7 @@ class Source:
     def forward(
         self, packet: ForwardedPacket, descriptor: Descriptor | None, now: float, *, newest: bool
     ) -> None:
-        """Pass on a packet, and let those join who have waited for one like it."""
+        """Forward a packet. Waiting slots attach first, if a stream can start with it."""
         if newest:
             if descriptor is None:
                 position = StreamPosition(packet.sequence, packet.timestamp)
@@ -89,10 +89,10 @@ class Source:
         self.octets += len(packet.payload)
         fan_out(packet, descriptor, self.consumers, newest=newest)
 
-    # Who shows it.
+    # Slots and key frames.
 
     def add_waiting(self, slot: WaitingSlot, now: float) -> None:
-        """Let a slot join with the next packet that something can begin with."""
+        """Attach a slot at the next packet with which a stream can start."""
         if slot not in self._waiting:
             self._waiting.append(slot)
             self.request_key_frame(now)
@@ -108,11 +108,11 @@ class Source:
             self.consumers += [slot.attach(self, first, now) for slot in joining]
 
     def request_key_frame(self, now: float) -> None:
-        """Ask for a whole picture, as often as may be."""
+        """Request a key frame, within the rate limit."""
         if self.is_video and self.rooms and self._key_frames.try_request(now):
             self._send_pli()
 
     def tick(self, now: float) -> None:
-        """Make up for requests that came too soon; called a few times a second."""
+        """Send a key frame request that is due."""
         if self.is_video and self.rooms and self._key_frames.due(now):
             self._send_pli()

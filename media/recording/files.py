@@ -1,4 +1,4 @@
-"""The files of a recording while they grow: each speaker's voice, and the film of the stage."""
+"""The open files of a recording: each speaker's audio, and the stage's video."""
 
 from __future__ import annotations
 
@@ -48,18 +48,18 @@ class IndexEntry(Struct, omit_defaults=False):
 
 
 class Folder:
-    """Where the files of one sitting lie; `clock` is how far the journal's is from our own (µs)."""
+    """One sitting's folder. `clock` is how far the journal's clock is ahead of ours, in µs."""
 
     def __init__(self, path: Path, clock: int) -> None:
         self.path, self._clock = path, clock
         path.mkdir(mode=0o700, parents=True, exist_ok=True)
 
     def journal_time(self, at: float) -> int:
-        """Return a moment of our own clock on the journal's."""
+        """Convert a monotonic time to the journal's clock."""
         return round(at * MICROSECONDS) + self._clock
 
     def index(self, line: IndexEntry) -> None:
-        """Say that a file begins; what a crash left unfinished before stays a line of its own."""
+        """Append a file to the index. A line truncated by a crash stays a line of its own."""
         file = os.open(self.path / INDEX, APPEND_FLAGS, 0o600)
         try:
             size = os.fstat(file).st_size
@@ -80,7 +80,7 @@ def index_party(party: Party) -> dict[str, str]:
 
 
 class VoiceFile:
-    """The voice of one party, from its first packet until it is over."""
+    """One continuous run of a party's audio, as Ogg Opus."""
 
     def __init__(self, folder: Folder, party: Party, first: ForwardedPacket, at: float) -> None:
         self._folder, self._party = folder, party
@@ -91,14 +91,14 @@ class VoiceFile:
         self._synced = at
 
     def receive(self, packet: ForwardedPacket, at: float) -> bool:
-        """Take a packet; False if it belongs to another spell."""
+        """Add a packet. Return False if it does not continue this file."""
         if not self._muxer.fits(packet.timestamp, packet.payload, at):
             return False
         self._muxer.push(packet.timestamp, packet.payload, at)
         return True
 
     def write(self, now: float) -> bool:
-        """Write what is due; False if the voice is over."""
+        """Write the pages that are due. Return False if the stream has ended."""
         self._write(self._muxer.drain())
         if self._file is not None and now - self._synced > SYNC_SECONDS:
             self._synced = now
@@ -132,7 +132,7 @@ class VoiceFile:
 
 
 class StageFile:
-    """The film of whoever stands before the plenary, with their voice; it begins with a picture."""
+    """The video and audio of the party on the stage. It starts at a key frame."""
 
     def __init__(self, folder: Folder, party: Party) -> None:
         self.party = party
@@ -145,11 +145,11 @@ class StageFile:
 
     @property
     def needs_key_frame(self) -> bool:
-        """Whether a whole picture is needed to go on."""
+        """Whether the video can continue only with a key frame."""
         return self._assembler.needs_key_frame
 
     def receive_video(self, packet: ForwardedPacket, at: float) -> bool:
-        """Take a packet of the picture; False if it belongs to another film."""
+        """Add a video packet. Return False if it does not continue this file."""
         if self._video_clock is None:
             self._video_clock = RtpClock(90_000, packet.timestamp, at)
         if not self._video_clock.fits(packet.timestamp, at):
@@ -161,7 +161,7 @@ class StageFile:
         )
 
     def receive_audio(self, packet: ForwardedPacket, at: float) -> None:
-        """Take a packet of the voice."""
+        """Add an audio packet."""
         ends = packet.timestamp + opus.samples(packet.payload)
         if self._audio_clock is None or not self._audio_clock.fits(ends, at):
             self._audio_clock = RtpClock(opus.RATE, ends, at)
@@ -170,11 +170,11 @@ class StageFile:
             self._webm.write_audio(self._audio_clock.local_time(count), packet.payload)
 
     def timed_out(self, now: float) -> bool:
-        """Say whether no picture has come for too long."""
+        """Return whether the video has stopped."""
         return self._video_clock is not None and now - self._newest > 2 * DISCONTINUITY_SECONDS
 
     def close(self) -> None:
-        """End the film; the file is whole."""
+        """Finish the file."""
         if self._webm is not None:
             self._webm.close()
 
@@ -192,7 +192,7 @@ class StageFile:
 
 
 class WebmFile:
-    """One WebM file; what comes out of order in time is moved, not left out."""
+    """One WebM file. A timestamp that runs backwards is moved forward, not dropped."""
 
     def __init__(self, folder: Folder, party: Party, began: float, size: tuple[int, int]) -> None:
         self.size = size
@@ -200,7 +200,7 @@ class WebmFile:
         self._at = {"video": -1, "audio": -1}
         at = folder.journal_time(began)
         while (folder.path / (name := f"stage-{at}.webm")).exists():
-            at += 1  # packets that are read together have one moment, and may begin two films
+            at += 1  # packets read together share a time, and may start two files
         os.close(os.open(folder.path / name, CREATE_FLAGS, 0o600))
         self._file: Any = av.open(str(folder.path / name), "w", format="webm", options=WEBM_OPTIONS)
         width, height = size
@@ -211,11 +211,11 @@ class WebmFile:
         folder.index(IndexEntry(name, "stage", index_party(party), at))
 
     def write_video(self, at: float, frame: Frame) -> None:
-        """Add a picture that was taken at this moment."""
+        """Add a frame that was captured at this time."""
         self._write(self._video, "video", at, frame.data, key=frame.key)
 
     def write_audio(self, at: float, payload: bytes) -> None:
-        """Add a packet of sound that was taken at this moment; none before the first picture."""
+        """Add an audio packet, unless it precedes the first frame."""
         if at >= self._began:
             self._write(self._audio, "audio", at, payload, key=True)
 
@@ -234,7 +234,7 @@ class WebmFile:
 
 @contextmanager
 def _opus_template() -> Iterator[Any]:
-    """Give a stream of sound, from which a film learns how one is written."""
+    """Yield an Opus stream to use as the template of a WebM audio track."""
     pages = ogg.OggWriter(1)
     opening = pages.headers(2)
     size, packet = next(opus.silence(960))

@@ -1,6 +1,6 @@
-"""Keeps what has passed the gates of the sittings that are recorded, under the hubs' orders.
+"""Records the packets that pass the gates, as the hubs' orders say.
 
-What takes time is done by the writer's thread; here is only what the loop that passes on does.
+This is the part that runs in the forwarding loop. The writer's thread does the slow work.
 """
 
 from __future__ import annotations
@@ -30,23 +30,23 @@ if TYPE_CHECKING:
     from media.rtp.retransmission import ForwardedPacket
 
 STOP_SECONDS = 5.0
-START_SECONDS = 3.0  # seconds a disk may take for the first word
-VIDEO_TIMEOUT_SECONDS = 2.0  # seconds without a picture, then the next of the stage is filmed
+START_SECONDS = 3.0  # for the writer to open the folder
+VIDEO_TIMEOUT_SECONDS = 2.0  # without video, the next party on the stage is recorded
 BEHIND_SECONDS = 5.0
-INPUT_TIMEOUT_SECONDS = 5.0  # seconds without a packet, then nothing is said to come in
+INPUT_TIMEOUT_SECONDS = 5.0  # without a packet, the input counts as missing
 BEHIND, NOTHING, SOUNDLESS = "behind", "nothing", "soundless"
-# Small pictures are of no use later, and the film is of faces: a shared screen is not in it.
+# Only the large video is recorded, not thumbnails or shared screens.
 UNRECORDED = frozenset({Track.THUMBNAIL, Track.SCREEN})
 
 
 class Recordable(Protocol):
-    """An engine, or what stands before it."""
+    """An engine, or the `Tee` in front of it."""
 
     async def record(self, meeting: str, recorder: Recorder | None, /) -> None: ...
 
 
 class RecordingStatus(NamedTuple):
-    """What is recorded of a meeting just now: the sitting, what is wrong, how much was lost."""
+    """The sitting being recorded, any trouble, and the number of packets lost."""
 
     recorded: str = ""
     trouble: str = ""
@@ -68,7 +68,7 @@ class Recording:
         self._lost, self._lost_at = 0, float("-inf")
 
     def receive(self, party: Party, track: Track, packet: ForwardedPacket, at: float) -> bool:
-        """Keep a packet; say whether a whole picture is needed to go on."""
+        """Queue a packet. Return whether a key frame is needed."""
         if not self.on or track in UNRECORDED:
             return False
         if track is Track.FULL and not self._is_recorded_camera(party, at):
@@ -80,7 +80,7 @@ class Recording:
         return track is Track.FULL and self._meeting in self._writer.needs_key_frame
 
     def _is_recorded_camera(self, party: Party, at: float) -> bool:
-        """Say whether this is the first of the stage who sends a picture."""
+        """Return whether this is the first party on the stage who sends video."""
         self._last_video_at[party] = at
         for entry in self._stage:
             if entry == party:
@@ -90,7 +90,7 @@ class Recording:
         return False
 
     def apply(self, policy: Policy, clock: int) -> None:
-        """Record what may be recorded by these orders, from this very moment."""
+        """Start, change or stop the recording as the policy says."""
         recorded = policy.recorded
         sitting = recorded.sitting if recorded else ""
         if sitting != self._sitting:
@@ -123,7 +123,7 @@ class Recording:
         return RecordingStatus(self._sitting, behind or self._missing_input(now), self._lost)
 
     def _missing_input(self, now: float) -> str:
-        """Return what does not come in: an open folder is no recording yet."""
+        """Return which input is missing, if any."""
         active = {
             track for track, at in self._last_packet_at.items() if now - at < INPUT_TIMEOUT_SECONDS
         }
@@ -145,7 +145,7 @@ class Recordings:
     async def order(
         self, engine: Recordable, meeting: str, number: int, policy: Policy, clock: int
     ) -> None:
-        """Take in what a hub says, by number and lease as the gates do."""
+        """Apply an order, with the same numbering and lease as the gates."""
         recording = self._recordings.get(meeting)
         if recording is None:
             if policy.recorded is None:
@@ -159,7 +159,7 @@ class Recordings:
             await engine.record(meeting, recording if recording.on else None)
 
     def expire(self) -> None:
-        """Pause where no hub says any more what may be recorded; called a few times a second."""
+        """Stop the recordings whose lease has expired. Called a few times a second."""
         now = time.monotonic()
         for recording in self._recordings.values():
             if recording.on and recording.lease.expired(now):

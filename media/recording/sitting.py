@@ -25,7 +25,7 @@ class SittingFiles:
 
     @property
     def needs_key_frame(self) -> bool:
-        """Whether the film can only go on with a whole picture."""
+        """Whether the video can continue only with a key frame."""
         return self._stage is not None and self._stage.needs_key_frame
 
     def receive(self, party: Party, track: Track, packet: ForwardedPacket, at: float) -> None:
@@ -38,7 +38,7 @@ class SittingFiles:
             self._receive_video(party, packet, at)
 
     def keep_voices(self, voices: frozenset[Party]) -> None:
-        """End whatever is of a voice whose gate is closed."""
+        """Close the files of all other voices."""
         for party in [entry for entry in self._voices if entry not in voices]:
             self._voices.pop(party).close()
 

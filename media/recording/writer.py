@@ -24,11 +24,11 @@ if TYPE_CHECKING:
     from media.rtp.retransmission import ForwardedPacket
 
 log = logging.getLogger("media")
-MAX_QUEUED = 20_000  # packets: five seconds of a full council, while the disk thinks
+MAX_QUEUED = 20_000  # packets: five seconds of a full council, while the disk stalls
 POLL_SECONDS = 0.1
 DISK_CHECK_SECONDS = 1.0
 RETRY_SECONDS = 5.0  # seconds until a folder that could not be written is tried again
-RESUME_FACTOR = 1.1  # how much more than the least has to be free before it goes on
+RESUME_FACTOR = 1.1  # of the minimum free space, before recording resumes
 FULL, FAILED = "full", "failed"
 NO_SPACE = frozenset({errno.ENOSPC, errno.EDQUOT})
 
@@ -65,7 +65,7 @@ class StopRecording(NamedTuple):
 
 
 class Writer(Thread):
-    """The thread; `standing` says of each meeting that is recorded whether anything is wrong."""
+    """The writer thread. `trouble` holds each recorded meeting's fault, or an empty string."""
 
     def __init__(self, root: Path, min_free_bytes: int, over_quota: Callable[[], bool]) -> None:
         super().__init__(name="recorder", daemon=True)
@@ -79,17 +79,17 @@ class Writer(Thread):
         self._retry_at: dict[str, float] = {}
         self._full, self._disk_checked_at = False, float("-inf")
 
-    # Called by the loop that passes on.
+    # Called by the forwarding loop.
 
     def put_packet(self, packet: QueuedPacket) -> bool:
-        """Take a packet; False where there are too many already."""
+        """Queue a packet. Return False if the queue is full."""
         if len(self._queue) >= MAX_QUEUED:
             return False
         self._queue.append(packet)
         return True
 
     def put_command(self, item: StartRecording | OpenVoices | StopRecording) -> None:
-        """Say what is recorded from now on; there are few of these, so there is always room."""
+        """Queue a command. These are rare, so they are never dropped."""
         self._queue.append(item)
         self._wake.set()
 
@@ -173,7 +173,7 @@ class Writer(Thread):
             self._fail(meeting, error)
 
     def _fail(self, meeting: str, error: OSError | av.FFmpegError) -> None:
-        """Let go of what can't be written, and try again after a while."""
+        """Close files that can't be written, and retry later."""
         log.error("recording can't be written", extra={"meeting": meeting, "reason": str(error)})
         files = self._files.pop(meeting, None)
         if files is not None:

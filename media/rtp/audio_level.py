@@ -14,14 +14,14 @@ FALL = 8  # decibels a packet by which a peak fades, so that a pause between wor
 
 
 class AudioLevel:
-    """The level of one voice in decibels below the loudest; 127 is silence."""
+    """The smoothed level of one voice in -dBov; 127 is silence."""
 
     def __init__(self) -> None:
         self._value = SILENT
         self._at = float("-inf")
 
     def update(self, level: int, now: float) -> None:
-        """Take in what one packet says: a rise counts at once, a fall slowly."""
+        """Apply one packet's level: a rise counts at once, a fall slowly."""
         self._value = min(level, self.at(now) + FALL, SILENT)
         self._at = now
 

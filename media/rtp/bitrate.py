@@ -8,14 +8,14 @@ MIN_BITRATE = 60_000
 
 
 class BitrateEstimator:
-    """A rate in bits a second between LEAST and what the open tracks need (told by REMB)."""
+    """The bitrate to send in REMB, between MIN_BITRATE and what the tracks need."""
 
     def __init__(self, maximum: int) -> None:
         self.maximum = maximum
         self.rate = maximum
 
     def update(self, fraction_lost: int) -> int:
-        """Return the rate after a report of the packets lost, of 256."""
+        """Return the rate after a report of this fraction lost, of 256."""
         if fraction_lost > HIGH_LOSS:
             self.rate = int(self.rate * (1 - fraction_lost / 512))
         elif fraction_lost <= LOW_LOSS:
@@ -24,7 +24,7 @@ class BitrateEstimator:
         return self.rate
 
     def set_maximum(self, maximum: int) -> None:
-        """Let the publisher send up to this from now on; nothing is known against it at first."""
+        """Set the upper limit. The first call also starts the rate there."""
         first = self.maximum == 0
         self.maximum = max(maximum, MIN_BITRATE)
         self.rate = self.maximum if first else min(self.rate, self.maximum)

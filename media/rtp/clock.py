@@ -4,18 +4,18 @@ from __future__ import annotations
 
 from media.rtp.wraparound import TIMESTAMP_SPAN, unwrap
 
-SETTLE_SECONDS = 1.0  # seconds in which every packet that hurried more is believed at once
-WINDOW, WINDOW_PACKETS = 5.0, 200  # seconds and packets until it is looked at again
-EARLY_SECONDS = 0.04  # so much sooner than believed possible: what came before was all late
-STEP = 0.01  # clocks may run so far apart before that is made good
-DISCONTINUITY_SECONDS = 1.0  # seconds without a packet, or off the beat: the stream begins anew
+SETTLE_SECONDS = 1.0  # at first, each lower delay is adopted at once
+WINDOW, WINDOW_PACKETS = 5.0, 200  # seconds and packets between corrections
+EARLY_SECONDS = 0.04  # a packet this early shows that all before it were delayed
+STEP = 0.01  # the drift that is tolerated before a correction
+DISCONTINUITY_SECONDS = 1.0  # a longer gap or jump starts a new stream
 
 
 class RtpClock:
-    """Puts the times of one stream on a steady clock.
+    """Maps one stream's RTP timestamps to the monotonic clock.
 
-    A packet can come late, never early: the one that hurried most says how both clocks stand. They
-    run apart, so that is looked at again and again, and made good in steps that nobody hears.
+    A packet can be late but never early, so the lowest delay gives the clocks' offset. Drift is
+    corrected in steps too small to hear.
     """
 
     def __init__(self, rate: int, timestamp: int, at: float) -> None:
@@ -23,12 +23,12 @@ class RtpClock:
         self._first = self.newest = at
         self._timestamp = timestamp
         self._count = 0
-        self._delay = 0.0  # against a stream whose first packet came without delay
+        self._delay = 0.0  # relative to the first packet
         self._lowest, self._window_at, self._window_packets = 0.0, at, 0
         self._settled = False
 
     def fits(self, timestamp: int, at: float) -> bool:
-        """Say whether a packet goes on with this stream."""
+        """Return whether a packet continues this stream."""
         delay = self._delay_of(timestamp, at)
         return (
             at - self.newest <= DISCONTINUITY_SECONDS
@@ -36,15 +36,15 @@ class RtpClock:
         )
 
     def is_early(self, timestamp: int, at: float) -> bool:
-        """Say whether a packet comes so soon that all those before it must have been held up."""
+        """Return whether a packet is so early that all before it must have been delayed."""
         return self._settled and self._delay_of(timestamp, at) < self._delay - EARLY_SECONDS
 
     def lock(self) -> None:
-        """Hold on to what is believed by now."""
+        """End the settling phase."""
         self._settled = True
 
     def update(self, timestamp: int, at: float) -> int:
-        """Take in that a packet has come; return its time, counted on from the first one's."""
+        """Note a packet's arrival, and return its timestamp relative to the first."""
         count = self.unwrap(timestamp)
         self._count, self.newest = max(self._count, count), max(self.newest, at)
         delay = at - self._first - count / self._rate
@@ -60,12 +60,12 @@ class RtpClock:
         return count
 
     def local_time(self, count: int) -> float:
-        """Return when a sample came here at the earliest."""
+        """Return the earliest time at which a sample could have arrived."""
         return self._first + self._delay + count / self._rate
 
     def _delay_of(self, timestamp: int, at: float) -> float:
         return at - self._first - self.unwrap(timestamp) / self._rate
 
     def unwrap(self, timestamp: int) -> int:
-        """Return a time of the stream, counted on from the first one's."""
+        """Return a timestamp relative to the first, without wrap-around."""
         return unwrap(self._timestamp + self._count, timestamp, TIMESTAMP_SPAN) - self._timestamp

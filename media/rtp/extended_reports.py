@@ -16,7 +16,7 @@ PACK_DLRR = Layout("!BBHLBBHLLL").pack
 
 
 def find_rrtr(compound: bytes) -> tuple[int, int] | None:
-    """Return who asks, and the middle 32 bits of the moment at which they did (NTP), if anybody."""
+    """Return the SSRC and the middle 32 NTP bits of a receiver reference time report, if any."""
     start = 0
     while start + 8 <= len(compound):
         _, kind, words, sender = READ_HEADER(compound, start)
@@ -39,5 +39,5 @@ def _rrtr_timestamp(report: bytes, start: int) -> int | None:
 
 
 def dlrr(local_ssrc: int, sender: int, timestamp: int) -> bytes:
-    """Return the answer, given at once."""
+    """Build the DLRR block that answers it, with no delay."""
     return PACK_DLRR(0x80, XR, 5, local_ssrc, DLRR, 0, 3, sender, timestamp, 0)

@@ -6,27 +6,27 @@ from typing import NamedTuple
 
 
 class KeyFrameRequest(NamedTuple):
-    """They can't go on without a whole picture of this stream (PLI, FIR)."""
+    """A PLI (RFC 4585) or FIR (RFC 5104)."""
 
     ssrc: int
 
 
 class Nack(NamedTuple):
-    """They have not received these packets of this stream (NACK)."""
+    """A generic NACK: the sequence numbers that the peer is missing."""
 
     ssrc: int
     sequences: tuple[int, ...]
 
 
 class LossReport(NamedTuple):
-    """How much of this stream was lost on the way to them, of 256 (receiver report)."""
+    """The fraction lost, of 256, from a peer's report block."""
 
     ssrc: int
     fraction_lost: int
 
 
 class SenderInfo(NamedTuple):
-    """At this moment on their clock (NTP) the samples of this stream were at this time."""
+    """An NTP time and the matching RTP timestamp, from a sender report."""
 
     ssrc: int
     ntp: int
@@ -34,7 +34,7 @@ class SenderInfo(NamedTuple):
 
 
 class Remb(NamedTuple):
-    """So many bits a second can reach them (REMB)."""
+    """A receiver's estimated maximum bitrate, in bits a second."""
 
     rate: int
 
@@ -43,11 +43,11 @@ Feedback = KeyFrameRequest | Nack | LossReport | SenderInfo | Remb
 
 
 class ReportBlock(NamedTuple):
-    """How a stream has arrived here, to be told to its sender."""
+    """Reception statistics for a receiver report (RFC 3550, 6.4.1)."""
 
     ssrc: int
     fraction_lost: int
     lost: int
     highest: int
-    lsr: int = 0  # the middle of their last report's NTP time,
-    dlsr: int = 0  # and how long ago it came, in 65536ths of a second
+    lsr: int = 0  # the middle 32 bits of the last sender report's NTP time
+    dlsr: int = 0  # the delay since that report, in 1/65536 s

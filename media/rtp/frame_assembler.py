@@ -9,12 +9,12 @@ from media.rtp import vp8
 if TYPE_CHECKING:
     from media.rtp.retransmission import ForwardedPacket
 
-MAX_QUEUED = 192  # packets behind a hole: what is missing will not come any more
+MAX_QUEUED = 192  # packets behind a gap, after which the gap is given up
 MAX_FRAME_PACKETS = 512
 
 
 class Frame(NamedTuple):
-    """A whole picture; `key` says that it needs none before it."""
+    """A complete VP8 frame."""
 
     timestamp: int
     key: bool
@@ -22,7 +22,7 @@ class Frame(NamedTuple):
 
 
 class FrameAssembler:
-    """The pictures of one source; `wanting` says that it can only go on with a whole one."""
+    """Assembles one source's frames. After a loss it waits for a key frame."""
 
     def __init__(self) -> None:
         self.needs_key_frame = True
@@ -32,7 +32,7 @@ class FrameAssembler:
         self._key = False
 
     def push(self, packet: ForwardedPacket) -> list[Frame]:
-        """Take a packet in; return the pictures that are complete now."""
+        """Add a packet, and return the frames that it completes."""
         if self.needs_key_frame and vp8.parse(packet.payload).key:
             self.needs_key_frame, self._next = False, packet.sequence
             self._waiting = {
@@ -49,7 +49,9 @@ class FrameAssembler:
         frames = []
         while (packet := self._waiting.pop(self._next, None)) is not None:
             self._next += 1
-            if vp8.starts_frame(packet.payload):  # the gate may have closed in the middle of one
+            if vp8.starts_frame(
+                packet.payload
+            ):  # the gate may have closed in the middle of a frame
                 self._key = vp8.parse(packet.payload).key
                 self._parts.clear()
             if len(self._parts) < MAX_FRAME_PACKETS:
@@ -60,7 +62,7 @@ class FrameAssembler:
         return frames
 
     def _resynchronize(self) -> None:
-        """Give up what can't be completed; what came last may go before the next whole picture."""
+        """Wait for a key frame. Keep the newer packets, which may belong to it."""
         self.needs_key_frame = True
         self._parts.clear()
         for sequence in sorted(self._waiting)[: MAX_QUEUED // 2]:

@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 INTERVAL = 0.3
-MAX_DOUBLINGS = 3  # 2.4 s between two requests, where a device sends no picture at all
+MAX_DOUBLINGS = 3  # 2.4 s between requests to a peer that sends no video
 
 
 class KeyFrameRequestManager:
-    """Requests of one track: INTERVAL apart, and twice as far each time that nothing comes.
+    """One track's key frame requests: INTERVAL apart, doubling while none is answered.
 
-    A request may be lost, and browsers leave out one that comes less than 300 ms after another, as
-    it may on its way. So it is made again until a whole picture comes. Times are seconds on any
-    clock that does not run backwards.
+    A request can be lost, and browsers ignore one within 300 ms of another. So it is repeated until
+    a key frame arrives. Times are seconds on a monotonic clock.
     """
 
     def __init__(self) -> None:
@@ -20,13 +19,13 @@ class KeyFrameRequestManager:
         self._pending = False
 
     def try_request(self, now: float) -> bool:
-        """Say whether to ask the publisher just now; if not, `due` says when."""
+        """Note a request, and return whether to send it now. If not, `due` says when."""
         if not self._pending:
             self._pending, self._unanswered = True, -1
         return self.due(now)
 
     def due(self, now: float) -> bool:
-        """Say whether to ask just now for what somebody still waits for; asked regularly."""
+        """Return whether to send a pending request now. Called regularly."""
         doubled = min(max(self._unanswered, 0), MAX_DOUBLINGS)
         if not self._pending or now - self._sent_at < INTERVAL * 2**doubled:
             return False
@@ -35,5 +34,5 @@ class KeyFrameRequestManager:
         return True
 
     def on_key_frame(self) -> None:
-        """A whole picture has come: nobody waits any more."""
+        """Clear the pending request."""
         self._pending = False

@@ -10,7 +10,7 @@ HEAD = Layout("<8sBBHLhB")
 CHECKSUM_AT = 22
 MAX_SEGMENTS = 255  # of one page
 FIRST, LAST, MIDDLE = 2, 4, 0
-PRE_SKIP = 312  # samples at its start that a decoder needs to find in: 6.5 ms
+PRE_SKIP = 312  # samples that a decoder discards at the start: 6.5 ms
 VENDOR = b"nghitruong"
 # Ogg counts its checksum the other way round than everybody else: so does this table with bytes.
 REVERSED = bytes(int(f"{value:08b}"[::-1], 2) for value in range(256))

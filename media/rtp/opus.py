@@ -10,7 +10,7 @@ if TYPE_CHECKING:
 RATE = 48_000
 MIN_SAMPLES, MAX_SAMPLES = 120, 5760  # samples of one packet
 SILK, HYBRID, CELT = (480, 960, 1920, 2880), (480, 960), (120, 240, 480, 960)
-SILENT_FRAME = b"\xff\xfe"  # the flag for silence, first in a frame of music
+SILENT_FRAME = b"\xff\xfe"  # the silence flag of a CELT frame
 SILENCES = tuple((CELT[size], bytes([28 + size << 3]) + SILENT_FRAME) for size in (3, 2, 1, 0))
 
 

@@ -6,40 +6,37 @@ from media.rtp import opus
 from media.rtp.clock import DISCONTINUITY_SECONDS, RtpClock
 from media.rtp.ogg import OggWriter
 
-REORDER_SAMPLES = opus.RATE // 5  # a packet may be so late and still find its place
-PAGE_SAMPLES = opus.RATE * 3 // 5  # what a crash can cost, with what is held
-MAX_OVERLAP_SAMPLES = (
-    opus.RATE // 100
-)  # a packet that would have to begin so much before the last has ended
+REORDER_SAMPLES = opus.RATE // 5  # how late a packet may be and still be placed
+PAGE_SAMPLES = opus.RATE * 3 // 5  # with the reorder buffer, the most that a crash loses
+MAX_OVERLAP_SAMPLES = opus.RATE // 100  # a packet that overlaps the previous one by more is dropped
 NEVER = -1 << 62
 
 
 class OpusMuxer:
-    """Puts the packets of one voice in order and fills the time between them with silence.
+    """Orders one voice's packets into Ogg pages, and fills the gaps with silence.
 
-    `began` is when its first sample was taken, on the clock by which packets come; it is known
-    once something comes out.
+    `began` is the monotonic time of the first sample. It is known once `drain` has returned data.
     """
 
     def __init__(self, serial: int, timestamp: int, at: float) -> None:
         self.began = 0.0
-        self._clock = RtpClock(opus.RATE, timestamp, at)  # a packet comes when it has ended
+        self._clock = RtpClock(opus.RATE, timestamp, at)  # a packet arrives after its last sample
         self._ogg = OggWriter(serial)
         self._buffer: dict[int, bytes] = {}
         self._upto = NEVER
         self._written = -1
 
     def fits(self, timestamp: int, payload: bytes, at: float) -> bool:
-        """Say whether a packet goes on with this spell, at its moment."""
+        """Return whether a packet continues this run."""
         ends = timestamp + opus.samples(payload)
         return self._clock.fits(ends, at) and not self._clock.is_early(ends, at)
 
     def timed_out(self, now: float) -> bool:
-        """Say whether nothing has come for too long."""
+        """Return whether the stream has stopped."""
         return now - self._clock.newest > DISCONTINUITY_SECONDS
 
     def push(self, timestamp: int, payload: bytes, at: float) -> None:
-        """Take a packet in; one that is too late or can't be read is let go."""
+        """Add a packet. Drop one that is too late or unreadable."""
         duration = opus.samples(payload)
         if duration:
             count = self._clock.update(timestamp + duration, at) - duration
@@ -47,7 +44,7 @@ class OpusMuxer:
                 self._buffer.setdefault(count, payload)
 
     def drain(self, *, last: bool = False) -> bytes:
-        """Return what can be written by now, a page at least; with `last` all there is."""
+        """Return the pages that are ready; with `last`, all that remains."""
         if not self._buffer:
             return b""
         ready = max(self._buffer) - (-1 if last else REORDER_SAMPLES)

@@ -9,13 +9,13 @@ HEADER = 12
 READ = Layout("!BBHLL").unpack_from
 READ_EXTENSION = Layout("!HH").unpack_from
 ONE_BYTE, TWO_BYTES = 0xBEDE, 0x1000
-SILENT = 127  # an audio level (RFC 6464): decibels below the loudest there is
+SILENT = 127  # an audio level in -dBov (RFC 6464)
 
 
 class RtpPacket(NamedTuple):
-    """What one RTP packet carries; `level` is how loud it claims to be, if it says so.
+    """A parsed RTP packet. `level` is its audio level extension, if it has one.
 
-    A packet of nothing but padding has no payload; browsers send such to try out the line.
+    A packet of only padding has no payload. Browsers send those to probe the bandwidth.
     """
 
     payload_type: int
@@ -28,7 +28,7 @@ class RtpPacket(NamedTuple):
 
 
 def parse(data: bytes, level_id: int = 0) -> RtpPacket | None:
-    """Return the packet, or nothing where its header does not fit what came."""
+    """Parse a packet. Return None if its header is invalid."""
     if len(data) < HEADER or data[0] >> 6 != 2:
         return None
     first, second, sequence, timestamp, ssrc = READ(data)

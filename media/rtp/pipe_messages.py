@@ -8,16 +8,16 @@ from typing import NamedTuple
 from media.rtp.retransmission import ForwardedPacket
 
 TRACK_ADDED, TRACK_REMOVED, RTP, SENDER_REPORT, KEY_FRAME_REQUEST = range(5)
-HEADER = Layout("!HBHQQLB")  # size of the whole, kind, size of the name, and then as below
+HEADER = Layout("!HBHQQLB")  # total size, kind, size of the name, then the fields
 UINT64_MASK = (1 << 64) - 1
 
 
 class BadPipeMessage(ValueError):
-    """Not what another process of ours says."""
+    """The bytes are not a valid pipe message."""
 
 
 class TrackId(NamedTuple):
-    """A track at the process where it comes in; `life` is new whenever it begins anew."""
+    """Identifies a track across processes. `instance` changes when the track restarts."""
 
     meeting: str
     party: str
@@ -25,12 +25,12 @@ class TrackId(NamedTuple):
     instance: str
 
     def encode(self) -> bytes:
-        """Return the name as it stands in every parcel of the track."""
+        """Encode the id as each of the track's messages carries it."""
         return "\0".join(self).encode()
 
     @classmethod
     def decode(cls, encoded: bytes) -> TrackId:
-        """Return the track of a name; raise BadParcel for anything else."""
+        """Decode an id, or raise BadPipeMessage."""
         try:
             return cls(*encoded.decode().split("\0"))
         except (TypeError, UnicodeDecodeError) as error:
@@ -38,10 +38,10 @@ class TrackId(NamedTuple):
 
 
 class PipeMessage(NamedTuple):
-    """One word about a track: that it is there, or gone, or that a whole picture of it is wanted.
+    """A message about the track `name`; `kind` says which fields it uses.
 
-    Or a packet that has passed the gate under the orders of this `number`; or the track's clock,
-    where `place` is the moment and `time` what its samples were at then.
+    RTP is a packet that passed the gate under the order `number`. In SENDER_REPORT, `sequence`
+    holds the NTP time.
     """
 
     kind: int
@@ -58,7 +58,7 @@ class PipeMessage(NamedTuple):
         return ForwardedPacket(self.sequence, self.timestamp, self.marker, self.payload)
 
     def encode(self) -> bytes:
-        """Return the parcel as it is sent."""
+        """Encode the message with its header."""
         size = HEADER.size + len(self.name) + len(self.payload)
         kind, name, number, sequence, timestamp, marker, payload = self
         head = HEADER.pack(size, kind, len(name), number & UINT64_MASK, sequence, timestamp, marker)
@@ -66,13 +66,13 @@ class PipeMessage(NamedTuple):
 
 
 class PipeParser:
-    """Finds the parcels in a stream of bytes that comes in pieces of any size."""
+    """Splits a byte stream into messages."""
 
     def __init__(self) -> None:
         self._rest = b""
 
     def feed(self, data: bytes) -> list[PipeMessage]:
-        """Return the parcels that are whole by now; raise BadParcel where there can't be one."""
+        """Return the messages that these bytes complete, or raise BadPipeMessage."""
         data, at, messages = self._rest + data, 0, []
         while len(data) - at >= HEADER.size:
             size, kind, name_size, number, sequence, timestamp, marker = HEADER.unpack_from(

@@ -4,29 +4,26 @@ from __future__ import annotations
 
 from media.rtp.wraparound import SEQUENCE_SPAN, unwrap
 
-WINDOW = 1024  # how far back a packet is still told from its copy
-MAX_MISSING = 128  # a bigger hole is not asked for: a new picture is cheaper
+WINDOW = 1024  # how far back duplicates are detected
+MAX_MISSING = 128  # for a larger gap, a key frame is cheaper than NACKs
 NACK_INTERVAL_SECONDS, MAX_NACKS = 0.02, 20  # browsers send nothing twice within one round trip
 
 
 class ReceiveStream:
-    """Counts on the numbers of one stream, and knows its holes.
-
-    Every number given to the outside is one that went on counting: it does not wrap around.
-    """
+    """Extends one stream's sequence numbers, detects duplicates and schedules NACKs."""
 
     def __init__(self, *, sends_nacks: bool = False) -> None:
-        self.sends_nacks = sends_nacks  # whether what is missing can be sent again
+        self.sends_nacks = sends_nacks
         self.highest = -1
         self.count = 0
-        self.needs_key_frame = False  # a hole too big to be filled has opened
+        self.needs_key_frame = False  # a gap is too large for NACKs
         self._first = 0
         self._seen = [-1] * WINDOW
         self._missing: dict[int, tuple[int, float]] = {}
         self._reported = (0, 0)
 
     def receive(self, sequence: int) -> int | None:
-        """Return the packet's number, or nothing for a copy and for what is far too late."""
+        """Return the extended sequence number, or None for a duplicate or a very late packet."""
         number = (
             unwrap(self.highest, sequence, SEQUENCE_SPAN)
             if self.count
@@ -58,7 +55,7 @@ class ReceiveStream:
         self._missing.update((missing, (0, 0.0)) for missing in gap)
 
     def due_nacks(self, now: float) -> list[int]:
-        """Return what to ask for again just now, each at most TRIES times, RETRY seconds apart."""
+        """Return the packets to NACK now. Each is requested at most MAX_NACKS times."""
         due = [number for number, (_, at) in self._missing.items() if now >= at]
         for number in due:
             tries = self._missing[number][0] + 1
@@ -69,7 +66,7 @@ class ReceiveStream:
         return sorted(due)
 
     def clear_missing(self) -> None:
-        """Ask for nothing any more of what is missing so far."""
+        """Stop requesting the packets that are missing so far."""
         self._missing.clear()
         self.needs_key_frame = False
 

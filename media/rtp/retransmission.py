@@ -10,7 +10,7 @@ SIZE = 512
 
 
 class ForwardedPacket(NamedTuple):
-    """A packet that was passed on, at its place in the row."""
+    """A forwarded packet. `sequence` is extended, and has no gaps of our making."""
 
     sequence: int
     timestamp: int
@@ -19,21 +19,21 @@ class ForwardedPacket(NamedTuple):
 
 
 class RetransmissionBuffer:
-    """The last SIZE packets, found by their place."""
+    """The last SIZE packets, by sequence number."""
 
     def __init__(self) -> None:
         self._packets: list[ForwardedPacket | None] = [None] * SIZE
         self._highest = -1
 
     def put(self, packet: ForwardedPacket) -> None:
-        """Keep a packet; one that comes too late to be asked for is let go."""
+        """Store a packet, unless it is too old."""
         if packet.sequence <= self._highest - SIZE:
             return
         self._packets[packet.sequence % SIZE] = packet
         self._highest = max(self._highest, packet.sequence)
 
     def find(self, sequence: int) -> ForwardedPacket | None:
-        """Return the packet whose place is written like this, if it is still there."""
+        """Return the packet with this 16-bit sequence number, if it is still stored."""
         if self._highest < 0:
             return None
         extended = unwrap(self._highest, sequence, SEQUENCE_SPAN)
@@ -41,6 +41,6 @@ class RetransmissionBuffer:
         return packet if packet and packet.sequence == extended else None
 
     def clear(self) -> None:
-        """Keep nothing any more."""
+        """Drop all packets."""
         self._packets = [None] * SIZE
         self._highest = -1

@@ -11,7 +11,7 @@ TL0_SPAN = 1 << 8
 
 
 class StreamPosition(NamedTuple):
-    """The newest packet of a stream: its place, time, and the running numbers of its picture."""
+    """A packet's sequence number, timestamp, VP8 picture id and TL0PICIDX."""
 
     sequence: int
     timestamp: int
@@ -20,7 +20,7 @@ class StreamPosition(NamedTuple):
 
 
 class StreamOffsets:
-    """What is added to the numbers of a source so that they go on from the source before it."""
+    """The offsets that make a source's numbers continue those of the previous source."""
 
     def __init__(self, sequence: int = 0, timestamp: int = 0) -> None:
         self.sequence = sequence
@@ -29,7 +29,7 @@ class StreamOffsets:
         self.tl0_pic_idx = 0
 
     def apply(self, position: StreamPosition) -> StreamPosition:
-        """Return how this packet of the source goes out."""
+        """Return a position as it is sent."""
         return StreamPosition(
             (position.sequence + self.sequence) % SEQUENCE_SPAN,
             (position.timestamp + self.timestamp) % TIMESTAMP_SPAN,
@@ -42,10 +42,9 @@ class StreamOffsets:
         )
 
     def continue_after(self, last: StreamPosition, first: StreamPosition, elapsed: int) -> None:
-        """Go on after `last` (as it went out) with `first` of another source.
+        """Set the offsets so that `first`, of a new source, follows `last` as it was sent.
 
-        `elapsed` is the time between both on the clock of the samples: what is heard and seen keeps
-        its pace over the change, and time never stands still.
+        `elapsed` is the time between them in RTP units. The timestamp always advances.
         """
         self.sequence = (last.sequence + 1 - first.sequence) % SEQUENCE_SPAN
         self.timestamp = (last.timestamp + max(elapsed, 1) - first.timestamp) % TIMESTAMP_SPAN

@@ -9,7 +9,7 @@ from media.rtp.wraparound import TIMESTAMP_SPAN
 SECOND = 1 << 32  # NTP counts in parts of a second of this size
 EPOCH = 2_208_988_800  # seconds from 1900, where NTP begins, to 1970
 NTP = 1 << 64
-DRIFT = SECOND // 1000  # how fast an offset that grew may follow, a report
+DRIFT = SECOND // 1000  # how far the offset may grow with each report
 
 
 def ntp(seconds: float) -> int:
@@ -19,17 +19,17 @@ def ntp(seconds: float) -> int:
 
 
 class SenderClock:
-    """How far a publisher's clock is from ours, the same for its voice and its picture.
+    """The offset of a publisher's NTP clock from ours, shared by its audio and video.
 
-    A report can be late, never early, so the smallest distance is the truest; it may grow slowly,
-    as clocks run apart.
+    A report can be late but never early, so the smallest offset is the best. It may grow slowly, as
+    clocks drift.
     """
 
     def __init__(self) -> None:
         self._offset: int | None = None
 
     def to_local(self, remote: int, arrived: int) -> int:
-        """Return a time of theirs (NTP) on our clock; their report came at `arrived`."""
+        """Convert the publisher's NTP time to ours. Its report came at `arrived`."""
         offset = (arrived - remote + NTP // 2) % NTP - NTP // 2
         if self._offset is None or offset < self._offset:
             self._offset = offset
@@ -39,7 +39,7 @@ class SenderClock:
 
 
 class SenderReport(NamedTuple):
-    """At this moment on our clock (NTP) the track's samples were at this time."""
+    """An NTP time on our clock, and the track's RTP timestamp at that time."""
 
     ntp: int
     timestamp: int

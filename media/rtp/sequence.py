@@ -8,18 +8,16 @@ MAX_STEPS = 64
 
 
 class SequenceManager:
-    """Gives each packet that is passed on its place in a row without holes of our own making."""
+    """Maps input to output sequence numbers, leaving no gap for the packets that we drop."""
 
     def __init__(self) -> None:
-        self.highest = -1  # the last place given
-        self._offset = 0  # how far numbers and places are apart for the newest packets
+        self.highest = -1  # the last output number
+        self._offset = 0  # input minus output, for the newest packets
         self._newest = -1
-        self._steps: deque[tuple[int, int]] = deque(
-            maxlen=MAX_STEPS
-        )  # from which number on, how far
+        self._steps: deque[tuple[int, int]] = deque(maxlen=MAX_STEPS)  # first input number, offset
 
     def map(self, number: int) -> int | None:
-        """Return the place of a packet, or nothing where it is too late for one."""
+        """Return a packet's output number, or None if it is too late."""
         if number > self._newest:
             if self._newest < 0:
                 self._steps.append((number, 0))
@@ -32,11 +30,11 @@ class SequenceManager:
         return None
 
     def drop(self, number: int) -> bool:
-        """Leave out a packet; False where later ones have gone, so that it has to leave a hole."""
+        """Skip a packet. Return False if that must leave a gap."""
         if number <= self._newest:
             return False
         if self._newest >= 0 and number != self._newest + 1:
-            return False  # what lies between may still come and needs its places
+            return False  # the packets in between may still arrive
         if self._newest < 0:
             return True
         self._newest = number
@@ -44,7 +42,7 @@ class SequenceManager:
         return True
 
     def resume(self, number: int) -> None:
-        """Let this packet follow the last one passed on, however many came in between."""
+        """Make this packet follow the last forwarded one, however many were blocked."""
         if self._newest >= 0 and number > self._newest:
             self._steps.clear()
             self._step(number, number - self.highest - 1)

@@ -8,10 +8,10 @@ NONE = -1
 
 
 class Descriptor(NamedTuple):
-    """Where a packet stands in the stream of pictures (RFC 7741).
+    """A VP8 payload descriptor (RFC 7741).
 
-    `key` says that a picture begins here that needs none before it. `picture` and `tl0_pic_idx` are
-    running numbers, at these places of the payload, or NONE; `long` says how one is written.
+    `key` marks the start of a key frame. `picture_id` and `tl0_pic_idx` may be NONE; the `_at`
+    fields are their offsets in the payload.
     """
 
     key: bool
@@ -26,7 +26,7 @@ UNREADABLE = Descriptor(key=False)
 
 
 def parse(payload: bytes) -> Descriptor:
-    """Return what the payload's descriptor says; a broken one begins no picture."""
+    """Parse a payload's descriptor. A truncated one gives UNREADABLE."""
     try:
         return _parse(payload)
     except IndexError:
@@ -59,7 +59,7 @@ def _parse(payload: bytes) -> Descriptor:
 
 
 def frame_size(payload: bytes) -> tuple[int, int] | None:
-    """Return how wide and high the picture is that begins in this packet, if it says so."""
+    """Return the width and height of the key frame that starts in this payload, if any."""
     start = payload.find(b"\x9d\x01\x2a", 3, 16)
     if start < 0 or len(payload) < start + 7:
         return None
@@ -70,12 +70,12 @@ def frame_size(payload: bytes) -> tuple[int, int] | None:
 
 
 def starts_frame(payload: bytes) -> bool:
-    """Say whether a picture begins in this packet."""
+    """Return whether a frame starts in this payload."""
     return payload[0] & 0x17 == 0x10
 
 
 def frame_data(payload: bytes) -> bytes:
-    """Return what the packet holds of its picture, without the descriptor before it."""
+    """Return the payload without its descriptor."""
     at = 1
     if payload[:1] >= b"\x80" and len(payload) > 1:
         optional, at = payload[1], 2

@@ -1,7 +1,7 @@
-"""DTLS and SRTP: every private part of aiortc and pylibsrtp that the engine uses.
+"""DTLS-SRTP (RFC 5764), through private parts of aiortc.
 
-None of these names is promised to anybody, so they stand in this file only, their versions are
-fixed, and `media.contract` proves before anything starts that they still do what is needed.
+Private APIs appear only here and in `srtp.py`. Their versions are pinned, and `self_test.py` checks
+them at start-up.
 """
 
 from __future__ import annotations
@@ -26,18 +26,18 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
 PINNED = {"aiortc": "1.16.", "pylibsrtp": "1.0."}
-MAX_QUEUED = 64  # datagrams of a handshake that may lie unread
+MAX_QUEUED = 64  # unread handshake datagrams
 DAY = 86_400.0
 
 
 class DatagramSender(Protocol):
-    """How datagrams get to the other end just now."""
+    """Sends datagrams on the peer's current path."""
 
     def send(self, data: bytes | memoryview) -> None: ...
 
 
 class _NullSender:
-    """The way to whoever has gone."""
+    """Drops the datagrams of a closed transport."""
 
     def send(self, data: bytes | memoryview) -> None:
         return
@@ -47,7 +47,7 @@ NULL_SENDER = _NullSender()
 
 
 class _IceAdapter:
-    """What the DTLS transport takes for its ICE transport: datagrams in, datagrams out."""
+    """Stands in for the ICE transport that aiortc's DTLS transport expects."""
 
     role = "controlled"
     state = "completed"
@@ -68,26 +68,26 @@ class _IceAdapter:
 
 
 class _Certificate(RTCCertificate):
-    """A certificate with one context for all who are met with it: most of what a device costs."""
+    """A certificate whose peers share one OpenSSL context, the largest cost of a connection."""
 
     _context: SSL.Context | None = None
 
     def _create_ssl_context(self, srtp_profiles: list[Any]) -> SSL.Context:
         if self._context is None:
             self._context = super()._create_ssl_context(srtp_profiles)
-            # Nobody takes up a session of before, so none is kept.
+            # Sessions are never resumed.
             self._context.set_session_cache_mode(SSL.SESS_CACHE_OFF)
         return self._context
 
 
 @lru_cache(maxsize=1)
 def _certificate(day: int) -> RTCCertificate:
-    """Return the certificate of a day: one for each device would cost time, and stay behind."""
+    """Return the day's certificate. One for each peer would cost time and memory."""
     return _Certificate.generateCertificate()
 
 
 class DtlsTransport:
-    """Agrees on keys with the other end (DTLS), which proves itself by its fingerprint."""
+    """A DTLS handshake that authenticates the peer by its fingerprint and yields SRTP keys."""
 
     def __init__(
         self, sender: DatagramSender, on_closed: Callable[[], None], role: str = "server"
@@ -104,11 +104,11 @@ class DtlsTransport:
         return next(entry.value for entry in fingerprints if entry.algorithm == "sha-256")
 
     def feed(self, data: bytes) -> None:
-        """Hand over a datagram of the handshake, or one that ends the connection."""
+        """Pass in a received DTLS datagram."""
         self._ice.feed(data)
 
     async def handshake(self, algorithm: str, value: str, seconds: float) -> SrtpSession:
-        """Return the keys; raise ConnectionError if it is not them or they take too long."""
+        """Return the SRTP session. Raise ConnectionError on a wrong fingerprint or a timeout."""
         expected = RTCDtlsParameters(fingerprints=[RTCDtlsFingerprint(algorithm, value)])
         try:
             async with asyncio.timeout(seconds):
@@ -121,11 +121,10 @@ class DtlsTransport:
         return SrtpSession(self._dtls._rx_srtp, self._dtls._tx_srtp)
 
     async def stop(self) -> None:
-        """Say good-bye to the other end, and keep nothing.
+        """Send close_notify, and free the native state.
 
-        What we and the other parts hold of each other would stay until Python looks for such
-        circles, and they are few and small to it: so it looks once in thousands of connections,
-        and what OpenSSL and libsrtp hold for each of them piles up until then.
+        Reference cycles are broken here. Python's collector sees only small objects and would run
+        once in thousands of connections, while OpenSSL's and libsrtp's memory piles up.
         """
         self._dtls.remove_all_listeners()
         task = self._dtls._task
@@ -141,7 +140,7 @@ class DtlsTransport:
 
 
 def ignore() -> None:
-    """Do nothing: what is called when a connection ends that nobody asks about."""
+    """Do nothing: the callback for a transport whose end is of no interest."""
 
 
 def versions() -> dict[str, str]:

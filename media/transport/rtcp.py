@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 
 def parse(data: bytes) -> Iterator[Feedback]:
-    """Yield what a compound of feedback says; nothing where it is broken."""
+    """Yield the feedback in a compound RTCP packet; nothing if it is malformed."""
     try:
         packets: list[Any] = list(rtp.RtcpPacket.parse(data))
     except (ValueError, IndexError, struct.error):
@@ -62,7 +62,7 @@ def pli(sender_ssrc: int, media_ssrc: int) -> bytes:
 
 
 def nack(sender_ssrc: int, media_ssrc: int, sequences: Iterable[int]) -> bytes:
-    """Ask for these packets again, at least one; they are in ascending order, with a wrap."""
+    """Build NACKs for one or more sequence numbers, which ascend and may wrap around."""
     runs: list[list[int]] = []
     for sequence in sequences:
         if runs and sequence > runs[-1][-1]:

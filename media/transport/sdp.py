@@ -20,18 +20,18 @@ FINGERPRINTS = frozenset({"sha-256", "sha-384", "sha-512"})
 
 
 class BadDescription(Exception):
-    """This is not how a browser describes what it would send or receive."""
+    """The SDP is malformed, too large or not acceptable."""
 
 
 class Codec(Struct):
-    """A way of writing sound or picture, and which other it repeats (RTX)."""
+    """A codec. For RTX, `rtx_for` is the original payload type."""
 
     name: str
     rtx_for: int | None = None
 
 
 class Section(Struct):
-    """One track as described."""
+    """A media section (`m=`)."""
 
     kind: str
     mid: str = ""
@@ -41,14 +41,14 @@ class Section(Struct):
     codecs: dict[int, Codec] = field(default_factory=dict)
     extensions: dict[str, int] = field(default_factory=dict)
     ssrcs: list[int] = field(default_factory=list)
-    rtx_ssrcs: dict[int, int] = field(default_factory=dict)  # a stream and the one that repeats it
+    rtx_ssrcs: dict[int, int] = field(default_factory=dict)  # by original SSRC
 
     def payload_type(self, name: str) -> int | None:
-        """Return the first payload type that is written this way."""
+        """Return the first payload type of this codec."""
         return next((value for value, codec in self._listed() if codec.name == name), None)
 
     def rtx_payload_type(self, payload_type: int) -> int | None:
-        """Return the payload type under which packets of another are sent again."""
+        """Return the RTX payload type that belongs to another."""
         codecs = self._listed()
         return next((value for value, codec in codecs if codec.rtx_for == payload_type), None)
 
@@ -58,7 +58,7 @@ class Section(Struct):
 
 
 class Description(Struct):
-    """One end of a connection: how it is reached and what it would send or receive."""
+    """A peer's session description: its ICE credentials, fingerprint and sections."""
 
     sections: list[Section] = field(default_factory=list)
     username: str = ""
@@ -132,7 +132,7 @@ def _parse_fmtp(section: Section, payload_type: str, text: str = "") -> None:
 
 
 def _parse_transport_attribute(description: Description, name: str, value: str) -> None:
-    """Take how the end is reached; in a bundle the first one said holds for all."""
+    """Read an ICE or DTLS attribute. In a bundle, the first value holds for all sections."""
     if name == "ice-ufrag":
         description.username = description.username or value
     elif name == "ice-pwd":
@@ -179,7 +179,7 @@ MAX_BITRATES = {
 
 
 class LocalTransport(Struct, frozen=True):
-    """How we are reached; `version` counts up each time it changes."""
+    """Our ICE credentials, fingerprint and candidates. `version` grows with each change."""
 
     username: str
     password: str
@@ -189,7 +189,7 @@ class LocalTransport(Struct, frozen=True):
 
 
 class OfferedSlot(Struct, frozen=True):
-    """A slot as offered: `stream` names what belongs together, so that lips fit the voice."""
+    """A slot in our offer. Slots with the same `stream` (msid) are synchronised."""
 
     kind: str
     stream: str
@@ -198,7 +198,7 @@ class OfferedSlot(Struct, frozen=True):
 
 
 def kind_of(track: Track) -> str:
-    """Return what browsers call a track of this kind."""
+    """Return a track's media kind."""
     return "audio" if track is Track.VOICE else "video"
 
 
@@ -216,7 +216,7 @@ def write_answer(offer: Description, tracks: Mapping[str, Track], local: LocalTr
 
 
 def write_offer(slots: Sequence[OfferedSlot], local: LocalTransport) -> str:
-    """Return the offer of these slots; their mids are their places."""
+    """Return the offer of these slots. Their mids are their indexes."""
     lines = _session(local, [str(index) for index in range(len(slots))])
     for index, slot in enumerate(slots):
         types = (
@@ -225,14 +225,14 @@ def write_offer(slots: Sequence[OfferedSlot], local: LocalTransport) -> str:
         lines += _section(slot.kind, str(index), "sendonly", "actpass", types, local)
         lines += [f"a=msid:{slot.stream} slot{index}", f"a=ssrc:{slot.ssrc} cname:{slot.stream}"]
         if slot.kind == "video":
-            lines += [f"a=rtcp-fb:{VP8_PAYLOAD_TYPE} rrtr"]  # it may ask how far away we are
+            lines += [f"a=rtcp-fb:{VP8_PAYLOAD_TYPE} rrtr"]  # lets the peer measure the round trip
             lines += [f"a=ssrc-group:FID {slot.ssrc} {slot.rtx_ssrc}"]
             lines += [f"a=ssrc:{slot.rtx_ssrc} cname:{slot.stream}"]
     return _text(lines)
 
 
 def codec_of(kind: str) -> str:
-    """Return the only way of writing sound or picture that we pass on."""
+    """Return the only codec that we forward for this kind."""
     return OPUS if kind == "audio" else VP8
 
 
@@ -306,7 +306,7 @@ def _text(lines: list[str]) -> str:
 
 
 def track_sections(description: Description, tracks: Mapping[str, Track]) -> dict[Track, Section]:
-    """Return the section of each track; raise BadDescription where one can't be passed on."""
+    """Return each track's section. Raise BadDescription if one can't be forwarded."""
     sections = {section.mid: section for section in description.sections}
     if len(set(tracks.values())) < len(tracks) or not tracks:
         raise BadDescription("no or doubled tracks")

@@ -15,11 +15,11 @@ SSRC, OTHER = 0x11111111, 0x22222222
 
 
 class SelfTestFailed(Exception):
-    """Something borrowed has changed; nothing may be started with it."""
+    """aiortc or pylibsrtp does not behave as expected, so the engine must not start."""
 
 
 class _Loopback:
-    """A way that leads straight to the other end's handshake."""
+    """Delivers datagrams straight to the other DTLS transport."""
 
     def __init__(self) -> None:
         self.other: DtlsTransport | None = None
@@ -30,7 +30,7 @@ class _Loopback:
 
 
 async def run() -> None:
-    """Raise ContractBroken unless two ends of ours agree, and seal and open as they should."""
+    """Raise SelfTestFailed unless a DTLS handshake, SRTP and RTCP work between two local ends."""
     installed = dtls.versions()
     for name, pinned in PINNED.items():
         if not installed[name].startswith(pinned):
@@ -61,10 +61,12 @@ def _check_srtp(ours: SrtpSession, theirs: SrtpSession) -> None:
     packet = pack("!BBHLL", 0x80, 111, 65535, 960, SSRC) + b"voice"
     OUT[: len(packet)] = packet
     protected = bytes(OUT[: srtp.protect(ours.handle, len(packet))])
-    _expect(len(protected) > len(packet) and packet[12:] not in protected, "packets are not sealed")
-    _expect(theirs.unprotect(protected) == packet, "a sealed packet does not open")
-    _expect(theirs.unprotect(protected) is None, "a repeated packet opens")
-    _expect(theirs.unprotect(protected[:-1] + b"\0") is None, "a forged packet opens")
+    _expect(
+        len(protected) > len(packet) and packet[12:] not in protected, "packets are not encrypted"
+    )
+    _expect(theirs.unprotect(protected) == packet, "a packet does not decrypt")
+    _expect(theirs.unprotect(protected) is None, "a replayed packet decrypts")
+    _expect(theirs.unprotect(protected[:-1] + b"\0") is None, "a forged packet decrypts")
 
 
 def _check_srtcp(ours: SrtpSession, theirs: SrtpSession) -> None:
@@ -75,7 +77,7 @@ def _check_srtcp(ours: SrtpSession, theirs: SrtpSession) -> None:
         + rtcp.remb(SSRC, 1 << 20, [OTHER])
     )
     plain = theirs.unprotect_rtcp(ours.protect_rtcp(compound))
-    _expect(plain == compound, "sealed feedback does not open")
+    _expect(plain == compound, "RTCP does not decrypt")
     expected = [
         LossReport(OTHER, 5),
         KeyFrameRequest(OTHER),

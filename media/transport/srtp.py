@@ -9,25 +9,25 @@ from pylibsrtp._binding import ffi, lib  # type: ignore[import-not-found]
 
 BUFFER = 2048
 
-# One thread forwards everything, so one buffer is enough: packets are sealed and opened in place.
+# One thread forwards everything, so all packets are encrypted and decrypted in one buffer.
 _buffer = ffi.new("char[]", BUFFER)
 _length = ffi.new("int *")
 OUT: memoryview = memoryview(ffi.buffer(_buffer)).cast("B")
 LENGTH: Any = _length
-MAX_PLAIN_BYTES = BUFFER - 160  # what a seal may add
+MAX_PLAIN_BYTES = BUFFER - 160  # leaves room for the SRTP trailer
 
 
 class SrtpSession:
-    """The keys of one connection, and what they open and close."""
+    """The inbound and outbound SRTP contexts of one connection."""
 
     def __init__(self, inbound: Any, outbound: Any) -> None:
         self._inbound, self._outbound = inbound, outbound
         self.handle: Any = ffi.gc(
             outbound._srtp[0], lambda _: outbound
-        )  # whoever seals keeps the keys
+        )  # a handle keeps its context alive
 
     def unprotect(self, data: bytes) -> bytes | None:
-        """Return the packet that was sealed; nothing for a forged, damaged or repeated one."""
+        """Decrypt a packet. Return None for a forged, damaged or replayed one."""
         if len(data) > MAX_PLAIN_BYTES:
             return None
         OUT[: len(data)] = data
@@ -49,7 +49,7 @@ class SrtpSession:
 
 
 def protect(handle: Any, length: int) -> int:
-    """Seal the packet of this length in OUT; return how long it is now, or 0."""
+    """Encrypt the packet of this length in OUT. Return its new length, or 0 on failure."""
     LENGTH[0] = length
     if lib.srtp_protect(handle, _buffer, LENGTH):
         return 0

@@ -1,10 +1,10 @@
 """STUN binding requests and responses, authenticated with the ICE password.
 
-Of STUN (RFC 8489) and ICE (RFC 8445) only what the lite side needs: to read binding requests and to
-answer those that are authentic. Nothing is kept here, and an answer is never longer than a request.
+This is the part of STUN (RFC 8489) and ICE (RFC 8445) that a lite agent needs. It keeps no state,
+and a response is never longer than its request.
 
-Browsers may put more into a request than we ask for, the first flight of DTLS for one: what may be
-passed over is passed over, and they say it again as they always did.
+Comprehension-optional attributes are ignored. A browser that embeds its first DTLS flight in one
+then sends it separately.
 """
 
 from __future__ import annotations
@@ -21,36 +21,34 @@ REQUEST, RESPONSE, ERROR_RESPONSE = 0x0001, 0x0101, 0x0111
 USERNAME, INTEGRITY, MAPPED, FINGERPRINT = 0x0006, 0x0008, 0x0020, 0x8028
 PRIORITY, USE_CANDIDATE, CONTROLLED = 0x0024, 0x0025, 0x8029
 ERROR, UNKNOWN = 0x0009, 0x000A
-COMPREHENSION_OPTIONAL = (
-    0x8000  # from here on; below it, who does not know an attribute must say so
-)
-# What RFC 8489 itself has, but has no meaning in a request to us.
+COMPREHENSION_OPTIONAL = 0x8000  # an unknown attribute below this must be reported
+# Attributes of RFC 8489 that have no meaning in a request to us.
 UNEXPECTED = {0x0001, ERROR, UNKNOWN, 0x0014, 0x0015, 0x001C, 0x001D, 0x001E, MAPPED}
 KNOWN = frozenset({USERNAME, INTEGRITY, PRIORITY, USE_CANDIDATE} | UNEXPECTED)
-HEADER, MAX_BYTES = 20, 1500  # as long as a packet of Ethernet
+HEADER, MAX_BYTES = 20, 1500  # an Ethernet payload
 MAX_USERNAME_BYTES = 508
 FINGERPRINT_XOR = 0x5354554E
 
 
 class BindingRequest(NamedTuple):
-    """A binding request; `ours` and `theirs` are the two halves of its user name."""
+    """A binding request. The two ufrags are the halves of its USERNAME."""
 
     transaction: bytes
     local_ufrag: str
     remote_ufrag: str
-    nominated: bool  # this is the way they want to use
-    controlled: bool  # they leave the choice to us, which a lite side can't make
-    unknown: tuple[int, ...]  # what it wants to be understood, and is not
-    signed: bytes  # what the signature is over
+    nominated: bool  # USE-CANDIDATE
+    controlled: bool  # ICE-CONTROLLED, but a lite agent cannot take control
+    unknown: tuple[int, ...]  # comprehension-required attributes that we do not know
+    signed: bytes  # the bytes that MESSAGE-INTEGRITY covers
     signature: bytes
 
     def authentic(self, password: str) -> bool:
-        """Say whether whoever sent it knows the password."""
+        """Return whether MESSAGE-INTEGRITY matches the password."""
         return hmac.compare_digest(_signature(self.signed, password), self.signature)
 
 
 def parse(data: bytes) -> BindingRequest | None:
-    """Return the binding request, or nothing where what came is none that is signed."""
+    """Parse a binding request. Return None if it is malformed or unsigned."""
     if not HEADER <= len(data) <= MAX_BYTES or len(data) % 4:
         return None
     kind, length, cookie = unpack_from("!HHL", data)
@@ -68,7 +66,7 @@ def parse(data: bytes) -> BindingRequest | None:
 
 
 def _request(data: bytes, attributes: dict[int, bytes], signed_until: int) -> BindingRequest | None:
-    """Return the request of these attributes; whatever follows the signature is not believed."""
+    """Build the request from its attributes. Any after MESSAGE-INTEGRITY are ignored."""
     signature = attributes[INTEGRITY]
     name = attributes.get(USERNAME, b"")
     local_ufrag, colon, remote_ufrag = name.decode("ascii", "replace").partition(":")
@@ -86,13 +84,13 @@ def _request(data: bytes, attributes: dict[int, bytes], signed_until: int) -> Bi
 
 
 def binding_request(transaction: bytes, name: str, password: str) -> bytes:
-    """Return the request by which a made-up device chooses its way."""
+    """Build a nominating binding request, for simulated peers."""
     named = pack("!HH", USERNAME, len(name)) + name.encode("ascii") + bytes(-len(name) % 4)
     return _signed_message(REQUEST, transaction, named + pack("!HH", USE_CANDIDATE, 0), password)
 
 
 def binding_response(transaction: bytes, password: str, host: str, port: int) -> bytes:
-    """Return the answer: from where the request was seen to come."""
+    """Build a success response with the request's source address."""
     address = int(IPv4Address(host)) ^ COOKIE
     mapped = pack("!HHBBHL", MAPPED, 8, 0, 1, port ^ (COOKIE >> 16), address)
     return _signed_message(RESPONSE, transaction, mapped, password)
@@ -101,7 +99,7 @@ def binding_response(transaction: bytes, password: str, host: str, port: int) ->
 def unknown_attributes_response(
     transaction: bytes, password: str, unknown: tuple[int, ...]
 ) -> bytes:
-    """Return the answer to a request that wants more to be understood than we do (420)."""
+    """Build the error response 420, Unknown Attribute."""
     listed = pack(f"!{len(unknown)}H", *unknown)
     attributes = pack("!HHHBB", ERROR, 4, 0, 4, 20) + pack("!HH", UNKNOWN, len(listed)) + listed
     return _signed_message(

@@ -1,7 +1,7 @@
 """The single UDP port that carries STUN, DTLS, RTP and RTCP for all connections.
 
-Who knocks is told apart by the name in the knock (STUN), and from then on by the address. Strangers
-cost as little as possible: nothing is kept for them and nothing is sent to them.
+A peer is identified by the ufrag of its STUN requests, and then by its address. Nothing is stored
+for an unknown sender, and nothing is sent to it.
 """
 
 from __future__ import annotations
@@ -21,14 +21,14 @@ if TYPE_CHECKING:
 
 Address = tuple[str, int]
 MAX_BYTES = 2048
-READ_BATCH = 128  # datagrams taken before others get their turn
+READ_BATCH = 128  # datagrams read before yielding to the event loop
 SOCKET_BUFFER_BYTES = 8 << 20
 IP_FREEBIND = 15  # ip(7); Python has no name for it
-STUN_PER_SECOND, STUN_BURST = 40, 80  # a second, from addresses not known yet, for each name
+STUN_PER_SECOND, STUN_BURST = 40, 80  # for each ufrag, from new addresses
 
 
 def is_taken(hosts: Iterable[str], port: int) -> bool:
-    """Say whether another program has the port, on any of the addresses."""
+    """Return whether another program has the port, on any of the addresses."""
     try:
         for host in hosts:
             _bind(host, port).close()
@@ -38,14 +38,14 @@ def is_taken(hosts: Iterable[str], port: int) -> bool:
 
 
 class UdpPath(NamedTuple):
-    """One of our addresses, and the other end's: a way to somebody."""
+    """A candidate pair: one of our sockets, and the peer's address."""
 
     socket: socket.socket
     address: Address
 
 
 class IceSession(Protocol):
-    """Somebody who is expected: known by name, proves it by the password."""
+    """A connection that is identified by a ufrag and authenticated by its ICE password."""
 
     def password(self, ufrag: str) -> str: ...
     def on_binding(self, path: UdpPath, *, nominated: bool, now: float) -> None: ...
@@ -53,10 +53,10 @@ class IceSession(Protocol):
 
 
 class UdpPort:
-    """The port on all our addresses, and who is expected there."""
+    """Demultiplexes one port, on all our addresses, to ICE sessions."""
 
     def __init__(self, hosts: Iterable[str], port: int) -> None:
-        self._port = port  # 0 is any that is free, the same on all addresses
+        self._port = port  # 0 picks a free one, the same on all addresses
         self._sockets: dict[str, socket.socket] = {}
         self._hosts: tuple[str, ...] = ()
         self._by_ufrag: dict[str, IceSession] = {}
@@ -66,7 +66,7 @@ class UdpPort:
         self.bind(hosts)
 
     def bind(self, hosts: Iterable[str]) -> None:
-        """Be reached at these addresses from now on; whoever came by an earlier one stays."""
+        """Bind and offer these addresses. Earlier sockets stay open for their peers."""
         wanted, loop = tuple(hosts), asyncio.get_running_loop()
         for host in wanted:
             if host not in self._sockets:
@@ -77,21 +77,21 @@ class UdpPort:
 
     @property
     def addresses(self) -> tuple[Address, ...]:
-        """Where we can be reached."""
+        """The addresses to offer as ICE candidates."""
         return tuple(self._sockets[host].getsockname()[:2] for host in self._hosts)
 
     def add_ufrag(self, ufrag: str, session: IceSession) -> None:
-        """Let in whoever knocks by this name and knows the password."""
+        """Accept authentic binding requests for this ufrag."""
         self._by_ufrag[ufrag] = session
         self._stun_budgets[ufrag] = TokenBucket(STUN_PER_SECOND, STUN_BURST)
 
     def remove_ufrag(self, ufrag: str) -> None:
-        """Expect nobody by this name any more."""
+        """Stop accepting a ufrag."""
         self._by_ufrag.pop(ufrag, None)
         self._stun_budgets.pop(ufrag, None)
 
     def remove_path(self, path: UdpPath) -> None:
-        """Take nothing more that comes on this way."""
+        """Stop accepting datagrams on a path."""
         self._by_path.pop((path.socket.fileno(), path.address), None)
 
     def close(self) -> None:
@@ -107,7 +107,7 @@ class UdpPort:
                 data, address = sock.recvfrom(MAX_BYTES)
             except BlockingIOError:
                 return
-            except OSError:  # an earlier datagram found nobody
+            except OSError:  # an ICMP error for an earlier datagram
                 continue
             session = self._by_path.get((number, address))
             if not data or data[0] < 4:
@@ -143,7 +143,7 @@ class UdpPort:
 
 
 def _bind(host: str, port: int) -> socket.socket:
-    """Return a socket at an address, which may come to this machine later."""
+    """Bind a socket to an address, even one that this machine does not have yet."""
     sock = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
     sock.setblocking(False)
     for option in (socket.SO_RCVBUF, socket.SO_SNDBUF):

@@ -11,7 +11,7 @@ if TYPE_CHECKING:
 
 
 def listening(path: Path) -> socket.socket:
-    """Return the socket, in the place of one that a process before left behind."""
+    """Bind a Unix socket, replacing one that an earlier process left."""
     path.unlink(missing_ok=True)
     result = socket.socket(socket.AF_UNIX)
     result.setblocking(False)

@@ -19,20 +19,20 @@ if TYPE_CHECKING:
     from media.transport.srtp import SrtpSession
     from media.transport.udp import UdpPath, UdpPort
 
-LOCAL_SSRC = 1  # the name under which we ourselves say anything
-CONSENT_SECONDS = 30.0  # seconds without a knock, then we send nothing any more (RFC 7675)
-CONNECT_SECONDS = 15.0  # how long we wait for somebody who is expected
+LOCAL_SSRC = 1  # the sender SSRC of our RTCP
+CONSENT_SECONDS = 30.0  # without a binding request, consent expires (RFC 7675)
+CONNECT_SECONDS = 15.0  # for the first binding request
 HANDSHAKE_SECONDS = 10.0
 MAX_PATHS = 8
-MAX_RTCP_SSRCS = 16  # names under which one device may report
-DLRR_INTERVAL_SECONDS = 0.5  # seconds from one answer to how far away we are to the next
+MAX_RTCP_SSRCS = 16  # sender SSRCs in one peer's RTCP
+DLRR_INTERVAL_SECONDS = 0.5
 
 
 class TransportListener(Protocol):
-    """Who lives on a connection."""
+    """The publisher or subscriber that uses a transport."""
 
     def on_rtp(self, data: bytes, now: float) -> None:
-        """Take a sealed packet."""
+        """Handle an SRTP packet, which is still encrypted."""
 
     def on_rtcp(self, feedback: Feedback, now: float) -> None: ...
     def on_path_changed(self, path: UdpPath) -> None: ...
@@ -40,7 +40,7 @@ class TransportListener(Protocol):
 
 
 class _NullListener:
-    """Who lives on a connection that has ended."""
+    """The listener of a closed transport."""
 
     def on_rtp(self, data: bytes, now: float) -> None:
         return
@@ -59,13 +59,13 @@ NULL_LISTENER = _NullListener()
 
 
 class WebRtcTransport:
-    """A connection, from the first knock to the last."""
+    """An ICE-lite, DTLS and SRTP connection to one peer."""
 
     def __init__(self, udp: UdpPort, listener: TransportListener) -> None:
         self.srtp: SrtpSession | None = None
         self.path: UdpPath | None = None
         self.created_at = self.consent_at = time.monotonic()
-        self.dlrr_sent_at = float("-inf")  # when they were last told how far away we are
+        self.dlrr_sent_at = float("-inf")
         self._udp, self._listener = udp, listener
         self._dtls = DtlsTransport(self, lambda: self._listener.on_closed("left"))
         self._passwords: dict[str, str] = {}
@@ -76,7 +76,7 @@ class WebRtcTransport:
         self._fingerprint = ("", "")
 
     def restart_ice(self) -> LocalTransport:
-        """Return how we are reached, anew each time: the last name before holds until the next."""
+        """Return new ICE credentials. The previous ones stay valid until the next call."""
         for old in list(self._passwords)[:-1]:
             self._udp.remove_ufrag(old)
             del self._passwords[old]
@@ -88,11 +88,11 @@ class WebRtcTransport:
         return LocalTransport(ufrag, password, fingerprint, self._udp.addresses, self._version)
 
     def has_fingerprint(self, description: Description) -> bool:
-        """Say whether this describes the device that is connected already."""
+        """Return whether a description has the connected peer's fingerprint."""
         return self._fingerprint == description.fingerprint
 
     async def connect(self, description: Description) -> None:
-        """Wait for the other end and agree on keys; raise ConnectionError if that fails."""
+        """Wait for ICE, then run the DTLS handshake. Raise ConnectionError on failure."""
         self._fingerprint = description.fingerprint
         try:
             async with asyncio.timeout(CONNECT_SECONDS):
@@ -102,16 +102,16 @@ class WebRtcTransport:
         self.srtp = await self._dtls.handshake(*self._fingerprint, HANDSHAKE_SECONDS)
 
     def expired(self, now: float) -> bool:
-        """Say whether the other end has not knocked for too long."""
+        """Return whether the peer's consent has expired."""
         return self.srtp is not None and now - self.consent_at > CONSENT_SECONDS
 
-    # What the UDP socket asks and says.
+    # IceSession interface.
 
     def password(self, ufrag: str) -> str:
         return self._passwords[ufrag]
 
     def on_binding(self, path: UdpPath, *, nominated: bool, now: float) -> None:
-        """Remember a way they came; send on the one they chose last."""
+        """Refresh consent and note the path. We send on the one nominated last."""
         self.consent_at = now
         if path not in self._paths:
             self._paths.append(path)
@@ -137,7 +137,7 @@ class WebRtcTransport:
     def _on_srtcp(self, data: bytes, now: float) -> None:
         sender = data[4:8]
         if sender not in self._rtcp_ssrcs and len(self._rtcp_ssrcs) >= MAX_RTCP_SSRCS:
-            return  # each name costs memory in the keys
+            return  # each SSRC costs memory in libsrtp
         plain = self.srtp.unprotect_rtcp(data) if self.srtp else None
         if plain is not None:
             self._rtcp_ssrcs.add(sender)
@@ -146,7 +146,7 @@ class WebRtcTransport:
             self._answer_rrtr(plain, now)
 
     def _answer_rrtr(self, compound: bytes, now: float) -> None:
-        """Answer who asks how far away we are, now and then: one answer is for all their slots."""
+        """Answer an RRTR with a DLRR, within a rate limit. One answer serves all slots."""
         if (
             now - self.dlrr_sent_at < DLRR_INTERVAL_SECONDS
             or (rrtr := extended_reports.find_rrtr(compound)) is None
@@ -155,27 +155,27 @@ class WebRtcTransport:
         self.dlrr_sent_at = now
         self.send_rtcp(extended_reports.dlrr(LOCAL_SSRC, *rrtr))
 
-    # What goes out.
+    # Sending.
 
     def send(self, data: bytes | memoryview) -> None:
-        """Send a datagram on the way they chose; what finds no room is lost, as on any network."""
+        """Send a datagram on the selected path. It is dropped if the socket buffer is full."""
         if self.path is not None:
             with contextlib.suppress(OSError):
                 self.path.socket.sendto(data, self.path.address)
 
     def send_rtcp(self, compound: bytes) -> None:
-        """Send feedback, sealed."""
+        """Encrypt and send RTCP."""
         if self.srtp is not None and compound:
             self.send(self.srtp.protect_rtcp(compound))
 
     def detach(self) -> None:
-        """Expect them no more, from this moment on: what still comes is for nobody."""
+        """Ignore the peer from now on."""
         self._listener = NULL_LISTENER
         for ufrag in self._passwords:
             self._udp.remove_ufrag(ufrag)
 
     async def close(self) -> None:
-        """Say good-bye, and take nothing more of them."""
+        """Close DTLS, and release the paths and keys."""
         self.detach()
         await self._dtls.stop()
         for path in self._paths:

@@ -1,4 +1,4 @@
-"""The embedded engine: passes packets on in this very process, without decoding anything."""
+"""The built-in engine: forwards RTP in this process, without decoding it."""
 
 from __future__ import annotations
 

@@ -1,8 +1,8 @@
-"""Relays RTP packets that have passed a gate to the other media processes.
+"""Relays RTP that has passed its gate to the other media processes.
 
-Each process listens on a socket of its own, which only the owner of the process can open, and goes
-to those of all the others to receive. A link carries tracks one way, and back the wish for a whole
-picture. Who lies too far behind loses the link and with it all that waits; nobody waits for them.
+Each process listens on a Unix socket and connects to all the others. A pipe carries tracks one way
+and key frame requests the other. A reader that falls too far behind is disconnected, so it never
+delays anybody.
 """
 
 from __future__ import annotations
@@ -41,17 +41,17 @@ if TYPE_CHECKING:
     from media.rtp.retransmission import ForwardedPacket
 
 log = logging.getLogger("media")
-RETRY_SECONDS = 0.1  # seconds until the next try to reach another process
+RETRY_SECONDS = 0.1  # until the next attempt to connect
 MAX_BUFFERED_BYTES = 1 << 20
 
 
 def pipe_path(control_sockets: Path) -> Path:
-    """Return where a process is reached by the others, which is steered at this socket."""
+    """Return the pipe socket that belongs to a control socket."""
     return control_sockets.with_suffix(".between")
 
 
 class PipeConsumer:
-    """One track of ours, as the other processes get it."""
+    """Sends one local track to the other processes."""
 
     def __init__(
         self, name: bytes, publisher: Publisher, lease: Lease, pipes: PipeTransport
@@ -69,22 +69,22 @@ class PipeConsumer:
 
 
 class PipeTransport:
-    """All links of one process, as long as it is open; one that is alone has none."""
+    """All pipes of one process. A single process has none."""
 
     def __init__(
         self, share: int, control_sockets: Sequence[Path], routers: Mapping[str, EmbeddedRouter]
     ):
         self.routers = routers
-        self.outbound: set[asyncio.WriteTransport] = set()  # links by which others take from us
+        self.outbound: set[asyncio.WriteTransport] = set()  # to the processes that read from us
         self._paths = {index: pipe_path(path) for index, path in enumerate(control_sockets)}
         self._own = self._paths.pop(share, None)
         self._server: asyncio.Server | None = None
         self._connect_tasks: list[asyncio.Task[None]] = []
-        self._inbound: set[InboundPipe] = set()  # by which we take from others
+        self._inbound: set[InboundPipe] = set()  # from the processes that we read
         self._consumers: dict[bytes, tuple[PipeConsumer, Producer]] = {}
 
     async def open(self) -> None:
-        """Listen, and go to the others."""
+        """Listen, and connect to the other processes."""
         if self._own is None or not self._paths:
             return
         loop, listener = asyncio.get_running_loop(), listening(self._own)
@@ -94,7 +94,7 @@ class PipeTransport:
         ]
 
     async def close(self) -> None:
-        """Part with the others; they go on."""
+        """Close all pipes."""
         for task in self._connect_tasks:
             task.cancel()
         await asyncio.gather(*self._connect_tasks, return_exceptions=True)
@@ -103,10 +103,10 @@ class PipeTransport:
         if self._server is not None:
             self._server.close()
 
-    # What we have for others.
+    # Outbound tracks.
 
     def add_publisher(self, meeting: str, publisher: Publisher, lease: Lease) -> None:
-        """Offer the tracks that a device publishes by now, and no others of it."""
+        """Offer exactly the tracks that a publisher has now."""
         if self._server is None:
             return
         tracks = publisher.tracks.values()
@@ -119,7 +119,7 @@ class PipeTransport:
                 self.broadcast(PipeMessage(TRACK_ADDED, consumer.name))
 
     def remove_publisher(self, publisher: Publisher) -> None:
-        """Offer nothing more of a device."""
+        """Withdraw a publisher's tracks."""
         self._withdraw(publisher, keeping=())
 
     def _withdraw(self, publisher: Publisher, *, keeping: tuple[Producer, ...]) -> None:
@@ -130,7 +130,7 @@ class PipeTransport:
                 self.broadcast(PipeMessage(TRACK_REMOVED, name))
 
     def broadcast(self, message: PipeMessage) -> None:
-        """Tell all others; who lies too far behind is cut off and comes back when it can."""
+        """Send a message to all readers. One that is too far behind is dropped, and reconnects."""
         encoded = message.encode()
         for transport in list(self.outbound):
             transport.write(encoded)
@@ -139,18 +139,18 @@ class PipeTransport:
                 self.outbound.discard(transport)
 
     def add_outbound(self, transport: asyncio.WriteTransport) -> None:
-        """Tell another process what there is."""
+        """Add a reader, and announce the current tracks to it."""
         self.outbound.add(transport)
         transport.write(
             b"".join(PipeMessage(TRACK_ADDED, name).encode() for name in self._consumers)
         )
 
     def request_key_frame(self, name: bytes) -> None:
-        """Ask for a whole picture that is wanted elsewhere."""
+        """Pass another process's key frame request to the publisher."""
         if name in self._consumers:
             self._consumers[name][1].request_key_frame(time.monotonic())
 
-    # What others have for us.
+    # Inbound tracks.
 
     async def _keep_connected(self, path: Path) -> None:
         loop = asyncio.get_running_loop()
@@ -167,20 +167,20 @@ class PipeTransport:
             await asyncio.sleep(RETRY_SECONDS)
 
     def tick(self, now: float) -> None:
-        """Make up for wishes that came too soon; called a few times a second."""
+        """Send the key frame requests that are due."""
         for pipe in self._inbound:
             for source, _ in pipe.sources.values():
                 source.tick(now)
 
 
 class OutboundPipe(asyncio.Protocol):
-    """Another process that takes from us, and what it wants."""
+    """The pipe to a process that reads our tracks and requests key frames."""
 
     def __init__(self, pipes: PipeTransport) -> None:
         self._pipes, self._parser = pipes, PipeParser()
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
-        self._transport = cast("asyncio.WriteTransport", transport)  # uvloop's own is no subclass
+        self._transport = cast("asyncio.WriteTransport", transport)  # uvloop's is no subclass
         self._pipes.add_outbound(self._transport)
 
     def data_received(self, data: bytes) -> None:
@@ -188,7 +188,7 @@ class OutboundPipe(asyncio.Protocol):
             for message in self._parser.feed(data):
                 self._pipes.request_key_frame(message.name)
         except ValueError:
-            log.warning("another process says what can't be")
+            log.warning("invalid message on a pipe")
             self._transport.abort()
 
     def connection_lost(self, exc: Exception | None) -> None:
@@ -196,7 +196,7 @@ class OutboundPipe(asyncio.Protocol):
 
 
 class InboundPipe(asyncio.Protocol):
-    """Our way to another process, and the tracks that it has for us."""
+    """The pipe from another process, and its tracks."""
 
     def __init__(self, pipes: PipeTransport) -> None:
         self.ended = asyncio.Event()
@@ -204,7 +204,7 @@ class InboundPipe(asyncio.Protocol):
         self._pipes, self._parser = pipes, PipeParser()
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
-        self._transport = cast("asyncio.WriteTransport", transport)  # uvloop's own is no subclass
+        self._transport = cast("asyncio.WriteTransport", transport)  # uvloop's is no subclass
 
     def data_received(self, data: bytes) -> None:
         now = time.monotonic()
@@ -212,7 +212,7 @@ class InboundPipe(asyncio.Protocol):
             for message in self._parser.feed(data):
                 self._handle(message, now)
         except ValueError:
-            log.warning("another process says what can't be")
+            log.warning("invalid message on a pipe")
             self._transport.abort()
 
     def connection_lost(self, exc: Exception | None) -> None:

@@ -30,16 +30,16 @@ READ_ORIGINAL_SEQUENCE = Layout("!H").unpack_from
 
 
 class RtpStream(NamedTuple):
-    """What comes under one name (SSRC): a track, or what is sent again of it."""
+    """The packets of one SSRC: a track, or its retransmissions (RTX)."""
 
     producer: Producer
     payload_type: int
     level_id: int
-    rtx_for: int | None = None  # the payload type it stands for
+    rtx_for: int | None = None  # the original payload type, for an RTX stream
 
 
 class Publisher:
-    """One device that publishes, and its tracks by the streams it has declared: nothing else."""
+    """A publishing peer. It accepts only the SSRCs that its offer declares."""
 
     def __init__(
         self,
@@ -52,7 +52,7 @@ class Publisher:
         self.party = party
         self.tracks: dict[Track, Producer] = {}
         self.unknown_ssrc = self.invalid = 0
-        self._clock = clock  # the time of day
+        self._clock = clock  # the wall clock
         self._on_closed = on_closed
         self._streams: dict[int, RtpStream] = {}
         self._ssrcs: dict[Track, int] = {}
@@ -62,19 +62,19 @@ class Publisher:
         self._estimate = BitrateEstimator(0)
 
     def declare(self, description: Description, tracks: Mapping[str, Track]) -> None:
-        """Take the tracks as the device describes them; raise BadDescription if one can't be."""
+        """Adopt the tracks of an offer, or raise BadDescription."""
         sections = track_sections(description, tracks)
         self._streams = {}
         for track, section in sections.items():
             self._declare(section, track)
 
     def _declare(self, section: Section, track: Track) -> None:
-        """Take a track; one that begins anew under another name has nothing to go on from."""
+        """Add a track. A changed SSRC starts a new producer."""
         payload_type = section.payload_type(codec_of(section.kind)) or 0
         ssrc, level = section.ssrcs[0], section.extensions.get(AUDIO_LEVEL_URI, 0)
         if self._ssrcs.get(track) != ssrc:
             self._last_packet_at[track] = time.monotonic()
-            # Both hold the connection and not us: whoever has gone is forgotten at once.
+            # These hold the transport, not the publisher, to avoid a reference cycle.
             send_pli = partial(_send_pli, self.transport, self._ssrcs, track)
             send_nack = partial(_send_nack, self.transport, self._ssrcs, track)
             self.tracks[track] = Producer(self.party, track, send_pli, send_nack)
@@ -84,10 +84,10 @@ class Publisher:
         if rtx_type is not None and rtx_ssrc is not None:
             self._streams[rtx_ssrc] = RtpStream(producer, rtx_type, 0, payload_type)
 
-    # What the connection says.
+    # TransportListener interface.
 
     def on_rtp(self, data: bytes, now: float) -> None:
-        """Take a sealed packet; one of a stream never declared is not even opened."""
+        """Handle an SRTP packet. An undeclared SSRC is dropped before decryption."""
         stream = self._streams.get(READ_SSRC(data, 8)[0])
         if stream is None:
             self.unknown_ssrc += 1
@@ -99,7 +99,7 @@ class Publisher:
             return
         if stream.rtx_for is not None:
             if len(packet.payload) < 2:
-                return  # only padding, to try out the line
+                return  # padding, to probe the bandwidth
             (sequence,) = READ_ORIGINAL_SEQUENCE(packet.payload)
             packet = packet._replace(sequence=sequence, payload=packet.payload[2:])
         self._last_packet_at[stream.producer.track] = now
@@ -114,15 +114,15 @@ class Publisher:
         stream.producer.on_sender_report(SenderReport(local_ntp, feedback.timestamp))
 
     def on_path_changed(self, path: UdpPath) -> None:
-        """The device has changed its way to us; what it sends comes as before."""
+        """Do nothing: packets are accepted on any validated path."""
 
     def on_closed(self, reason: str) -> None:
         self._on_closed(reason)
 
-    # What is told to the device.
+    # RTCP to the peer.
 
     def send_reports(self, now: float) -> None:
-        """Tell how everything arrives and how much may be sent; called once a second."""
+        """Send a receiver report and REMB. Called once a second."""
         blocks = []
         for track, ssrc in self._ssrcs.items():
             lsr, received_at = self._last_sender_report.get(ssrc, (0, now))

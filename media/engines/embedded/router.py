@@ -1,4 +1,4 @@
-"""Everybody connected to one meeting: who sends, who receives, and what may pass between them."""
+"""The built-in engine's router: one meeting's producers and subscribers."""
 
 from __future__ import annotations
 
@@ -29,10 +29,10 @@ class EmbeddedRouter(Router[Publisher, Subscriber]):
     def producers(self) -> Iterable[Producer]:
         return self._producers.values()
 
-    # Who is connected.
+    # Peers and tracks.
 
     def add_publisher(self, connection: str, publisher: Publisher, now: float) -> None:
-        """Let a device publish, with the tracks it has declared by now."""
+        """Add a publisher, or the tracks that it has declared since."""
         self.publishers[connection] = publisher
         for track, producer in publisher.tracks.items():
             self._producers[publisher.party, track] = producer
@@ -40,7 +40,7 @@ class EmbeddedRouter(Router[Publisher, Subscriber]):
         self.reconcile(now)
 
     def remove(self, connection: str, now: float) -> None:
-        """A device has gone; what it showed stands still, what it received goes nowhere."""
+        """Remove a peer, and detach its tracks or slots."""
         subscriber = self.subscribers.pop(connection, None)
         if subscriber is not None:
             subscriber.detach_all()
@@ -54,30 +54,30 @@ class EmbeddedRouter(Router[Publisher, Subscriber]):
         self.reconcile(now)
 
     def add_pipe_producer(self, source: PipeProducer, now: float) -> None:
-        """Let a track be shown that comes by way of another process."""
+        """Add a track from another process."""
         if before := self._pipe_producers.get((source.party, source.track)):
             before.set_gate(NO_ROOMS, now, now)
         self._pipe_producers[source.party, source.track] = source
         self.reconcile(now)
 
     def remove_pipe_producer(self, source: PipeProducer, now: float) -> None:
-        """Show a track no more that came by way of another process."""
+        """Remove a track from another process."""
         source.set_gate(NO_ROOMS, now, now)
         if self._pipe_producers.get((source.party, source.track)) is source:
             del self._pipe_producers[source.party, source.track]
         self.reconcile(now)
 
-    # What passes.
+    # The policy.
 
     def order(self, number: int, policy: Policy, now: float) -> bool:
-        """Let this pass and nothing else; False if a later order is known."""
+        """Enforce a policy. Return False if a later order is known."""
         taken = self.lease.renew(number, policy, now)
         if taken:
             self.reconcile(now)
         return taken
 
     def reconcile(self, now: float) -> None:
-        """Bring gates and slots in line with the orders and with who is there."""
+        """Update all gates and slots from the policy and the current peers."""
         policy = self.lease.policy_at(now)
         rooms = policy.rooms_by_source()
         for key, producer in self._producers.items():
@@ -93,10 +93,10 @@ class EmbeddedRouter(Router[Publisher, Subscriber]):
     def _source(self, key: SourceKey) -> Source | None:
         return self._producers.get(key) or self._pipe_producers.get(key)
 
-    # What is known of it.
+    # Recording.
 
     def record(self, recorder: Recorder | None) -> None:
-        """Hand what passes to a recorder as well."""
+        """Set or remove the recorder of all tracks."""
         self._recorder = recorder
         for producer in self._producers.values():
             producer.recorder = recorder

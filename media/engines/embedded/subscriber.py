@@ -29,22 +29,20 @@ if TYPE_CHECKING:
     from media.rtp.sender_reports import SenderReport
     from media.transport.udp import UdpPath, UdpPort
 
-CLOCK_RATES = {"audio": 48_000, "video": 90_000}  # samples a second
-RTX_PER_SECOND, RTX_BURST = 400, 200  # packets sent again, a second, for one device
+CLOCK_RATES = {"audio": 48_000, "video": 90_000}  # Hz
+RTX_PER_SECOND, RTX_BURST = 400, 200  # retransmissions to one subscriber
 REPORTS_PER_PACKET = 30
-HIGH_LOSS = (
-    5  # of 256: from then on what was lost is sent twice, it would be asked for again too late
-)
+HIGH_LOSS = 5  # of 256; above it we retransmit twice, as a second NACK would be late
 
 
 class Slot:
-    """A place on a device where now this, now that source is shown or heard."""
+    """A negotiated outgoing stream whose source can change without renegotiation."""
 
     def __init__(self, kind: str, stream: str) -> None:
         ssrc, rtx = (secrets.randbelow(1 << 31) + 1 for _ in range(2))
         self.kind = kind
         self.offered = OfferedSlot(kind, stream, ssrc, rtx)
-        self.selected: SourceKey | None = None  # what is to be shown as soon as it is there
+        self.selected: SourceKey | None = None
         self.wanted: Source | None = None
         self.source: Source | None = None
         self.consumer: Consumer | None = None
@@ -59,11 +57,11 @@ class Slot:
         self._types = payload_type, rtx
 
     def on_connected(self, handle: object) -> None:
-        """The keys are agreed on: from now on the slot can be filled."""
+        """Create the consumer, now that there are SRTP keys."""
         self.consumer = Consumer(handle, self.offered.ssrc, *self._types)
 
     def attach(self, source: Source, first: StreamPosition, now: float) -> Consumer:
-        """Show this source from now on, going on evenly from the one before."""
+        """Switch to a source, continuing the previous one's sequence numbers and timestamps."""
         self.detach()
         assert self.consumer is not None
         if self._last is not None:
@@ -75,7 +73,7 @@ class Slot:
         return self.consumer
 
     def detach(self) -> None:
-        """Show nothing from now on."""
+        """Stop forwarding the current source."""
         source, self.source = self.source, None
         if source is None or self.consumer is None:
             return
@@ -84,7 +82,7 @@ class Slot:
             self._last = self.consumer.offsets.apply(source.position), source.last_packet_at
 
     def reconcile(self, now: float, allowed: Callable[[Source], bool]) -> None:
-        """Leave what may no longer be had, and wait for what is wanted and may be had."""
+        """Detach a source that is no longer allowed, and wait for the wanted one if it is."""
         if self.source is not None and (self.wanted is None or not allowed(self.source)):
             self.detach()
         if self.wanted is None or self.wanted is self.source or self.consumer is None:
@@ -95,13 +93,13 @@ class Slot:
             self.wanted.remove_waiting(self)
 
     def set_wanted(self, wanted: Source | None) -> None:
-        """Say what is to be shown; until it comes, what is shown stays."""
+        """Set the next source. The current one runs until that can start."""
         if self.wanted is not None and self.wanted is not wanted:
             self.wanted.remove_waiting(self)
         self.wanted = wanted
 
     def sender_report(self) -> bytes:
-        """Return what the device needs to keep lips and voice together."""
+        """Return the RTCP sender report that the peer needs for lip sync."""
         source, consumer = self.source, self.consumer
         if source is None or consumer is None or source.report is None:
             return b""
@@ -111,7 +109,7 @@ class Slot:
 
 
 class Subscriber:
-    """One device that receives; it takes part in a room's business and hears only that."""
+    """A subscribing peer. It receives only tracks whose gates open into its room."""
 
     def __init__(
         self,
@@ -132,20 +130,20 @@ class Subscriber:
         return [slot.offered for slot in self.slots]
 
     def accept(self, description: Description) -> None:
-        """Take the device's answer; raise BadDescription if it does not fit the offer."""
+        """Adopt the peer's answer. Raise BadDescription if it does not match the offer."""
         check_answer(description, [slot.kind for slot in self.slots])
         for slot, section in zip(self.slots, description.sections, strict=True):
             slot.accept(section)
 
     def on_connected(self) -> None:
-        """The keys are agreed on: from now on the slots can be filled."""
+        """Activate the slots, now that there are SRTP keys."""
         if self.transport.srtp is not None and self.transport.path is not None:
             for slot in self.slots:
                 slot.on_connected(self.transport.srtp.handle)
             self.on_path_changed(self.transport.path)
 
     def reconcile(self, policy: Policy, now: float) -> None:
-        """Let each slot have what the orders let pass to this device, and nothing else."""
+        """Give each slot what the policy allows, and nothing else."""
 
         def allowed(source: Source) -> bool:
             return source.may_reach(self.party, self.room, policy)
@@ -153,10 +151,10 @@ class Subscriber:
         for slot in self.slots:
             slot.reconcile(now, allowed)
 
-    # What the connection says.
+    # TransportListener interface.
 
     def on_rtp(self, data: bytes, now: float) -> None:
-        """A device that only receives has nothing to send."""
+        """Ignore RTP: a subscriber has none to send."""
 
     def on_rtcp(self, feedback: Feedback, now: float) -> None:
         slot = self._by_ssrc.get(getattr(feedback, "ssrc", -1))
@@ -191,13 +189,13 @@ class Subscriber:
                 consumer.retransmit(packet, vp8.parse(packet.payload))
 
     def send_reports(self, now: float) -> None:
-        """Tell the device the clocks of what it shows; called once a second."""
+        """Send the slots' sender reports. Called once a second."""
         reports = [report for slot in self.slots if (report := slot.sender_report())]
         for start in range(0, len(reports), REPORTS_PER_PACKET):
             self.transport.send_rtcp(b"".join(reports[start : start + REPORTS_PER_PACKET]))
 
     def detach_all(self) -> None:
-        """Show nothing any more."""
+        """Empty all slots."""
         for slot in self.slots:
             slot.selected = None
             slot.set_wanted(None)

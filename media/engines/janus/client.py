@@ -1,7 +1,7 @@
 """A Janus WebSocket client: each request gets one response or times out.
 
-Everything that a Janus does for us hangs on this line: when it breaks, Janus ends every connection
-made over it, so that nothing passes which nobody steers.
+When the socket breaks, Janus ends the session with all its peers. So nothing is forwarded without
+our control.
 """
 
 from __future__ import annotations
@@ -26,8 +26,8 @@ if TYPE_CHECKING:
 
 log = logging.getLogger("media")
 Json = dict[str, Any]
-TIMEOUT_SECONDS = 3.0  # for an answer; what comes later is as good as none
-RETRY_SECONDS = 0.5  # seconds until the next try to reach it
+TIMEOUT_SECONDS = 3.0  # for a response
+RETRY_SECONDS = 0.5  # until the next attempt to connect
 KEEPALIVE_SECONDS = 1.0
 MAX_PENDING_REQUESTS = 2000
 MAX_BYTES = 1 << 20
@@ -35,7 +35,7 @@ PLUGIN = "janus.plugin.videoroom"
 
 
 class JanusError(Exception):
-    """Janus has answered that it can't do this; `code` is its number for why."""
+    """An error response from Janus, with its error code."""
 
     def __init__(self, code: int, text: str) -> None:
         super().__init__(f"{code} {text}")
@@ -43,7 +43,7 @@ class JanusError(Exception):
 
 
 class JanusClient:
-    """One Janus, reached by `where`: a WebSocket address, or `unix:` and the path of a socket."""
+    """A session with the Janus at `url`: a WebSocket URL, or `unix:` and a socket's path."""
 
     def __init__(
         self, url: str, secret: str, on_lost: Callable[[JanusClient], Awaitable[None]]
@@ -58,13 +58,13 @@ class JanusClient:
 
     @property
     def local_host(self) -> str:
-        """Our own address as Janus sees it, to which it can forward packets."""
+        """Our address as Janus sees it, for `rtp_forward`."""
         if self._socket is None or self.url.startswith(UNIX):
             return "127.0.0.1"
         return str(self._socket.local_address[0])
 
     async def run(self) -> None:
-        """Keep the line up until cancelled."""
+        """Stay connected until cancelled."""
         while True:
             try:
                 await self._connect_and_read()
@@ -76,29 +76,29 @@ class JanusClient:
             await asyncio.sleep(RETRY_SECONDS)
 
     def abort(self) -> None:
-        """Hang up without a good-bye, which ends everything that hangs on this line."""
+        """Abort the socket, which ends the session and all its peers."""
         if self._socket is not None:
             self._socket.transport.abort()
 
-    # Asking.
+    # Requests.
 
     async def attach(self, on_event: Callable[[Json], None]) -> int:
-        """Return a new handle, whose events go to `heard`."""
+        """Attach a VideoRoom handle, whose events go to `on_event`."""
         result = await self._request({"janus": "attach", "plugin": PLUGIN})
         handle = int(result["data"]["id"])
         self._handles[handle] = on_event
         return handle
 
     async def detach(self, handle: int) -> None:
-        """Give up a handle, with the connection that belongs to it; one that is gone is none."""
+        """Detach a handle and close its peer connection, if it still exists."""
         if self._handles.pop(handle, None) is not None:
             with contextlib.suppress(JanusError):
                 await self._request({"janus": "detach", "handle_id": handle})
 
     async def message(self, handle: int, body: Json, sdp: tuple[str, str] | None = None) -> Json:
-        """Ask the video room plugin; return its answer, with what it describes under `jsep`.
+        """Send a request to the VideoRoom plugin. Return its response, with any SDP in `jsep`.
 
-        Raise Objection where it says no, Turned with `media_away` where it says nothing.
+        Raise JanusError if it is refused, and RequestError with `media_away` on a timeout.
         """
         request: Json = {"janus": "message", "handle_id": handle, "body": body}
         if sdp is not None:
@@ -132,7 +132,7 @@ class JanusClient:
             fields["apisecret"] = self._secret
         return json.dumps(fields)
 
-    # The line itself.
+    # The socket.
 
     async def _connect_and_read(self) -> None:
         options: Any = {
@@ -155,7 +155,7 @@ class JanusClient:
                 await asyncio.gather(keepalive, return_exceptions=True)
 
     async def _keep_session(self) -> None:
-        """Open a session and keep it alive; hang up where Janus does not answer any more."""
+        """Create a session and keep it alive. Abort if Janus stops answering."""
         try:
             result = await self._request({"janus": "create"})
             self._session = int(result["data"]["id"])
@@ -195,7 +195,7 @@ class JanusClient:
 
 
 def _precedes_response(message: Json) -> bool:
-    """Say whether this goes ahead of an answer: that it will come, or an offer beside it."""
+    """Return whether this is an acknowledgement or a new offer, not the response itself."""
     if message.get("janus") == "ack":
         return not str(message.get("transaction", "")).startswith("keepalive ")
     data: Json = message.get("plugindata", {}).get("data", {})

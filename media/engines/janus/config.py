@@ -1,4 +1,4 @@
-"""The settings of a Janus of our own: nothing is on but what is needed."""
+"""The configuration of a managed Janus, with only the needed features enabled."""
 
 from __future__ import annotations
 
@@ -7,14 +7,12 @@ from pathlib import Path
 
 from msgspec import Struct
 
-SESSION_TIMEOUT_SECONDS = (
-    3  # seconds without a word from us after which Janus ends all it does for us
-)
-NACK_QUEUE_MS = 1000  # milliseconds for which a packet can be sent again
+SESSION_TIMEOUT_SECONDS = 3  # without a keepalive, Janus ends our session
+NACK_QUEUE_MS = 1000  # how long a packet can be retransmitted
 
 
 class JanusConfig(Struct, frozen=True, kw_only=True):
-    """What differs from one Janus to the next."""
+    """The values that differ between managed Janus processes."""
 
     folder: Path
     socket: Path
@@ -27,7 +25,7 @@ class JanusConfig(Struct, frozen=True, kw_only=True):
 
 
 def config_files(config: JanusConfig) -> dict[str, str]:
-    """Return the files by their names."""
+    """Return the contents of the configuration files, by name."""
     return {
         "janus.jcfg": _general(config) + _ice(config) + _disabled(config),
         "janus.plugin.videoroom.jcfg": "general: { events = false }\n",
@@ -53,7 +51,7 @@ def _general(config: JanusConfig) -> str:
 
 def _ice(config: JanusConfig) -> str:
     first, last = config.ports
-    # Told of no address, Janus looks at the machine's own for each connection.
+    # Without a list, Janus gathers the machine's addresses for each connection.
     bound = f'ice_enforce_list = "{",".join(config.hosts)}"' if config.hosts else ""
     return f"""nat: {{
     ice_lite = true

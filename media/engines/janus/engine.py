@@ -1,4 +1,4 @@
-"""The Janus engine: asks one or more Janus servers for what the embedded one does by itself."""
+"""The Janus engine: controls VideoRooms on one or more Janus servers."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ class JanusEngine(BaseEngine[JanusRouter]):
         self._publishing = asyncio.Lock()
 
     async def __aenter__(self) -> Self:
-        """Prepare every server and begin to look for it; none needs to be there already."""
+        """Start the managed servers and begin to connect. None needs to be running yet."""
         for url, secret in self._servers.prepare():
             self.clients.append(JanusClient(url, secret, self._on_lost))
         self._rtp_ports = {client: RtpForwardPort() for client in self.clients}
@@ -78,7 +78,7 @@ class JanusEngine(BaseEngine[JanusRouter]):
 
     @property
     def addresses(self) -> tuple[tuple[str, int], ...]:
-        """Where devices reach Janus: each finds its own port in what it is answered."""
+        """Janus's addresses, with the first port of its range. Each peer's SDP has its own."""
         return self._servers.addresses
 
     # Requests from the hub.

@@ -1,4 +1,4 @@
-"""A Janus of our own: started with settings that we write, reached by nobody but us."""
+"""Starts and supervises a managed Janus, which only we can control."""
 
 from __future__ import annotations
 
@@ -17,21 +17,21 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
 
 log = logging.getLogger("media")
-RETRY_SECONDS, MAX_RETRY_SECONDS = 0.5, 10.0  # seconds until it is started anew
+RETRY_SECONDS, MAX_RETRY_SECONDS = 0.5, 10.0  # until a restart
 STEADY_SECONDS = 20.0
 STOP_SECONDS = 3.0
 UNIX, SOCKET = "unix:", "api.sock"
-MAX_SOCKET_PATH = 100  # of a socket, with some air
+MAX_SOCKET_PATH = 100  # with some margin
 VIDEO_ROOM = "libjanus_videoroom.so"
 WEBSOCKETS = "libjanus_websockets.so"
 
 
 class JanusNotInstalled(OSError):
-    """There is no such program, or it is not a Janus with what we need."""
+    """The program or its VideoRoom plugin is missing."""
 
 
 class JanusProcess:
-    """A Janus process, with a folder for its settings and its socket: `kept`, or one for now."""
+    """A Janus process. Its configuration and socket are in `path`, or in a temporary folder."""
 
     def __init__(
         self,
@@ -51,7 +51,7 @@ class JanusProcess:
         self._temporary: tempfile.TemporaryDirectory[str] | None = None
 
     def prepare(self) -> str:
-        """Write the settings; return where it is reached when it runs."""
+        """Write the configuration, and return the URL of the API."""
         if (
             self._fixed_folder is not None
             and len(str(self._fixed_folder / SOCKET)) < MAX_SOCKET_PATH
@@ -66,16 +66,16 @@ class JanusProcess:
         return f"{UNIX}{self._folder / SOCKET}"
 
     def close(self) -> None:
-        """Leave nothing behind."""
+        """Remove the temporary folder."""
         if self._temporary is not None:
             self._temporary.cleanup()
 
     def command(self) -> tuple[str, ...]:
-        """Return how it is started."""
+        """Return the command line."""
         return (*_die_with_parent(), self._program, "-F", str(self._folder))
 
     async def run(self) -> None:
-        """Keep the process at work until cancelled."""
+        """Keep the process running until cancelled."""
         pause, loop = RETRY_SECONDS, asyncio.get_running_loop()
         while True:
             since = loop.time()
@@ -117,7 +117,7 @@ class JanusProcess:
 
 
 def _folders(program: str) -> tuple[Path, Path]:
-    """Return where the program's plugins and transports lie, as Debian and others place them."""
+    """Return the program's folders of plugins and transports."""
     root = Path(program).resolve().parents[1] / "lib"
     for path in (*root.glob("janus/plugins"), *root.glob("*/janus/plugins")):
         if list(path.glob(f"{VIDEO_ROOM}*")):
@@ -126,13 +126,13 @@ def _folders(program: str) -> tuple[Path, Path]:
 
 
 def _libraries_except(folder: Path, wanted: str) -> str:
-    """Return the names of everything in a folder that is to stay off."""
+    """List all other libraries in a folder, to disable them."""
     names = sorted({f"{path.name.split('.so')[0]}.so" for path in folder.glob("*.so*")})
     return ",".join(name for name in names if name != wanted)
 
 
 def _die_with_parent() -> tuple[str, ...]:
-    """Return the words before a command that let it end when this process is killed."""
+    """Return a command prefix that ends the child when this process is killed."""
     setpriv = shutil.which("setpriv")
     return (setpriv, "--pdeathsig", "TERM", "--") if setpriv else ()
 

@@ -1,4 +1,4 @@
-"""Somebody whose device sends sound and pictures to Janus, every stream shut until it is opened."""
+"""A peer that publishes to Janus. Each stream is muted until its gate opens."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 
 class Stream:
-    """A track at Janus: `open` is what Janus may be letting pass, `incoming` what it forwards."""
+    """A track in Janus. `open` means that it may be unmuted; `producer` gets our copy of it."""
 
     def __init__(self, publisher: JanusPublisher, track: Track, section: Section) -> None:
         self.publisher, self.track, self.mid = publisher, track, section.mid
@@ -36,18 +36,18 @@ class Stream:
             publisher.party, track, self._request_key_frame, lambda _lost: None
         )
         self._level_id = section.extensions.get(AUDIO_LEVEL_URI, 0)
-        self._forwarder: tuple[int, int] | None = None  # our name for it, Janus's number for it
+        self._forwarder: tuple[int, int] | None = None  # our SSRC, and Janus's stream id
 
     async def set_open(self, *, on: bool) -> None:
-        """Open or close the gate at Janus; return when that is confirmed."""
+        """Unmute or mute the stream, and wait for Janus to confirm."""
         videoroom = self.publisher.videoroom
         if on:
-            self.open = True  # from the moment it is asked for
+            self.open = True  # it may pass as soon as the request is sent
         await videoroom.mute(self.publisher.feed, self.mid, muted=not on)
         self.open = on
 
     async def set_forwarded(self, *, wanted: bool) -> None:
-        """Have what passes forwarded to us, or no more."""
+        """Start or stop `rtp_forward` to us."""
         videoroom, feed = self.publisher.videoroom, self.publisher.feed
         if wanted and self._forwarder is None:
             ssrc = videoroom.rtp_port.register(self.producer, self._level_id)
@@ -70,14 +70,14 @@ class Stream:
 
 
 class JanusPublisher:
-    """One device that publishes."""
+    """A publisher in a VideoRoom."""
 
     def __init__(
         self, videoroom: VideoRoom, party: Party, on_event: Callable[[Json], None]
     ) -> None:
         self.videoroom, self.party = videoroom, party
         self.handle = 0
-        self.connected = False  # before that Janus shows it to nobody
+        self.connected = False  # until then Janus feeds no subscriber with it
         self.feed = secrets.randbelow(1 << 50) + 1
         self.streams: dict[Track, Stream] = {}
         self.fingerprint = ("", "")
@@ -88,7 +88,7 @@ class JanusPublisher:
     async def publish(
         self, description: Description, offer: str, tracks: Mapping[str, Track]
     ) -> str:
-        """Return the answer of Janus, every new stream shut; the device can't come before."""
+        """Return Janus's answer, after muting every new stream. The peer can't connect earlier."""
         sections = self._sections(description, tracks)
         client = self.videoroom.client
         first = not self.handle
@@ -115,7 +115,7 @@ class JanusPublisher:
     def _sections(
         self, description: Description, tracks: Mapping[str, Track]
     ) -> dict[Track, Section]:
-        """Return the section of each track: those known before are where they were."""
+        """Return each track's section. Existing tracks must keep their mids."""
         sections = track_sections(description, tracks)
         mids = [section.mid for section in description.sections]
         if mids[: len(self._mids)] != self._mids:
@@ -126,14 +126,14 @@ class JanusPublisher:
         return sections
 
     async def record(self, recorder: Recorder | None) -> None:
-        """Hand what passes to a recorder; voices are forwarded in any case, for their levels."""
+        """Set the recorder. Voices are always forwarded to us, for their levels."""
         for track, stream in self.streams.items():
             stream.producer.recorder = recorder
             wanted = recorder is not None or track is Track.VOICE
             await stream.set_forwarded(wanted=wanted)
 
     def request_key_frame(self, mid: str) -> None:
-        """Ask the device for a whole picture; nobody waits for it."""
+        """Request a key frame, without waiting."""
         request = {"request": "configure", "streams": [{"mid": mid, "keyframe": True}]}
         task = asyncio.create_task(self._send_ignoring_errors(request))
         self._key_frame_requests.add(task)
@@ -145,7 +145,7 @@ class JanusPublisher:
         return {}
 
     async def close(self) -> None:
-        """Say good-bye, and take nothing more of them; where Janus does not confirm, hang up."""
+        """Kick the publisher. If Janus does not confirm that, abort the session."""
         for stream in self.streams.values():
             stream.unregister()
         try:

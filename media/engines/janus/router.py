@@ -1,4 +1,4 @@
-"""Everybody connected to one meeting through Janus, and what Janus is told to let pass."""
+"""The Janus engine's router: enforces one meeting's policy by requests to Janus."""
 
 from __future__ import annotations
 
@@ -21,14 +21,14 @@ if TYPE_CHECKING:
     from media.forwarding.policy import Policy, SourceKey
     from media.forwarding.producer import Producer, Recorder
 
-DRAIN_SECONDS = 0.02  # seconds in which a packet that Janus has taken in before it was told is out
+DRAIN_SECONDS = 0.02  # for packets that Janus had queued before a mute
 
 
 class JanusRouter(Router["JanusPublisher", "JanusSubscriber"]):
-    """One meeting's connections, under the orders of its hubs.
+    """One meeting's peers in Janus.
 
-    Nothing passes but by two openings: the stream's gate at Janus, and a slot that Janus feeds
-    with it. Both are closed until they are asked for, and both are closed again by a cut.
+    A packet passes only if its stream is unmuted and a slot is switched to it. Both start closed,
+    and a cut closes both.
     """
 
     def __init__(self) -> None:
@@ -40,10 +40,10 @@ class JanusRouter(Router["JanusPublisher", "JanusSubscriber"]):
         self._reconciling: asyncio.Task[None] | None = None
         self._unconfirmed_until = float("-inf")
 
-    # Who is connected.
+    # Peers.
 
     def remove(self, connection: str) -> None:
-        """A device has gone; what it showed is shown nowhere any more."""
+        """Remove a peer, and detach its streams from all slots."""
         self.subscribers.pop(connection, None)
         publisher = self.publishers.pop(connection, None)
         if publisher is None:
@@ -57,13 +57,13 @@ class JanusRouter(Router["JanusPublisher", "JanusSubscriber"]):
                     slot.source = None
 
     def close(self, peer: JanusPublisher | JanusSubscriber) -> None:
-        """Part with a device; nothing is settled until that is confirmed."""
+        """Start to close a peer. `reconcile` waits until Janus has confirmed it."""
         closing = asyncio.create_task(peer.close())
         self._closing.add(closing)
         closing.add_done_callback(self._closing.discard)
 
     def on_connected(self, peer: JanusPublisher | JanusSubscriber) -> None:
-        """A device is connected: what waits for it can be shown."""
+        """Mark a peer as connected, and feed the slots that wait for it."""
         peer.connected = True
         self._reconciling = asyncio.create_task(self._reconcile_after(self._reconciling))
 
@@ -73,32 +73,32 @@ class JanusRouter(Router["JanusPublisher", "JanusSubscriber"]):
         await self.reconcile()
 
     async def wait_closed(self) -> None:
-        """Wait until every device that has been parted with is gone."""
+        """Wait until all removed peers are closed."""
         await asyncio.gather(*self._closing)
 
     async def destroy(self) -> None:
-        """Leave nothing behind at any Janus."""
+        """Destroy the meeting's VideoRooms."""
         if self._reconciling is not None:
             await asyncio.gather(self._reconciling, return_exceptions=True)
         await self.wait_closed()
         await asyncio.gather(*(room.close() for room in self.rooms.values()))
 
     def suspend_confirmations(self, seconds: float) -> None:
-        """Be sure of nothing for so long: a Janus that can't be told may not have ended yet."""
+        """Confirm no order for a while: an unreachable Janus may still be forwarding."""
         self._unconfirmed_until = max(self._unconfirmed_until, time.monotonic() + seconds)
 
-    # What passes.
+    # The policy.
 
     async def order(self, number: int, policy: Policy) -> bool:
-        """Let this pass and nothing else; True when it is so."""
+        """Enforce a policy. Return True once Janus has confirmed it."""
         if not self.lease.renew(number, policy, time.monotonic()):
             return False
         return await self.reconcile() and time.monotonic() > self._unconfirmed_until
 
     async def reconcile(self) -> bool:
-        """Bring gates and slots in line with the orders and with who is there.
+        """Update all gates and slots from the policy and the current peers.
 
-        What has to be shut is shut first; False where a Janus has not confirmed it.
+        Gates are closed before any is opened. Return False if Janus has not confirmed a closing.
         """
         async with self._lock:
             now = time.monotonic()
@@ -142,7 +142,7 @@ class JanusRouter(Router["JanusPublisher", "JanusSubscriber"]):
             client for (client, _), outcome in zip(work, done, strict=True) if _failed(outcome)
         }
         for client in unconfirmed:
-            client.abort()  # which ends all that hangs on it
+            client.abort()  # ends the session with all its peers
         return not unconfirmed
 
     async def _open_gates(self, policy: Policy) -> None:
@@ -164,7 +164,7 @@ class JanusRouter(Router["JanusPublisher", "JanusSubscriber"]):
             if changes and subscriber.answered:
                 switches.append(subscriber.switch(changes))
         for outcome in (*opened, *await asyncio.gather(*switches, return_exceptions=True)):
-            _failed(outcome)  # opened with what comes next, or gone
+            _failed(outcome)  # retried with the next order
 
     def _streams(self) -> Iterable[Stream]:
         return [
@@ -176,15 +176,15 @@ class JanusRouter(Router["JanusPublisher", "JanusSubscriber"]):
     def producers(self) -> Iterable[Producer]:
         return [stream.producer for stream in self._streams()]
 
-    # What is known of it.
+    # Recording.
 
     async def record(self, recorder: Recorder | None) -> None:
-        """Hand what passes to a recorder as well."""
+        """Set or remove the recorder of all streams."""
         self._recorder = recorder
         await self.update_forwarders()
 
     async def update_forwarders(self) -> None:
-        """Have forwarded to us what is wanted; what fails is tried again with the next order."""
+        """Start and stop `rtp_forward` as needed. A failure is retried with the next order."""
         work = (publisher.record(self._recorder) for publisher in list(self.publishers.values()))
         done = await asyncio.gather(*work, return_exceptions=True)
         failed = [_failed(entry) for entry in done]
@@ -202,7 +202,7 @@ def _may(subscriber: JanusSubscriber, stream: Stream, policy: Policy) -> bool:
 
 
 def _failed(outcome: BaseException | None) -> bool:
-    """Say whether something could not be confirmed; what nobody has thought of is a bug."""
+    """Return whether a request failed. Raise an unexpected exception."""
     if outcome is not None and not isinstance(outcome, (RequestError, JanusError)):
         raise outcome
     return outcome is not None

@@ -1,4 +1,4 @@
-"""Where Janus forwards to us what has passed its gates: for the recorder, and for levels."""
+"""Receives Janus's `rtp_forward` copies, for the recorder and the audio levels."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ RTP_HEADER_BYTES = 12
 
 
 class RtpForwardPort(asyncio.DatagramProtocol):
-    """A UDP port; each forwarded stream is known by a name (SSRC) that we have made up."""
+    """A UDP port on which each stream has a random SSRC of our choice."""
 
     def __init__(self) -> None:
         self.port = 0
@@ -26,7 +26,7 @@ class RtpForwardPort(asyncio.DatagramProtocol):
         self._transport: asyncio.DatagramTransport | None = None
 
     async def open(self, host: str) -> None:
-        """Open the port at this address, in the place of the one before."""
+        """Bind to this address, closing any previous port."""
         self.close()
         loop = asyncio.get_running_loop()
         self._transport, _ = await loop.create_datagram_endpoint(lambda: self, local_addr=(host, 0))
@@ -40,7 +40,7 @@ class RtpForwardPort(asyncio.DatagramProtocol):
         self._streams.clear()
 
     def register(self, producer: Producer, level_id: int) -> int:
-        """Return the name under which a track is to be forwarded."""
+        """Return a new SSRC, whose packets go to this producer."""
         ssrc = secrets.randbelow((1 << 32) - 1) + 1
         self._streams[ssrc] = producer, level_id
         return ssrc
@@ -49,7 +49,7 @@ class RtpForwardPort(asyncio.DatagramProtocol):
         self._streams.pop(ssrc, None)
 
     def datagram_received(self, data: bytes, _address: object) -> None:
-        """Take a packet; one whose name nobody has given out is nobody's."""
+        """Pass a packet to its producer, or drop it if the SSRC is unknown."""
         if len(data) < RTP_HEADER_BYTES:
             return
         result = self._streams.get(READ_SSRC(data, 8)[0])
@@ -58,4 +58,4 @@ class RtpForwardPort(asyncio.DatagramProtocol):
             result[0].receive(packet, time.monotonic())
 
     def error_received(self, _error: Exception) -> None:
-        """What finds nobody is lost, as on any network."""
+        """Ignore an ICMP error."""

@@ -1,4 +1,4 @@
-"""What is changed in descriptions (SDP) on their way between devices and Janus."""
+"""Rewrites SDP between peers and Janus."""
 
 from __future__ import annotations
 
@@ -12,10 +12,10 @@ DUMMY_CANDIDATE = "a=candidate:1 1 udp 1 127.0.0.1 9 typ host"
 
 
 def sanitize(description: str, mids: Container[str]) -> str:
-    """Return what a device describes, with all sections refused but these.
+    """Return a peer's SDP without its candidates, and with all sections but `mids` rejected.
 
-    Janus is told of no way to the device but one that leads nowhere: the device comes to it, and
-    it goes nowhere on a stranger's word. Without any it would not even wait.
+    A peer must not direct Janus to an address of its choice. One dummy candidate remains, because
+    Janus would not wait without any.
     """
     parts = list(_split_sections(description))
     lines = [line for line in parts[0] if not _is_candidate(line)]
@@ -27,9 +27,9 @@ def sanitize(description: str, mids: Container[str]) -> str:
 
 
 def set_msids(offer: str, streams: Sequence[str]) -> str:
-    """Return an offer of Janus in which each slot is of the stream it belongs to.
+    """Give each slot of Janus's offer its own msid.
 
-    Janus says of all slots that they belong together; lips must fit one voice, not every one.
+    Janus puts all slots in one stream, but a video must be synchronised with one voice only.
     """
     parts = list(_split_sections(offer))
     lines = list(parts[0])
@@ -40,7 +40,7 @@ def set_msids(offer: str, streams: Sequence[str]) -> str:
 
 
 def _split_sections(text: str) -> Iterator[list[str]]:
-    """Yield the lines of the whole, then those of each section."""
+    """Yield the session's lines, then those of each media section."""
     lines = [line for line in text.splitlines() if line]
     starts = [place for place, line in enumerate(lines) if line.startswith("m=")]
     for start, end in pairwise([0, *starts, len(lines)]):

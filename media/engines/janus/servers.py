@@ -1,4 +1,4 @@
-"""Which Janus servers there are: some that we start ourselves, some that others keep at work."""
+"""The Janus servers in use: managed ones that we start, and external ones."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ URL_PREFIXES = ("ws://", "wss://", UNIX)
 
 
 class JanusServers:
-    """The servers by the words of the settings: each a program, or where one is reached."""
+    """The servers of `media_janus`, each a program or a URL."""
 
     def __init__(
         self,
@@ -41,7 +41,7 @@ class JanusServers:
 
     @classmethod
     def of(cls, settings: Settings) -> Self:
-        """Return those of an installation."""
+        """Return the servers of these settings."""
         return cls(
             settings.media_janus,
             settings.media_janus_secret,
@@ -51,7 +51,7 @@ class JanusServers:
         )
 
     def prepare(self) -> Iterator[tuple[str, str]]:
-        """Yield where each is reached, and the word it asks for."""
+        """Yield each server's URL and API secret."""
         for name in self._external:
             yield name, self._secret
         for process in self.processes:
@@ -63,7 +63,7 @@ class JanusServers:
 
 
 def _split_ports(ports: tuple[int, int], count: int) -> Iterator[tuple[int, int]]:
-    """Yield for each program a range of ports of its own."""
+    """Divide a port range among the managed servers."""
     first, last = ports
     size = (last - first + 1) // count if count else 0
     for number in range(count):

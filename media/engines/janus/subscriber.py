@@ -1,4 +1,4 @@
-"""Somebody whose device receives from Janus, in slots that change what they show."""
+"""A peer that receives from Janus, in fixed slots whose sources change."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
 
 class Slot:
-    """A place on a device: what it is to show, and what Janus feeds it with."""
+    """A negotiated outgoing stream: its selected source, and the one that Janus feeds it."""
 
     def __init__(self, spec: SlotSpec) -> None:
         self.kind, self.stream = spec.kind, spec.stream
@@ -34,7 +34,7 @@ class Slot:
 
 
 class JanusSubscriber:
-    """One device that receives; it takes part in a room's business and hears only that."""
+    """A subscriber in a VideoRoom. It receives only tracks whose gates open into its room."""
 
     def __init__(
         self,
@@ -50,12 +50,12 @@ class JanusSubscriber:
         self.connected = False
         self.fingerprint = ("", "")
         self._on_event = on_event
-        self._offer = ""  # that waits for an answer
+        self._offer = ""  # while it awaits its answer
         self._answer = ""  # the last one
         self._renegotiations: set[asyncio.Task[None]] = set()
 
     async def offer(self) -> str:
-        """Return the offer of the slots; again, and it changes the way to the device."""
+        """Return the offer of the slots. A later call restarts ICE."""
         if self._offer:
             return self._offer
         client = self.videoroom.client
@@ -74,7 +74,7 @@ class JanusSubscriber:
         return request | {"autoupdate": False, "streams": empty}
 
     async def accept(self, description: Description, answer: str) -> None:
-        """Take the device's answer; raise BadDescription if it does not fit the offer."""
+        """Apply the peer's answer. Raise BadDescription if it does not match the offer."""
         check_answer(description, [slot.kind for slot in self.slots])
         mids = [section.mid for section in description.sections]
         self._answer, self._offer = sanitize(answer, mids), ""
@@ -88,11 +88,11 @@ class JanusSubscriber:
         return bool(self._answer)
 
     async def switch(self, changes: Mapping[Slot, Stream | None]) -> None:
-        """Have Janus feed slots with streams, or with nothing; return when that is confirmed."""
+        """Switch slots to streams or to the dummy feed, and wait for Janus to confirm."""
         streams = [self._switch_entry(slot, stream) for slot, stream in changes.items()]
         before = {slot: slot.source for slot in changes}
         for slot, stream in changes.items():
-            slot.source = stream or slot.source  # from the moment it is asked for
+            slot.source = stream or slot.source  # it may pass as soon as the request is sent
         try:
             await self.videoroom.client.message(
                 self.handle, {"request": "switch", "streams": streams}
@@ -111,7 +111,7 @@ class JanusSubscriber:
         return {"feed": feed, "mid": mid, "sub_mid": str(self.slots.index(slot))}
 
     def _handle_event(self, message: Json) -> None:
-        """Take an event; a new offer is for a slot that Janus had given up and feeds again."""
+        """Handle an event. Janus makes a new offer when it reuses a slot that it had dropped."""
         data: Json = message.get("plugindata", {}).get("data", {})
         if data.get("videoroom") == "updated" and "jsep" in message:
             task = asyncio.create_task(self._repeat_answer())
@@ -121,12 +121,12 @@ class JanusSubscriber:
             self._on_event(message)
 
     async def _repeat_answer(self) -> None:
-        """Answer as the device did before: to it nothing has changed."""
+        """Repeat the peer's last answer, since nothing has changed for the peer."""
         with contextlib.suppress(JanusError, RequestError):
             start = {"request": "start"}
             await self.videoroom.client.message(self.handle, start, ("answer", self._answer))
 
     async def close(self) -> None:
-        """Say good-bye."""
+        """Detach the handle."""
         with contextlib.suppress(JanusError, RequestError):
             await self.videoroom.client.detach(self.handle)

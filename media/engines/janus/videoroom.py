@@ -1,4 +1,4 @@
-"""One meeting's room at a Janus: made by us under a word that nobody else knows."""
+"""One meeting's VideoRoom in Janus, protected by a random secret."""
 
 from __future__ import annotations
 
@@ -16,22 +16,22 @@ if TYPE_CHECKING:
 
 MAX_PUBLISHERS = 1000
 NO_SUCH_FEED, NO_SUCH_ROOM = 428, 426
-DUMMY_MIDS = {"audio": "0", "video": "1"}  # what a slot shows while it shows nothing
+DUMMY_MIDS = {"audio": "0", "video": "1"}  # the dummy publisher's streams fill empty slots
 
 
 class VideoRoom:
-    """A VideoRoom, its placeholders, and what can be asked of it as its owner."""
+    """A VideoRoom, and the requests that need its secret."""
 
     def __init__(self, client: JanusClient, rtp_port: RtpForwardPort) -> None:
         self.client, self.rtp_port = client, rtp_port
         self.number = secrets.randbelow(1 << 50) + 1
-        self.dummy_feed = 0  # the feed of the placeholders
+        self.dummy_feed = 0
         self._secret = secrets.token_hex(16)
         self._handle = 0
         self._opening = asyncio.Lock()
 
     async def open(self) -> None:
-        """Make the room, once; raise Turned where Janus can't be reached."""
+        """Create the room once. Raise RequestError if Janus is unreachable."""
         async with self._opening:
             if not self.dummy_feed:
                 self._handle = await self.client.attach(lambda _: None)
@@ -39,24 +39,24 @@ class VideoRoom:
                 self.dummy_feed = await self._find_dummy_feed()
 
     async def close(self) -> None:
-        """Leave nothing behind at a Janus that goes on without us."""
+        """Destroy the room, since an external Janus outlives us."""
         with contextlib.suppress(JanusError, RequestError):
             await self._admin_request({"request": "destroy"})
             await self.client.detach(self._handle)
 
     async def mute(self, feed: int, mid: str, *, muted: bool) -> None:
-        """Close or open the gate of a stream; one that is gone is closed."""
+        """Mute or unmute a stream, if it still exists."""
         request = {"request": "moderate", "id": feed, "mid": mid, "mute": muted}
         with _ignore_missing():
             await self._admin_request(request)
 
     async def kick(self, feed: int) -> None:
-        """Take nothing more from a publisher, from this moment on."""
+        """Remove a publisher at once."""
         with _ignore_missing():
             await self._admin_request({"request": "kick", "id": feed})
 
     async def start_forward(self, feed: int, mid: str, ssrc: int) -> int:
-        """Have what passes the gate of a stream forwarded to us; return the forwarder's number."""
+        """Start `rtp_forward` of a stream to us, and return the forwarder's id."""
         host = self.client.local_host
         streams = [{"mid": mid, "host": host, "port": self.rtp_port.port, "ssrc": ssrc}]
         request = {"request": "rtp_forward", "publisher_id": feed, "streams": streams}
