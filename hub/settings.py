@@ -43,6 +43,14 @@ Days = Annotated[int, Meta(ge=1, le=3650)]
 Bytes = Annotated[int, Meta(ge=1024, le=1 << 40)]
 Hours = Annotated[int, Meta(ge=1, le=8760)]
 Host = Annotated[str, Meta(pattern=r"^[^\s/]*$")]
+_OCTET = r"(25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)"
+# An IPv4 address, or a DNS name, whose last label starts with a letter.
+PublicHost = Annotated[
+    str,
+    Meta(
+        pattern=rf"(?ai)^(({_OCTET}\.){{3}}{_OCTET}|([a-z\d-]{{1,63}}\.)*[a-z][a-z\d-]{{0,62}})?\Z"
+    ),
+]
 Origin = Annotated[str, Meta(pattern=r"(?i)^\s*https?://[^/\s]+/?\s*$")]
 Postgres = Annotated[str, Meta(pattern=r"^$|^postgres(ql)?://|^\s*\w+\s*=")]
 Redis = Annotated[str, Meta(pattern=r"^$|^(rediss?|unix)://")]
@@ -100,6 +108,7 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     media_port: Annotated[int, Meta(ge=0, le=65_535)] = 8001  # UDP; of remote participants
     media_processes: Annotated[int, Meta(ge=1, le=32)] = 1  # each has its own port
     media_hosts: tuple[str, ...] = ()  # empty: the hub's addresses
+    media_announced_address: PublicHost = ""  # of a router that forwards media_port
     media_engine: Literal["embedded", "janus"] = "embedded"
     media_janus: tuple[str, ...] = ("janus",)  # programs to start, or ws:// URLs
     media_janus_ports: tuple[Port, Port] = (20_000, 24_999)  # UDP; a port for each connection
@@ -331,6 +340,12 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     def recordings_spare(self) -> int:
         """How many bytes stay free on the disk of recordings."""
         return self.recordings_spare_mb << 20
+
+    @property
+    def media_ports(self) -> range:
+        """The fixed UDP ports of the media processes. Janus needs one only behind a router."""
+        used = self.media_port and (self.media_engine == "embedded" or self.media_announced_address)
+        return range(self.media_port, self.media_port + (len(self.media_sockets) if used else 0))
 
     @property
     def media_addresses(self) -> tuple[str, ...]:

@@ -26,7 +26,9 @@ from media.engines.embedded.engine import EmbeddedEngine
 from media.engines.janus.engine import JanusEngine
 from media.engines.janus.servers import JanusServers
 from media.recording.recorder import Recordings
+from media.transport.addresses import follow_announced, follow_local
 from media.transport.self_test import SelfTestFailed
+from media.transport.udp import UdpPort
 
 if TYPE_CHECKING:
     from argparse import Namespace
@@ -34,8 +36,6 @@ if TYPE_CHECKING:
 
     from media.engines.interface import EngineEvent
 
-log = logging.getLogger("media")
-ADDRESS_POLL_SECONDS = 1.0
 SWITCH_INTERVAL_SECONDS = 0.001  # after this, the recorder's thread yields the GIL to forwarding
 TEMPORARY_ERRORS = (errno.EADDRNOTAVAIL, errno.ENOSPC)  # an address may come later than the service
 
@@ -112,10 +112,11 @@ async def run(settings: Settings, share: int = 0, *, watched: bool = False) -> N
     ):
         control = ControlServer(lambda: engine.addresses, recordings)
         controls.append(control)
-        jobs = [
-            control.serve(engine, settings.media_sockets[share]),
-            follow_addresses(settings, engine),
-        ]
+        jobs = [control.serve(engine, settings.media_sockets[share])]
+        if engine.udp is not None:
+            jobs.append(follow_local(engine.udp, lambda: settings.media_addresses))
+        if engine.udp is not None and settings.media_announced_address:
+            jobs.append(follow_announced(engine.udp, settings.media_announced_address))
         jobs += [control.wait_until_orphaned()] if watched else []
         tasks = {engine.ticker, *map(loop.create_task, (*jobs, stopped.wait()))}
         done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
@@ -126,27 +127,14 @@ async def run(settings: Settings, share: int = 0, *, watched: bool = False) -> N
             task.result()  # a task that ended by itself has failed
 
 
-async def follow_addresses(settings: Settings, engine: EmbeddedEngine | JanusEngine) -> None:
-    """Bind to the machine's addresses as they change, until cancelled."""
-    failed: tuple[str, ...] = ()
-    while True:
-        await asyncio.sleep(ADDRESS_POLL_SECONDS)
-        hosts = await asyncio.to_thread(lambda: settings.media_addresses)
-        try:
-            if isinstance(engine, EmbeddedEngine):  # Janus gathers candidates for each connection
-                engine.udp.bind(hosts)
-        except OSError as failure:  # another program has the port there
-            if hosts != failed:
-                log.warning("not reached at every address: %s", failure.strerror)
-            failed = hosts
-
-
 def _create_engine(
     settings: Settings, share: int, on_event: Callable[[EngineEvent], None]
 ) -> EmbeddedEngine | JanusEngine:
-    if settings.media_engine == "janus":
-        return JanusEngine(JanusServers.of(settings), on_event)
     port = settings.media_port and settings.media_port + share
+    if settings.media_engine == "janus":
+        servers = JanusServers.of(settings)
+        udp = UdpPort(settings.media_addresses, port) if settings.media_announced_address else None
+        return JanusEngine(servers, on_event, udp)
     sockets = settings.media_sockets
     return EmbeddedEngine(settings.media_addresses, port, on_event, share, sockets)
 

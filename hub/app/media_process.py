@@ -48,8 +48,7 @@ class MediaProcess:
         ]
         self._command = (sys.executable, "-m", "media", *options, "--watched", *host_options)
         self._missing = missing  # set while it can't be reached
-        uses_port = settings.media_engine == "embedded" and settings.media_port > 0
-        self._port = settings.media_port + share if uses_port else 0
+        self._port = settings.media_ports[share] if settings.media_ports else 0
         self._hosts = settings.media_addresses
         self._blocked = blocked
 

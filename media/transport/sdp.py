@@ -5,6 +5,7 @@ The parser reads only the attributes in use, and bounds the length and the numbe
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING, NoReturn
 
 from msgspec import Struct, field
@@ -17,6 +18,7 @@ if TYPE_CHECKING:
 MAX_BYTES, MAX_LINE_LENGTH, MAX_LINES, MAX_SECTIONS = 64 * 1024, 1024, 2000, 50
 DIRECTIONS = frozenset({"sendrecv", "sendonly", "recvonly", "inactive"})
 FINGERPRINTS = frozenset({"sha-256", "sha-384", "sha-512"})
+CANDIDATE = re.compile(r"^a=candidate:\S+ 1 udp \d+ ([\d.]+) (\d+) ", re.MULTILINE | re.IGNORECASE)
 
 
 class BadDescription(Exception):
@@ -299,6 +301,20 @@ def _candidates(local: LocalTransport) -> Iterator[str]:
         priority = (126 << 24) + ((65535 - index) << 8) + 255
         yield f"a=candidate:{index} 1 udp {priority} {host} {port} typ host"
     yield "a=end-of-candidates"
+
+
+def candidate_addresses(text: str) -> list[tuple[str, int]]:
+    """Return the addresses of the IPv4 UDP candidates in an engine's SDP, in their order."""
+    return list(dict.fromkeys((host, int(port)) for host, port in CANDIDATE.findall(text)))
+
+
+def ice_credentials(text: str) -> tuple[str, str]:
+    """Return the ufrag and password of an engine's SDP, which may exceed the limits of `parse`."""
+    description = Description()
+    for line in text.splitlines():
+        if line.startswith("a=ice-"):
+            _parse_line(description, line)
+    return description.username, description.password
 
 
 def _text(lines: list[str]) -> str:

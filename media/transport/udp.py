@@ -11,13 +11,15 @@ import contextlib
 import errno
 import socket
 import time
-from typing import TYPE_CHECKING, NamedTuple, Protocol
+from typing import TYPE_CHECKING, NamedTuple
 
 from media.rtp.token_bucket import TokenBucket
 from media.transport import stun
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
+
+    from media.transport.ice import IceSession
 
 Address = tuple[str, int]
 MAX_BYTES = 2048
@@ -43,13 +45,10 @@ class UdpPath(NamedTuple):
     socket: socket.socket
     address: Address
 
-
-class IceSession(Protocol):
-    """A connection that is identified by a ufrag and authenticated by its ICE password."""
-
-    def password(self, ufrag: str) -> str: ...
-    def on_binding(self, path: UdpPath, *, nominated: bool, now: float) -> None: ...
-    def on_datagram(self, data: bytes, now: float) -> None: ...
+    def send(self, data: bytes | memoryview) -> None:
+        """Send a datagram. It is dropped if the socket buffer is full."""
+        with contextlib.suppress(OSError):
+            self.socket.sendto(data, self.address)
 
 
 class UdpPort:
@@ -62,6 +61,7 @@ class UdpPort:
         self._by_ufrag: dict[str, IceSession] = {}
         self._by_path: dict[tuple[int, Address], IceSession] = {}
         self._stun_budgets: dict[str, TokenBucket] = {}
+        self.announced_host = ""
         self.dropped = 0
         self.bind(hosts)
 
@@ -76,9 +76,15 @@ class UdpPort:
         self._hosts = wanted
 
     @property
+    def announced(self) -> Address | None:
+        """Where a router forwards to this port, if that is set."""
+        return (self.announced_host, self._port) if self.announced_host else None
+
+    @property
     def addresses(self) -> tuple[Address, ...]:
-        """The addresses to offer as ICE candidates."""
-        return tuple(self._sockets[host].getsockname()[:2] for host in self._hosts)
+        """The addresses to offer as ICE candidates. Local ones come first, to spare the router."""
+        local = [self._sockets[host].getsockname()[:2] for host in self._hosts]
+        return tuple(dict.fromkeys(filter(None, (*local, self.announced))))
 
     def add_ufrag(self, ufrag: str, session: IceSession) -> None:
         """Accept authentic binding requests for this ufrag."""
@@ -110,7 +116,7 @@ class UdpPort:
             except OSError:  # an ICMP error for an earlier datagram
                 continue
             session = self._by_path.get((number, address))
-            if not data or data[0] < 4:
+            if not data or data[0] == 0:  # a STUN request; a response is for the session
                 self._on_stun(sock, data, address, now)
             elif session is not None:
                 session.on_datagram(data, now)
@@ -129,17 +135,14 @@ class UdpPort:
         if not in_budget or not request.authentic(password):
             self.dropped += 1
             return
+        path = UdpPath(sock, address)
         if request.unknown:
-            response = stun.unknown_attributes_response(
-                request.transaction, password, request.unknown
+            path.send(
+                stun.unknown_attributes_response(request.transaction, password, request.unknown)
             )
-        else:
-            response = stun.binding_response(request.transaction, password, *address)
-        with contextlib.suppress(OSError):
-            sock.sendto(response, address)
-        if not request.unknown:
-            self._by_path[(sock.fileno(), address)] = session
-            session.on_binding(UdpPath(sock, address), nominated=request.nominated, now=now)
+            return
+        self._by_path[(sock.fileno(), address)] = session
+        session.on_binding(path, request, data, now)
 
 
 def _bind(host: str, port: int) -> socket.socket:

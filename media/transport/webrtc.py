@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import asyncio
-import contextlib
 import secrets
 import time
 from typing import TYPE_CHECKING, Protocol
 
 from media.rtp import extended_reports
+from media.transport import stun
 from media.transport.dtls import DtlsTransport
+from media.transport.ice import IceSession
 from media.transport.rtcp import parse
 from media.transport.sdp import LocalTransport
 
@@ -17,13 +18,13 @@ if TYPE_CHECKING:
     from media.rtp.feedback import Feedback
     from media.transport.sdp import Description
     from media.transport.srtp import SrtpSession
+    from media.transport.stun import BindingRequest
     from media.transport.udp import UdpPath, UdpPort
 
 LOCAL_SSRC = 1  # the sender SSRC of our RTCP
 CONSENT_SECONDS = 30.0  # without a binding request, consent expires (RFC 7675)
 CONNECT_SECONDS = 15.0  # for the first binding request
 HANDSHAKE_SECONDS = 10.0
-MAX_PATHS = 8
 MAX_RTCP_SSRCS = 16  # sender SSRCs in one peer's RTCP
 DLRR_INTERVAL_SECONDS = 0.5
 
@@ -58,18 +59,16 @@ class _NullListener:
 NULL_LISTENER = _NullListener()
 
 
-class WebRtcTransport:
+class WebRtcTransport(IceSession):
     """An ICE-lite, DTLS and SRTP connection to one peer."""
 
     def __init__(self, udp: UdpPort, listener: TransportListener) -> None:
+        super().__init__(udp)
         self.srtp: SrtpSession | None = None
-        self.path: UdpPath | None = None
         self.created_at = self.consent_at = time.monotonic()
         self.dlrr_sent_at = float("-inf")
-        self._udp, self._listener = udp, listener
+        self._listener = listener
         self._dtls = DtlsTransport(self, lambda: self._listener.on_closed("left"))
-        self._passwords: dict[str, str] = {}
-        self._paths: list[UdpPath] = []
         self._rtcp_ssrcs: set[bytes] = set()
         self._ice_connected = asyncio.Event()
         self._version = 0
@@ -77,12 +76,8 @@ class WebRtcTransport:
 
     def restart_ice(self) -> LocalTransport:
         """Return new ICE credentials. The previous ones stay valid until the next call."""
-        for old in list(self._passwords)[:-1]:
-            self._udp.remove_ufrag(old)
-            del self._passwords[old]
         ufrag, password = secrets.token_hex(4), secrets.token_hex(12)
-        self._passwords[ufrag] = password
-        self._udp.add_ufrag(ufrag, self)
+        self._add_credentials(ufrag, password)
         self._version += 1
         fingerprint = self._dtls.fingerprint
         return LocalTransport(ufrag, password, fingerprint, self._udp.addresses, self._version)
@@ -107,20 +102,12 @@ class WebRtcTransport:
 
     # IceSession interface.
 
-    def password(self, ufrag: str) -> str:
-        return self._passwords[ufrag]
-
-    def on_binding(self, path: UdpPath, *, nominated: bool, now: float) -> None:
-        """Refresh consent and note the path. We send on the one nominated last."""
+    def on_binding(self, path: UdpPath, request: BindingRequest, data: bytes, now: float) -> None:
+        """Answer the request, which refreshes consent and may select its path."""
+        password = self.password(request.local_ufrag)
+        path.send(stun.binding_response(request.transaction, password, *path.address))
         self.consent_at = now
-        if path not in self._paths:
-            self._paths.append(path)
-            if len(self._paths) > MAX_PATHS:
-                unused = next(udp_path for udp_path in self._paths if udp_path != self.path)
-                self._paths.remove(unused)
-                self._udp.remove_path(unused)
-        if self.path is None or (nominated and path != self.path):
-            self.path = path
+        if self._add_path(path, nominated=request.nominated):
             self._ice_connected.set()
             self._listener.on_path_changed(path)
 
@@ -157,12 +144,6 @@ class WebRtcTransport:
 
     # Sending.
 
-    def send(self, data: bytes | memoryview) -> None:
-        """Send a datagram on the selected path. It is dropped if the socket buffer is full."""
-        if self.path is not None:
-            with contextlib.suppress(OSError):
-                self.path.socket.sendto(data, self.path.address)
-
     def send_rtcp(self, compound: bytes) -> None:
         """Encrypt and send RTCP."""
         if self.srtp is not None and compound:
@@ -171,13 +152,11 @@ class WebRtcTransport:
     def detach(self) -> None:
         """Ignore the peer from now on."""
         self._listener = NULL_LISTENER
-        for ufrag in self._passwords:
-            self._udp.remove_ufrag(ufrag)
+        self._release_credentials()
 
     async def close(self) -> None:
         """Close DTLS, and release the paths and keys."""
         self.detach()
         await self._dtls.stop()
-        for path in self._paths:
-            self._udp.remove_path(path)
+        self._release_paths()
         self.srtp = None

@@ -128,8 +128,8 @@ def _taken_ports(settings: Settings) -> Iterator[Finding]:
         yield problem("port_hub", port=settings.port, reason=reason)
     if settings.portal == "serve" and _why_unusable(settings.host, settings.portal_port):
         yield problem("port_portal", port=settings.portal_port)
-    if settings.media == "serve" and settings.media_engine == "embedded" and settings.media_port:
-        for port in range(settings.media_port, settings.media_port + settings.media_processes):
+    if settings.media == "serve":
+        for port in settings.media_ports:
             if is_taken(settings.media_addresses, port):
                 yield problem("port_media", port=port)
 

@@ -92,11 +92,11 @@ class EmbeddedEngine(BaseEngine[EmbeddedRouter]):
             raise RequestError("connection_taken")
         with refusing_bad_sdp():
             publisher.declare(offer, request.tracks)
-        if connection in router.publishers:
-            self._report_connected(connection)  # its screen is back
-        else:
+        if connection not in router.publishers:
             self._admit_publisher(request)
             self._start_transport(connection, publisher, offer)
+        elif publisher.transport.srtp is not None:
+            self._report_connected(connection)  # its screen is back
         router.add_publisher(connection, publisher, time.monotonic())
         self._pipes.add_publisher(request.meeting, publisher, router.lease)
         return write_answer(offer, request.tracks, publisher.transport.restart_ice())
@@ -113,7 +113,7 @@ class EmbeddedEngine(BaseEngine[EmbeddedRouter]):
             router.subscribers[connection] = subscriber
         elif subscriber.party != request.party:
             raise RequestError("connection_taken")
-        else:
+        elif subscriber.transport.srtp is not None:
             self._report_connected(connection)
         return write_offer(subscriber.offered(), subscriber.transport.restart_ice())
 

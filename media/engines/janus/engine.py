@@ -19,6 +19,7 @@ from media.engines.interface import (
 from media.engines.janus.client import JanusClient, JanusError
 from media.engines.janus.config import SESSION_TIMEOUT_SECONDS
 from media.engines.janus.liveness import Liveness
+from media.engines.janus.proxy import JanusProxy
 from media.engines.janus.publisher import JanusPublisher
 from media.engines.janus.router import JanusRouter
 from media.engines.janus.rtp_forward import RtpForwardPort
@@ -33,6 +34,7 @@ if TYPE_CHECKING:
     from media.forwarding.policy import Policy, SourceKey
     from media.forwarding.producer import Recorder
     from media.transport.sdp import Description
+    from media.transport.udp import UdpPort
 
 log = logging.getLogger("media")
 T = TypeVar("T")
@@ -43,10 +45,20 @@ SDP_ERROR_CODES = frozenset({437, 438, 465, 467, 468})
 
 
 class JanusEngine(BaseEngine[JanusRouter]):
-    """An `Engine` and async context manager that owns its Janus sessions and its tasks."""
+    """An `Engine` and async context manager that owns its Janus sessions and its tasks.
 
-    def __init__(self, servers: JanusServers, on_event: Callable[[EngineEvent], None]) -> None:
+    With `udp`, peers can also reach Janus at that port's announced address. The engine closes it.
+    """
+
+    def __init__(
+        self,
+        servers: JanusServers,
+        on_event: Callable[[EngineEvent], None],
+        udp: UdpPort | None = None,
+    ) -> None:
         super().__init__(JanusRouter, on_event)
+        self.udp = udp
+        self._proxies: dict[str, JanusProxy] = {}  # by connection
         self._servers = servers
         self.clients: list[JanusClient] = []
         self._rtp_ports: dict[JanusClient, RtpForwardPort] = {}
@@ -74,6 +86,8 @@ class JanusEngine(BaseEngine[JanusRouter]):
         await asyncio.gather(*self._tasks, return_exceptions=True)
         for port in self._rtp_ports.values():
             port.close()
+        if self.udp is not None:
+            self.udp.close()
         self._servers.close()
 
     @property
@@ -95,7 +109,8 @@ class JanusEngine(BaseEngine[JanusRouter]):
             if publisher.party != request.party or publisher.fingerprint != offer.fingerprint:
                 raise RequestError("connection_taken")
             answer = await _call(publisher.publish(offer, request.offer, request.tracks))
-            self._report_connected(connection)
+            if publisher.connected:
+                self._report_connected(connection)
         else:
             self._check_new(connection)
             videoroom = await self._videoroom(request.meeting)
@@ -108,7 +123,7 @@ class JanusEngine(BaseEngine[JanusRouter]):
             router.publishers[connection] = publisher
         await router.update_forwarders()
         await router.reconcile()
-        return answer
+        return self._announce(connection, answer)
 
     async def subscribe(self, request: SubscribeRequest) -> str:
         router, connection = self._routers[request.meeting], request.connection
@@ -117,7 +132,8 @@ class JanusEngine(BaseEngine[JanusRouter]):
             if subscriber.party != request.party:
                 raise RequestError("connection_taken")
             offer = await _call(subscriber.offer())
-            self._report_connected(connection)
+            if subscriber.connected:
+                self._report_connected(connection)
         else:
             self._check_new_subscriber(request)
             videoroom = await self._videoroom(request.meeting)
@@ -129,7 +145,7 @@ class JanusEngine(BaseEngine[JanusRouter]):
             self._admit_subscriber(request)
             self._liveness[connection] = Liveness(subscriber)
             router.subscribers[connection] = subscriber
-        return offer
+        return self._announce(connection, offer)
 
     async def accept_answer(self, connection: str, answer: str) -> None:
         description = parse_sdp(answer)
@@ -172,7 +188,15 @@ class JanusEngine(BaseEngine[JanusRouter]):
         await _call(videoroom.open())
         return videoroom
 
+    def _announce(self, connection: str, description: str) -> str:
+        """Return Janus's SDP, with the announced address if there is one."""
+        if self.udp is None or connection not in self._meetings:
+            return description
+        return self._proxies.setdefault(connection, JanusProxy(self.udp)).announce(description)
+
     def _close(self, connection: str, router: JanusRouter) -> None:
+        if proxy := self._proxies.pop(connection, None):
+            proxy.close()
         router.remove(connection)
         router.close(self._liveness.pop(connection).peer)
 

@@ -39,6 +39,18 @@ def set_msids(offer: str, streams: Sequence[str]) -> str:
     return "\r\n".join([*lines, ""])
 
 
+def add_candidate(description: str, host: str, port: int) -> str:
+    """Add a candidate of the lowest priority to each section of Janus's SDP that has others."""
+    candidate = f"a=candidate:announced 1 udp 1 {host} {port} typ host"
+    lines = []
+    for section in _split_sections(description):
+        others = [index for index, line in enumerate(section) if line.startswith("a=candidate:")]
+        if others:
+            section.insert(others[-1] + 1, candidate)
+        lines += section
+    return "\r\n".join([*lines, ""])
+
+
 def _split_sections(text: str) -> Iterator[list[str]]:
     """Yield the session's lines, then those of each media section."""
     lines = [line for line in text.splitlines() if line]

@@ -472,6 +472,9 @@ def check_ports(installation: Installation) -> Iterator[Finding]:
         return
     if is_missing_address(settings.host):
         yield problem("address_missing", host=settings.host)
+    if settings.media != "off":
+        for host in filter(is_missing_address, settings.media_hosts):
+            yield warning("media_host_missing", host=host)
     if settings.portal == "serve" and settings.portal_port == settings.port:
         yield problem("port_portal", port=settings.portal_port)
     yield from check_autoplay(settings)

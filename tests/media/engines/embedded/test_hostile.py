@@ -17,9 +17,10 @@ from media.engines.embedded.subscriber import RTX_BURST
 from media.engines.interface import Disconnected, PublishRequest, RequestError
 from media.rtp.keyframes import INTERVAL
 from media.rtp.token_bucket import TokenBucket
+from media.transport.ice import MAX_PATHS
 from media.transport.sdp import MAX_BYTES
 from media.transport.udp import STUN_BURST
-from media.transport.webrtc import MAX_PATHS, MAX_RTCP_SSRCS
+from media.transport.webrtc import MAX_RTCP_SSRCS
 from tests.media.devices import MEETING, Grey, Tone, until
 from tests.media.packets import packet
 from tests.media.transport.test_stun import binding_request

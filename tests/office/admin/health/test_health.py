@@ -220,6 +220,13 @@ def test_a_store_that_lacks_its_files(house):
     assert result(house, "files") == "problem files_folder"
 
 
+def test_a_public_address_among_the_media_hosts_is_a_warning(house):
+    configure(house, media="serve", media_hosts=("127.0.0.1", "203.0.113.7"))
+    assert result(house, "ports") == "warning media_host_missing"
+    configure(house, media_hosts=("127.0.0.1",), media_announced_address="203.0.113.7")
+    assert result(house, "ports").startswith("ok ")
+
+
 def test_an_address_that_the_authority_does_not_cover(house, tmp_path):
     configure(house, tls=True, origins=("https://203.0.113.7:8000",))
     certificates.ensure_server(tmp_path / "keys", "HĐND", ["localhost"], localtime(house.now))
