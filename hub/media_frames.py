@@ -22,6 +22,9 @@ Direction = Literal["sends", "receives"]
 RecordingState = Literal[
     "off", "starting", "on", "missing", "full", "failed", "behind", "nothing", "soundless"
 ]
+NetworkFault = Literal[
+    "no_public_address", "port_closed", "device_network", "local_network", "relay"
+]
 Spares = Literal["nothing", "faces", "pictures"]
 
 
@@ -139,6 +142,19 @@ class Parted(FromHub, frozen=True, tag="parted"):
     tab: str
     direction: Direction
     why: str
+
+
+class Unreachable(FromHub, frozen=True, tag="unreachable"):
+    """This screen's media connection does not come up at the UDP `port`. No `fault`: it has now.
+
+    `no_public_address`: the screen is outside, and the server offers only private addresses.
+    `port_closed`: no device from outside has lately reached the port. `device_network`: others
+    have, so this device's network blocks it. `local_network`: the screen has a private address.
+    `relay`: the TURN relay does not help either.
+    """
+
+    fault: NetworkFault | None = None
+    port: int = 0
 
 
 class Levels(FromHub, frozen=True, tag="levels"):
@@ -260,6 +276,7 @@ FRAMES_FROM_HUB = (
     Slots,
     Staged,
     Parted,
+    Unreachable,
     Levels,
     Recording,
     Caption,

@@ -5,8 +5,10 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { DeviceMenu, DeviceRow } from "../../hub/client/media/DeviceMenu.tsx";
 import { DeviceNotice } from "../../hub/client/media/DeviceNotice.tsx";
 import { Film } from "../../hub/client/media/Film.tsx";
+import { connectionFault } from "../../hub/client/media/connection-check.ts";
 import { say, troubleWords } from "../../hub/client/media/device-words.ts";
 import type { Devices } from "../../hub/client/media/devices.ts";
+import { say as hybrid } from "../../hub/client/media/words.ts";
 import { DeskEdge } from "../../hub/client/parts/DeskEdge.tsx";
 import { GoldKey } from "../../hub/client/parts/GoldKey.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
@@ -63,7 +65,15 @@ export function ConnectionRow({ tablet }: { tablet: Tablet }): JSX.Element {
   const trip = tablet.live.trip.value;
   const state = !tablet.fresh.value ? "lost" : trip === undefined ? "unknown" : trip > SLOW_MS ? "slow" : "good";
   const verdict = ({ lost: "faulty", slow: "faulty", good: "good", unknown: undefined } as const)[state];
+  const fault = faultOf(tablet);
+  if (fault) return <DeviceRow icon="link" name={say("devices.line")} state={fault} verdict="faulty" />;
+  // The hub answers, but that says nothing yet about sound and video.
+  if (state === "good" && ["joining", "broken"].includes(tablet.joining.receiver.state.value)) return <DeviceRow icon="link" name={say("devices.line")} state={hybrid("hybrid.check_trying")} verdict={undefined} />;
   return <DeviceRow icon="link" name={say("devices.line")} state={say(`devices.line_${state}`)} verdict={verdict} />;
+}
+
+function faultOf({ live, joining, fresh }: Tablet): string | undefined {
+  return fresh.value ? connectionFault(live.media, joining.receiver) : undefined;
 }
 
 /** The worst that is known of the devices. */
@@ -98,7 +108,7 @@ export function JoinEdge({ tablet }: { tablet: Tablet }): JSX.Element {
   return (
     <DeskEdge
       stateFirst lead={<MyTime tablet={tablet} />}
-      bold={verdictOn(devices)} small={sittingLine(session.value)}
+      bold={faultOf(tablet) ? hybrid("hybrid.check_failed") : verdictOn(devices)} small={sittingLine(session.value)}
       acts={<Key key={other.icon} look="tall" icon={other.icon} onPress={other.onAct}>{other.label}</Key>}
       gold={<GoldKey mode="now" act={`join:${gold.icon}`} enter={!covers(vote.value, own.value)} {...gold} />}
     />

@@ -16,6 +16,8 @@ const WAYS = ["picture", "sound", "listen"] as const;
 export type Way = (typeof WAYS)[number];
 
 const PLACES = { stage: 2, voices: 4, faces: 5, screen: 1 } as const;
+/** The least that makes a connection, to try the way to the media port before joining. */
+const PROBE = { stage: 0, voices: 0, faces: 1 } as const;
 const SETTLE_MS = 2_000;
 const KEPT = "nghitruong.inside";
 const KEPT_ENDED = "nghitruong.inside_after";
@@ -80,6 +82,7 @@ export class Joining {
     effect(() => this.followMeeting());
     this.leaveWhenNotAfar();
     this.driveDevices();
+    this.probeWhileTrying();
     effect(() => this.report());
     live.media.onOpened(() => this.report());
     effect(() => { if (this.place.value === "in") passing.set(KEPT, this.picture.value ? "picture" : this.voice.value ? "sound" : "listen"); });
@@ -145,6 +148,14 @@ export class Joining {
     effect(() => {
       const timer = misplaced.value ? setTimeout(this.leave, SETTLE_MS) : undefined;
       return () => clearTimeout(timer);
+    });
+  }
+
+  private probeWhileTrying(): void {
+    const probes = computed(() => this.trying.value && this.place.value === "out");
+    probes.subscribe((wanted) => {
+      if (wanted) void this.receiver.start(PROBE);
+      else if (!this.inside.peek()) this.receiver.stop();
     });
   }
 

@@ -43,6 +43,7 @@ if TYPE_CHECKING:
     from hub.fanout import Fanout
     from hub.meeting.state.meeting import Meeting
     from hub.processor import MeetingProcessor
+    from hub.screens import Screen
     from media.control.client import Notification
     from media.control.messages import Request
 
@@ -58,6 +59,7 @@ class HybridMeeting:
         self, client: MediaClient, processor: MeetingProcessor, fanout: Fanout, reports: Reports
     ) -> None:
         self.name = str(processor.number)
+        self.reachability = client.reachability
         self._client = client
         self._processor = processor
         self._fanout = fanout
@@ -94,6 +96,12 @@ class HybridMeeting:
     def in_use(self) -> bool:
         """Whether any device is connected, through whichever hub."""
         return bool(self._connected)
+
+    @property
+    def unreachable(self) -> list[tuple[Screen, say.Unreachable]]:
+        """This hub's screens that do not reach the media port, and why."""
+        checked = ((one.screen, one.check.failure) for one in self._participants.values())
+        return [(screen, failure) for screen, failure in checked if failure.fault]
 
     @property
     def around(self) -> ForwardingState:
@@ -138,9 +146,11 @@ class HybridMeeting:
         They close at once if its sign-in has ended.
         """
         participant = self._participants.pop(conversation.screen.key, None)
-        if participant:
-            self.hearing.leave(participant, signed_in=conversation.visitor.signed_in)
-        for connection in participant.connections if participant else ():
+        if participant is None:
+            return
+        self.hearing.leave(participant, signed_in=conversation.visitor.signed_in)
+        for connection in participant.connections:
+            participant.check.cancel(connection)
             if conversation.visitor.signed_in:
                 loop = asyncio.get_running_loop()
                 timer = loop.call_later(RECONNECT_SECONDS, self._end, connection)

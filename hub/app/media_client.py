@@ -7,6 +7,7 @@ import logging
 from typing import TYPE_CHECKING
 from weakref import WeakValueDictionary
 
+from hub.app.connection_check import Reachability
 from hub.app.hybrid import HybridMeeting
 from hub.app.lobby import decode_waits
 from hub.app.sound_reports import Reports, decode
@@ -35,6 +36,7 @@ class MediaClient:
         self, paths: Sequence[Path], relays: TurnCredentials | None, bus: Bus, *, shared: bool
     ) -> None:
         self.relays = relays
+        self.reachability = Reachability(has_relay=relays is not None)
         self.pool = ProcessPool(paths, self._on_message, self._on_reachability)
         self._meetings: WeakValueDictionary[str, HybridMeeting] = (
             WeakValueDictionary()

@@ -6,6 +6,7 @@ import asyncio
 from typing import TYPE_CHECKING, Any, Protocol
 
 from hub import media_frames as say
+from hub.app.connection_check import ConnectionCheck
 from hub.app.slots import (
     SlotAssignment,
     SlotCounts,
@@ -30,6 +31,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Container, Coroutine
 
     from hub.app.audio_monitor import AudioMonitor
+    from hub.app.connection_check import Reachability
     from hub.app.lobby import LobbyTracker
     from hub.app.slots import ForwardingState
     from hub.frames import FromHub, FromScreen
@@ -51,6 +53,7 @@ class MediaContext(Protocol):
     name: str  # of the meeting, as the media process knows it
     hearing: AudioMonitor
     lobby: LobbyTracker
+    reachability: Reachability
 
     async def request(self, question: Callable[[int], Request]) -> str:
         """Send a request to the media process. Raise `RequestError` if it is rejected."""
@@ -80,6 +83,7 @@ class Participant:
         self.sends: dict[str, tuple[Party, bool]] = {}  # by connection; True if sent for a room
         self.receives = ""
         self.replaced = False  # another device has taken over what this one sent
+        self.check = ConnectionCheck(screen.address, media.reachability, send)
         self._get_context = get_context
         self._media = media
         self._busy: set[say.Direction] = set()
@@ -143,6 +147,7 @@ class Participant:
         established = connection in self._established
         if connection in self._requested or (connection in self.connections and not established):
             self._established.add(connection)
+            self.check.on_connected(connection)
         elif established:
             self._forget(connection)
 
@@ -155,6 +160,7 @@ class Participant:
 
     def on_closed(self, connection: str, reason: str) -> None:
         """Record a closed connection and notify the screen."""
+        self.check.cancel(connection)
         self._established.discard(connection)
         if connection == self.receives:
             self.receives = ""
@@ -254,9 +260,12 @@ class Participant:
     async def _request_connection(self, connection: str, question: Callable[[int], Request]) -> str:
         self._requested.add(connection)
         try:
-            return await self._media.request(question)
+            sdp = await self._media.request(question)
         finally:
             self._requested.discard(connection)
+        if connection not in self._established:
+            self.check.expect(connection, sdp)
+        return sdp
 
     async def _on_answered(self, frame: say.Answer) -> None:
         connection = self._connection(self._subscription.party, frame.tab, RECEIVES)
@@ -300,6 +309,7 @@ class Participant:
         await self._kick(connection)
 
     async def _kick(self, connection: str) -> None:
+        self.check.cancel(connection)
         try:
             await self._media.request(lambda number: messages.Kick(number, connection))
         except RequestError:

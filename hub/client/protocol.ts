@@ -4506,6 +4506,20 @@ export interface Parted {
   readonly why: string;
 }
 
+/**
+ * This screen's media connection does not come up at the UDP `port`. No `fault`: it has now.
+ *
+ * `no_public_address`: the screen is outside, and the server offers only private addresses.
+ * `port_closed`: no device from outside has lately reached the port. `device_network`: others
+ * have, so this device's network blocks it. `local_network`: the screen has a private address.
+ * `relay`: the TURN relay does not help either.
+ */
+export interface Unreachable {
+  readonly say: "unreachable";
+  readonly fault?: "device_network" | "local_network" | "no_public_address" | "port_closed" | "relay";
+  readonly port?: number;
+}
+
 /** How loud the open voices are, in decibels below the loudest there is; several a second. */
 export interface Levels {
   readonly say: "levels";
@@ -4925,6 +4939,7 @@ export type FromHub =
   | Slots
   | Staged
   | Parted
+  | Unreachable
   | Levels
   | Recording
   | Caption

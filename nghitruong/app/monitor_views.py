@@ -38,6 +38,14 @@ DIGITS = 20
 PLOTS = ("screens", "commit_ms", "fanout_ms", "loop_ms")
 
 
+class MediaFault(Struct, frozen=True):
+    """The screens that do not reach the media port for one reason."""
+
+    fault: str
+    port: int
+    names: list[str]
+
+
 class MonitorStatus(Struct, frozen=True, kw_only=True):
     """The status that the page polls each second. `looks` holds only new samples."""
 
@@ -54,6 +62,7 @@ class MonitorStatus(Struct, frozen=True, kw_only=True):
     disk: str = ""  # why the database's disk is not writable
     damaged: bool = False
     media_port_taken: int = 0
+    media_faults: tuple[MediaFault, ...] = ()
     wall: str = ""  # why the hall would not hear remote speakers, or `frozen`
 
 
@@ -107,8 +116,18 @@ class MonitorViews:
             disk=self._app.storage_monitor.disk or "",
             damaged=self._app.record.damaged,
             media_port_taken=self._app.media.pool.port_taken if self._app.media else 0,
+            media_faults=_media_faults(current.hybrid) if current and current.hybrid else (),
             wall=_wall_trouble(current.hybrid) if current and current.hybrid else "",
         )
+
+
+def _media_faults(hybrid: HybridMeeting) -> tuple[MediaFault, ...]:
+    faults: dict[str, MediaFault] = {}
+    for screen, failure in hybrid.unreachable:
+        person, fault = hybrid.meeting.people.get(screen.person), failure.fault or ""
+        names = faults.setdefault(fault, MediaFault(fault, failure.port, [])).names
+        names.append(person.name if person else screen.person)
+    return tuple(faults.values())
 
 
 def _wall_trouble(hybrid: HybridMeeting) -> str:

@@ -145,9 +145,10 @@ function tellRecord({ copies, copy_missing: missing, disk: hindrance, damaged })
 }
 
 /** Why nobody can be seen or heard from afar; nothing while that is as it should be. */
-function tellMedia({ media_port_taken: port, wall }) {
-  tell("media", port === 0 ? wallTrouble(wall) : say("media_port_taken", { port }));
-  byId("media").hidden = port === 0 && !wall;
+function tellMedia({ media_port_taken: port, media_faults: faults, wall }) {
+  const unreachable = faults.map((one) => `${say("media_unreachable", { names: one.names.join(", ") })} ${say(`media_fault_${one.fault}`, { port: one.port })}`);
+  tell("media", port === 0 ? [...unreachable, wallTrouble(wall)].join(" ").trim() : say("media_port_taken", { port }));
+  byId("media").hidden = port === 0 && !wall && faults.length === 0;
 }
 
 function wallTrouble(wall) {

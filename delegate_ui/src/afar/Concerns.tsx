@@ -2,8 +2,10 @@
 
 import type { ComponentChildren, JSX } from "preact";
 import { moment, span } from "../../../hub/client/format.ts";
+import { connectionFault } from "../../../hub/client/media/connection-check.ts";
 import { deviceName } from "../../../hub/client/media/device-words.ts";
 import { Meter } from "../../../hub/client/media/Trying.tsx";
+import { say as hybrid } from "../../../hub/client/media/words.ts";
 import { Key } from "../../../hub/client/parts/Key.tsx";
 import { beginWriting } from "../acts.ts";
 import { say } from "../words.ts";
@@ -19,8 +21,10 @@ const at = (us: number): string => say("tablet.afar.at", { time: moment(us / 100
 export function Concerns({ afar }: AfarProps): JSX.Element {
   const state = afar.state.value;
   const { role, microphone, inside, moment: now } = afar.facts.value;
+  const fault = connectionFault(afar.tablet.live.media, afar.tablet.joining.receiver);
   return (
     <>
+      {fault && <Card title={hybrid("hybrid.check_failed")} loss><p>{fault}</p></Card>}
       {state.is === "waiting" && <InLobby afar={afar} />}
       {hasTurn(state) && state.is !== "called" && <Hearing afar={afar} />}
       {state.is === "silent" && <OtherMicrophones afar={afar} />}

@@ -3,6 +3,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import { troubleWords } from "../../../hub/client/media/device-words.ts";
+import { connectionFault } from "../../../hub/client/media/connection-check.ts";
 import { DeviceMenu } from "../../../hub/client/media/DeviceMenu.tsx";
 import { DeviceNotice } from "../../../hub/client/media/DeviceNotice.tsx";
 import { Film } from "../../../hub/client/media/Film.tsx";
@@ -92,12 +93,12 @@ function Preview({ call }: { call: Call }): JSX.Element {
   );
 }
 
-function troubles({ devices, sender, receiver, sparing }: Call): string[] {
+function troubles({ live, devices, sender, receiver, sparing }: Call): string[] {
   const lines = [devices.microphone, devices.camera].flatMap(({ kind, trouble }) => {
     const words = trouble.value && troubleWords(kind, trouble.value);
     return words ? [`${words.what}. ${say(`call.without_${kind}`)} ${words.cure}`] : [];
   });
-  if (sender.state.value !== "on" || receiver.state.value !== "on") lines.push(turned(sender.reason.value || "busy"));
+  if (sender.state.value !== "on" || receiver.state.value !== "on") lines.push(connectionFault(live.media, receiver) ?? turned(sender.reason.value || "busy"));
   if (blocked.value) lines.push(say("call.blocked"));
   if (sparing.level.value > 0) lines.push(say("call.weak"));
   return lines;

@@ -30,6 +30,8 @@ export const NOTHING: Incoming = { stage: [], voices: [], faces: [], screen: [] 
 
 export interface Receiver {
   readonly state: ReadonlySignal<Standing>;
+  /** Why the last try came to nothing; a key of the catalogue. */
+  readonly reason: ReadonlySignal<string>;
   readonly incoming: ReadonlySignal<Incoming>;
   start(places: Places): Promise<void>;
   look(faces: readonly string[]): void;
@@ -89,13 +91,14 @@ export function createReceiver(wire: MediaWire): Receiver {
     });
     await agree(made, wanted);
   };
-  let reason = "";
+  const reason = signal("");
   const attempt = async (work: () => Promise<void>): Promise<boolean> => {
     try {
       await work();
+      reason.value = "";
       return true;
     } catch (failure) {
-      reason = failure instanceof Turned ? failure.reason : "broken";
+      reason.value = failure instanceof Turned ? failure.reason : "broken";
       if (!(failure instanceof Turned)) close();
       return false;
     }
@@ -106,7 +109,7 @@ export function createReceiver(wire: MediaWire): Receiver {
     const now = pc;
     if (now === undefined) return attempt(() => open(wanted));
     if (await attempt(() => agree(now, wanted))) return true;
-    return passes(reason) ? false : attempt(() => open(wanted));
+    return passes(reason.peek()) ? false : attempt(() => open(wanted));
   });
   wire.onParted((parted) => {
     if (parted.tab !== tab || parted.direction !== "receives") return;
@@ -122,7 +125,7 @@ export function createReceiver(wire: MediaWire): Receiver {
   addEventListener("online", hurry);
 
   return {
-    state, incoming,
+    state, reason, incoming,
     async start(wanted) {
       places = wanted;
       state.value = "joining";

@@ -3,7 +3,7 @@
 import { type ReadonlySignal, computed, signal } from "@preact/signals";
 import { patience } from "../patience.ts";
 import { newId } from "../ids.ts";
-import type { Answer, InLobby, Audibility, Caption, Lobby, FromHub, FromScreen, Levels, Link, Parted, Publish, SeenShape, Slots, Staged, Subscribe } from "../protocol.ts";
+import type { Answer, InLobby, Audibility, Caption, Lobby, FromHub, FromScreen, Levels, Link, Parted, Publish, SeenShape, Slots, Staged, Subscribe, Unreachable } from "../protocol.ts";
 
 export const PATIENCE_MS = 8_000;
 
@@ -42,6 +42,8 @@ export interface MediaWire {
   readonly caption: ReadonlySignal<Caption | undefined>;
   /** Through which relays a device may go where nothing else gets through; mostly none. */
   readonly relays: ReadonlySignal<RTCIceServer[]>;
+  /** Why this screen's connections do not come up, as the hub judges it. */
+  readonly unreachable: ReadonlySignal<Unreachable | undefined>;
   /** Asks, and returns the hub's description; throws `Turned`. */
   ask(question: Question): Promise<string>;
   say(frame: FromScreen): void;
@@ -82,6 +84,7 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
   // Sound is still recorded while only the socket is lost: the mark stays until a hub answers.
   let outdated = false;
   const relays = signal<RTCIceServer[]>([]);
+  const unreachable = signal<Unreachable | undefined>(undefined);
   const waiting = new Map<string, Waiting>();
   const parted = new Set<(parted: Parted) => void>();
   const staged = new Set<(staged: Staged) => void>();
@@ -97,7 +100,7 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
     return () => void listeners.delete(told);
   };
   return {
-    slots, levels, link, audibility, reminded, switched, lobby, inLobby, seen, recording, caption, relays, doubt,
+    slots, levels, link, audibility, reminded, switched, lobby, inLobby, seen, recording, caption, relays, unreachable, doubt,
     ask(question) {
       const id = newId();
       return new Promise((settle, fail) => {
@@ -120,6 +123,7 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
         case "slots": slots.value = frame; return;
         case "levels": levels.value = frame.levels; return;
         case "relays": relays.value = [{ urls: [...frame.urls], username: frame.username, credential: frame.credential }]; return;
+        case "unreachable": unreachable.value = frame; return;
         case "link": link.value = frame; return;
         case "audibility": audibility.value = frame; return;
         case "reminded": (frame.switch ? switched : reminded).value += 1; return;
@@ -138,6 +142,7 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
     },
     lost() {
       outdated = true;
+      unreachable.value = undefined;
       caption.value = undefined;
       audibility.value = undefined;
       lobby.value = {};
