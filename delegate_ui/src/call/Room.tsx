@@ -98,7 +98,8 @@ function troubles({ live, devices, sender, receiver, sparing }: Call): string[] 
     const words = trouble.value && troubleWords(kind, trouble.value);
     return words ? [`${words.what}. ${say(`call.without_${kind}`)} ${words.cure}`] : [];
   });
-  if (sender.state.value !== "on" || receiver.state.value !== "on") lines.push(connectionFault(live.media, receiver) ?? turned(sender.reason.value || "busy"));
+  if (sender.state.value !== "on" || receiver.state.value !== "on")
+    lines.push(connectionFault(live.media, receiver) ?? turned(sender.reason.value || "busy"));
   if (blocked.value) lines.push(say("call.blocked"));
   if (sparing.level.value > 0) lines.push(say("call.weak"));
   return lines;
