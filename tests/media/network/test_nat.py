@@ -26,7 +26,7 @@ from tests.media.network.test_networks import TONE, a_browser, a_page
 from tests.media.networks import Ear, everywhere
 from tests.media.screens.test_afar import picture
 from tests.media.through_hub import Hall, reached
-from tests.pace import PATIENCE_MS
+from tests.pace import PATIENCE, PATIENCE_MS
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator
@@ -82,7 +82,9 @@ async def shows(page: Page, text: str) -> None:
 async def technician_reads(hall: Hall) -> list[tuple[str, int, int]]:
     """Return each fault on the technician's page, its port, and how many screens it concerns."""
     cookies = hall.cookies(TECHNICIAN, Door.DESK, "watch")
-    async with httpx.AsyncClient(cookies=cookies, verify=hall.hub.trust(), trust_env=False) as http:
+    async with httpx.AsyncClient(
+        cookies=cookies, verify=hall.hub.trust(), trust_env=False, timeout=PATIENCE
+    ) as http:
         status = (await http.get(f"{hall.hub.url}/watch/now")).json()
     return [(one["fault"], one["port"], len(one["names"])) for one in status["media_faults"]]
 
@@ -122,8 +124,12 @@ async def test_a_server_without_an_announced_address_is_named_as_the_fault(tmp_p
         council.forward("udp", hall.port)
         await tablet.get_by_role("button", name="Join remotely").click()
         await shows(tablet, "The server is not set up for people outside")
-        assert await technician_reads(hall) == [("no_public_address", hall.port, 1)]
+        address = f"https://{PUBLIC}:{hall.hub.port}/watch"
+        watch = await a_page(hall, tablet.context.browser, address, TECHNICIAN, Door.DESK)
+        await shows(watch, "Cao Công Văn Nghĩa. The server offers only private addresses")
+        await picture(watch, "no-public-address-technician")
+        await watch.close()
         await tablet.evaluate(RESTED)
         await tablet.get_by_role("button", name="Ask to enter").click()
-        await expect(tablet.locator(".af-card.loss")).to_contain_text("not set up")
+        await tablet.locator(".af-card.loss", has_text="not set up").wait_for(timeout=PATIENCE_MS)
         await picture(tablet, "no-public-address")
