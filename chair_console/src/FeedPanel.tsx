@@ -6,11 +6,11 @@ import { Film } from "../../hub/client/media/Film.tsx";
 import { DeviceMenu } from "../../hub/client/media/DeviceMenu.tsx";
 import { DeviceNotice } from "../../hub/client/media/DeviceNotice.tsx";
 import { askForScreen, canShare } from "../../hub/client/media/sharing.ts";
-import { say, turned } from "../../hub/client/media/words.ts";
-import { Icon, type IconName } from "../../hub/client/parts/Icon.tsx";
+import { say } from "../../hub/client/media/words.ts";
+import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { Desk } from "./desk.ts";
-import { type Facts, sittingOf } from "./facts.ts";
+import { feedStatus } from "./feed-status.ts";
 import type { Feed } from "./feed.ts";
 import { Side } from "./Side.tsx";
 
@@ -22,8 +22,7 @@ export function FeedPanel({ desk }: { desk: Desk }): JSX.Element {
     return () => { feed.trying.value = false; };
   }, [feed]);
   const sending = feed.sending.value;
-  const ready = devices.stream.value !== undefined;
-  const { icon, text } = told(feed, desk.facts.value);
+  const { icon, text } = feedStatus(feed, desk.facts.value);
   return (
     <Side
       desk={desk} class="feed" title={say("hybrid.feed")}
@@ -32,7 +31,7 @@ export function FeedPanel({ desk }: { desk: Desk }): JSX.Element {
           <Sharing feed={feed} />
           {sending
             ? <Key icon="close" onPress={feed.end}>{say("hybrid.feed_end")}</Key>
-            : <Key icon="play" off={ready ? undefined : say("hybrid.allow_short")} onPress={feed.begin}>{say("hybrid.feed_begin")}</Key>}
+            : <Key icon="play" onPress={feed.begin}>{say("hybrid.feed_begin")}</Key>}
         </>
       )}
     >
@@ -44,17 +43,6 @@ export function FeedPanel({ desk }: { desk: Desk }): JSX.Element {
       </div>
     </Side>
   );
-}
-
-function told({ sending, sender, devices }: Feed, f: Facts): { icon: IconName; text: string } {
-  if (!sending.value) return { icon: "mute", text: say("hybrid.feed_off") };
-  if (devices.microphone.trouble.value) return { icon: "mute", text: say("hybrid.feed_unheard") };
-  const on = devices.camera.trouble.value ? "hybrid.feed_unseen" : "hybrid.feed_on";
-  switch (sender.state.value) {
-    case "on": return { icon: "screen", text: say(sittingOf(f)?.stage === "open" ? on : "hybrid.feed_ahead") };
-    case "broken": return { icon: "lost", text: turned(sender.reason.value) };
-    default: return { icon: "clock", text: say("hybrid.feed_joining") };
-  }
 }
 
 /** What whoever has the floor in the hall shows there, for those afar. */
