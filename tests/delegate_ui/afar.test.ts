@@ -11,7 +11,7 @@ const SPEECH = { id: "7", person: "A1", kind: "discussion", started_at: 0, allow
 const LISTENS: Facts = {
   role: "person", inside: true, admitted: true, moment: "open", speech: undefined, mayBeHeard: false, microphone: "closed",
   standing: { small: [], bold: ["tablet.not_asked"], gold: "discussion", keys: ["debate", "write"] },
-  voice: undefined, spare: undefined, receiving: true, blocked: false, weak: false, next: undefined, ready: false, handsDue: false,
+  voice: undefined, spare: undefined, receiving: true, soundless: false, blocked: false, weak: false, next: undefined, ready: false, handsDue: false,
 };
 const verdict = (state: VoiceShape["state"]): Partial<Facts> => ({ voice: { state, since: 0 } });
 const SPEAKS: Facts = { ...LISTENS, speech: { ...SPEECH, ends_at: 420e6 }, mayBeHeard: true, microphone: "open", ...verdict("heard") };
@@ -70,6 +70,11 @@ test("the clock is said to stand only once the hub has stopped it", () => {
   assert.deepEqual(stopped.told.small.map(([key]) => key), ["tablet.afar.since", "tablet.afar.clock_stands"]);
 });
 
+test("nobody is said to be listening while no sound arrives", () => {
+  assert.deepEqual(afarState(LISTENS).told.bold, ["tablet.afar.is_listening"]);
+  for (const weak of [false, true]) assert.deepEqual(afarState({ ...LISTENS, weak, soundless: true }).told.bold, ["tablet.afar.no_sound"]);
+});
+
 test("each of forty senders is on exactly one page", () => {
   const all = Array.from({ length: 40 }, (_, number) => `person/${number}`);
   for (const staying of [0, 1, 2, 3, 4]) {
@@ -81,16 +86,16 @@ test("each of forty senders is on exactly one page", () => {
   assert.deepEqual(galleryPage([], 2, 3), { faces: [], page: 0, pages: 1 });
 });
 
-test("a cut is dated only by a page that saw it, and is forgotten with the item", () => {
-  const [facts, item, now] = [signal<Facts>({ ...SPEAKS, mayBeHeard: false }), signal("1"), signal(440e6)];
-  const cut = witnessCut(facts, item, now);
+test("a cut is dated only by a page that saw it, and goes with the speech", () => {
+  const [facts, now] = [signal<Facts>({ ...SPEAKS, mayBeHeard: false }), signal(440e6)];
+  const cut = witnessCut(facts, now);
   assert.equal(cut.peek(), undefined);
   facts.value = SPEAKS;
   facts.value = { ...SPEAKS, mayBeHeard: false };
   now.value = 450e6;
-  facts.value = LISTENS;
+  facts.value = { ...SPEAKS, mayBeHeard: false, weak: true };
   assert.deepEqual(cut.value, { at: 440e3, spoken: 440e3, allowed: 420e3 });
-  item.value = "2";
+  facts.value = LISTENS;
   assert.equal(cut.peek(), undefined);
 });
 

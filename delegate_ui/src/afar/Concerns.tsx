@@ -28,7 +28,7 @@ export function Concerns({ afar }: AfarProps): JSX.Element {
       {state.is === "waiting" && <InLobby afar={afar} />}
       {hasTurn(state) && state.is !== "called" && <Hearing afar={afar} />}
       {state.is === "silent" && <OtherMicrophones afar={afar} />}
-      {(state.is === "cut" || afar.cut.value) && <CutOff afar={afar} />}
+      {state.is === "cut" && <CutOff afar={afar} />}
       {now === "open" && afar.spared.value.length > 0 && <WeakLine afar={afar} />}
       {role === "person" && inside && now === "open" && microphone === "missing" && !hasTurn(state) && <NoMicrophone afar={afar} />}
     </>
@@ -90,13 +90,12 @@ function OtherMicrophones({ afar }: AfarProps): JSX.Element | null {
 function CutOff({ afar }: AfarProps): JSX.Element {
   const { tablet } = afar;
   const cut = afar.cut.value;
-  const { role, standing } = afar.facts.value;
+  const { role } = afar.facts.value;
   const writes = role !== "operator" && tablet.live.parts.questioning.value?.respondent === undefined;
   return (
     <Card title={say("tablet.afar.cut")}>
       {cut && <p>{say("tablet.afar.cut_at", { time: moment(cut.at), spoken: span(cut.spoken), allowed: span(cut.allowed) })}</p>}
       {writes && <Key icon="page" onPress={() => beginWriting(tablet)}>{say("tablet.write")}</Key>}
-      {standing.gold === "discussion" && <Key icon="hand" onPress={() => void tablet.act("ask:discussion", { do: "AskToSpeak" })}>{say("tablet.afar.ask_again")}</Key>}
     </Card>
   );
 }

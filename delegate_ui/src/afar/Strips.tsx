@@ -48,11 +48,11 @@ function WayIn({ afar }: AfarProps): JSX.Element | null {
 /** Over a vote: the hall small, and the key of a microphone that may be heard. */
 export function SmallStage({ afar }: AfarProps): JSX.Element | null {
   const { live, joining } = afar.tablet;
-  const { inside, admitted, speech } = afar.facts.value;
+  const { inside, admitted, speech, soundless } = afar.facts.value;
   const state = afar.state.value;
   if (!inside || !admitted) return null;
   const party = live.media.slots.value?.stage[0];
-  const plain = state.is === "listening";
+  const plain = state.is === "listening" && !soundless;
   return (
     <div class={plain ? "af-small plain" : "af-small"}>
       {party && <Frame stream={joining.receiver.incoming.value.stage[0]} name={captionOf(live, party).name} />}

@@ -14,6 +14,7 @@ import type { Tablet } from "../tablet.ts";
 import { isOvertaken } from "../voting-face.ts";
 import type { TabletKey } from "../words.ts";
 import { watchDisplay } from "./display.ts";
+import { watchMissingSound } from "./incoming-sound.ts";
 import { ownParty, whereabouts } from "./places.ts";
 import { type AfarState, type Facts, afarState } from "./state.ts";
 import { type Cut, witnessCut, witnessSparing } from "./witness.ts";
@@ -38,7 +39,8 @@ const UNKNOWN: Standing = { small: [], bold: ["tablet.connecting"], keys: [] };
 
 export function createAfar(tablet: Tablet): Afar {
   const { live, joining } = tablet;
-  const facts = computed(() => ({ ...meetingFacts(tablet), ...deviceFacts(tablet) }));
+  const soundless = watchMissingSound(joining.receiver);
+  const facts = computed(() => ({ ...meetingFacts(tablet), ...deviceFacts(tablet), soundless: soundless.value }));
   const state = computed(() => afarState(facts.value));
   const is = computed(() => state.value.is);
   const afar: Afar = {
@@ -46,7 +48,7 @@ export function createAfar(tablet: Tablet): Afar {
     shown: computed(() => (joining.inside.value || operates(live)) && tablet.view.value.is !== "join"),
     layout: signal("speaker"),
     note: signal(undefined),
-    cut: witnessCut(facts, computed(() => live.parts.agenda.value?.under_way), live.now),
+    cut: witnessCut(facts, live.now),
     spared: witnessSparing(joining.sparing, live.now),
   };
   is.subscribe(() => { afar.note.value = undefined; });

@@ -23,6 +23,8 @@ export interface Facts {
   /** The name of another microphone that hears something. */
   readonly spare: string | undefined;
   readonly receiving: boolean;
+  /** Connected, but no sound arrives. */
+  readonly soundless: boolean;
   /** The browser plays nothing until the page is touched. */
   readonly blocked: boolean;
   /** The line is too narrow for the speaker's picture. */
@@ -142,7 +144,8 @@ function inQuiet(facts: Facts, is: Quiet): Omit<AfarState, "tool"> {
     const rests = facts.moment === "break" && facts.role !== "watcher";
     return { is, told: rests ? { ...standing, bold: ["tablet.afar.self_resting"], small: [["tablet.afar.resumes"]] } : standing };
   }
-  const bold: Phrase = [`tablet.afar.is_${is}`];
+  const soundless = facts.soundless && (is === "listening" || is === "weak");
+  const bold: Phrase = [soundless ? "tablet.afar.no_sound" : `tablet.afar.is_${is}`];
   if (is === "listening" || is === "weak" || is === "connecting") {
     const urgent = owed(standing).gold !== undefined || facts.speech !== undefined;
     return { is, told: urgent ? standing : { ...standing, bold, small: [...standing.small.slice(0, 1), standing.bold] } };

@@ -8,14 +8,13 @@ import type { Facts } from "./state.ts";
 /** In milliseconds. */
 export interface Cut { readonly at: number; readonly spoken: number; readonly allowed: number }
 
-/** Kept beyond the speech: until one is heard again, waits again, or the item is another. */
-export function witnessCut(facts: ReadonlySignal<Facts>, item: ReadonlySignal<string | undefined>, now: ReadonlySignal<number>): ReadonlySignal<Cut | undefined> {
+/** Kept until one is heard again or the speech ends. */
+export function witnessCut(facts: ReadonlySignal<Facts>, now: ReadonlySignal<number>): ReadonlySignal<Cut | undefined> {
   const cut = signal<Cut | undefined>(undefined);
   let heardIn: string | undefined;
-  item.subscribe(() => { cut.value = undefined; });
-  facts.subscribe(({ speech, mayBeHeard, standing, moment }) => {
-    if (mayBeHeard || standing.place !== undefined || moment !== "open") cut.value = undefined;
-    else if (speech !== undefined && speech.id === heardIn) {
+  facts.subscribe(({ speech, mayBeHeard, moment }) => {
+    if (mayBeHeard || speech === undefined || moment !== "open") cut.value = undefined;
+    else if (speech.id === heardIn) {
       const allowed = speech.allowed / 1000;
       cut.value = { at: now.peek() / 1000, allowed, spoken: allowed - speechLeft(speech, now.peek()) };
     }
