@@ -149,7 +149,8 @@ async def is_cut(page: Page, chair: HybridScreen) -> None:
     await fits(page, "writing")
     await key(page, "Trở lại").click()
     await chair.ask(EndSpeech(speech=chair.parts["floor"]["speech"]["id"]))
-    await key(page, "Đăng ký phát biểu lần nữa").click()
+    await page.get_by_text("Chủ tọa đã ngắt micro").wait_for(state="detached")
+    await press_due(page, "Đăng ký phát biểu")
     await key(page, "Rút đăng ký").wait_for()
 
 
