@@ -7,6 +7,7 @@ import { CombTally } from "../parts/CombTally.tsx";
 import { Icon } from "../parts/Icon.tsx";
 import type { AttendancePart } from "../protocol.ts";
 import { delegatesShutOut } from "../shut-out.ts";
+import { attendingRemotely } from "./facts.ts";
 import { HallSeats } from "./HallSeats.tsx";
 import { presence } from "./plan.ts";
 import { type SceneProps, Wall } from "./Wall.tsx";
@@ -22,7 +23,7 @@ export function Attendance({ picture, now }: SceneProps): JSX.Element {
           <div class="w-big">{roll?.present ?? 0}<i>/{roll?.total ?? 0}</i></div>
           <p class="w-group">{say("hall.present", { count: roll?.total ?? 0 })}</p>
           {roll && <Quorum roll={roll} />}
-          {roll && <Apart roll={roll} />}
+          {roll && <Apart roll={roll} picture={picture} />}
         </div>
         <HallSeats picture={picture} stateOf={presence(picture)} />
       </div>
@@ -40,12 +41,14 @@ function Quorum({ roll }: { roll: AttendancePart }): JSX.Element {
   );
 }
 
-function Apart({ roll }: { roll: AttendancePart }): JSX.Element {
+function Apart({ roll, picture }: { roll: AttendancePart } & Pick<SceneProps, "picture">): JSX.Element {
+  const { atSites, atHome } = attendingRemotely(roll, picture.people);
   return (
     <p class="w-apart">
       <span>{text("words.absent")} <b>{roll.absent}</b></span>
       {delegatesShutOut(roll) > 0 && <span>{text("words.seat_shut_out")} <b>{delegatesShutOut(roll)}</b></span>}
-      {roll.online > 0 && <span>{say("hall.at_sites")} <b>{roll.online}</b></span>}
+      {atSites > 0 && <span>{say("hall.at_sites")} <b>{atSites}</b></span>}
+      {atHome > 0 && <span>{text("words.at_home")} <b>{atHome}</b></span>}
     </p>
   );
 }

@@ -1,7 +1,9 @@
 /** What the scenes tell, taken from the hub's parts: which item, who is next, where somebody belongs. */
 
 import { numberOf } from "../figures.ts";
-import type { AgendaPart, PeoplePart, PersonShape } from "../protocol.ts";
+import { HOME } from "../media/party.ts";
+import type { AgendaPart, AttendancePart, PeoplePart, PersonShape } from "../protocol.ts";
+import { isShutOut } from "../shut-out.ts";
 import type { Picture } from "./picture.ts";
 import { say } from "./words.ts";
 
@@ -33,6 +35,13 @@ export function belonging(picture: Picture, person: PersonShape | undefined): re
   const site = room?.kind === "remote" ? room.name : undefined;
   if (lines.length === 0 && person.title !== "") return site === undefined ? [person.title] : [person.title, site];
   return site === undefined ? lines : [...lines.slice(0, 1), site];
+}
+
+/** Splits the delegates who attend online into those at remote sites and those at home. */
+export function attendingRemotely(roll: AttendancePart, people: PeoplePart | undefined): { atSites: number; atHome: number } {
+  const counts = (id: string): boolean => people?.people[id]?.mandate === true && !isShutOut(roll, id);
+  const atHome = Object.entries(roll.people).filter(([id, { kind, room }]) => kind === "online" && room === HOME && counts(id)).length;
+  return { atSites: roll.online - atHome, atHome };
 }
 
 /** The parts of a day as the office wrote it, `2026-12-08` or with a time behind it. */

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { countsSeen, presenceAt, share, speechLeft, voteClock } from "../../../../hub/client/figures.ts";
 import type { PersonShape, VotePart } from "../../../../hub/client/protocol.ts";
-import { afterBreak, belonging, dayOf, entryOf, sessionWords, shortCouncil, together } from "../../../../hub/client/scenes/facts.ts";
+import { afterBreak, attendingRemotely, belonging, dayOf, entryOf, sessionWords, shortCouncil, together } from "../../../../hub/client/scenes/facts.ts";
 import { PICTURE, VOTE } from "./hall.ts";
 
 const SECOND = 1_000_000;
@@ -91,4 +91,12 @@ test("a vote halted for its quorum says who is there now, not who was at its ope
 
 test("the first session is named in words", () => {
   assert.deepEqual(["1", "01", "11"].map(sessionWords), ["Kỳ họp thứ nhất", "Kỳ họp thứ nhất", "Kỳ họp thứ 11"]);
+});
+
+test("delegates at home are not counted at remote sites, and guests and those shut out not at all", () => {
+  const online = (room: string) => ({ kind: "online", at: 0, room, how: "self" }) as const;
+  const people = { A1: online("home"), A2: { ...online("home"), kind: "left_early" }, A3: online("ks"), A4: online("ks"), V1: online("home") } as const;
+  const roll = { total: 4, present: 3, online: 3, absent: 1, needed: 3, quorate: true, people };
+  assert.deepEqual(attendingRemotely(roll, PICTURE.people), { atSites: 2, atHome: 1 });
+  assert.deepEqual(attendingRemotely({ ...roll, online: 0, shut_out: ["A1", "A3", "A4"] }, PICTURE.people), { atSites: 0, atHome: 0 });
 });
