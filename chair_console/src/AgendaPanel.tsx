@@ -2,14 +2,17 @@
 
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { useRef } from "preact/hooks";
 import { hour } from "../../hub/client/format.ts";
+import { currentIndex } from "../../hub/client/item-state.ts";
+import { useFollowing } from "../../hub/client/parts/following.ts";
 import { Key } from "../../hub/client/parts/Key.tsx";
+import { useOneTabStop } from "../../hub/client/parts/one-tab-stop.ts";
 import { AgendaRow } from "../../hub/client/parts/Rows.tsx";
 import { budget, forecast } from "./delay.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, plannedHour, sittingOf } from "./facts.ts";
-import { type Entry, firstInView, shown } from "./programme.ts";
+import { type Entry, shown } from "./programme.ts";
 import { hasTimetable } from "./room.ts";
 import { useWholeRows } from "./whole-rows.ts";
 import { say } from "./words.ts";
@@ -34,27 +37,24 @@ export function AgendaPanel({ desk }: { desk: Desk }): JSX.Element {
 
 function Lines({ list, f, open }: { list: readonly Entry[]; f: Facts; open: () => void }): JSX.Element {
   const rows = useRef<HTMLOListElement>(null);
-  const first = firstInView(list);
+  const current = currentIndex(list);
   useWholeRows(rows, f);
-  const fresh = f.fresh;
-  useEffect(() => {
-    const row = rows.current?.children[first];
-    if (row instanceof HTMLElement && rows.current) rows.current.scrollTop = Math.floor(row.offsetTop - rows.current.offsetTop);
-  }, [first, list.length, fresh]);
+  useFollowing(rows, current, `${list.length} ${f.fresh}`);
+  const { stop, listeners } = useOneTabStop(current);
   return (
-    <ol class="rows" ref={rows}>
-      {list.map((entry) => <ItemRow key={entry.item.id} entry={entry} f={f} open={open} />)}
+    <ol class="rows" ref={rows} {...listeners}>
+      {list.map((entry, index) => <ItemRow key={entry.item.id} entry={entry} f={f} open={open} tabStop={index === stop} />)}
     </ol>
   );
 }
 
-function ItemRow({ entry, f, open }: { entry: Entry; f: Facts; open: () => void }): JSX.Element {
+function ItemRow({ entry, f, open, tabStop }: { entry: Entry; f: Facts; open: () => void; tabStop: boolean }): JSX.Element {
   const { item, number, state } = entry;
   const now = state === "now";
   const time = now
     ? item.minutes > 0 ? { budget: budget(item.used, item.started_at, item.minutes, f.now) } : {}
     : item.minutes > 0 ? { minutes: item.minutes } : {};
-  return <AgendaRow number={number} title={item.title} state={state === "dropped" ? "done" : state} onPress={() => { pressedItem.value = item.id; open(); }} {...time} />;
+  return <AgendaRow number={number} title={item.title} state={state === "dropped" ? "done" : state} tabStop={tabStop} onPress={() => { pressedItem.value = item.id; open(); }} {...time} />;
 }
 
 function Ends({ f }: { f: Facts }): JSX.Element | null {

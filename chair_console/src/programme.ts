@@ -22,14 +22,6 @@ export function shown(agenda: AgendaPart | undefined): readonly Entry[] {
   return entries(agenda).filter(({ state }) => state !== "dropped");
 }
 
-/** The line the list begins with: the one before the current, so that one sees where it comes from. */
-export function firstInView(list: readonly Entry[]): number {
-  const now = list.findIndex(({ state }) => state === "now");
-  if (now >= 0) return Math.max(0, now - 1);
-  const next = list.findIndex(({ state }) => state === "next");
-  return next < 0 ? Math.max(0, list.length - 1) : Math.max(0, next - 1);
-}
-
 export interface SittingLines {
   readonly sitting: SittingShape | undefined;
   readonly lines: readonly Entry[];

@@ -18,11 +18,3 @@ export function entries(agenda: AgendaPart): readonly Entry[] {
     return [{ id, number: index + 1, title: item.title, state: stateOf(agenda, item) }];
   });
 }
-
-/** What the list brings into view: the line before the current one, so that one sees where it comes from. */
-export function firstInView(list: readonly Entry[]): number {
-  const now = list.findIndex(({ state }) => state === "now");
-  if (now >= 0) return Math.max(0, now - 1);
-  const next = list.findIndex(({ state }) => state === "next");
-  return next < 0 ? Math.max(0, list.length - 1) : Math.max(0, next - 1);
-}

@@ -10,3 +10,9 @@ export function stateOf(agenda: AgendaPart | undefined, item: ItemShape): ItemSt
   if (item.handed_out) return "handed_out";
   return item.stage === "finished" || item.decided ? "done" : "next";
 }
+
+/** The index of the item under way, else of the next one, else of the last. */
+export function currentIndex(list: readonly { readonly state: string }[]): number {
+  const indexes = ["now", "next"].map((wanted) => list.findIndex(({ state }) => state === wanted));
+  return indexes.find((index) => index >= 0) ?? list.length - 1;
+}

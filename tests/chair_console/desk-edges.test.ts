@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { deviceLines } from "../../chair_console/src/devices.ts";
 import { itemActs } from "../../chair_console/src/item-acts.ts";
 import { type Pressed, keyAct } from "../../chair_console/src/keys.ts";
-import { firstInView, onto, shown, step } from "../../chair_console/src/programme.ts";
+import { onto, shown, step } from "../../chair_console/src/programme.ts";
 import { happening, scenes } from "../../chair_console/src/scenes.ts";
 import { seatPhase } from "../../chair_console/src/seats.ts";
 import { attemptOf, countsOf } from "../../chair_console/src/tally.ts";
@@ -60,7 +60,6 @@ test("what can be done with an item depends on where it stands", () => {
 test("the list begins with the line before the current one, without what was dropped", () => {
   const list = shown(agenda([item("1", { stage: "finished" }), item("2", { stage: "dropped" }), item("3"), item("4")], { under_way: "4" }));
   assert.deepEqual(list.map(({ number }) => number), [1, 3, 4]);
-  assert.equal(firstInView(list), 1);
 });
 
 test("a vote can be shown while it runs, a result once it is declared", () => {

@@ -1,7 +1,8 @@
 // What this device keeps by itself: an opinion being written and which messages were read.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { entries, firstInView } from "../../delegate_ui/src/agenda.ts";
+import { entries } from "../../delegate_ui/src/agenda.ts";
+import { currentIndex } from "../../hub/client/item-state.ts";
 import { createDrafts, readDraft } from "../../delegate_ui/src/draft.ts";
 import { callOf, createReading, messagesOf } from "../../delegate_ui/src/notices.ts";
 import { revealed, stateOf } from "../../delegate_ui/src/seats.ts";
@@ -111,11 +112,11 @@ test("a dropped item leaves the list and the others keep their numbers", () => {
   assert.equal(numberOf(part, "x"), undefined);
 });
 
-test("the list begins with the line before the current one", () => {
-  assert.equal(firstInView(entries(agenda(item("a", "finished"), item("b", "finished"), item("c", "under_way")))), 1);
-  assert.equal(firstInView(entries(agenda(item("a", "under_way")))), 0);
-  assert.equal(firstInView(entries(agenda(item("a", "finished"), item("b", "planned")))), 0);
-  assert.equal(firstInView([]), 0);
+test("the current line is the item under way, else the next, else the last", () => {
+  assert.equal(currentIndex(entries(agenda(item("a", "finished"), item("b", "finished"), item("c", "under_way")))), 2);
+  assert.equal(currentIndex(entries(agenda(item("a", "under_way")))), 0);
+  assert.equal(currentIndex(entries(agenda(item("a", "finished"), item("b", "planned")))), 1);
+  assert.equal(currentIndex(entries(agenda(item("a", "finished"), item("b", "finished")))), 1);
 });
 
 test("seats show presence and floor, and choices only once they are revealed", () => {

@@ -93,6 +93,8 @@ export interface AgendaRowProps {
   /** Time used against planned, for the item under way. */
   budget?: Budget;
   onPress?: () => void;
+  /** False for the rows that only the arrow keys reach. */
+  tabStop?: boolean;
 }
 
 export function AgendaRow(props: AgendaRowProps): JSX.Element {
@@ -102,7 +104,7 @@ export function AgendaRow(props: AgendaRowProps): JSX.Element {
     <li class={`ag ${state}`} aria-current={state === "now" ? "step" : undefined}>
       <i>{state === "done" ? <Icon name="done" /> : number}</i>
       {props.onPress
-        ? <button type="button" class="go" onClick={props.onPress}><span class="tx">{title}</span></button>
+        ? <button type="button" class="go" tabIndex={props.tabStop === false ? -1 : 0} onClick={props.onPress}><span class="tx">{title}</span></button>
         : <span class="tx">{title}</span>}
       {words && <span class="vh">({words})</span>}
       {props.minutes !== undefined && <em>{planned(props.minutes)}</em>}
