@@ -15,7 +15,7 @@ export function HallSeats({ picture, stateOf }: { picture: Picture; stateOf: Sta
   if (!whole || !near || near.hall.length + near.presidium.length === 0) return null;
   const sites = grouped(whole.sites, text("words.remote_site"));
   return (
-    <div class="w-seats">
+    <div class="w-seats" data-box>
       <SeatPlan plan={near} view="wall" stateOf={stateOf} noTable />
       {sites.length > 0 && (
         <ul class="w-sites">

@@ -33,7 +33,7 @@ export function Result(props: SceneProps): JSX.Element | null {
   const style = styleOf(props);
   const { kind, title, lines } = wallMatter(picture, vote);
   return (
-    <Wall picture={picture} now={now} name="result" vote={vote} steps={7} class={`as-${style}${lines.length > 0 ? " w-listed" : ""}`}>
+    <Wall picture={picture} now={now} name="result" vote={vote} steps={10} class={`as-${style}${lines.length > 0 ? " w-listed" : ""}`}>
       <Question vote={{ ...vote, title }} kind={kind} />
       {lines.length > 0 && <Matter lines={lines} since={vote.declared_at ?? 0} now={now} />}
       <div class="w-box">

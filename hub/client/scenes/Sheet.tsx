@@ -35,7 +35,7 @@ export function SheetVote({ picture, now }: SceneProps): JSX.Element | null {
   const uneven = sheet.parts !== undefined || sheet.lines.some(({ name }) => isWide(name));
   const { entries, page } = entriesAt(sheet, lines, (uneven ? NAMES - 2 : NAMES) - 2 * stripRows(vote), now.value);
   return (
-    <Wall picture={picture} now={now} name="sheet-vote" vote={vote}>
+    <Wall picture={picture} now={now} name="sheet-vote" vote={vote} steps={5}>
       <header class="w-sheet-head">
         <div>
           <div class="w-kind">{headOf(picture, vote, sheet)}</div>
@@ -43,7 +43,7 @@ export function SheetVote({ picture, now }: SceneProps): JSX.Element | null {
         </div>
         <Clock picture={picture} vote={vote} now={now} />
       </header>
-      <ul class={`w-names${isLong(sheet, stripRows(vote)) ? " two" : ""}`}>
+      <ul class={`w-names${isLong(sheet, stripRows(vote)) ? " two" : ""}`} data-box>
         {entries.map((entry) => ("post" in entry
           ? <li key={entry.post.id} class="w-post">{unbroken(postWord(entry.post))}</li>
           : <li key={entry.row}><i>{entry.row + 1}</i><span>{sheet.lines[entry.row]?.name}</span></li>))}
@@ -103,9 +103,9 @@ export function SheetResult({ picture, now }: SceneProps): JSX.Element | null {
   };
   const { entries, page } = entriesAt(sheet, height, (sheet.kind === "election" ? RESULTS + 1 : RESULTS) - stripRows(vote) - (vote.unreached ? 1 : 0), now.value);
   return (
-    <Wall picture={picture} now={now} name="sheet-result" vote={vote} class={`w-marks-${sheet.marks.length} w-of-${sheet.kind}`}>
+    <Wall picture={picture} now={now} name="sheet-result" vote={vote} steps={5} class={`w-marks-${sheet.marks.length} w-of-${sheet.kind}`}>
       <Question vote={vote} kind={matterOf(picture, vote).kind} />
-      <div class="w-figures">
+      <div class="w-figures" data-box>
         <div class="w-row w-heads">
           <span class="w-papers">{sayBallot("ballots.valid")} <b>{result.valid}/{result.returned}</b></span>
           {sheet.marks.map((mark) => <span key={mark} class="w-mark-head"><SheetMark mark={mark} filled pair={sheet.marks.length === 2} /><span>{unbroken(headWord(mark))}</span></span>)}

@@ -1,6 +1,6 @@
 /**
  * Letters as large as the wall takes them: a scene says in its style how it looks at each step, and the first step
- * at which nothing is cut is taken. Sizes never leave the steps, so that no text falls below what the last row reads.
+ * at which nothing is cut is taken. Only a very long title above figures or names falls below what the last row reads.
  */
 
 import type { RefObject } from "preact";
