@@ -79,8 +79,10 @@ function Who({ desk, f, heardAt }: { desk: Desk; f: Facts; heardAt: number }): J
         {sitting?.closed && <em class="tag"><Icon name="lock" />{say("desk.private_short")}</em>}
         {inGroup(f) && <em class="tag">{f.session?.rooms[f.room ?? ""]?.name}</em>}
         <Recorded desk={desk} />
-        <span class="yields">{f.fresh ? sitting && (f.session?.host ? whenHeld(sitting) : dayAndPart(sitting)) : say("desk.figures_stopped", { time: moment(heardAt / 1000) })}</span>
-        {f.fresh && <span class="stands">{` · ${told(stage)}`}</span>}
+        <span class="sitting">
+          <span class="yields">{f.fresh ? sitting && (f.session?.host ? whenHeld(sitting) : dayAndPart(sitting)) : say("desk.figures_stopped", { time: moment(heardAt / 1000) })}</span>
+          {f.fresh && <span class="stands">{` · ${told(stage)}`}</span>}
+        </span>
       </span>
     </div>
   );

@@ -65,7 +65,7 @@ export function Head({ number, kind, title, folded, whole }: HeadProps): JSX.Ele
         {number !== undefined && <><b>{say("words.item", { number })}</b> · </>}
         {told(kind)}
       </div>
-      <h1 id="now" class={`serif${folded ? " c2" : ""}${size}`} title={folded ? title : undefined}>{title}</h1>
+      <h1 id="now" class={`serif${folded ? " c2" : ""}${size}`} title={whole ? undefined : title}>{title}</h1>
     </div>
   );
 }
