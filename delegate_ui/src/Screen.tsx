@@ -39,6 +39,7 @@ import { NowPanel } from "./NowPanel.tsx";
 import { pageOf } from "./page.ts";
 import { PastVote, PastVotes } from "./PastVotes.tsx";
 import { AskEdge, AskView, QuestionsView } from "./Questions.tsx";
+import { Scroller } from "./Scroller.tsx";
 import { SheetCover } from "./SheetCover.tsx";
 import type { Tablet } from "./tablet.ts";
 import { TakingBack, TakingBackEdge } from "./TakingBack.tsx";
@@ -104,11 +105,11 @@ function Meeting({ afar }: AfarProps): JSX.Element {
   const { tablet } = afar;
   const remote = afar.shown.value;
   return (
-    <>
+    <Scroller afar={afar}>
       {remote ? <AfarHeader afar={afar} /> : <Header tablet={tablet} />}
       <Strips afar={afar} />
       {remote ? <AfarSitting afar={afar}><Right tablet={tablet} /></AfarSitting> : <Panels tablet={tablet} />}
-    </>
+    </Scroller>
   );
 }
 

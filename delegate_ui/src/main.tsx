@@ -37,6 +37,7 @@ import "./documents/draft-check.css";
 import "./documents/notes/notes.css";
 import "../../hub/client/presenting/presenter.css";
 import "./documents/offline/offline.css";
+import "./compact.css";
 import { createTablet, ownerOf } from "./tablet.ts";
 import { watchTodos } from "./todos.ts";
 import { guest } from "./words.ts";

@@ -10,6 +10,7 @@ import "../../tablet.css";
 import "../reader.css";
 import "../notes/notes.css";
 import "./offline.css";
+import "../../compact.css";
 import { wide } from "../layout.ts";
 import { plugNotes } from "../notes/plugin.tsx";
 import { createReader } from "../reader.ts";
