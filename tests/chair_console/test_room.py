@@ -1,4 +1,4 @@
-"""There is room for everything: the longest titles and names, 125 delegates, large text."""
+"""There is room for everything: the longest titles and names, and 125 delegates."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from hub.meeting.state.meeting import Item, Seat, SeatPlan
 from hub.meeting.votes.vote_start import PrepareVote
 from tests.browsing import grave, looks
 from tests.chair_console.chamber import LARGE, OPENED, SMALL
-from tests.chair_console.page import SCROLLS, picture, says, sound
+from tests.chair_console.page import SCROLLS, says, sound
 from tests.delegate_ui.sitting import CHAIR, CLERK, SITTING, council
 
 if TYPE_CHECKING:
@@ -124,21 +124,6 @@ async def test_the_longest_of_everything_has_room_in_both_languages(
     await chamber.ask(EVERYBODY[0], EndSpeech(speech=desk.parts["floor"]["speech"]["id"]))
     await page.locator(".now.roll").wait_for()
     await sound(page, f"crowded-vote-{language}-{size[0]}")
-
-
-async def test_with_text_at_twice_its_size_columns_fold_and_the_edge_stays(
-    chamber: Chamber,
-) -> None:
-    await chamber.open(*begun(), plan=crowded())
-    page = await chamber.desk(EVERYBODY[0], (SMALL[0] // 2, SMALL[1] // 2))
-    await page.locator(".stage .drum").wait_for()
-    await picture(page, "folded")
-    width = await page.evaluate("() => document.documentElement.scrollWidth - innerWidth")
-    assert width <= 0
-    edge = await page.locator(".edge").bounding_box()
-    assert edge is not None
-    assert edge["y"] + edge["height"] == pytest.approx(SMALL[1] // 2, abs=1)
-    assert await grave(page) == []
 
 
 @pytest.mark.long

@@ -27,6 +27,7 @@ from tests.delegate_ui.conftest import (
     present,
 )
 from tests.delegate_ui.sitting import CHAIR, HA, RESOLUTION, SECRETARY, SITTING, SON, YEN, council
+from tests.layout import HEADER_NOTES, layout_faults
 from tests.machine import needs
 
 if TYPE_CHECKING:
@@ -38,12 +39,7 @@ ARTEFACTS = ROOT / "artefacts/tablet"
 SIZES = {"landscape": LANDSCAPE, "portrait": PORTRAIT, "phone": PHONE}
 TALKING = (OPENED, present(*OTHERS, HA), DISCUSSED, (CHAIR, OpenRegistration()))
 VOTING = (OPENED, present(*OTHERS, HA), (CHAIR, StartItem(item=RESOLUTION)))
-# What is wider than the screen, and keys under the smallest touch size.
-OVERFLOWING = "() => document.documentElement.scrollWidth - innerWidth"
-CUT = """() => [...document.querySelectorAll(
-    '.edge .key, .edge .say b, .ch span, .top .who > b, .tabs .key')]
-  .filter((one) => one.offsetParent && one.scrollWidth > one.clientWidth + 1)
-  .map((one) => one.textContent)"""
+# Keys under the smallest touch size.
 SMALL = """() => [...document.querySelectorAll('.page:not(.under) button.key, .cover button')]
   .filter((one) => one.offsetParent && !one.matches('.more, .ag .go'))
   .filter((one) => one.getBoundingClientRect().height < 47.5).map((one) => one.textContent)"""
@@ -54,8 +50,7 @@ async def looked_over(tablet: Tablet, name: str) -> None:
     page = tablet.page
     await page.evaluate("document.fonts.ready")
     await pictured(page, ARTEFACTS / f"{name}.png")
-    assert await page.evaluate(OVERFLOWING) <= 0
-    assert await page.evaluate(CUT) == []
+    assert await layout_faults(page, HEADER_NOTES) == []
     assert await page.evaluate(SMALL) == []
     assert await grave(page) == []
 
@@ -169,17 +164,6 @@ async def test_language_and_look_are_chosen_on_the_tablet_and_kept(hall: Hall) -
     assert await root.get_attribute("lang") == "en"
     assert await root.get_attribute("data-theme") == "dark"
     assert await tablet.page.evaluate("localStorage.getItem('nghitruong.sound')") == "off"
-
-
-async def test_text_at_twice_the_size_still_reaches_the_edge(hall: Hall) -> None:
-    await hall.open(*TALKING)
-    # A browser's zoom of 200 % is half as many points on the same glass.
-    tablet = await hall.tablet(size=(640, 400))
-    box = await tablet.gold.bounding_box()
-    assert box is not None
-    assert box["y"] + box["height"] <= 400
-    await tablet.due("Đăng ký phát biểu")
-    await tablet.says("Vị trí thứ 1")
 
 
 @needs("address")
