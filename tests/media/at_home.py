@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from tests.browsing import grave, pictured
 from tests.delegate_ui.conftest import RESTED
+from tests.layout import HEADER_NOTES, layout_faults
 
 if TYPE_CHECKING:
     from playwright.async_api import Locator, Page
@@ -15,37 +16,15 @@ ARTEFACTS = Path(__file__).resolve().parents[2] / "artefacts/home"
 LAPTOP = (1366, 768)
 SIZES = ((390, 844), (360, 640), (844, 390), (800, 1280), LAPTOP)
 SPEAKERS_PICTURE = ".af-tile.staged video:not(.dark)"
-# Each line of text, icon and picture, as far as it is in sight, against every other; then whether
-# the band and every key of the edge are whole. Lines are trimmed to the height of their letters.
-FAULTS = """() => {
-  const root = document.querySelector('.cover') ?? document.querySelector('.page');
-  const shared = (a, b) => ({left: Math.max(a.left, b.left), right: Math.min(a.right, b.right),
-    top: Math.max(a.top, b.top), bottom: Math.min(a.bottom, b.bottom)});
-  const area = (a) => Math.max(0, a.right - a.left - 1) * Math.max(0, a.bottom - a.top - 1);
-  const inSight = (box, at) => !at ? box : inSight(getComputedStyle(at).overflow === 'visible'
-    ? box : shared(box, at.getBoundingClientRect()), at.parentElement);
-  const printed = [], faults = [], texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
-  const add = (name, box, at) => at.checkVisibility({opacityProperty: true,
-    visibilityProperty: true}) && printed.push({name, at, ...inSight(box, at)});
-  while (texts.nextNode()) {
-    const text = texts.currentNode, range = new Range();
-    range.selectNode(text);
-    for (const {left, right, top, bottom, height} of range.getClientRects())
-      add(text.data, {left, right, top: top + height / 6, bottom: bottom - height / 6},
-        text.parentElement);
-  }
-  for (const one of root.querySelectorAll('video, .ic, .level-bars'))
-    add(one.getAttribute('class'), one.getBoundingClientRect(), one);
-  printed.forEach((a, n) => printed.slice(n + 1).forEach((b) =>
-    a.at !== b.at && area(shared(a, b)) > 0 && faults.push(`${a.name} over ${b.name}`)));
-  const kept = '.af-band, .af-band .drum, .af-sheet h2, .af-edge .key, .af-microphone, .ch, .menu';
-  for (const one of root.querySelectorAll(kept)) {
-    const box = one.getBoundingClientRect();
-    if (area(inSight(box, one)) <= .98 * area(box) || one.scrollWidth > one.clientWidth + 1)
-      faults.push(`${one.textContent} is cut`);
-  }
-  return faults;
-}"""
+# What must be in sight without scrolling, unless the screen is so low that the page scrolls as one.
+OUT_OF_SIGHT = """() => [...(document.querySelector('.cover') ?? document).querySelectorAll(
+    '.af-band, .af-band .drum, .af-sheet h2, .af-edge .key, .af-microphone, .ch, .menu')]
+  .filter((one) => one.checkVisibility() && !one.closest('.scroller')?.clientHeight)
+  .filter((one) => {
+    const {top, bottom, left, width} = one.getBoundingClientRect();
+    const at = (y) => document.elementFromPoint(left + width / 2, y);
+    return !one.contains(at(top + 2)) || !one.contains(at(bottom - 2));
+  }).map((one) => `${one.textContent} is out of sight`)"""
 
 
 def key(page: Page, words: str) -> Locator:
@@ -80,5 +59,6 @@ async def fits(page: Page, name: str) -> None:
     for width, height in SIZES:
         await page.set_viewport_size({"width": width, "height": height})
         await pictured(page, ARTEFACTS / f"{name}-{width}.png")
-        faults += [f"{name} at {width}: {fault}" for fault in await page.evaluate(FAULTS)]
+        found = [*await layout_faults(page, HEADER_NOTES), *await page.evaluate(OUT_OF_SIGHT)]
+        faults += [f"{name} at {width}: {fault}" for fault in found]
     assert [*faults, *await grave(page)] == []

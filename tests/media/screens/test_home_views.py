@@ -28,7 +28,7 @@ from tests.delegate_ui.sitting import (
     SITTING,
     TECHNICIAN,
 )
-from tests.media.at_home import FAULTS, SPEAKERS_PICTURE, fits, from_menu, key, press_due, reaches
+from tests.media.at_home import SPEAKERS_PICTURE, fits, from_menu, key, press_due, reaches
 from tests.media.devices import Grey, Tone
 from tests.media.machines import Machine, a_machine, glance
 from tests.media.screens.test_home import NEIGHBOURS, at_the_door
@@ -119,6 +119,7 @@ async def votes(page: Page, home: Machine, chair: HybridScreen) -> None:
     await chair.ask(OpenVote(vote=vote))
     await page.locator(".af-small video:not(.dark)").wait_for()
     assert await home.card.sounds()
+    await page.get_by_text("Tiếng hội trường vẫn bật").wait_for()
     await fits(page, "vote")
     await page.locator(".ch.for").click()
     await chair.until(lambda parts: parts["vote"]["pressed"] == 1)
@@ -166,8 +167,6 @@ async def test_a_listener_whose_browser_holds_the_sound_back_touches_once(hall: 
         assert await home.card.sounds()
         await page.get_by_text("Dự không có micro").wait_for()
         await fits(page, "no-microphone")
-        await page.locator(".af-band small").evaluate("(one) => { one.style.marginTop = '-1.5em' }")
-        assert await page.evaluate(FAULTS), "the measure sees a line that lies on another"
 
 
 @pytest.mark.parametrize("who", [INVITEE, OBSERVER])
