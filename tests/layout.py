@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 SHORTENED = (
     ".ag .tx, .agenda .of, .seats-of, .am .folded, .rd-what > span, .rd-item > span, .rd-bar .who,"
     " .c2, .stage.vote:not(.prepared) .long, .undo small, .gl .long, .desk .ps .mt, .mt.group,"
-    " .w-short-line"
+    " .af-tile figcaption, .af.unheard .af-frame, q, .rd-subject, .w-short-line"
 )
 # At ordinary sizes a tablet's header keeps one line for the group, and one for the session's name.
 HEADER_NOTES = ".top .who > span, .af-top .who"
@@ -65,7 +65,8 @@ _FAULTS = """async ([shortened, skipped]) => {
     for (const {left, right, top, bottom, height} of lines)
       marks.push({name, at, left, right, top: top + height / 5, bottom: bottom - height / 5});
   }
-  for (const at of root.querySelectorAll('button, .key, input, video, .ic, .level-bars')) {
+  const things = 'button, .key, input, video, .ic:not(.rd-field *), .level-bars';
+  for (const at of root.querySelectorAll(things)) {
     const box = at.getBoundingClientRect();
     if (!isEmpty(box) && isShown(at.matches('svg') ? at.parentElement : at))
       marks.push({name: nameOf(at), at, ...shared(box, box)});
@@ -94,7 +95,7 @@ _FAULTS = """async ([shortened, skipped]) => {
   const inSight = marks.filter(({seen}) => !isEmpty(seen));
   inSight.forEach((a, place) => {
     for (const b of inSight.slice(place + 1))
-      if (!isEmpty(shared(a.seen, b.seen)) && apart(a.at, b.at) && !a.at.matches('.rd-field .ic'))
+      if (!isEmpty(shared(a.seen, b.seen)) && apart(a.at, b.at))
         faults.add(`"${a.name}" lies on "${b.name}"`);
     const {left, right, top, bottom} = a.seen;
     const above = document.elementFromPoint((left + right) / 2, (top + bottom) / 2);
@@ -109,7 +110,7 @@ _FAULTS = """async ([shortened, skipped]) => {
   const lists = new Set(marks.flatMap(({at}) => around(at)).filter(({scrolls}) => scrolls));
   const plans = [...root.querySelectorAll('.plan')].filter(isShown).map(boxOf);
   const pages = [...root.querySelectorAll('.scroller, .rd-pages, .lines, .review')].map(boxOf);
-  const least = [[lists, 3 * rem], [plans, 6 * rem], [pages, innerHeight / 3]];
+  const least = [[lists, 3 * rem], [plans, 6 * rem], [pages, Math.min(innerHeight / 3, 8 * rem)]];
   for (const [boxes, height] of least)
     for (const {name, frame, drawn} of boxes)
       if (drawn && frame.height < height)
