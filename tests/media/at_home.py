@@ -61,4 +61,5 @@ async def fits(page: Page, name: str) -> None:
         await pictured(page, ARTEFACTS / f"{name}-{width}.png")
         found = [*await layout_faults(page, HEADER_NOTES), *await page.evaluate(OUT_OF_SIGHT)]
         faults += [f"{name} at {width}: {fault}" for fault in found]
-    assert [*faults, *await grave(page)] == []
+    faults += await grave(page)
+    assert not faults, "\n".join(faults)
