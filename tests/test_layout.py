@@ -31,7 +31,7 @@ from hub.meeting.state.meeting import Room
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from tests.browsing import QUICK, ROOT, started
+from tests.browsing import ROOT
 from tests.delegate_ui.conftest import OTHERS, present
 from tests.delegate_ui.sitting import (
     CHAIR,
@@ -50,8 +50,9 @@ from tests.delegate_ui.sitting import (
 from tests.delegate_ui.test_sheet import persons
 from tests.layout import Size, faults_at, layout_faults
 from tests.media.at_home import from_menu, key, opens_microphone, press_due, reaches
-from tests.media.pages import FLAGS
+from tests.media.pages import talking_browser
 from tests.media.test_afar import Screens
+from tests.media.test_browsers import a_tone
 from tests.media.through_hub import a_hall
 from tests.office.documents.papers import TEXT, papers_in
 from tests.pace import PATIENCE_MS
@@ -290,8 +291,10 @@ def file_a_paper(data: Path) -> None:
 @pytest.mark.usefixtures("bundled")
 async def test_nothing_is_cut_or_covered_in_any_phase(tmp_path: Path) -> None:
     assert len(TITLE) == 400
-    options = QUICK | {"args": [*QUICK["args"], *FLAGS, "--use-fake-ui-for-media-stream"]}
-    async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as served, started(options) as browser:
+    async with (
+        a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as served,
+        talking_browser(a_tone(tmp_path)) as browser,
+    ):
         await served.opens(plan())
         await asyncio.to_thread(file_a_paper, served.hub.data)
         screens, window = Screens(served, browser), (1280, 720)
