@@ -50,9 +50,9 @@ from tests.delegate_ui.sitting import (
 from tests.delegate_ui.test_sheet import persons
 from tests.layout import Size, faults_at, layout_faults
 from tests.media.at_home import from_menu, key, opens_microphone, press_due, reaches
+from tests.media.engines.test_browsers import a_tone
 from tests.media.pages import talking_browser
-from tests.media.test_afar import Screens
-from tests.media.test_browsers import a_tone
+from tests.media.screens.test_afar import Screens
 from tests.media.through_hub import a_hall
 from tests.office.documents.papers import TEXT, papers_in
 from tests.pace import PATIENCE_MS
