@@ -9,6 +9,7 @@ from db.engine import write
 from hub.auth.audit import ActingUser
 from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import Mark
+from hub.meeting.personnel.offices import Office
 from hub.meeting.sitting.schedule import JOBS
 from hub.meeting.state.meeting import Meeting
 from hub.web.users import Site, roles_held
@@ -17,7 +18,7 @@ from office.kit.database.tables import changed_rows
 from office.kit.rights.tables import post
 from office.personnel import roster
 from office.personnel.queries import Business
-from office.personnel.rules import Action, Decision, Office, read_decisions
+from office.personnel.rules import Action, Decision, read_decisions
 
 SOURCES = ("unit", "post", "roster_mandate", "personnel_answer")
 HELD_BY_ONE = (Office.CHAIR, Office.COMMITTEE_HEAD, Office.EXECUTIVE_CHAIR)

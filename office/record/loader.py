@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from db.engine import read_only_engine
 from hub.meeting.base import UserError
-from hub.record.folder import LEFT_BEHIND, RecordLocation, VerifiedSession, verify_session
+from hub.record.folder import LEFT_BEHIND, RecordLocation, verify_session
 from hub.record.replay import VerificationError
 from office.documents.tables import paper_items
 from office.kit.processes import apart
@@ -24,6 +24,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Engine
 
     from hub.meeting.state.meeting import Meeting
+    from hub.record.proof import VerifiedSession
     from hub.settings import Settings
     from hub.web.requests import PageRequest
 
