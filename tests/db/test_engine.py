@@ -124,7 +124,7 @@ def test_nobody_can_write_during_a_checkpoint_and_the_wal_stays_short(tmp_path):
     with write(engine) as connection:
         assert connection.exec_driver_sql("PRAGMA wal_autocheckpoint").scalar() == 0
         connection.exec_driver_sql("CREATE TABLE filler (content)")
-    for _ in range(14):
+    for _ in range(15):
         with write(engine) as connection:
             connection.connection.driver_connection.set_trace_callback(on_statement)
             connection.exec_driver_sql("INSERT INTO filler VALUES (zeroblob(1000000))")

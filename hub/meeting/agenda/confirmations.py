@@ -42,10 +42,10 @@ def confirmations(meeting: Meeting) -> list[Confirmation]:
     if meeting.host:
         return []
     return [
-        _confirmation(meeting, election, post)
+        _confirmation(meeting, election, post, ballot)
         for election in meeting.elections.values()
         for post in election.posts
-        if election.free(post.id) < post.seats
+        if (ballot := _last_ballot(meeting, election, post))
     ]
 
 
@@ -65,8 +65,7 @@ def _has_ballots_ahead(meeting: Meeting, election: Election) -> bool:
     return bool(election.candidates) and goes_on(meeting, election)
 
 
-def _confirmation(meeting: Meeting, election: Election, post: Post) -> Confirmation:
-    ballot = _last_ballot(meeting, election, post)
+def _confirmation(meeting: Meeting, election: Election, post: Post, ballot: Vote) -> Confirmation:
     own, results = election.item or ballot.item or "", results_of(meeting)
     planned = _planned_item(meeting, own, post)
     for vote in reversed(meeting.votes.values()):
@@ -82,16 +81,17 @@ def _confirmation(meeting: Meeting, election: Election, post: Post) -> Confirmat
     return Confirmation(election.id, post.id, own)
 
 
-def _last_ballot(meeting: Meeting, election: Election, post: Post) -> Vote:
+def _last_ballot(meeting: Meeting, election: Election, post: Post) -> Vote | None:
     """Return the last standing ballot that has elected somebody to a post."""
     ballots = (meeting.votes[key] for key in reversed(election.ballots))
-    return next(
+    electing = (
         vote
         for vote in ballots
         if vote.stage is VoteStage.DECLARED
         for line in sheet_of(vote).lines
         if line.part == post.id and line.candidate in election.elected
     )
+    return next(electing, None)
 
 
 def _planned_item(meeting: Meeting, own: str, post: Post) -> str | None:
