@@ -14,7 +14,7 @@ from portal.kit.rendering import templates as portal_templates
 ROOT = Path(__file__).parents[1]
 POST_FORM = re.compile(r'<form\b[^>]*method="post".*?</form>', re.DOTALL)
 TEXT_AREA = re.compile(r"<textarea\b[^>]*>")
-SIGN_IN_AND_SEARCH = {f"doors/{name}.html" for name in ("sign_in", "pin", "staff", "manual_parts")}
+SIGN_IN_AND_SEARCH = {f"doors/{name}.html" for name in ("parts", "pin", "staff", "manual_parts")}
 WITHOUT_FORMS = {"wall/base.html", "replay/frame.html"}
 
 

@@ -56,10 +56,11 @@ function Ends({ desk, sitting, matters }: Props & { matters: readonly Matter[] }
     desk.opened.value = undefined;
     if (await desk.ask(endsSitting(desk.facts.value, sitting.id)) && session) await desk.ask({ do: "CloseSession" });
   };
-  const anyway = say(last ? "desk.left.close_anyway" : "desk.left.end_anyway", { count: matters.length });
+  const minuted = matters.filter(({ reminder }) => !reminder).length;
+  const anyway = say(last ? "desk.left.close_anyway" : "desk.left.end_anyway", { count: minuted });
   return (
     <>
-      <Key danger icon="danger" off={off} onPress={() => void end(last)}>{matters.length > 0 ? anyway : say(last ? "desk.close_session" : "desk.close_sitting")}</Key>
+      <Key danger icon="danger" off={off} onPress={() => void end(last)}>{minuted > 0 ? anyway : say(last ? "desk.close_session" : "desk.close_sitting")}</Key>
       {last && !desk.facts.value.session?.host && <Key off={off} onPress={() => void end(false)}>{say("desk.left.only_sitting")}</Key>}
     </>
   );

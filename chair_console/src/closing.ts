@@ -25,6 +25,8 @@ export interface Matter {
   readonly does?: Doing | undefined;
   /** The hub ends no sitting before this is dealt with. */
   readonly blocks?: boolean;
+  /** It is no item of the programme, so the minutes do not list it as left open. */
+  readonly reminder?: boolean;
 }
 
 /** In the order of the programme. */
@@ -53,7 +55,7 @@ function ofProgramme(f: Facts): readonly Matter[] {
 
 function ofElections(f: Facts): readonly Matter[] {
   return unconfirmed(f).map((election) => ({
-    number: numberOf(f.agenda, election.item), title: confirmingTitle(f, election), state: ["desk.left.unconfirmed"], key: ["desk.prepare"], does: voteOnResolution(f, election),
+    number: numberOf(f.agenda, election.item), title: confirmingTitle(f, election), state: ["desk.left.unconfirmed"], key: ["desk.prepare"], does: voteOnResolution(f, election), reminder: true,
   }));
 }
 

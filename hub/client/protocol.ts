@@ -320,6 +320,7 @@ export type RefusalReason =
   | "no_second_copy"
   | "no_sitting_open"
   | "no_substitutes"
+  | "nobody_elected"
   | "nobody_stands"
   | "nominates_another"
   | "nominator_no_delegate"
@@ -5287,6 +5288,7 @@ export const BEHIND: { readonly [R in RefusalReason]?: Ground } = {
   no_group_on_item: "questioning_decided",
   no_quorum: "quorum_needed",
   no_sitting_open: "sitting_under_way",
+  nobody_elected: "candidates",
   nobody_stands: "candidates",
   nominates_another: "candidates",
   nominator_no_delegate: "candidates",

@@ -46,7 +46,9 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
         refusal=error,
         mark=devices.short_id(request.user.visit.device),
         desk=desks.is_desk(request),
-        awaited=chair.name if chair and chair.id != request.session.person else "",
+        awaited=with_apart(meeting, chair.id, chair.name)
+        if chair and chair.id != request.session.person
+        else "",
         **_links(request),
     )
 

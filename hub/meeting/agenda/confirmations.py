@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from hub.meeting.agenda.progress import goes_on, progress
 from hub.meeting.agenda.purposes import RESOLUTION, TEXTS, says
+from hub.meeting.base import UserError
 from hub.meeting.kinds import VoteStage
 from hub.meeting.personnel.offices import Office, abbreviated, office_of, parse_posts
 from hub.meeting.votes.effective_results import results_of
@@ -21,6 +22,7 @@ if TYPE_CHECKING:
     from hub.meeting.state.vote_state import Vote
 
 ON_AN_ELECTION = re.compile(r"\bnghi quyet\b.*\b(ket qua bau|bau(?!$)|nhan su)\b")
+ON_A_RESULT = re.compile(r"\bxac nhan ket qua bau\b")
 BODY_WORDS = re.compile(r"\b(cua )?(hdnd|ubnd)\b.*")
 
 
@@ -58,6 +60,24 @@ def unconfirmed(meeting: Meeting) -> list[Confirmation]:
         if not (confirmation.vote or confirmation.planned)
         and meeting.elections[confirmation.election].item not in busy
     ]
+
+
+def refuse_unelected(meeting: Meeting, vote: Vote) -> None:
+    """Raise UserError for a resolution that would confirm an election which is still to be held."""
+    if vote.about or vote.sheet or not says(ON_A_RESULT, vote.title):
+        return
+    posts = [(each, post) for each in meeting.elections.values() for post in each.posts]
+    named = [(each, post) for each, post in posts if _names(vote.title, post)]
+    concerned = named or [
+        (each, post)
+        for each, post in posts
+        if vote.item in (each.item, _planned_item(meeting, each.item or "", post))
+    ]
+    if concerned and all(
+        each.free(post.id) == post.seats and _has_ballots_ahead(meeting, each)
+        for each, post in concerned
+    ):
+        raise UserError("nobody_elected")
 
 
 def _has_ballots_ahead(meeting: Meeting, election: Election) -> bool:

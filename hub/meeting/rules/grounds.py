@@ -142,7 +142,7 @@ _BEHIND: dict[str, str] = {
     "counted_twice": "entries_differ entered_once_only entered_twice_already",
     "candidates": """
         list_closed list_open list_not_voted nobody_stands candidate_no_mandate not_the_proposer
-        nominator_no_delegate nominates_another too_many_nominations""",
+        nominator_no_delegate nominates_another too_many_nominations nobody_elected""",
     "election_ballot": "too_many_chosen",
     "election_no_majority": "election_postponed",
     "result_stands": """

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from hub.meeting.agenda.confirmations import refuse_unelected
 from hub.meeting.agenda.purposes import is_removal
 from hub.meeting.base import UserError
 from hub.meeting.conditions import refuse_closed_session
@@ -38,6 +39,7 @@ def refuse_inconsistent(meeting: Meeting, vote: Vote) -> None:
     """Raise UserError for a vote that does not fit the results that stand, or its matter."""
     _refuse_open_removal(meeting, vote)
     refuse_outdated(meeting, vote)
+    refuse_unelected(meeting, vote)
     refuse_replacing(meeting, vote)
 
 

@@ -164,8 +164,9 @@ def complete_details(rows: list[Row]) -> None:
 
 
 def _full_date(row: Row, field: str) -> str | None:
-    day, problem = as_date(row.value(field))
-    return day.isoformat() if day and not problem else None
+    """Return an ISO day. A year of two digits is not guessed."""
+    day = as_date(row.value(field))[0]
+    return day.isoformat() if day and str(day.year) in row.written(field) else None
 
 
 def _year(row: Row, field: str) -> int | None:

@@ -52,6 +52,8 @@ def second_thoughts(walk):
     walk.chair = walk.meeting.rooms[HALL].presiding
     if walk.chance.random() < 0.03 and (votes := declared_votes(walk.meeting)):
         walk.ask(walk.chair, AnnulVote(vote=walk.chance.choice(votes[-3:]).id, reason="Nhầm"))
+        if walk.chance.random() < 0.5 and (votes := declared_votes(walk.meeting)):
+            walk.ask(walk.chair, AnnulVote(vote=votes[-1].id, reason="Nhầm"))
     elif walk.chance.random() < 0.4:
         detour(walk)
 

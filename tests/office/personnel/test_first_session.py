@@ -176,7 +176,7 @@ def test_from_the_form_to_the_next_session(office, chromium):
                 kind="tablet",
             )
         acts = press_gold(office, desk, "step:hand_over")
-        desk.get_by_text(f"Chủ tọa hiện nay là {DELEGATES[NEW]}").wait_for()
+        desk.get_by_text(f"Mời chủ tọa {DELEGATES[NEW]}").wait_for()
         assert not faults(desk)
         assert office.visitor(outgoing).open("/desk").status_code == 403
         show_card(desk, office, NEW)

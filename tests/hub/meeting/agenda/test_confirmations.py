@@ -13,7 +13,7 @@ from hub.meeting.kinds import ItemKind
 from hub.meeting.personnel.elections import CloseCandidates, Nominate, PlanElection
 from hub.meeting.state.election_state import Post
 from hub.meeting.state.meeting import Item
-from hub.meeting.votes.vote_start import PrepareVote
+from hub.meeting.votes.vote_start import PrepareVote, RepeatVote
 from hub.meeting.votes.vote_subjects import of_candidates
 from tests.hub.meeting.electing import CHIEF, Electing
 from tests.hub.meeting.sentences import CHAIR, CLERK
@@ -113,6 +113,16 @@ def test_a_resolution_does_not_confirm_a_later_ballot():
     ]
     hall.annuls(ballot).round("ct").result(y=70)
     assert [(one.item, one.vote) for one in confirmations(hall.meeting)] == [("9", None)]
+
+
+@pytest.mark.parametrize("title", [CONFIRMING, f"{CONFIRMING} Chủ tịch HĐND tỉnh"])
+def test_an_annulled_election_is_held_again_before_its_resolution(title):
+    hall = Hall().when(CHAIR, StartItem(item="9")).elects(COUNCIL_CHAIR, "A7")
+    ballot = hall.vote_id
+    hall.adopts(title).annuls().annuls(ballot)
+    hall.refused(CHAIR, RepeatVote(vote=hall.vote_id), "nobody_elected")
+    assert not {"repeat", "confirm_election"} & set(advice(hall))
+    assert "election_ballot" in advice(hall)
 
 
 def test_one_resolution_waits_for_all_the_elections_of_its_item():

@@ -158,6 +158,22 @@ def test_names_that_look_cut_are_asked_about() -> None:
     assert asked(people("TT|Họ tên|Gọi là\n1|Lê Thị|Diệu\n2|Hà Thị|Hoa")) == ["cut_names@2"]
 
 
+@pytest.mark.parametrize(
+    ("written", "born"),
+    [
+        ("12/03/1975", "1975-03-12"),
+        ("5.7.1980", "1980-07-05"),
+        ("1982-01-30", "1982-01-30"),
+        ("1975", ""),
+        ("5/1978", ""),
+        ("12/03/75", ""),
+    ],
+)
+def test_only_a_full_date_of_birth_is_kept(written, born) -> None:
+    [delegate] = people(f"TT|Họ tên|Ngày sinh\n1|Lê Thị Diệu|{written}").plan.delegates
+    assert delegate.born == born
+
+
 def test_a_year_under_its_sex_says_both() -> None:
     reading = people("TT|Họ tên|Năm sinh|<\n^|^|Nam|Nữ\n1|Lê Thị Diệu||5/1978\n2|Ngô Bá Thiện|1980")
     assert [(it.sex, it.birth_year) for it in reading.plan.delegates] == [
