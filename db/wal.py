@@ -15,6 +15,7 @@ from typing import Any
 
 WAL_BYTES = 4 * 1024 * 1024  # about SQLite's own limit of 1,000 pages
 WAL_HEADERS = 32 + 24  # of the file, and of one frame
+ROWS_PER_LOOK = 32
 RETRY_SECONDS = 0.02
 
 
@@ -23,7 +24,7 @@ class WalConnection(sqlite3.Connection):
 
     def __init__(self, database: str, *args: Any, **kwargs: Any) -> None:
         super().__init__(database, *args, **kwargs)
-        self._file = database
+        self._file, self._next_look = database, 0
         self.isolation_level = None  # the driver must not open transactions by itself
         self.execute("PRAGMA wal_autocheckpoint = 0")
         # A restart cuts the file back to this, so its size says whether a checkpoint is due.
@@ -31,6 +32,10 @@ class WalConnection(sqlite3.Connection):
 
     def commit(self) -> None:
         super().commit()
+        # Reading the size makes the next sync slower, so small commits share one look.
+        if self.total_changes < self._next_look:
+            return
+        self._next_look = self.total_changes + ROWS_PER_LOOK
         if self.wal_size() > WAL_BYTES:
             # The commit stands. If the lock is taken, its holder will checkpoint.
             with suppress(sqlite3.OperationalError):

@@ -30,7 +30,8 @@ def test_the_demonstration_has_resolutions_in_several_states(office, papers):
     with papers.office.connect() as connection:
         found = resolutions_of(connection, account := account_in(papers.settings, papers.office, 1))
     stages = Counter(one.stage for one in found)
-    assert stages == {"signing": 2, "returned": 1, "ready": 1, "open": 1, "textless": 1}
+    assert stages == {"signing": 2, "returned": 1, "ready": 1, "open": 2, "textless": 1}
+    assert "Xác nhận kết quả bầu" in str(found[0].pieces)
     assert [len(one.revised.edits) for one in found if one.stage == "ready"] == [1]
     assert any("giảm 1,2 điểm" in piece.text for one in found for piece in one.pieces)
     marks = (mark for sitting in account.export.sittings for mark in sitting.attendance)
