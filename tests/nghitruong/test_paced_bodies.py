@@ -15,7 +15,9 @@ from tests.pace import PATIENCE
 CONTENT = Random(0).randbytes(40_000_001)
 
 
-async def test_a_large_body_waits_for_a_client_that_does_not_read(tmp_path):
+async def test_a_large_body_waits_for_a_client_that_does_not_read(tmp_path, monkeypatch):
+    # A hub that stops ends its whole process.
+    monkeypatch.setattr("nghitruong.app.server.schedule_forced_exit", lambda: None)
     ready, complete = asyncio.Event(), asyncio.Event()
 
     async def app(scope, receive, send):
