@@ -68,6 +68,15 @@ def test_declaring_forms_the_committee_that_the_question_names(named, members):
     assert (committee and committee.members) == members
 
 
+def test_the_desk_asks_for_a_new_committee_whose_vote_named_nobody():
+    hall = with_item("Bầu Ban kiểm phiếu").when(CHAIR, StartItem(item="10"))
+    names = "; ".join(f"Nguyễn Văn A{number}" for number in (3, 4, 5))
+    for title in (f"Ban kiểm phiếu gồm: {names}", "Ban kiểm phiếu mới"):
+        decided(hall.asked(PrepareVote(title=title, item="10", about=THE_BOARD)).let_open())
+    [step] = next_steps(hall.meeting, HALL)
+    assert (step.kind, step.vote) == ("counting_board", hall.vote_id)
+
+
 def test_a_candidates_date_of_birth_comes_from_the_list_unless_it_is_typed():
     hall = Electing().planned(CHIEF)
     known = {key: replace(hall.meeting.people[key], born="1970-05-04") for key in ("A7", "A8")}
