@@ -45,7 +45,7 @@ def test_from_the_result_to_the_ratification(backoffice):
     assert edition.title == "về việc đề nghị phê chuẩn kết quả bầu Chủ tịch HĐND tỉnh"
     clerk.open(paper)
     assert "Kính gửi: Ủy ban Thường vụ Quốc hội." in clerk.text()
-    assert "bà Lê Thị Hoa: 68/85 đại biểu tán thành, bằng 80,00 %" in clerk.text()
+    assert "Hoa, đại biểu Hội đồng nhân dân: 68/85 đại biểu tán thành, bằng 80,00 %" in clerk.text()
     assert "Nguyễn Văn A8" not in clerk.text()
     clerk.open("/office")
     assert "Gửi tờ trình" not in clerk.text()

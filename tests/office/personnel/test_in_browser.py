@@ -109,6 +109,8 @@ def test_the_new_chair_takes_over_and_the_resolution_is_ready_to_certify(office,
         desk = page_of(context, OUTGOING.id)
         desk.goto("/desk")
         gold = desk.locator(".edge .gold")
+        expect(gold).to_contain_text("Biểu quyết nghị quyết xác nhận", timeout=PATIENCE_MS)
+        desk.get_by_role("button", name="Bỏ qua gợi ý").click()  # the office drafts it first
         expect(gold).to_contain_text("Mời Chủ tịch mới chủ tọa", timeout=PATIENCE_MS)
         desk.wait_for_function(SETTLED, arg={"wanted": ".edge .gold:not(.lock)", "words": ""})
         gold.click()
@@ -121,7 +123,7 @@ def test_the_new_chair_takes_over_and_the_resolution_is_ready_to_certify(office,
         page.goto(PAGE)
         assert not faults(page)
         page.get_by_text("Danh sách đã khớp với kết quả.").wait_for()
-        page.locator(".next .gold", has_text="Lập dự thảo nghị quyết").click()
+        page.get_by_role("button", name="Lập dự thảo nghị quyết").click()
         page.get_by_role("link", name="Phát hành cho đại biểu").wait_for()
         wait_until(lambda: stored(renditions.c.state) == "ready", 120)
         with office.tables() as engine, change(engine, THE_HUB, office.hub.clock.now()) as tx:
@@ -138,10 +140,8 @@ def test_the_new_chair_takes_over_and_the_resolution_is_ready_to_certify(office,
     clerk.open(f"{ONE}/resolutions")
     wait_until(lambda: stored(texts.c.draft), 120)
     clerk.open(f"{ONE}/resolutions/items/9")
-    assert (
-        "Xác nhận kết quả bầu chức vụ Chủ tịch HĐND tỉnh đối với ông (bà) Nguyễn Văn A7."
-        in clerk.text()
-    )
+    assert "Xác nhận kết quả bầu chức vụ Chủ tịch HĐND tỉnh" in clerk.text()
+    assert "đối với ông (bà) Nguyễn Văn A7, đại biểu Hội đồng nhân dân." in clerk.text()
     clerk.open(f"{ONE}/resolutions")
     assert 'id="submit"' in clerk.page
     clerk.open(PAGE)
