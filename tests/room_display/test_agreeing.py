@@ -6,6 +6,7 @@ import asyncio
 import random
 import re
 from collections import Counter
+from contextlib import AsyncExitStack
 from decimal import ROUND_HALF_UP, Decimal
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -103,11 +104,12 @@ async def opened(chamber: Chamber, **asked: Any) -> str:
 
 async def pressed(chamber: Chamber, vote: str, form: Form, did: dict[str, str]) -> None:
     press = CastBallot if form is Form.NAMED else DropSecretBallot
-    for who, what in did.items():
-        if what != "silent":
-            async with chamber.hub.screen(who) as seat:
+    async with AsyncExitStack() as connected:  # or they would be counted apart, as cut off
+        for who, what in did.items():
+            seat = await connected.enter_async_context(chamber.hub.screen(who))
+            if what != "silent":
                 await seat.ask(press(vote=vote, choice=Choice(what)))
-    await chamber.ask(CloseVote(vote=vote))
+        await chamber.ask(CloseVote(vote=vote))
     await (await chamber.desk()).until(lambda parts: "tally" in parts["vote"], PATIENCE)
 
 
