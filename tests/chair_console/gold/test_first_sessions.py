@@ -12,6 +12,7 @@ from hub.meeting.sitting.notes import WriteNote
 from hub.meeting.speaking.speakers import AskToSpeak
 from hub.meeting.state.host_state import MeetingPurpose, NoteKind
 from hub.meeting.state.meeting import Item
+from hub.meeting.votes.drafts import drafts
 from hub.meeting.votes.effective_results import is_adopted
 from hub.meeting.votes.vote_results import AnnulVote
 from hub.meeting.votes.votes import declared_votes
@@ -61,8 +62,10 @@ def second_thoughts(walk):
 def confirms(meeting, vote, ballot):
     """Judge by the programme alone: a later resolution under the ballot's item, or one for it."""
     election = meeting.items[ballot.item].title.removeprefix("Bầu")
-    is_for_it = vote.item == ballot.item or vote.title in (CONFIRMING, CONFIRMING + election)
-    return is_for_it and "xác nhận kết quả bầu" in vote.title and int(vote.id) > int(ballot.id)
+    decided = {meeting.items[key].title for key in drafts(meeting, vote)}  # also in a common list
+    is_planned = bool(decided & {CONFIRMING, CONFIRMING + election})
+    is_own = vote.item == ballot.item and "xác nhận kết quả bầu" in vote.title
+    return (is_own or is_planned) and int(vote.id) > int(ballot.id)
 
 
 @pytest.mark.parametrize("seed", SEEDS)
