@@ -146,7 +146,7 @@ def _ask_pin(request: PageRequest, person: str, error: UserError | None = None) 
 
 
 def _is_at_desk(request: PageRequest) -> bool:
-    """An outgoing chair is still signed in, but has no role left."""
+    """Say whether the user signed in at a desk. An outgoing chair did, but has no role left."""
     return request.user.session is not None and request.user.session.door is Door.DESK
 
 

@@ -81,7 +81,7 @@ def refuse_unelected(meeting: Meeting, vote: Vote) -> None:
 
 
 def _has_ballots_ahead(meeting: Meeting, election: Election) -> bool:
-    """An election that nobody stands in holds nothing up: it cannot be deleted."""
+    """Say whether an election goes on. An empty one cannot be deleted, so it does not count."""
     return bool(election.candidates) and goes_on(meeting, election)
 
 

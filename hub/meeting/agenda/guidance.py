@@ -362,7 +362,7 @@ def _steps(meeting: Meeting, room: str) -> Iterator[Step]:
 
 
 def _confirming(meeting: Meeting) -> Iterator[Step]:
-    """One resolution confirms all the elections of an item."""
+    """Yield one step for each item whose elections still need their resolution."""
     for item, election in {each.item: each.election for each in unconfirmed(meeting)}.items():
         yield Step(StepKind.CONFIRM_ELECTION, item, of=election)
 

@@ -44,7 +44,6 @@ CANDIDATES = re.compile(rf"({_ADOPT}|\bchot) danh sach")
 BALLOT_RULES = re.compile(rf"^(bieu quyet )?{_ADOPT} (the le|quy che)")
 ELECTING = re.compile(r"\b(bau|ung cu)\b(?!$)")  # "do HĐND bầu" ends the title of a rating
 CONFIDENCE = re.compile(r"\bphieu tin nhiem")
-COUNCIL_CHAIR = re.compile(r"^(chuc (vu|danh) )?chu tich (hdnd|hoi dong nhan dan)\b")
 RELIEF = re.compile(r"\b(mien nhiem|bai nhiem|cho thoi|cho tu chuc)\b")
 REMOVAL = re.compile(r"\bbai nhiem\b")  # the only kind of relief that is decided in secret
 ABOUT_REMOVAL = re.compile(

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.meeting.agenda.confirmations import confirmations
-from hub.meeting.agenda.purposes import COUNCIL_CHAIR, says
 from hub.meeting.base import HALL
 from hub.meeting.people import Role
+from hub.meeting.personnel.offices import Office, office_of
 from hub.meeting.sitting.attendance import present_delegates
 
 if TYPE_CHECKING:
@@ -24,7 +24,7 @@ def elected_chair(meeting: Meeting) -> str | None:
             if (
                 person
                 and person.mandate
-                and says(COUNCIL_CHAIR, election.post(candidate.post).name)
+                and office_of(election.post(candidate.post).name) is Office.CHAIR
             ):
                 return person.id
     return None

@@ -32,7 +32,7 @@ def personnel_adoption(meeting: Meeting, vote: Vote, *, passed: bool) -> list[Ev
 
 
 def _committee(meeting: Meeting, vote: Vote) -> list[Event]:
-    """The members are those whom the question names after its colon, the head first."""
+    """Return the event that seats those whom the question names after its colon, head first."""
     delegates = {person.name: key for key, person in told_apart(meeting).items() if person.mandate}
     names = re.split(r"\s*;\s*", vote.title.partition(":")[2].strip(" ."))
     members = tuple(delegates.get(name, "") for name in names)

@@ -11,6 +11,7 @@ from hub.meeting.agenda.purposes import says
 from hub.meeting.agenda.succession import elected_chair
 from hub.meeting.base import HALL
 from hub.meeting.people import Person, Role
+from hub.meeting.personnel.offices import Office, office_of
 from hub.meeting.sitting.membership import PersonChanged
 
 if TYPE_CHECKING:
@@ -30,7 +31,7 @@ def elected_leaders(meeting: Meeting) -> set[str]:
     vice_chairs = (
         candidate.person
         for candidate, election in winners
-        if says(VICE_CHAIR, election.post(candidate.post).name)
+        if office_of(election.post(candidate.post).name) is Office.VICE_CHAIR
     )
     people = (meeting.people.get(key or "") for key in (elected_chair(meeting), *vice_chairs))
     return {person.id for person in people if person and person.mandate}

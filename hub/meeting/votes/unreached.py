@@ -107,7 +107,7 @@ def could_decide(meeting: Meeting, vote: Vote) -> bool:
 
 
 def _could_pass(meeting: Meeting, vote: Vote, tally: Tally, missing: int) -> bool:
-    """More ballots cannot defeat what has passed, because the base is fixed at the opening."""
+    """Say whether the missing ballots could carry a vote. They cannot defeat one."""
     base, head = frozen_of(vote).base, meeting.host.casting_voter if meeting.host else ""
     cast = vote.ballots[head].choice if head in vote.ballots else None
 

@@ -36,6 +36,6 @@ def compose_texts(
 
 
 def store_composed(connection: Connection, id: int, paper: Official) -> None:
-    """Nobody has read this text, so the clerk is asked to check it."""
+    """Store a composed text as the draft, and ask the clerk to check it."""
     _, draft = extract_draft(list(paper.blocks))
     store_text(connection, id, title=paper.title, draft=draft, doubts=["composed"], details=None)

@@ -22,7 +22,7 @@ def capacity_by_post(title: str) -> str:
 
 
 def _post_of(account: Account, person: PersonRecord) -> str:
-    """A title is as old as the session's list, so the session's own elections come first."""
+    """Return a person's capacity, by the session's own elections or else by their title."""
     elected = {
         candidate.person: capacity_by_post(post.name)
         for election in account.export.elections

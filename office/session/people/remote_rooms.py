@@ -46,7 +46,7 @@ def _add(request: PageRequest, context: SessionContext) -> None:
 
 
 def _remove(request: PageRequest, context: SessionContext, id: str) -> None:
-    """Only a plan can lose a room, so this is refused once the session has opened."""
+    """Remove a room from the plan. This is refused once the session has opened."""
     meeting = context.meeting
     if not any(one.room.id == id and not one.people for one in remote_rooms(meeting)):
         raise UserError("changed_meanwhile")
