@@ -68,7 +68,8 @@ def test_a_programme_takes_the_roster_in_the_browser_and_in_the_shell(office, cl
     assert "takes 5 delegates from the roster as of 09/07/2027" in clerk.page
     assert preview.press() == "/office/sessions/2"
     import_list(clerk, SECOND, "2027-07-01")
-    Preview(clerk, PROGRAMME, FIRST)
+    wait_until(lambda: "DB006" in office.meeting(2).people, PATIENCE)
+    Preview(clerk, PROGRAMME, FIRST).press("read:", **{"who-DB003": "DB003"})
     assert "differs from the roster in: Kiều Đình Toại, Đoàn Mỹ Duyên." in clerk.page
     file = tmp_path / "programme.csv"
     file.write_text(PROGRAMME, encoding="utf-8")
