@@ -16,7 +16,7 @@ from tests.simulation.server import FIRST_DAY
 ROW = re.compile(r"[^?]*/\d+")
 ACCOUNT = re.compile(r"/office/people/([^/?]+)")
 UPSETTING = re.compile(
-    r"/(annul|withdraw|merge|compare|split|move|letter|petition|close|leave|cancel|delete|remove"
+    r"/(annul|withdraw|merged?|compare|split|move|letter|petition|close|leave|cancel|delete|remove"
     r"|secret|protect|erase|undo|return|reopen|postpone|take-back)(/\d+)?($|\?)"
 )
 # These leave few people with a post, so they wait for the end of the year.

@@ -213,10 +213,13 @@ class Walker:
     def _look_around(self, choice: Choice) -> None:
         """After something was annulled or moved, open it, what it is tied to, and their links."""
         person, start = choice.person, choice.page
-        if not UPSETTING.search(choice.offer.action):
+        if UPSETTING.search(choice.offer.action):
+            rows = rows_in(choice.offer.action)
+        elif UPSETTING.search(f"/{choice.offer.button[1]}"):  # the page, not the address, has them
+            rows = _related_rows(start)[:2]
+        else:
             return
         kind = self._memory.form_kind(person, choice.offer)
-        rows = rows_in(choice.offer.action)
         if rows[1:]:
             self._tied[kind] = rows
         if self._chance.random() < (1 + self._memory.tried[kind]) ** -0.5:  # or it never ends
@@ -262,7 +265,7 @@ class Walker:
             eagerness=self._chance.choice((0.1, 0.5, 0.5, 0.9)),
         )
         if kind.route in SWITCHES and offer.form:
-            self._plan_undoing(step, offer, typist)
+            self._plan_undoing(step, choice, typist)
         accepted, retries, corrections = council.accepted.total(), [0, 1], 1
         for _ in range(SENDINGS):
             step.sendings.append(self._fill(typist, offer))
@@ -281,11 +284,16 @@ class Walker:
                 break
         return answer
 
-    def _plan_undoing(self, step: Step, offer: Offer, typist: Typist) -> None:
-        button = ("on", offer.button[1]) if offer.button[0] == "off" else offer.button
-        as_it_was = Sending(action=offer.action, button=button, values=typist.keep(offer.form))
-        number = step.number + SWITCHED_STEPS
-        self._undoing.append(replace(step, number=number, sendings=[as_it_was]))
+    def _plan_undoing(self, step: Step, choice: Choice, typist: Typist) -> None:
+        """Plan the step that puts a switch back, with the modules that go off along with it."""
+        person, page, offer = choice
+        buttons = [offer.button]
+        if offer.button[0] == "off":
+            buttons += [it.button for it in self._memory.offers(person, page)]
+            buttons = [("on", module) for name, module in dict.fromkeys(buttons) if name == "off"]
+        values = typist.keep(offer.form)
+        sendings = [Sending(action=offer.action, button=it, values=values) for it in buttons]
+        self._undoing.append(replace(step, number=step.number + SWITCHED_STEPS, sendings=sendings))
 
     def _next_offer(self, person: Person, answer: Page, sent: Offer) -> Offer | None:
         """Return the form whose wrong fields are marked, or one that the answer goes on with."""
