@@ -75,12 +75,14 @@ function said({ kind, vote }: StepShape): Said {
 function label(f: Facts, step: StepShape): Phrase {
   const item = itemOf(f, step.item);
   const draft = item?.kind === "draft_resolution" || /nghi quyet|du thao/u.test(fold(item?.title ?? ""));
+  if (step.kind === "hand_over" && step.of !== undefined) return ["desk.hand_over"];
   if (step.kind === "decide_issues" && voteOnIssues(f, step.item)) return ["desk.issues_record"];
   if (step.kind === "vote" && step.item === f.desk?.ahead?.minutes) return ["desk.step.minutes"];
   return step.kind === "vote" && !draft ? ["desk.prepare_vote"] : [`desk.step.${said(step)}`];
 }
 
 function why(f: Facts, step: StepShape): Phrase {
+  if (step.kind === "hand_over" && step.of !== undefined) return ["desk.chair_annulled"];
   if (step.kind === "secret_vote" && step.of !== undefined) return ["desk.box.back"];
   if (step.kind === "adopt_agenda" && step.of !== undefined) return ["desk.programme_failed"];
   if (step.kind === "repeat" && f.votes?.votes[step.of ?? ""]?.stage === "declared") return ["desk.reopened_stands"];

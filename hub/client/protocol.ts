@@ -1802,7 +1802,7 @@ export interface ClockShape {
  * A suggested next action for the chair on the agenda item `item`.
  *
  * Send `command` to perform it. If `command` is absent, the desk must first ask the user for
- * details. `of` is the id of the election, proposal, vote or other item concerned. `vote` is the
+ * details. `of` is the id of the election, proposal, vote, person or item concerned. `vote` is the
  * id of a vote that has already approved the action, which then only needs recording.
  */
 export interface StepShape {
@@ -1841,7 +1841,8 @@ export interface Post {
  * `excluded` are those whom a closed sitting excludes now, as `person/ID` or `room/ID`. A room's
  * key stands for its displays and its sound. `posts` are those that the title of the current
  * item's election names. `unconfirmed` are the ids of elections that still need a confirming
- * resolution, for which the programme has no item.
+ * resolution, for which the programme has no item. `chair_annulled` is true while the hall's
+ * chair presides by an election that is annulled.
  */
 export interface AheadShape {
   readonly steps: readonly StepShape[];
@@ -1856,6 +1857,7 @@ export interface AheadShape {
   readonly excluded?: readonly string[];
   readonly posts?: readonly Post[];
   readonly unconfirmed?: readonly string[];
+  readonly chair_annulled?: boolean;
 }
 
 /** Who counts the ballots, the head first, and the open vote that chose them. */
@@ -2948,7 +2950,7 @@ export interface GoOnWithOneCopy {
  * Let another member of the presidium preside; in a group's room another delegate.
  *
  * The leaders whom this session has elected join the presidium by it, and an outgoing chair
- * leaves.
+ * leaves. A chair whose election is annulled may hand back to whoever opened the session.
  */
 export interface HandOverPresiding {
   readonly do: "HandOverPresiding";

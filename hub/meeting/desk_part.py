@@ -21,6 +21,7 @@ from hub.meeting.personnel.sheet_views import committee_shape
 from hub.meeting.shapes import DeskPart
 from hub.meeting.sitting.discussion import group_rooms
 from hub.meeting.sitting.hours import clock_shape
+from hub.meeting.sitting.presidium import presides_unelected
 from hub.meeting.sitting.standby import copies_shape
 from hub.meeting.speaking.availability import away
 from hub.meeting.speaking.floor_shapes import (
@@ -78,6 +79,7 @@ def _ahead(meeting: Meeting, room: str, steps: list[StepShape]) -> AheadShape:
         excluded=tuple(party.key for party in excluded(meeting)) or None,
         posts=_posts(meeting, room) or None,
         unconfirmed=tuple(dict.fromkeys(each.election for each in unconfirmed(meeting))) or None,
+        chair_annulled=(room == HALL and presides_unelected(meeting)) or None,
     )
 
 

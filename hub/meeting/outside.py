@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 STANDING = (
     *("number", "at", "mark", "simulation", "session", "settings", "rules", "citations"),
     *("people", "groups", "plan", "sittings", "sitting", "attendance", "admitted", "hours"),
-    *("deleted", "convener", "host", "leavers"),
+    *("deleted", "convener", "host", "leavers", "first_presidium"),
     "credentials",  # tablets enrol them automatically, and need theirs to vote
     "call",  # who is in it now
     "sent_out",  # holds no reason given in a closed period

@@ -14,7 +14,7 @@ from hub.meeting.conditions import require_text
 from hub.meeting.kinds import Stage
 from hub.meeting.people import Role
 from hub.meeting.sitting.namesakes import with_apart
-from hub.meeting.sitting.presidium import elected_leaders
+from hub.meeting.sitting.presidium import entitled_to_chair
 from hub.meeting.sitting.rooms import HandOverPresiding, TakePresiding
 from hub.meeting.state.meeting import Meeting
 from hub.web import desks
@@ -118,7 +118,7 @@ def _ways(request: PageRequest, person: str) -> list[Way]:
     chair, listed = _chair_of(meeting), meeting.people.get(person)
     if listed is None or person == chair:
         return []
-    eligible = Role.PRESIDIUM in listed.roles or person in elected_leaders(meeting)
+    eligible = Role.PRESIDIUM in listed.roles or person in entitled_to_chair(meeting)
     possible = {
         Way.HAND_OVER: eligible and chair == request.session.person,
         Way.TAKE_OVER: Role.PRESIDIUM in meeting.roles_of(person),

@@ -13,7 +13,7 @@ class StepShape(Shape, frozen=True):
     """A suggested next action for the chair on the agenda item `item`.
 
     Send `command` to perform it. If `command` is absent, the desk must first ask the user for
-    details. `of` is the id of the election, proposal, vote or other item concerned. `vote` is the
+    details. `of` is the id of the election, proposal, vote, person or item concerned. `vote` is the
     id of a vote that has already approved the action, which then only needs recording.
     """
 
@@ -38,7 +38,8 @@ class AheadShape(Shape, frozen=True):
     `excluded` are those whom a closed sitting excludes now, as `person/ID` or `room/ID`. A room's
     key stands for its displays and its sound. `posts` are those that the title of the current
     item's election names. `unconfirmed` are the ids of elections that still need a confirming
-    resolution, for which the programme has no item.
+    resolution, for which the programme has no item. `chair_annulled` is true while the hall's
+    chair presides by an election that is annulled.
     """
 
     steps: tuple[StepShape, ...]
@@ -53,3 +54,4 @@ class AheadShape(Shape, frozen=True):
     excluded: tuple[str, ...] | None = None
     posts: tuple[Post, ...] | None = None
     unconfirmed: tuple[str, ...] | None = None
+    chair_annulled: bool | None = None

@@ -53,6 +53,7 @@ from hub.meeting.personnel.elections import CloseCandidates
 from hub.meeting.questioning.question_stages import groups_on
 from hub.meeting.sitting.discussion import GROUP_ROOM, group_rooms, summary_key
 from hub.meeting.sitting.group_closure import EndGroupDiscussions
+from hub.meeting.sitting.presidium import replacement_chair
 from hub.meeting.sitting.rooms import HandOverPresiding
 from hub.meeting.speaking.availability import next_to_speak
 from hub.meeting.speaking.registration import OpenRegistration
@@ -346,6 +347,8 @@ def _steps(meeting: Meeting, room: str) -> Iterator[Step]:
     if vote and vote.stage is VoteStage.PREPARED:
         yield from _before_opening(meeting, vote)
         return
+    if room == HALL and (chair := replacement_chair(meeting)):
+        yield Step(StepKind.HAND_OVER, here.item or "", HandOverPresiding(to=chair), here.presiding)
     owed = list(_confirming(meeting)) if room == HALL else []
     # The outgoing chair puts the resolution on the new chair's election, and then hands over.
     yield from (step for step in owed if step.item == here.item)

@@ -25,7 +25,7 @@ class Office(StrEnum):
 COUNCIL_OFFICES = frozenset({Office.CHAIR, Office.VICE_CHAIR, Office.COMMITTEE_HEAD})
 _OFFICES = {
     Office.CHAIR: "chu tich hdnd",
-    Office.VICE_CHAIR: "pho chu tich (thuong truc )?hdnd",
+    Office.VICE_CHAIR: "(pho chu tich|pct) (thuong truc |tt )?hdnd",
     Office.COMMITTEE_HEAD: "truong ban",
     Office.EXECUTIVE_CHAIR: "chu tich ubnd",
     Office.EXECUTIVE_VICE_CHAIR: "pho chu tich (thuong truc )?ubnd",
@@ -39,6 +39,7 @@ _PROPOSERS = {
     Office.EXECUTIVE_VICE_CHAIR: "Chủ tịch UBND",
     Office.EXECUTIVE_MEMBER: "Chủ tịch UBND",
 }
+_BETWEEN_POSTS = re.compile(r"(?i)[,;.:/(\n–-]| (?:kiêm|và) ")
 _ELECTING = re.compile(r"(?i)\bb[ầa]u\b(?: (?:cử|bổ sung|thêm|giữ|lại)\b)*")
 _TERM = re.compile(r"(?i)[,(]? ?\b(?:kh(?:óa|oá) \w+|nhiệm k[ỳì] ?[\d –-]*\d)\)?")
 _LEAD = re.compile(r"(?i)(?:(?:các|chức vụ|chức danh|một số)\b|[: ])*(?:(\d{1,3}) )?")
@@ -61,6 +62,11 @@ def office_of(post: str) -> Office:
     words = re.sub("^chuc (vu|danh) ", "", abbreviated(post))
     offices = (office for office, start in _OFFICES.items() if re.match(rf"{start}\b", words))
     return next(offices, Office.OTHER)
+
+
+def offices_in(title: str) -> list[Office]:
+    """Return the kinds of post in a person's title, such as `Bí thư, Phó Chủ tịch HĐND xã`."""
+    return [office_of(post.strip()) for post in _BETWEEN_POSTS.split(normalize("NFC", title))]
 
 
 @lru_cache(maxsize=512)

@@ -17,7 +17,7 @@ from hub.meeting.conditions import (
 from hub.meeting.people import Role
 from hub.meeting.shapes import PlanPart, SeatShape
 from hub.meeting.sitting.discussion import refuse_leading_elsewhere
-from hub.meeting.sitting.presidium import elected_leaders, presidium_changes
+from hub.meeting.sitting.presidium import entitled_to_chair, presidium_changes
 from hub.meeting.state.meeting import Room, SeatPlan
 
 if TYPE_CHECKING:
@@ -35,14 +35,14 @@ class HandOverPresiding(Command, frozen=True):
     """Let another member of the presidium preside; in a group's room another delegate.
 
     The leaders whom this session has elected join the presidium by it, and an outgoing chair
-    leaves.
+    leaves. A chair whose election is annulled may hand back to whoever opened the session.
     """
 
     allowed: ClassVar = frozenset({Role.PRESIDING})
     to: str
 
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
-        if self.room == HALL and self.to in elected_leaders(meeting):
+        if self.room == HALL and self.to in entitled_to_chair(meeting):
             refuse_closed_session(meeting)
         else:
             _check_may_preside(meeting, self.room, self.to)

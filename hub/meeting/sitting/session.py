@@ -192,7 +192,13 @@ class SittingOpened(Event, frozen=True):
             sitting=self.sitting,
             sittings={**meeting.sittings, self.sitting: opened},
             attendance={self.sitting: {}, **meeting.attendance},
+            first_presidium=meeting.first_presidium or _presidium(meeting),
         )
+
+
+def _presidium(meeting: Meeting) -> tuple[str, ...]:
+    members = (key for key in meeting.people if Role.PRESIDIUM in meeting.roles_of(key))
+    return tuple(sorted(members, key=lambda key: key != meeting.rooms[HALL].presiding))
 
 
 def session_part(meeting: Meeting, *, hidden: bool) -> SessionPart:

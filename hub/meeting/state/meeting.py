@@ -247,6 +247,7 @@ class Meeting(Struct, frozen=True, kw_only=True):
     citations: dict[str, tuple[Citation, ...]] = {}  # the council's own, by setting or ground
     people: dict[str, Person] = {}
     leavers: frozenset[str] = frozenset()  # whose mandate was ended in this session
+    first_presidium: tuple[str, ...] = ()  # as the session opened, its presiding member first
     groups: dict[str, Group] = {}
     plan: SeatPlan = SeatPlan()
     sittings: dict[str, Sitting] = {}

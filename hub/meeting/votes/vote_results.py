@@ -15,6 +15,7 @@ from hub.meeting.personnel.adoptions import personnel_adoption
 from hub.meeting.personnel.election_results import elected, with_election
 from hub.meeting.personnel.sheet_results import as_told, declared_sheet
 from hub.meeting.rules.thresholds import breaks_tie, passes
+from hub.meeting.sitting.presidium import annulment_changes
 from hub.meeting.state.vote_state import Result
 from hub.meeting.votes.dependencies import refuse_overturning
 from hub.meeting.votes.revocations import AdoptionRevoked, revocations
@@ -118,7 +119,9 @@ class AnnulVote(Command, frozen=True):
             refuse_closed_session(meeting)
         refuse_overturning(meeting, vote)
         event = VoteAnnulled(vote=self.vote, reason=require_text(self.reason, "reason_needed"))
-        return [event, *revocations(meeting, vote.id, event, context.now)]
+        after = event.apply(meeting, Stamp(meeting.number + 1, context.now, context.actor))
+        unseated = annulment_changes(after) if vote.election else []
+        return [event, *revocations(meeting, vote.id, event, context.now), *unseated]
 
 
 class VoteAnnulled(Event, frozen=True):

@@ -1,15 +1,14 @@
 """Who certifies a resolution, and in which capacity."""
 
-import re
-
 from hub.catalogue import text
+from hub.meeting.personnel.offices import Office, offices_in
 from hub.record.shapes import PersonRecord
 from office.official.document import Signer
 from office.record.account import Account
 from office.record.minutes.paper import candidates
 
 CAPACITIES = ("chair", "vice_chair", "deputy", "presiding")
-_POST = re.compile(r"(?i)(?:^|[,;–-] ?)(phó )?chủ tịch (?:thường trực )?(?:HĐND|hội đồng nhân)")
+_BY_OFFICE = {Office.CHAIR: "chair", Office.VICE_CHAIR: "deputy"}
 
 
 def may_certify(account: Account) -> list[PersonRecord]:
@@ -17,8 +16,7 @@ def may_certify(account: Account) -> list[PersonRecord]:
 
 
 def capacity_by_post(title: str) -> str:
-    post = _POST.search(title)
-    return "presiding" if post is None else "deputy" if post[1] else "chair"
+    return next((_BY_OFFICE[each] for each in offices_in(title) if each in _BY_OFFICE), "presiding")
 
 
 def _post_of(account: Account, person: PersonRecord) -> str:

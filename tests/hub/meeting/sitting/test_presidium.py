@@ -3,6 +3,9 @@
 import pytest
 from msgspec.structs import replace
 
+from hub.meeting.base import HALL
+from hub.meeting.desk_part import desk_part
+from hub.meeting.kinds import AttendanceKind
 from hub.meeting.people import Role
 from hub.meeting.sitting.membership import PersonChanged
 from hub.meeting.sitting.outline import outline_of
@@ -14,7 +17,8 @@ from hub.meeting.sitting.rooms import (
 )
 from hub.meeting.state.election_state import Post
 from hub.meeting.viewer_roles import viewer_for
-from tests.hub.meeting.agenda.test_succession import elected
+from hub.meeting.votes.vote_results import AnnulVote
+from tests.hub.meeting.agenda.test_succession import elected, handovers
 from tests.hub.meeting.sentences import CHAIR, CLERK, Sitting85
 
 VICE = Post(id="ct", name="Phó Chủ tịch HĐND tỉnh", delegates_only=True)
@@ -45,12 +49,21 @@ def test_one_who_was_carried_over_into_a_stored_session_has_no_rights() -> None:
     hall.refused("A2", TakePresiding(reason="Quay lại"), "not_allowed")
 
 
-def test_a_vice_chair_stays_after_handing_over_to_the_new_chair() -> None:
+@pytest.mark.parametrize(
+    ("title", "stays"),
+    [
+        ("Phó Chủ tịch Thường trực HĐND tỉnh", True),
+        ("Phó Bí thư kiêm PCT HĐND xã", True),
+        ("Tỉnh ủy viên, Phó Chủ tịch Hội đồng nhân dân", True),
+        ("Bí thư, nguyên Phó Chủ tịch HĐND", False),
+    ],
+)
+def test_a_vice_chair_stays_after_handing_over_to_the_new_chair(title, stays) -> None:
     hall = elected("A9")
-    vice = replace(hall.meeting.people[CHAIR], title="Phó Chủ tịch Thường trực HĐND tỉnh")
+    vice = replace(hall.meeting.people[CHAIR], title=title)
     hall.meeting = replace(hall.meeting, people=hall.meeting.people | {CHAIR: vice})
     hall.ask(CHAIR, HandOverPresiding(to="A9"))
-    assert Role.PRESIDIUM in hall.meeting.roles_of(CHAIR)
+    assert (Role.PRESIDIUM in hall.meeting.roles_of(CHAIR)) is stays
 
 
 def test_a_vice_chair_whom_the_session_has_elected_can_be_handed_the_chair() -> None:
@@ -63,3 +76,46 @@ def test_a_vice_chair_whom_the_session_has_elected_can_be_handed_the_chair() -> 
 def test_the_office_chooses_from_the_presidium_until_the_session_opens() -> None:
     hall = Sitting85().refused(CLERK, AppointPresiding(to="A9"), "not_in_presidium")
     hall.when(CLERK, AppointPresiding(to="A2")).then(PresidingHandedOver(to="A2"))
+
+
+def annulled_while_presiding(hall, chair):
+    hall.ask(CHAIR, HandOverPresiding(to=chair))
+    assert not is_warned(hall)
+    hall.ask(chair, AnnulVote(vote=hall.vote_id, reason="Kiểm phiếu sai"))
+    return hall
+
+
+def is_warned(hall):
+    return desk_part(hall.meeting, HALL).ahead.chair_annulled
+
+
+@pytest.mark.parametrize("is_delegate", [True, False])
+@pytest.mark.parametrize(("chair", "keeps_seat"), [("A9", False), ("A2", True)])
+def test_a_chair_whose_election_is_annulled_hands_back(is_delegate, chair, keeps_seat) -> None:
+    hall = elected(chair)
+    if not is_delegate:
+        hall.without_mandate(CHAIR).with_roles(CHAIR, Role.PRESIDIUM)
+    annulled_while_presiding(hall, chair)
+    assert is_warned(hall)
+    assert handovers(hall) == [HandOverPresiding(to=CHAIR)]
+    hall.ask(chair, HandOverPresiding(to=CHAIR))
+    assert hall.meeting.roles_of(CHAIR) >= {Role.PRESIDIUM, Role.PRESIDING}
+    assert (Role.PRESIDIUM in hall.meeting.roles_of(chair)) is keeps_seat
+    assert (is_warned(hall), handovers(hall)) == (None, [])
+
+
+def test_the_chair_goes_only_to_somebody_who_is_here_and_in_office() -> None:
+    hall = annulled_while_presiding(elected("A9"), "A9")
+    hall.meeting = replace(hall.meeting, leavers=frozenset({CHAIR}))
+    assert handovers(hall) == [HandOverPresiding(to="A2")]
+    hall.refused("A9", HandOverPresiding(to=CHAIR), "not_in_presidium")
+    hall.here(hall.meeting.first_presidium, AttendanceKind.ABSENT_EXCUSED)
+    assert (is_warned(hall), handovers(hall)) == (True, [])
+
+
+def test_an_annulment_unseats_a_leader_who_does_not_preside() -> None:
+    hall = elected("A9", VICE)
+    hall.ask(CHAIR, HandOverPresiding(to="A2"))
+    assert Role.PRESIDIUM in hall.meeting.roles_of("A9")
+    hall.ask("A2", AnnulVote(vote=hall.vote_id, reason="Kiểm phiếu sai"))
+    assert hall.meeting.roles_of("A9") == {Role.DELEGATE}
