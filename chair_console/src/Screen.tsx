@@ -12,6 +12,7 @@ import { goOnWithOneCopy } from "./asking.ts";
 import { DocumentList, Reader, reading } from "./body/Documents.tsx";
 import { Roster } from "./body/Roster.tsx";
 import { BoxPanel } from "./box/BoxPanel.tsx";
+import { ChairBanner } from "./ChairBanner.tsx";
 import { ClockBanner } from "./ClockBanner.tsx";
 import { clockTrouble } from "./clocks.ts";
 import type { Desk } from "./desk.ts";
@@ -59,13 +60,15 @@ function Desktop({ desk }: { desk: Desk }): JSX.Element {
   const clock = past === undefined ? clockTrouble(desk.facts.value, Date.now()) : undefined;
   const told = clock !== undefined && (clock.asks || !aside);
   const remedy = fresh && !told ? remedyFor(desk.facts.value, desk.live.welcome.value?.person ?? "") : undefined;
+  const unelected = fresh && !told && !remedy && desk.facts.value.desk?.ahead?.chair_annulled === true;
   return (
     <div class={`desk${fresh ? "" : " stale"}${session?.host ? " hosted" : ""}`}>
       <Header desk={desk} />
-      <main class={fresh && !told && !remedy ? "" : "away-too"}>
+      <main class={fresh && !told && !remedy && !unelected ? "" : "away-too"}>
         {!fresh && <Away desk={desk} />}
         {told && <ClockBanner desk={desk} trouble={clock} onClose={() => putAside(true)} />}
         {remedy && <OnlyLooks remedy={remedy} />}
+        {unelected && <ChairBanner />}
         <div class="col left">
           <AgendaPanel desk={desk} />
           {session?.host ? <DocumentList desk={desk} /> : fresh && <HallPanel desk={desk} />}
