@@ -9,6 +9,7 @@ import type { Desk } from "./desk.ts";
 import { personOf } from "./facts.ts";
 import { LeadMark } from "./Lead.tsx";
 import { type Group, type List, type Row, leavers } from "./lists.ts";
+import { arrivalKind } from "./person-acts.ts";
 import { ToQueue } from "./Side.tsx";
 import { deviceWarning } from "./hands.ts";
 import { say, told } from "./words.ts";
@@ -88,7 +89,7 @@ function MarkPresent({ desk, row }: { desk: Desk; row: Row }): JSX.Element | nul
     <span onClickCapture={(event) => { if (event.detail > 1) event.stopPropagation(); }}>
       <Key
         class="mark-present" label={`${say("desk.mark_present")}: ${row.name}`}
-        onPress={() => desk.run({ command: { do: "RecordAttendance", sitting, people: [row.person], kind: "present", reason: "" } })}
+        onPress={() => desk.run({ command: { do: "RecordAttendance", sitting, people: [row.person], kind: arrivalKind(desk.facts.value, row.person), reason: "" } })}
       >{say("desk.mark_present")}</Key>
     </span>
   );

@@ -9,7 +9,7 @@ import { useState } from "preact/hooks";
 import type { Desk } from "./desk.ts";
 import { type Facts, groupOf, inGroup, personOf, queueOf, seatOf } from "./facts.ts";
 import { attends } from "./lists.ts";
-import { changePlace, endMandate } from "./person-acts.ts";
+import { arrivalKind, changePlace, endMandate } from "./person-acts.ts";
 import { isQuestioning } from "./questioning.ts";
 import { spokenWords } from "./queue.ts";
 import { Side } from "./Side.tsx";
@@ -92,7 +92,7 @@ function About({ f, id }: { f: Facts; id: string }): JSX.Element {
 const KINDS: readonly AttendanceKind[] = ["present", "late", "online", "left_early", "absent_excused", "absent_unexcused"];
 
 function Attendance({ desk, f, id }: { desk: Desk; f: Facts; id: string }): JSX.Element | null {
-  const [kind, choose] = useState<AttendanceKind>(f.attendance?.people[id]?.kind ?? "present");
+  const [kind, choose] = useState<AttendanceKind>(f.attendance?.people[id]?.kind ?? arrivalKind(f, id));
   const [reason, write] = useState("");
   const sitting = f.attendance?.sitting;
   if (sitting === undefined) return null;

@@ -3,6 +3,7 @@
 import type { Command, PersonShape } from "../../../hub/client/protocol.ts";
 import { type NextAct, DUE, NOT_DUE } from "../act.ts";
 import { type Facts, isHere, sittingOf } from "../facts.ts";
+import { arrivalKind } from "../person-acts.ts";
 import type { Phase } from "../phase.ts";
 
 const URGENT: ReadonlySet<Phase> = new Set(["ready", "open", "interrupted", "counting", "closed"]);
@@ -56,16 +57,10 @@ export function presentGuests(f: Facts): readonly string[] {
 export function toggleAttendance(f: Facts, person: PersonShape): Command {
   const sitting = sittingOf(f);
   const absent = sitting?.stage === "planned" ? "absent_unexcused" : "left_early";
-  const remote = f.session?.rooms[person.room]?.kind === "remote" && hasDevice(f, person.id);
-  const present = person.represents ? "behalf" : remote ? "online" : "present";
   return {
     do: "RecordAttendance",
     sitting: sitting?.id ?? "",
     people: [person.id],
-    kind: isPresent(f, person.id) ? absent : present,
+    kind: isPresent(f, person.id) ? absent : arrivalKind(f, person.id),
   };
-}
-
-function hasDevice(f: Facts, person: string): boolean {
-  return Object.values(f.screens).some((screen) => screen.person === person);
 }
