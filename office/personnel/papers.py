@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
-from hub.meeting.agenda.confirmations import confirmations
+from hub.meeting.agenda.confirmations import confirmations, without_resolution
 from hub.meeting.personnel.offices import COUNCIL_OFFICES, Office, abbreviated
 from hub.meeting.rules.thresholds import percent
 from hub.meeting.sitting.namesakes import apart, group_of
@@ -96,13 +96,23 @@ def request_facts(business: Business, request: Request) -> str:
             day=dated(decision.day),
         )
         lines.append(f"{number}. {result}")
+    if posts := _unconfirmed_posts(business, request):
+        lines.append(say("personnel.request_unconfirmed", posts=", ".join(posts)))
     return "\n".join(lines)
 
 
 def request_text(business: Business, request: Request) -> str:
     council = council_of(business.meeting.session)
     asking = say("personnel.request_asking", council=council, authority=request.authority)
+    if len(_unconfirmed_posts(business, request)) == len({one.post for one in request.decisions}):
+        return f"{asking}\n{say('personnel.request_enclosed_records')}"
     return f"{asking}\n{say('personnel.request_enclosed')}"
+
+
+def _unconfirmed_posts(business: Business, request: Request) -> list[str]:
+    owed = {(each.election, post.name) for each, post, _ in without_resolution(business.meeting)}
+    posts = (one.post for one in request.decisions if (one.election, one.post) in owed)
+    return list(dict.fromkeys(posts))
 
 
 def _bases(session: Session) -> tuple[str, str]:

@@ -154,6 +154,7 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
     undone: frozenset[int] = frozenset()  # starts and ends of items that the chair took back
     sheets: dict[str, dict[str, SheetWords]] = {}  # by language and vote
     nominees: dict[str, tuple[Nominee, ...]] = {}  # by the vote that adopted their list
+    unconfirmed: dict[str, tuple[str, ...]] = {}  # by ballot: posts left without their resolution
     amended: dict[str, tuple[str, ...]] = {}  # by vote: the adopted amendments in its text
     outages: dict[int, str] = {}  # by `VoteInterrupted`: the last moment recorded before it
     takeovers: dict[int, str] = {}  # the reasons for those `handovers` that were taken, by event

@@ -6,8 +6,9 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from msgspec.structs import replace
 
+from hub.meeting.agenda.confirmations import without_resolution
 from hub.meeting.base import HALL
-from hub.meeting.kinds import SeriesKind, VoteStage
+from hub.meeting.kinds import SeriesKind, Stage, VoteStage
 from hub.meeting.questioning.written_answers import words_of
 from hub.meeting.sitting.namesakes import apart, with_apart
 from hub.meeting.sitting.rooms import PresidingHandedOver
@@ -150,6 +151,7 @@ class Teller:
                 if number in told
             },
             nominees=_nominees(meeting, reader.known, votes, told),
+            unconfirmed=_unconfirmed(meeting, votes),
             amended=_amended(meeting, votes, told),
             sheets=sheets_in(reader.known, result),
             chair=meeting.rooms[HALL].presiding or "",
@@ -327,6 +329,16 @@ def _issues(meeting: Meeting, result: Export) -> Iterator[IssueRecord]:
             vote = vote_about(meeting, deciding(series, part))
             if series.item and vote and vote.id in told and vote.result:
                 yield IssueRecord(series.item, vote.id, part.title, vote.result.passed)
+
+
+def _unconfirmed(meeting: Meeting, votes: set[str]) -> dict[str, tuple[str, ...]]:
+    """Return the posts that a closed session has left unconfirmed, as far as `votes` show it."""
+    posts: dict[str, tuple[str, ...]] = {}
+    if meeting.session.stage is Stage.CLOSED:
+        for confirmation, post, ballot in without_resolution(meeting):
+            if votes >= {ballot.id, confirmation.vote or ballot.id}:
+                posts[ballot.id] = (*posts.get(ballot.id, ()), post.name)
+    return posts
 
 
 def _nominees(

@@ -13,7 +13,7 @@ from hub.meeting.agenda.purposes import RESOLUTION, TEXTS, says
 from hub.meeting.base import UserError
 from hub.meeting.kinds import VoteStage
 from hub.meeting.personnel.offices import Office, abbreviated, office_of, parse_posts
-from hub.meeting.votes.effective_results import results_of
+from hub.meeting.votes.effective_results import is_adopted, results_of
 from hub.meeting.votes.votes import sheet_of
 
 if TYPE_CHECKING:
@@ -59,6 +59,17 @@ def unconfirmed(meeting: Meeting) -> list[Confirmation]:
         for confirmation in confirmations(meeting)
         if not (confirmation.vote or confirmation.planned)
         and meeting.elections[confirmation.election].item not in busy
+    ]
+
+
+def without_resolution(meeting: Meeting) -> list[tuple[Confirmation, Post, Vote]]:
+    """Return the filled posts that no adopted resolution confirms, each with its last ballot."""
+    return [
+        (each, post, ballot)
+        for each in confirmations(meeting)
+        if not (each.vote and is_adopted(meeting, each.vote))
+        for post in [meeting.elections[each.election].post(each.post)]
+        if (ballot := _last_ballot(meeting, meeting.elections[each.election], post))
     ]
 
 

@@ -80,6 +80,9 @@ def vote_lines(
     else:
         yield replace(line, key=f"undeclared:{vote.id}", text=wording.word("record.undeclared"))
     yield from list_lines(account, wording, vote, line)
+    if posts := account.unconfirmed.get(vote.id):
+        text = wording.word("record.unconfirmed_election", posts=", ".join(posts))
+        yield replace(line, key=f"unconfirmed:{vote.id}", text=text)
     if vote.stage is VoteStage.DECLARED and (note := status_note(account, wording, vote)):
         yield replace(line, key=f"replaced:{vote.id}", text=note, bold=(note.partition(". ")[0],))
 

@@ -4,7 +4,8 @@ from msgspec.structs import replace
 
 from hub.meeting.kinds import Stage
 from hub.meeting.people import Group
-from office.personnel.papers import compose_resolution
+from office.personnel.papers import compose_resolution, request_facts, request_text
+from office.personnel.queries import Business
 from office.record.resolutions.text.extraction import extract_draft
 from tests.office.personnel.council import COUNCIL_CHAIR, PAGE, Hall, serve
 
@@ -47,3 +48,19 @@ def test_the_page_warns_of_a_session_that_closed_without_the_resolution(backoffi
     assert "bế mạc mà chưa thông qua nghị quyết xác nhận" in after_closing()
     hall.adopts(CONFIRMING)
     assert "bế mạc mà chưa" not in after_closing()
+
+
+def test_the_request_for_ratification_says_that_the_resolution_is_missing(backoffice):
+    hall = serve(backoffice, Hall().elects(COUNCIL_CHAIR, "A7"))
+
+    def words():
+        with backoffice.office.connect() as connection:
+            business = Business(connection, 1, hall.meeting)
+        [request] = business.matters[0].requests
+        return request_facts(business, request) + request_text(business, request)
+
+    assert "chưa thông qua nghị quyết xác nhận kết quả bầu Chủ tịch HĐND tỉnh." in words()
+    assert "Gửi kèm: biên bản" in words()
+    hall.adopts(CONFIRMING)
+    assert "chưa thông qua" not in words()
+    assert "Gửi kèm: nghị quyết" in words()

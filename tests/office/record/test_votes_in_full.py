@@ -19,6 +19,7 @@ from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.membership import ChangePerson
 from hub.meeting.sitting.rooms import HandOverPresiding, TakePresiding
+from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from hub.meeting.state.election_state import Nomination, Post
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.amendments import ProposeAmendment
@@ -115,6 +116,20 @@ def test_who_nominated_in_private_is_only_in_the_closed_minutes(record):
     ballot(record, election, 50, 20)  # which shows the name to everybody
     assert "Nguyễn Văn A9" in texts(account_of(record, Part.WHOLE))[key]
     assert texts(account_of(record))[key] == "- An, ứng cử Chủ tịch HĐND xã."
+
+
+@pytest.mark.parametrize("confirmed", [False, True])
+def test_a_session_that_closes_without_the_confirming_resolution(record, confirmed):
+    election = record.ask(CLERK, PlanElection(title=TITLE, posts=(POST,)))
+    record.ask(CLERK, Nominate(election=election, post="ct", name="An"))
+    listed(record, election)
+    key = f"unconfirmed:{ballot(record, election, 60)}"
+    assert key not in texts(account_of(record))
+    if confirmed:
+        adopted(record, title="Nghị quyết xác nhận kết quả bầu Chủ tịch HĐND xã")
+    record.ask(CHAIR, CloseSitting(sitting="B1"), CloseSession())
+    missing = "chưa thông qua nghị quyết xác nhận kết quả bầu Chủ tịch HĐND xã."
+    assert texts(account_of(record)).get(key, "").endswith(missing) is not confirmed
 
 
 def test_namesakes_are_told_apart_in_the_roll(record):
