@@ -14,7 +14,7 @@ from hub.meeting.conditions import require_text
 from hub.meeting.kinds import Stage
 from hub.meeting.people import Role
 from hub.meeting.sitting.namesakes import with_apart
-from hub.meeting.sitting.presidium import entitled_to_chair
+from hub.meeting.sitting.presidium import entitled_to_chair, has_handed_over
 from hub.meeting.sitting.rooms import HandOverPresiding, TakePresiding
 from hub.meeting.state.meeting import Meeting
 from hub.web import desks
@@ -65,7 +65,8 @@ def submit(request: PageRequest) -> Response:
             number = form.get("number", "")
             person = sign_in.identify(auth, number, request.user.visit, request.now).person
         if not (_ways(request, person) or desks.is_leader(request, person)):
-            raise UserError("doors.leads_nothing")
+            is_outgoing = has_handed_over(_meeting(request), person)
+            raise UserError("doors.handed_over" if is_outgoing else "doors.leads_nothing")
     except UserError as error:
         return index(request, error)
     return _change_to(request, person) if "caller" in form else _ask_pin(request, person)

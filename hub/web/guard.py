@@ -22,6 +22,7 @@ from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.limits import address_key
 from hub.auth.service import Door
 from hub.meeting.base import UserError
+from hub.meeting.sitting.presidium import has_handed_over
 from hub.web.access import (
     ACCOUNT_HOLDERS,
     ANYBODY,
@@ -187,6 +188,8 @@ class GuardMiddleware:
         self._audit_denial(user)
         has_no_rights = rights.grants_posts(user.session) and not user.may(ACCOUNT_HOLDERS)
         error = UserError("doors.no_rights" if has_no_rights else "doors.not_allowed")
+        if not user.roles and has_handed_over(self._site.council_session(), user.session.person):
+            error = UserError("doors.handed_over")
         return user, render_page(self._site, user, "refused.html", 403, refusal=error)
 
     def _answer_form_check(self, user: User, connection: HTTPConnection) -> Response | None:

@@ -2,8 +2,10 @@
 
 import pytest
 
+from hub.meeting.people import Person, Role
+from hub.meeting.sitting.rooms import HandOverPresiding
 from hub.meeting.sitting.session import OpenSitting
-from tests.hub.meeting.sentences import CHAIR
+from tests.hub.meeting.sentences import CHAIR, people, plan
 from tests.hub.web.guests import where
 from tests.office.secretariat import Secretariat, Visitor
 from tests.office.test_morning import a_desk, signs_in
@@ -59,3 +61,17 @@ def test_a_card_changes_nobody_on_a_device_that_is_no_desk(office: Secretariat) 
     assert where(office.stranger().open(CHANGE)) == "/sign-in?other"
     assert 'name="number"' not in laptop.open(CHANGE).text
     assert where(laptop.send("/sign-out")) == "/sign-in/staff"
+
+
+@pytest.mark.slow
+def test_an_outgoing_chair_is_told_why_the_card_opens_nothing(office: Secretariat) -> None:
+    outgoing = Person(id="OLD", name="Phan Văn Cựu", roles=(Role.PRESIDIUM,))
+    first = plan(people=(*people(), outgoing), presiding="OLD")
+    office.opens(first, ("OLD", OpenSitting(sitting="B1")), ("OLD", HandOverPresiding(to="A2")))
+    tablet = office.stranger()
+    signs_in(tablet, "OLD", office.pin_of("OLD"))
+    machine = a_desk(office)
+    signs_in(machine, "A2", office.pin_of("A2"))
+    machine.open(CHANGE)
+    for page in (tablet.open("/tablet"), machine.send(CHANGE, number="OLD")):
+        assert "đã bàn giao quyền chủ tọa" in page.text

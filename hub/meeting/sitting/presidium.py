@@ -99,6 +99,12 @@ def entitled_to_chair(meeting: Meeting) -> set[str]:
     return elected_leaders(meeting) | ({replacement} if replacement else set())
 
 
+def has_handed_over(meeting: Meeting, person: str) -> bool:
+    """Say whether somebody opened the session as outgoing chair, and has no role in it now."""
+    is_outgoing = person in meeting.first_presidium[:1] and person not in meeting.leavers
+    return is_outgoing and not meeting.roles_of(person)
+
+
 def presidium_changes(meeting: Meeting, successor: str) -> list[Event]:
     """Seat the elected leaders, and unseat an outgoing chair, as `successor` begins to preside."""
     if meeting.host:
