@@ -14,7 +14,7 @@ import { oneCopy } from "./copies.ts";
 import { delay, delayWords, forecast } from "./delay.ts";
 import type { Desk } from "./desk.ts";
 import { LobbyFact } from "./LobbyFact.tsx";
-import { type Facts, inGroup, nameOf, presidingOf, shortName, sittingOf } from "./facts.ts";
+import { type Facts, inGroup, nameOf, personOf, presidingOf, shortName, sittingOf } from "./facts.ts";
 import { unanswered } from "./notices.ts";
 import { recordingTrouble } from "./recording.ts";
 import { chairWord, hasRemote, hasTimetable, rollOf } from "./room.ts";
@@ -38,7 +38,7 @@ export function Header({ desk }: { desk: Desk }): JSX.Element {
           <LinkState link={linkShown(desk.live.link.value, f.now)} brief />
         </button>
         <button type="button" class="fact chair" onClick={() => desk.show("presiding")}>
-          <b>{f.own?.name}</b>
+          <b>{personOf(f, f.own?.person)?.name ?? f.own?.name}</b>
           <span>{told(chairWord(f))}{chair !== f.own?.person && `: ${nameOf(f, chair)}`}</span>
         </button>
         <button type="button" class="fact r help" aria-label={text("words.manual")} onClick={() => { desk.opened.value = { is: "manual" }; }}><Icon name="help" /></button>

@@ -20,6 +20,7 @@ from hub.clock import localtime
 from hub.meeting.base import UserError
 from hub.meeting.rules.grounds import BEHIND
 from hub.meeting.rules.rule_table import cited
+from hub.meeting.sitting.namesakes import with_apart
 from hub.meeting.state.meeting import Meeting
 from hub.web.access import STAFF_DOOR
 from hub.web.static_files import content_hash
@@ -66,6 +67,7 @@ def render_to_string(
         moment=format_timestamp,
         may_see=partial(may_see, site),
         may_open=partial(may_see, site, user),
+        distinct_name=lambda person, name: with_apart(site.council_session(), person, name),
         named=partial(translate_name, user.language),
         detail=partial(format_audit_detail, user.language),
         reason=partial(error_message, user.language),

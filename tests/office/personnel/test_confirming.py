@@ -4,6 +4,8 @@ from msgspec.structs import replace
 
 from hub.meeting.kinds import Stage
 from hub.meeting.people import Group
+from hub.meeting.sitting.namesakes import apart
+from office.paperwork.drafts import paper_path
 from office.personnel.papers import compose_resolution, request_facts, request_text
 from office.personnel.queries import Business
 from office.record.resolutions.text.extraction import extract_draft
@@ -64,3 +66,14 @@ def test_the_request_for_ratification_says_that_the_resolution_is_missing(backof
     hall.adopts(CONFIRMING)
     assert "chưa thông qua" not in words()
     assert "Gửi kèm: nghị quyết" in words()
+
+
+def test_the_list_of_signers_tells_namesakes_apart(backoffice):
+    hall, clerk = serve(backoffice, Hall().elects(COUNCIL_CHAIR, "A7")), backoffice.clerk
+    people = hall.meeting.people
+    namesake = replace(people["A8"], name=people["A1"].name)
+    hall.meeting = replace(hall.meeting, people=people | {"A8": namesake})
+    with backoffice.office.connect() as connection:
+        [request] = Business(connection, 1, hall.meeting).matters[0].requests
+    clerk.open(paper_path(request.subject))
+    assert f"{namesake.name} ({apart(hall.meeting)['A1']})" in clerk.text()
