@@ -4,9 +4,9 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { PersonShape } from "../../hub/client/protocol.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
-import { SIZE, boardVote, namedIn, openVotes, standing, unrecorded } from "./committee.ts";
+import { SIZE, boardVote, mayCount, namedIn, openVotes, proposedMembers, unrecorded } from "./committee.ts";
 import type { Desk } from "./desk.ts";
-import { type Facts, delegatesOf, groupOf, nameOf } from "./facts.ts";
+import { type Facts, groupOf, nameOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
 import { withProposedForm } from "./hands.ts";
 import { say } from "./words.ts";
@@ -28,10 +28,9 @@ async function propose(desk: Desk, members: readonly string[], item: string | un
 export function CommitteeForm({ desk, proposing }: { desk: Desk; proposing?: { item: string | undefined } }): JSX.Element {
   const f = desk.facts.value;
   const votes = openVotes(f);
-  const [at, write] = useState<Chosen>(() => (proposing ? { vote: "", members: [] } : agreed(f)));
+  const [at, write] = useState<Chosen>(() => (proposing ? { vote: "", members: proposedMembers(f) } : agreed(f)));
   const [find, look] = useState("");
-  const named = standing(f);
-  const may = delegatesOf(f).filter(({ id, name }) => !named.has(id) && !named.has(name));
+  const may = mayCount(f);
   const shown = may.filter(({ id, name }) => at.members.includes(id) || name.toLocaleLowerCase("vi").includes(find.toLocaleLowerCase("vi")));
   const toggle = (id: string, on: boolean): void => write({ ...at, members: on ? [...at.members, id] : at.members.filter((one) => one !== id) });
   return (

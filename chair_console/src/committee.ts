@@ -1,7 +1,7 @@
 /** The counting committee at the desk: whether one is there for a ballot, and which open vote may have chosen it. */
 
 import { forRecord } from "../../hub/client/catalogue.ts";
-import type { PastVoteShape, PrepareVote, VotePart } from "../../hub/client/protocol.ts";
+import type { PastVoteShape, PersonShape, PrepareVote, VotePart } from "../../hub/client/protocol.ts";
 import { stands } from "../../hub/client/results.ts";
 import { type NextAct, DUE } from "./act.ts";
 import type { Doing } from "./asking.ts";
@@ -35,6 +35,19 @@ export function standing(f: Facts): ReadonlySet<string> {
   const candidates = Object.values(f.elections?.elections ?? {}).filter(({ posts }) => posts.some(({ free }) => free > 0))
     .flatMap((election) => Object.values(election.candidates)).filter(({ withdrawn }) => withdrawn === undefined);
   return new Set([...lines, ...candidates].map(({ person, name }) => person ?? name));
+}
+
+/** The last committee's members who may still count, its head first. A dissolved one is read from its vote. */
+export function proposedMembers(f: Facts): readonly string[] {
+  const last = [...(f.votes?.order ?? [])].reverse().find((id) => f.votes?.votes[id]?.about?.part === "board");
+  const members = f.desk?.committee?.members ?? namedIn(f, last ?? "");
+  const eligible = new Set(mayCount(f).map(({ id }) => id));
+  return members.filter((id) => eligible.has(id));
+}
+
+export function mayCount(f: Facts): readonly PersonShape[] {
+  const named = standing(f);
+  return delegatesOf(f).filter(({ id, name }) => !named.has(id) && !named.has(name));
 }
 
 /** Whether nobody may count this ballot yet: none is chosen, or one of them stands on it. */

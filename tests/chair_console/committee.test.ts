@@ -1,12 +1,12 @@
 // Before a ballot is opened somebody has to count it: the vote on the committee, and putting down whom it chose.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { boardMissing, standing, unrecorded, waitsForFigures } from "../../chair_console/src/committee.ts";
+import { boardMissing, proposedMembers, standing, unrecorded, waitsForFigures } from "../../chair_console/src/committee.ts";
 import type { Facts } from "../../chair_console/src/facts.ts";
 import { nextAct } from "../../chair_console/src/next-act.ts";
 import { lastSeatWords, undatedWords } from "../../chair_console/src/ties.ts";
 import type { CandidateShape, ElectionShape, PastVoteShape, SheetShape, VotePart } from "../../hub/client/protocol.ts";
-import { DESK, moment, vote } from "./moments.ts";
+import { DESK, PEOPLE, moment, vote } from "./moments.ts";
 
 const SHEET: SheetShape = {
   kind: "election", style: "tick", by_line: false, none_counts: false, base: "total", marks: ["chosen", "not_chosen"], letters: "yx",
@@ -104,4 +104,14 @@ test("the desk names whose missing date of birth keeps age from deciding, and on
   assert.equal(said(true, undated), undefined);
   assert.equal(said(true, dated, { ...undated, withdrawn: "Xin rút" }), undefined);
   assert.equal(said(true, { ...dated, ended: "tied" }, candidate("An", { ended: "tied" }), undated), undefined);
+});
+
+test("a new committee starts from the last one, without those who stand now", () => {
+  const ballot = vote("prepared", { sheet: SHEET });
+  const committee = { members: ["A3", "A2", "A1"], vote: "7" };
+  assert.deepEqual(proposedMembers(moment({ vote: ballot, desk: { ...DESK, committee } })), ["A3", "A1"]);
+  const title = `Ban kiểm phiếu gồm: ${committee.members.map((id) => PEOPLE.people[id]?.name).join("; ")}`;
+  const votes = { order: ["7"], votes: { 7: past("7", { title, stage: "annulled" }) } };
+  assert.deepEqual(proposedMembers(moment({ vote: ballot, votes })), ["A3", "A1"]);
+  assert.deepEqual(proposedMembers(moment({ vote: ballot })), []);
 });
