@@ -15,6 +15,8 @@ export interface Asking {
   readonly title: Words;
   readonly consequence: Words;
   readonly reason?: "wanted" | "required";
+  /** The hub checks this command's reason last. So the desk sends it without one first, and asks only if nothing else is wrong. */
+  readonly tryFirst?: boolean;
   readonly danger: Phrase;
   readonly run: (reason: string) => Command;
   /** Asked next, each once the one before it is recorded. */
@@ -134,8 +136,9 @@ export function annul(vote: VotePart | PastVoteShape, closed = false): Doing {
     title: [prepared ? "desk.ask_put_away" : "desk.ask_annul"],
     consequence: prepared ? ["desk.ask_put_away_then"] : afterAnnulling(vote, closed),
     reason: prepared ? "wanted" : "required",
+    tryFirst: vote.stage === "declared",
     danger: annulWord(vote),
-    run: (reason) => ({ do: "AnnulVote", vote: vote.id, reason: reason || forRecord(() => say("desk.put_away")) }),
+    run: (reason) => ({ do: "AnnulVote", vote: vote.id, reason: reason || (vote.stage === "declared" ? "" : forRecord(() => say("desk.put_away"))) }),
   });
 }
 

@@ -95,7 +95,7 @@ function factsOf(live: Live, passedOver: ReadonlySignal<ReadonlySet<string>>, re
 }
 
 /** Asks, and keeps for a while what became of it unless it was simply done. */
-function createAsking(live: Live): Pick<Desk, "ask" | "askInTurn" | "answer" | "answerWhy" | "undone" | "refuse"> {
+function createAsking(live: Live): Pick<Desk, "ask" | "askInTurn" | "answer" | "answerWhy" | "undone" | "refuse"> & { lacksOnlyReason(command: Command): Promise<boolean> } {
   const last = signal<Outcome | undefined>(undefined);
   const undone = signal(false);
   const doing = new Set<string>();
@@ -106,10 +106,13 @@ function createAsking(live: Live): Pick<Desk, "ask" | "askInTurn" | "answer" | "
     undone.value = command?.do === "Undo" && outcome?.is === "recorded";
     if (outcome !== undefined) forget = setTimeout(() => tell(undefined), ANSWER_MS);
   };
+  const inRoom = (command: Command): Command => {
+    const room = live.welcome.peek()?.room ?? "hall";
+    return room === "hall" ? command : { ...command, room };
+  };
   /** A second press of the same key while the first is on its way does nothing. */
   const send = async (command: Command): Promise<number | undefined> => {
-    const room = live.welcome.peek()?.room ?? "hall";
-    const full = room === "hall" ? command : { ...command, room };
+    const full = inRoom(command);
     const name = JSON.stringify(full);
     if (doing.has(name)) return undefined;
     doing.add(name);
@@ -129,9 +132,15 @@ function createAsking(live: Live): Pick<Desk, "ask" | "askInTurn" | "answer" | "
     return true;
   };
   const ask = (command: Command): Promise<boolean> => askInTurn([command]);
+  const lacksOnlyReason = async (command: Command): Promise<boolean> => {
+    const outcome = await live.ask(inRoom(command));
+    const refused = outcome.is === "refused" && outcome.reason !== "reason_needed";
+    tell(refused ? outcome : undefined);
+    return !refused;
+  };
   const answer = computed(() => last.value && outcomeText(last.value));
   const answerWhy = computed(() => (last.value?.is === "refused" ? explain(last.value, live.parts.session.value?.citations) : undefined));
-  return { ask, askInTurn, answer, answerWhy, undone, refuse: (reason, values = {}) => tell({ is: "refused", reason, values }) };
+  return { ask, askInTurn, answer, answerWhy, undone, lacksOnlyReason, refuse: (reason, values = {}) => tell({ is: "refused", reason, values }) };
 }
 
 function momentOf(f: Facts): string {
@@ -149,7 +158,7 @@ export function createDesk(live: Live): Desk {
   const wide = signal(false);
   const explained = signal<Explained | undefined>(undefined);
   let askedFrom: Panel = "phase";
-  const { ask, askInTurn, answer, answerWhy, undone, refuse } = createAsking(live);
+  const { ask, askInTurn, answer, answerWhy, undone, refuse, lacksOnlyReason } = createAsking(live);
   // An answer to "why?" holds for its moment: beside the next result it would read as that one's reason.
   computed(() => momentOf(facts.value)).subscribe(() => {
     if (panel.peek() === "why") panel.value = askedFrom;
@@ -179,6 +188,10 @@ export function createDesk(live: Live): Desk {
       case "conclude":
         notebook.begin("conclusion");
         return withNoteForm((form) => form?.querySelector("textarea")?.focus());
+      case "ask":
+        if (what.asking.tryFirst) void lacksOnlyReason(what.asking.run("")).then((may) => { if (may) opened.value = what; });
+        else opened.value = what;
+        return;
       default: opened.value = what;
     }
   };

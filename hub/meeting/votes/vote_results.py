@@ -118,6 +118,7 @@ class AnnulVote(Command, frozen=True):
         if vote.stage is not VoteStage.DECLARED:
             refuse_closed_session(meeting)
         refuse_overturning(meeting, vote)
+        # The reason comes last: the desk sends none to learn of any other refusal beforehand.
         event = VoteAnnulled(vote=self.vote, reason=require_text(self.reason, "reason_needed"))
         after = event.apply(meeting, Stamp(meeting.number + 1, context.now, context.actor))
         unseated = annulment_changes(after) if vote.election else []
