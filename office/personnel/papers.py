@@ -75,9 +75,12 @@ def build_resolution(meeting: Meeting, decisions: Sequence[Decision], now: int) 
     )
 
 
+def request_subject(request: Request) -> str:
+    return subject_of(request.decisions, say("personnel.verb_elect"))
+
+
 def request_title(request: Request) -> str:
-    subject = subject_of(request.decisions, say("personnel.verb_elect"))
-    return say("personnel.request_title", subject=subject).strip()
+    return say("personnel.request_title", subject=request_subject(request)).strip()
 
 
 def request_facts(business: Business, request: Request) -> str:

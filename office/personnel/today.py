@@ -14,6 +14,7 @@ from office.kit.roles import ORGANIZERS, RECORD_KEEPERS
 from office.kit.today import Todo
 from office.paperwork.drafts import paper_path
 from office.personnel.following import lacking
+from office.personnel.papers import request_subject
 from office.personnel.queries import Business, Matter
 from office.personnel.roster import Update
 from office.personnel.rules import Decision, files_for, read_decisions
@@ -78,12 +79,13 @@ def _resolution_steps(request: PageRequest, business: Business, matter: Matter) 
 def _ratification_steps(request: PageRequest, business: Business, matter: Matter) -> Iterator[Todo]:
     for one in matter.requests:
         todo = partial(_todo, request, business, anchor=f"m{matter.key}")
+        detail = f"{one.authority}: {request_subject(one)}"
         if one.void:
             yield todo("void")(path=paper_path(one.subject))
         elif one.waiting and one.sent:
-            yield todo("answer")(detail=one.authority, waiting=True)
+            yield todo("answer")(detail=detail, waiting=True)
         elif one.waiting:
-            yield todo("request")(detail=one.authority, path=paper_path(one.subject), due=one.due)
+            yield todo("request")(detail=detail, path=paper_path(one.subject), due=one.due)
 
 
 def _recent_sessions(request: PageRequest) -> Iterator[tuple[int, Meeting]]:

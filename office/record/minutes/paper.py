@@ -9,11 +9,13 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from hub.catalogue import text
+from hub.meeting.agenda.purposes import plain
 from hub.meeting.people import Role
 from office.official.document import Official, Paragraph, Signer, Style
 from office.official.files import official_pdf, place_of
 from office.record.annexes import annexes_of
 from office.record.minutes.rules import lines_of, tidy
+from office.roster.rules import parse_term
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -49,14 +51,24 @@ def recipients_in(raw_value: str) -> tuple[str, ...]:
     return tuple(filter(None, map(tidy, raw_value.splitlines())))
 
 
+def with_term(session: str, term: str, language: str) -> str:
+    """Return a session's name with its term's number and years, unless it states them."""
+    name, years = parse_term(term)
+    words, parts = plain(session).split(), [session]
+    if name and "khoa" not in words:
+        parts.append(text(language, "minutes.term_name", name=name))
+    if years and "nhiem ky" not in " ".join(words):
+        parts.append(text(language, "minutes.term_years", years=years))
+    return ", ".join(parts)
+
+
 def official_of(minutes: Minutes, entries: Sequence[Entry], recipients: str, now: int) -> Official:
     """Return the minutes without annexes, to be signed by the usual two."""
     t, export = partial(text, minutes.language), minutes.account.export
+    session = with_term(export.session.name, export.session.term, minutes.language)
     return Official(
         kind=t("minutes.kind"),
-        title=t("minutes.of_closed", session=export.session.name)
-        if minutes.closed
-        else export.session.name,
+        title=t("minutes.of_closed", session=session) if minutes.closed else session,
         council=export.session.council,
         place=place_of(export.session.council),
         blocks=tuple(line.paragraph for line in lines_of(entries)),

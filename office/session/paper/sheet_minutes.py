@@ -145,6 +145,8 @@ class Record:
         base = text(self.language, f"ballots.base.{self.sheet.base}")
         shares = text(self.language, "ballots.shares_of", base=base, of=base_of(self.vote))
         total = self.vote.frozen.total
+        if self.sheet.kind is SheetKind.ELECTION:  # consequences follow only from confidence
+            return (Paragraph(f"{shares}."),)
         if self._of_ballots():
             shares += "; " + text(self.language, "paper.second_share", total=total)
             follows = text(self.language, "ballots.follows_returned", total=self.tally.returned)

@@ -132,6 +132,16 @@ def test_a_session_that_closes_without_the_confirming_resolution(record, confirm
     assert texts(account_of(record)).get(key, "").endswith(missing) is not confirmed
 
 
+def test_an_elections_counting_record_speaks_of_no_consequences(record):
+    election = record.ask(CLERK, PlanElection(title=TITLE, posts=(POST,)))
+    record.ask(CLERK, Nominate(election=election, post="ct", name="An"))
+    listed(record, election)
+    vote = ballot(record, election, 60)
+    counted = str(account_of(record).counted["vi"][vote])
+    assert "Tỷ lệ tính trên" in counted
+    assert "Hệ quả" not in counted
+
+
 def test_namesakes_are_told_apart_in_the_roll(record):
     late = RecordAttendance(sitting="B1", people=("A8",), kind=AttendanceKind.LATE)
     record.ask(CLERK, late)

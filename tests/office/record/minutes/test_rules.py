@@ -184,3 +184,15 @@ def test_closed_minutes_leave_out_the_sittings_that_were_open_throughout():
     lines = [DraftLine(key=key, text=key, events=()) for key in keys]
     kept = [line.key for line in of_closed_sittings(closed, lines)]
     assert kept == ["head", "sitting:B2", "b", "part:end"]
+
+
+@pytest.mark.parametrize(
+    ("session", "term", "added"),
+    [
+        ("Kỳ họp thứ nhất", "II (2026-2031)", ", khóa II, nhiệm kỳ 2026-2031"),
+        ("Kỳ họp thứ 2, HĐND xã khoá II", "Khóa II, nhiệm kỳ 2026 – 2031", ", nhiệm kỳ 2026-2031"),
+        ("Kỳ họp thứ nhất", "", ""),
+    ],
+)
+def test_the_heading_names_the_term_once(session, term, added):
+    assert paper.with_term(session, term, "vi") == session + added
