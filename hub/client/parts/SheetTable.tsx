@@ -40,7 +40,7 @@ export function SheetTable({ sheet, result, unreached, provisional }: SheetTable
       </table>
       <p class="bases">
         {sayBallot("ballots.shares_of", { base: sayBallot(`ballots.base.${sheet.base}`), of: result.of })}
-        {" · "}{sayBallot(`ballots.follows_${limitBase(result).base}`, { total: limitBase(result).total })}
+        {sheet.kind !== "election" && <>{" · "}{sayBallot(`ballots.follows_${limitBase(result).base}`, { total: limitBase(result).total })}</>}
       </p>
     </div>
   );
