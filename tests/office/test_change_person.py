@@ -74,4 +74,4 @@ def test_an_outgoing_chair_is_told_why_the_card_opens_nothing(office: Secretaria
     signs_in(machine, "A2", office.pin_of("A2"))
     machine.open(CHANGE)
     for page in (tablet.open("/tablet"), machine.send(CHANGE, number="OLD")):
-        assert "đã bàn giao quyền chủ tọa" in page.text
+        assert "You have handed over the chair" in page.text

@@ -41,7 +41,7 @@ def elected_leaders(meeting: Meeting) -> set[str]:
 
 def _annulled_leaders(meeting: Meeting) -> dict[str, int]:
     """Return when each person's election as chair or vice-chair was annulled, if none stands."""
-    annulled = {}
+    annulled: dict[str, int] = {}
     for election in meeting.elections.values():
         for vote in (meeting.votes[key] for key in election.ballots):
             if vote.annulled_from is not VoteStage.DECLARED or vote.sheet_result is None:

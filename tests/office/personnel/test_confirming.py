@@ -4,7 +4,6 @@ from msgspec.structs import replace
 
 from hub.meeting.kinds import Stage
 from hub.meeting.people import Group
-from hub.meeting.sitting.namesakes import apart
 from office.paperwork.drafts import paper_path
 from office.personnel.papers import compose_resolution, request_facts, request_text
 from office.personnel.queries import Business
@@ -76,4 +75,4 @@ def test_the_list_of_signers_tells_namesakes_apart(backoffice):
     with backoffice.office.connect() as connection:
         [request] = Business(connection, 1, hall.meeting).matters[0].requests
     clerk.open(paper_path(request.subject))
-    assert f"{namesake.name} ({apart(hall.meeting)['A1']})" in clerk.text()
+    assert "Người ký A1 (Tổ 1)" in clerk.text()

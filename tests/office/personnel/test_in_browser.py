@@ -16,6 +16,7 @@ from hub.meeting.personnel.election_ballots import PrepareElection
 from hub.meeting.personnel.elections import CloseCandidates, Nominate, PlanElection
 from hub.meeting.personnel.sheet_counts import ConfirmSheets, EnterSheets
 from hub.meeting.personnel.sheets import LineTally, SheetMark
+from hub.meeting.sitting.rooms import HandOverPresiding
 from hub.meeting.state.meeting import Item
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.committee import ChooseCommittee
@@ -146,3 +147,34 @@ def test_the_new_chair_takes_over_and_the_resolution_is_ready_to_certify(office,
     assert 'id="submit"' in clerk.page
     clerk.open(PAGE)
     assert "Đã thông qua" in clerk.text()
+
+
+def test_a_chair_annuls_his_own_election_and_hands_back(office, chromium):
+    item = Item(id="9", title="Bầu Chủ tịch HĐND tỉnh", kind=ItemKind.PERSONNEL, sitting="B1")
+    listed = (replace(one, name=f"Nguyễn Văn {NEW}") if one.id == "A8" else one for one in people())
+    first = plan(people=(*listed, OUTGOING), items=(*items(), item), presiding=OUTGOING.id)
+    office.hub.environment["NGHITRUONG_LANGUAGE"] = "vi"
+    office.opens(first, *elected_on_paper(), (OUTGOING.id, HandOverPresiding(to=NEW)))
+    url, cookies = office.hub.url, office.hub.cookies(NEW, Door.DESK)
+    with chromium.new_context(base_url=url, viewport={"width": 1280, "height": 720}) as context:
+        context.add_cookies([{"name": n, "value": v, "url": url} for n, v in cookies.items()])
+        context.set_default_timeout(PATIENCE_MS)
+        desk = context.new_page()
+        desk.goto("/desk")
+        desk.locator(".fact.chair b").get_by_text(f"Nguyễn Văn {NEW} (").wait_for()
+        assert "Hệ quả" not in desk.locator(".bases").first.inner_text()
+        desk.locator(".edge .menu > button").click()
+        desk.get_by_role("menuitem").get_by_text("Kết quả đã công bố").click()
+        annul = desk.locator(".side").get_by_role("button", name="Hủy kết quả")
+        annul.last.click()  # the committee's vote, on which the ballot depends
+        desk.locator(".edge .say").get_by_text("là căn cứ của lần biểu quyết sau").wait_for()
+        assert desk.locator("dialog[open]").count() == 0
+        annul.first.click()
+        desk.locator("dialog[open]").get_by_role("textbox").fill("Kiểm phiếu sai")
+        desk.locator("dialog[open]").get_by_role("button", name="Hủy kết quả").click()
+        desk.locator(".away").get_by_text("Kết quả bầu người đang chủ tọa đã bị hủy").wait_for()
+        gold = {"wanted": ".edge .gold:not(.lock)", "words": "chuyển quyền chủ tọa"}
+        desk.wait_for_function(SETTLED, arg=gold)
+        desk.locator(".edge .gold").click()
+        desk.get_by_role("heading", name="Đổi người").wait_for()
+    assert office.meeting().rooms["hall"].presiding == OUTGOING.id

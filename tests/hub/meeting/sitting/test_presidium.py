@@ -9,6 +9,7 @@ from hub.meeting.kinds import AttendanceKind
 from hub.meeting.people import Role
 from hub.meeting.sitting.membership import PersonChanged
 from hub.meeting.sitting.outline import outline_of
+from hub.meeting.sitting.presidium import has_handed_over
 from hub.meeting.sitting.rooms import (
     AppointPresiding,
     HandOverPresiding,
@@ -17,7 +18,9 @@ from hub.meeting.sitting.rooms import (
 )
 from hub.meeting.state.election_state import Post
 from hub.meeting.viewer_roles import viewer_for
-from hub.meeting.votes.vote_results import AnnulVote
+from hub.meeting.votes.vote_end import CloseVote
+from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
+from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.hub.meeting.agenda.test_succession import elected, handovers
 from tests.hub.meeting.sentences import CHAIR, CLERK, Sitting85
 
@@ -35,7 +38,9 @@ VICE = Post(id="ct", name="Phó Chủ tịch HĐND tỉnh", delegates_only=True)
 def test_an_outgoing_chair_who_is_no_delegate_keeps_no_role(actor, command) -> None:
     hall = elected("A9").without_mandate(CHAIR).with_roles(CHAIR, Role.PRESIDIUM)
     assert hall.meeting.roles_of(CHAIR) == {Role.PRESIDIUM, Role.PRESIDING}
+    assert not has_handed_over(hall.meeting, CHAIR)
     hall.ask(actor, command)
+    assert has_handed_over(hall.meeting, CHAIR)
     assert hall.meeting.people[CHAIR].roles == ()
     assert Role.PRESIDIUM in hall.meeting.roles_of("A9")
     hall.refused(CHAIR, TakePresiding(reason="Quay lại"), "not_allowed")
@@ -119,3 +124,17 @@ def test_an_annulment_unseats_a_leader_who_does_not_preside() -> None:
     assert Role.PRESIDIUM in hall.meeting.roles_of("A9")
     hall.ask("A2", AnnulVote(vote=hall.vote_id, reason="Kiểm phiếu sai"))
     assert hall.meeting.roles_of("A9") == {Role.DELEGATE}
+
+
+@pytest.mark.parametrize(("chair", "warned"), [("A9", True), ("A2", None)])
+def test_only_a_member_of_the_first_presidium_may_go_on_presiding(chair, warned) -> None:
+    hall = elected(chair)
+    ballot = hall.vote_id
+    hall.ask(CHAIR, HandOverPresiding(to=chair))
+    hall.ask(chair, AnnulVote(vote=ballot, reason="Kiểm phiếu sai"))
+    hall.after(60).ask(chair, PrepareVote(title="Nghỉ giải lao"))
+    vote = hall.meeting.rooms[HALL].vote
+    hall.ask(chair, OpenVote(vote=vote))
+    hall.ask(chair, CloseVote(vote=vote))
+    hall.ask(chair, DeclareResult(vote=vote))
+    assert is_warned(hall) is warned
