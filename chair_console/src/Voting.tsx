@@ -149,10 +149,10 @@ function Open(props: VoteProps): JSX.Element {
           <div class="fg"><b>{vote.pressed}</b><b class="of">/{issuedIn(vote)}</b></div>
           <div class="sub">
             {say(vote.verifiable ? "desk.box.holders_of_ballots" : "desk.delegates_present", { count: issuedIn(vote) })}<br /><b>{say(vote.form === "secret" ? "desk.have_cast" : "desk.have_pressed", { count: vote.pressed })}</b>
-            {warning && <div class={props.f.connectionsUnknown ? undefined : "loss"} role="alert">{told(warning)}</div>}
           </div>
           {live && <Extend desk={desk} vote={vote} />}
         </div>
+        {warning && <p class={props.f.connectionsUnknown ? "connections" : "connections loss"} role="alert">{told(warning)}</p>}
         {live && vote.tally
           ? <LiveBars counts={countsOf(vote, vote.tally)} needed={vote.needed} />
           : <CombTally pressed={vote.pressed} waiting={issuedIn(vote) - vote.pressed} absent={absentFrom(vote)} />}
