@@ -1,6 +1,6 @@
 /** The right column by phase: the list the moment is about. */
 
-import type { Choice, CorrectionShape, Form, VotePart } from "../../hub/client/protocol.ts";
+import type { Choice, CorrectionShape, Form, Unreached, VotePart } from "../../hub/client/protocol.ts";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import { hour } from "../../hub/client/format.ts";
 import { sorted } from "../../hub/client/names.ts";
@@ -166,13 +166,18 @@ export function connectionWarning(f: Facts): Phrase | undefined {
   return count > 0 ? ["desk.cut_off_count", { count }] : undefined;
 }
 
+/** Returns the mark of a lost connection, unless the hub only suspects one. */
+function unreachedLead(why: Unreached): Lead {
+  return why === "maybe_cut_off" ? { seat: "silent" } : { icon: "lost", loss: true };
+}
+
 /** Those whom a named vote did not reach, in one group for each reason. */
 function unreached(f: Facts, { unreached_people: people = {} }: VotePart): Group[] {
   return [...new Set(Object.values(people))].map((why) => {
     const own = Object.keys(people).filter((person) => people[person] === why);
     return {
       title: [`words.unreached.${why}`], note: ["words.delegates", { count: own.length }],
-      rows: rows(f, own, (person) => ({ lead: { icon: "lost", loss: true }, facts: [place(f, person)] })),
+      rows: rows(f, own, (person) => ({ lead: unreachedLead(why), facts: [place(f, person)] })),
     };
   });
 }
@@ -227,7 +232,7 @@ export function answered(f: Facts, answer: Answer): readonly Row[] | undefined {
   const lead: Lead = answer === "silent" || answer === "absent" ? { seat: answer } : { mark: answer };
   return rows(f, people, (person) => {
     const why = vote.unreached_people?.[person];
-    if (why) return { lead: { icon: "lost", loss: true }, facts: [shortGroup(f, person), [`words.unreached.${why}`]] };
+    if (why) return { lead: unreachedLead(why), facts: [shortGroup(f, person), [`words.unreached.${why}`]] };
     return { lead, facts: [shortGroup(f, person), ...(vote.corrected?.includes(person) ? [["desk.by_correction"] as const] : [])] };
   });
 }

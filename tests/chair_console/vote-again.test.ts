@@ -99,3 +99,11 @@ test("a desk that does not know who is connected says so", () => {
   assert.deepEqual(nextAct(f)?.small, ["desk.connections_unknown"]);
   assert.equal(legendOf(f, "open").find(({ state }) => state.kind === "lost")?.count, "không rõ");
 });
+
+test("only a connection that is known to be lost is marked so", () => {
+  const leads = (["cut_off", "maybe_cut_off"] as const).map((why) => {
+    const f = moment({ vote: { ...CUT_OFF, unreached_people: { A4: why } } });
+    return listOf(f, "closed")?.groups[0]?.rows[0]?.lead;
+  });
+  assert.deepEqual(leads, [{ icon: "lost", loss: true }, { seat: "silent" }]);
+});
