@@ -14,7 +14,7 @@ export function pastBallot(own: OwnPart | undefined, past: PastVoteShape): PastB
   if (!own?.may_vote) return undefined;
   const mine = own.past?.[past.id];
   if (mine === undefined) return { word: onTablets(past) ? text("words.absent") : say("tablet.mine_unnamed") };
-  if (mine.cut_off) return { word: text("words.unreached.cut_off"), note: say("tablet.mine_none") };
+  if (mine.cut_off) return { word: say("tablet.mine_cut_off"), note: say("tablet.mine_none") };
   // The list of past votes does not tell who of those without a ballot was issued none.
   if (!mine.cast && past.unissued) return { word: sayBox("booth.none_cast"), note: say("tablet.mine_none") };
   if (!mine.cast) return { word: text("words.ballot_missed"), note: say("tablet.mine_none") };
