@@ -22,7 +22,9 @@ SHORTENED = (
 HEADER_NOTES = ".top .who > span, .af-top .who"
 # A document's pages and the desk's preview of the wall are pictures.
 SKIPPED = ".vh, .leaf, .w-preview, .idle, svg, select, textarea"
-_FAULTS = """async ([shortened, skipped]) => {
+# A vote's choices and the fields of a plain paper count are all in sight at once.
+UNSCROLLED = ".ch, .stage:not(.has-sheet) .count input"
+_FAULTS = """async ([shortened, skipped, unscrolled]) => {
   document.body.getBoundingClientRect(); // layout starts the loading of fonts
   await document.fonts.ready;
   await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
@@ -107,6 +109,10 @@ _FAULTS = """async ([shortened, skipped]) => {
   for (const edge of [...root.querySelectorAll('.edge')].filter(isShown))
     if (tooHigh(boxOf(edge).frame, screen)) faults.add('the desk edge is off the screen');
 
+  for (const one of root.querySelectorAll(unscrolled))
+    for (const {name} of around(one).filter(({scrolls}) => scrolls))
+      faults.add(`.${name} must be scrolled to see all of .${boxOf(one).name}`);
+
   const lists = new Set(marks.flatMap(({at}) => around(at)).filter(({scrolls}) => scrolls));
   const plans = [...root.querySelectorAll('.plan')].filter(isShown).map(boxOf);
   const pages = [...root.querySelectorAll('.scroller, .rd-pages, .lines, .review')].map(boxOf);
@@ -133,7 +139,7 @@ class Size(NamedTuple):
 async def layout_faults(page: Page, *also_shortened: str) -> list[str]:
     """Return what is cut, covered, broken inside a word or left with too little room."""
     shortened = ", ".join((SHORTENED, *also_shortened))
-    found: list[str] = await page.evaluate(_FAULTS, [shortened, SKIPPED])
+    found: list[str] = await page.evaluate(_FAULTS, [shortened, SKIPPED, UNSCROLLED])
     return found
 
 

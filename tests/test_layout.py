@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from itertools import starmap
 from typing import TYPE_CHECKING
 
 import pytest
@@ -11,7 +12,7 @@ from playwright.async_api import expect
 
 from hub.auth.service import Door
 from hub.meeting.agenda.agenda import StartItem
-from hub.meeting.kinds import AttendanceKind, Form, ItemKind, SceneKind
+from hub.meeting.kinds import AttendanceKind, Choice, Form, ItemKind, SceneKind
 from hub.meeting.media.admission import Admit
 from hub.meeting.personnel.sheet_setup import PrepareRating
 from hub.meeting.questioning.office_holders import ListOfficeHolder
@@ -28,8 +29,10 @@ from hub.meeting.speaking.microphones import CutMicrophone
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskFor
 from hub.meeting.state.meeting import Room
+from hub.meeting.votes.amendments import WithdrawAmendment
+from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
-from hub.meeting.votes.vote_results import DeclareResult
+from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.browsing import ROOT
 from tests.delegate_ui.conftest import OTHERS, present
@@ -47,6 +50,8 @@ from tests.delegate_ui.sitting import (
     YEN,
     council,
 )
+from tests.delegate_ui.test_amendments import BY_YEN
+from tests.delegate_ui.test_elections import PLANNED
 from tests.delegate_ui.test_sheet import persons
 from tests.layout import Size, faults_at, layout_faults
 from tests.media.at_home import from_menu, key, opens_microphone, press_due, reaches
@@ -69,8 +74,14 @@ if TYPE_CHECKING:
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(280)]
 
 ARTEFACTS = ROOT / "artefacts/layout"
-# Text at 200 % either way up, a browser's zoom of 200 % and of 150 %, and a phone held sideways.
-TABLET = (Size(800, 1280, 32), Size(1280, 800, 32), Size(640, 400), Size(853, 533), Size(844, 390))
+TABLET = (
+    Size(800, 1280, 32),  # text at 200 %, either way up
+    Size(1280, 800, 32),
+    Size(844, 390, 32),  # a phone held sideways, with text at 200 % and without
+    Size(844, 390),
+    Size(640, 400),  # a browser's zoom of 200 % and of 150 %
+    Size(853, 533),
+)
 SIZES = {
     "hall": TABLET,
     "home": TABLET,
@@ -92,6 +103,7 @@ FAULTY = {
     "is covered by": "<p>Tán thành<p style='position: fixed; inset: -2em; background: red'>",
     "breaks in a word": "<p style='width: 1em; overflow-wrap: anywhere'>Tán thành</p>",
     "px high": "<p style='overflow: auto; height: 1em'>Tán<br>thành</p>",
+    "must be scrolled": "<div style='overflow: auto; height: 4em'><p class=ch style='height: 5em'>",
 }
 
 
@@ -124,10 +136,14 @@ class Walk:
 
     async def look(self, phase: str, **selectors: str) -> None:
         """Wait until each named screen shows its selector, and check it at all its sizes."""
-        for name, selector in selectors.items():
+
+        async def check(name: str, selector: str) -> None:
             page = self.pages[name]
             await page.locator(selector).first.wait_for(state="attached")
-            self.faults += await faults_at(page, SIZES[name], ARTEFACTS / f"{name}-{phase}")
+            found = await faults_at(page, SIZES[name], ARTEFACTS / f"{name}-{phase}")
+            self.faults += found
+
+        await asyncio.gather(*starmap(check, selectors.items()))
 
     async def close(self, vote: str) -> None:
         await self.chair.ask(CloseVote(vote=vote))
@@ -233,8 +249,30 @@ async def questioning(walk: Walk) -> None:
     await walk.end_speech()
 
 
-async def voting(walk: Walk) -> None:
+async def lose_the_deciding_tablet(walk: Walk, vote: str) -> None:
+    """Close the vote one ballot short of adoption, while the hall's tablet is away."""
+    await walk.hall.goto("about:blank")
+    cookies = await asyncio.to_thread(walk.served.hub.all_cookies, OTHERS[-42:])
+    tablets = await asyncio.gather(*map(walk.served.opened, cookies))
+    await asyncio.gather(*(one.ask(CastBallot(vote=vote, choice=Choice.FOR)) for one in tablets))
+    await walk.look("lost", desk=".connections:has-text('1 đại biểu mất kết nối')")
+    await walk.close(vote)
+    await walk.look("cut-off", desk=".gold:has-text('Biểu quyết lại')")
+    await walk.hall.go_back()
+
+
+async def amending(walk: Walk) -> None:
     await walk.chair.ask(StartItem(item=RESOLUTION))
+    await walk.ask(CLERK, BY_YEN)
+    await walk.look("amendments", hall=".am", desk=".stage")
+    await key(walk.hall, "Đề nghị sửa đổi").click()
+    await walk.look("amending", hall="#amendment")
+    await key(walk.hall, "Trở lại").first.click()
+    (amendment,) = walk.chair.parts["proceedings"]["amendments_order"]
+    await walk.ask(CLERK, WithdrawAmendment(amendment=amendment, reason="Đã được tiếp thu"))
+
+
+async def voting(walk: Walk) -> None:
     asked = PrepareVote(title=TITLE, item=RESOLUTION, seconds=600)
     vote = str((await walk.chair.ask(asked))["number"])
     await walk.look("prepared", hall=".nv", home=".nv", desk=".terms")
@@ -248,14 +286,36 @@ async def voting(walk: Walk) -> None:
     await walk.look("result", hall=".vd", home=".vd", desk=".vd")
     again = str((await walk.chair.ask(replace(asked, repeats=vote)))["number"])
     await walk.chair.ask(OpenVote(vote=again))
-    await walk.close(again)
+    await lose_the_deciding_tablet(walk, again)
     await walk.chair.ask(DeclareResult(vote=again))
     for style in ("bars", "numbers", "seats"):
         await walk.chair.ask(FollowMeeting(style=style))
         await walk.look(f"result-{style}", wall=f".layer:only-child .as-{style} h1 b")
     await from_menu(walk.hall, "Kết quả các lần biểu quyết")
-    await walk.look("past", hall=".past")
+    await walk.look("past", hall=".past .my:has-text('Mất kết nối có mặt, không có phiếu')")
     await key(walk.hall, "Trở lại").click()
+
+
+async def counting(walk: Walk) -> None:
+    asked = PrepareVote(title=TITLE, item=RESOLUTION, form=Form.PAPER)
+    vote = str((await walk.chair.ask(asked))["number"])
+    await walk.chair.ask(OpenVote(vote=vote))
+    await walk.look("paper", desk=".count")
+    await walk.desk.locator(".count .foot .key").click()
+    await walk.desk.locator("dialog[open] .fields > .key").first.click()
+    await walk.look("paper-typing", desk=".count input")
+    await walk.chair.ask(AnnulVote(vote=vote, reason="Phiếu in sai"))
+
+
+async def nominating(walk: Walk) -> None:
+    await walk.ask(CLERK, replace(PLANNED, title=TITLE))
+    await from_menu(walk.hall, "Bầu cử")
+    await walk.look("candidates", hall=".el", desk=".stage")
+    await walk.hall.locator(".post .head button").last.click()
+    await walk.hall.locator("#find").fill("ha")
+    await walk.look("nominating", hall=".found button")
+    for _ in range(2):
+        await key(walk.hall, "Trở lại").first.click()
 
 
 async def rating(walk: Walk) -> None:
@@ -280,7 +340,20 @@ async def leaving(walk: Walk) -> None:
     await walk.look("closed", hall=".apart", home=".apart", desk=".quiet a.key")
 
 
-PHASES = (arriving, discussing, browsing, queueing, speaking, questioning, voting, rating, leaving)
+PHASES = (
+    arriving,
+    discussing,
+    browsing,
+    queueing,
+    speaking,
+    questioning,
+    amending,
+    voting,
+    counting,
+    rating,
+    nominating,
+    leaving,
+)
 
 
 def file_a_paper(data: Path) -> None:
