@@ -140,7 +140,7 @@ def set_standing(
     """Change the roles a person holds outside any session."""
     text = " ".join(sorted(roles))
     with write(auth.engine) as connection:
-        _update(connection, person, standing=text)
+        update_row(connection, person, standing=text)
         record_audit(
             connection, AuditAction.SETTINGS_CHANGED, acting_user, person, now, standing=text
         )
@@ -151,15 +151,20 @@ def set_closed(
 ) -> None:
     """Close an account to new sign-ins, or reopen it. This does not end its sessions."""
     with write(auth.engine) as connection:
-        _update(connection, person, closed=closed)
+        update_row(connection, person, closed=closed)
         action = AuditAction.ACCOUNT_CLOSED if closed else AuditAction.ACCOUNT_OPENED
         record_audit(connection, action, acting_user, person, now)
 
 
-def make_secrets(auth: AuthService, password: str, enrolment: Enrolment | None) -> Secrets:
-    """Validate and hash new credentials. This is slow, so never call it in a transaction."""
+def check_password(auth: AuthService, password: str) -> None:
+    """Raise UserError unless a new password meets the rules."""
     if len(password) < auth.settings.password_length:
         raise UserError("doors.password_short", length=auth.settings.password_length)
+
+
+def make_secrets(auth: AuthService, password: str, enrolment: Enrolment | None) -> Secrets:
+    """Validate and hash new credentials. This is slow, so never call it in a transaction."""
+    check_password(auth, password)
     if enrolment is None and auth.settings.totp_required:
         raise UserError("doors.totp_not_set")
     return Secrets(
@@ -173,7 +178,7 @@ def store_secrets(
     connection: Connection, person: str, credentials: Secrets, acting_user: ActingUser, now: int
 ) -> None:
     """Give a person a new password, and a new TOTP secret or none."""
-    _update(connection, person, **structs.asdict(credentials))
+    update_row(connection, person, **structs.asdict(credentials))
     record_audit(
         connection,
         AuditAction.SECRETS_SET,
@@ -189,7 +194,7 @@ def new_pin(auth: AuthService, person: str, acting_user: ActingUser, now: int) -
     pin = _random_digits(auth.settings.pin_length)
     stored = hashers.hash_pin(auth.key, person, pin)
     with write(auth.engine) as connection:
-        _update(connection, person, pin=stored)
+        update_row(connection, person, pin=stored)
         record_audit(connection, AuditAction.PIN_ISSUED, acting_user, person, now)
     auth.accounts.reset(person)
     return pin
@@ -199,7 +204,7 @@ def new_card(auth: AuthService, person: str, acting_user: ActingUser, now: int) 
     """Issue a personal QR card, replacing the previous one, and return its digits."""
     card = _random_digits(CARD_DIGITS)
     with write(auth.engine) as connection:
-        _update(connection, person, card=token_digest(card))
+        update_row(connection, person, card=token_digest(card))
         record_audit(connection, AuditAction.CARD_ISSUED, acting_user, person, now)
     return card
 
@@ -210,7 +215,9 @@ def save_preferences(
     """Store a person's language and theme."""
     preferences = {"language": language, "theme": theme}
     with write(auth.engine) as connection:
-        _update(connection, person, **{name: value for name, value in preferences.items() if value})
+        update_row(
+            connection, person, **{name: value for name, value in preferences.items() if value}
+        )
 
 
 def get_row(connection: Connection, person: str) -> RowMapping:
@@ -262,7 +269,8 @@ def _free_number(connection: Connection, person: str) -> int | None:
     return None if taken else number
 
 
-def _update(connection: Connection, person: str, **values: object) -> None:
+def update_row(connection: Connection, person: str, **values: object) -> None:
+    """Change columns of an account's row. For use within this package."""
     if not values:
         return
     query = update(account).where(account.c.person == person).values(values)

@@ -29,6 +29,8 @@ class AuditAction(StrEnum):
     ACCOUNT_CLOSED = "account_closed"
     ACCOUNT_OPENED = "account_opened"
     SECRETS_SET = "secrets_set"
+    PASSWORD_CHANGED = "password_changed"
+    PHONE_CHANGED = "phone_changed"
     SSO_LINKED = "sso_linked"
     SSO_UNLINKED = "sso_unlinked"
     PIN_ISSUED = "pin_issued"

@@ -1,8 +1,10 @@
 """Ask signed-in staff for their second factor again. The audit log remembers each success."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Literal
 
-from sqlalchemy import select
+from sqlalchemy import RowMapping, select
 
 from db.audit import audit
 from db.engine import write
@@ -44,6 +46,21 @@ def factor_of(auth: AuthService, person: str) -> Factor:
 
 def verify(auth: AuthService, session: Session, answer: str, address: str, now: int) -> None:
     """Check a code or password. A wrong one counts as a failed sign-in."""
+    factor = factor_of(auth, session.person)
+    with attempt(auth, session, address, now) as row:
+        if factor == "code":
+            if not sign_in.consume_code(auth, row, answer, now):
+                raise UserError("doors.code_refused")
+        elif factor == "none" or not hashers.verify_password(row["password"], answer):
+            raise UserError("doors.password_refused")
+
+
+@contextmanager
+def attempt(auth: AuthService, session: Session, address: str, now: int) -> Iterator[RowMapping]:
+    """Yield the account's row for a check of its secrets, under the limits of a sign-in.
+
+    A UserError from the block counts as a failure. Otherwise the session is confirmed.
+    """
     person = session.person
     # Not the request's device: deleting that cookie must not lift a lock.
     client = ClientInfo(device=session.device, address=address)
@@ -52,17 +69,12 @@ def verify(auth: AuthService, session: Session, answer: str, address: str, now: 
     limit_key = f"Reauthentication:{person}"
     if not auth.accounts.take(limit_key, now):
         raise UserError("doors.too_many")
-    factor = factor_of(auth, person)
     with auth.engine.connect() as connection:
         row = accounts.get_row(connection, person)
-    if factor == "code":
-        valid = sign_in.consume_code(auth, row, answer, now)
-        reason = "doors.code_refused"
-    else:
-        valid = factor == "password" and hashers.verify_password(row["password"], answer)
-        reason = "doors.password_refused"
-    if not valid:
-        raise sign_in.record_failure(auth, person, client, reason, now)
+    try:
+        yield row
+    except UserError as error:
+        raise sign_in.record_failure(auth, person, client, error.reason, now) from None
     auth.accounts.refund(limit_key)
     with write(auth.engine) as connection:
         devices.record_success(connection, auth, person, client)

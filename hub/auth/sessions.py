@@ -266,6 +266,15 @@ def end_all(
     return ended
 
 
+def end_staff_sessions(
+    connection: Connection, person: str, acting_user: ActingUser, now: int, keep: str
+) -> list[str]:
+    """End a person's other sessions at the staff's door, except those by PIN. Return their ids."""
+    condition = (session.c.person == person) & (session.c.id != keep)
+    is_staff = (session.c.door == Door.DESK) & ~session.c.by_pin
+    return _end(connection, condition & is_staff, acting_user.actor, now)
+
+
 def end_on_device(
     connection: Connection, device: str, acting_user: ActingUser, now: int
 ) -> list[str]:

@@ -124,6 +124,8 @@ PAGES: dict[str, tuple[Allowed, tuple[Door, ...]]] = {
     "/account": (ACCOUNT_HOLDERS, OWN_DOOR),
     "/account/session": (ACCOUNT_HOLDERS, OWN_DOOR),
     "/account/others": (ACCOUNT_HOLDERS, OWN_DOOR),
+    "/account/password": (ACCOUNT_HOLDERS, STAFF_DOOR),
+    "/account/phone": (ACCOUNT_HOLDERS, STAFF_DOOR),
     "/sign-out": (ACCOUNT_HOLDERS, OWN_DOOR),
     # monitoring
     "/metrics": (TECHNICAL, STAFF_DOOR),

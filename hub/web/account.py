@@ -18,6 +18,7 @@ def account(request: PageRequest) -> Response:
     current = request.session
     user_sessions = sessions.of_person(auth, current.person, request.now)
     voting_ids = sessions.latest(auth, {session.id for session in user_sessions}, request.now)
+    changed = request.query.get("changed")
     return request.render(
         "account.html",
         account=accounts.find(auth, current.person),
@@ -25,6 +26,7 @@ def account(request: PageRequest) -> Response:
         counting=voting_ids,
         home=home_path(request),
         identity=identities.find(auth, current.person),
+        changed=changed if changed in ("password", "phone") else "",
         may_link=rights.grants_posts(current),
     )
 

@@ -1,5 +1,7 @@
 """Pages of sign-in and set-up links. A GET only shows the link; a POST redeems it."""
 
+from typing import Any
+
 import segno
 from starlette.responses import Response
 from starlette.routing import Route
@@ -52,12 +54,12 @@ def submit_set_up(request: PageRequest) -> Response:
     auth = request.site.auth
     token = request.form.get("link", "")
     link = links.look_up(auth, token, request.now)
-    secret = forms.decrypt_field(auth.key, SECRET, request.form.get("secret", ""), request.now)
+    secret = read_new_secret(request)
     try:
         new_session = links.set_up(
             auth,
             token,
-            _password(request),
+            read_new_password(request),
             _enrolment(request, secret),
             request.user.visit,
             request.now,
@@ -87,7 +89,14 @@ def _first_account(request: PageRequest, link: LinkInfo) -> first_run.FirstAccou
     )
 
 
-def _password(request: PageRequest) -> str:
+def read_new_secret(request: PageRequest) -> str:
+    """Return the TOTP secret that `enrolment_context` put into the form."""
+    sealed = request.form.get("secret", "")
+    return forms.decrypt_field(request.site.auth.key, SECRET, sealed, request.now)
+
+
+def read_new_password(request: PageRequest) -> str:
+    """Return the password that was typed twice."""
     password = request.form.get("password", "")
     if password != request.form.get("again", ""):
         raise UserError("doors.passwords_differ")
@@ -116,12 +125,19 @@ def _render_set_up(
         first=_is_first(request, link),
         form=request.form,
         link=token,
-        secret=forms.encrypt_field(request.site.auth.key, SECRET, secret, request.now),
-        spelled=" ".join(secret[start : start + 4] for start in range(0, len(secret), 4)),
-        picture=qr_data_uri(totp.provisioning_uri(secret, link.login)),
         length=settings.password_length,
         code_needed=settings.totp_required,
+        **enrolment_context(request, secret, link.login),
     )
+
+
+def enrolment_context(request: PageRequest, secret: str, login: str) -> dict[str, Any]:
+    """Return a new TOTP secret for a form: sealed, spelled out and as a QR code."""
+    return {
+        "secret": forms.encrypt_field(request.site.auth.key, SECRET, secret, request.now),
+        "spelled": " ".join(secret[start : start + 4] for start in range(0, len(secret), 4)),
+        "picture": qr_data_uri(totp.provisioning_uri(secret, login)),
+    }
 
 
 def qr_data_uri(content: str) -> str:

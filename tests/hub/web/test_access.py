@@ -24,7 +24,8 @@ pytestmark = pytest.mark.no_cover  # slow when traced, and other tests pass the 
 
 SOMEBODY = tuple(role for role in Role if role is not Role.HUB)
 # What each role reaches beyond the pages of everybody; written out by hand, against the table.
-OWN = {"/account", "/account/session", "/account/others", "/sign-out"}
+CREDENTIALS = {"/account/password", "/account/phone"}
+OWN = {"/account", "/account/session", "/account/others", "/sign-out"} | CREDENTIALS
 WATCH = {"/metrics", "/watch", "/watch/now"}
 MERGED = {"/office/desks", "/office/displays", "/office/people"}
 BOX = {"/box/x/ballots/x", "/box/x/envelopes/x"}
@@ -117,7 +118,7 @@ def test_staffs_door_gives_each_role_its_pages(house: House, role: Role) -> None
 @pytest.mark.parametrize("role", REACHES)
 def test_seats_door_gives_no_staff_page_whatever_the_role(house: House, role: Role) -> None:
     wanted = {path for path in REACHES[role] if role in ATTENDING and path[:7] != "/office"}
-    assert let_in(house, role, Door.SEAT) == wanted
+    assert let_in(house, role, Door.SEAT) == wanted - CREDENTIALS
 
 
 @pytest.mark.parametrize("role", PostRole)
