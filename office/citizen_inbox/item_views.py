@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from hub.auth import accounts
 from hub.meeting.base import UserError
 from office.citizen_inbox import operations, queries
-from office.citizen_inbox.forms import form_for
+from office.citizen_inbox.forms import ReplyForm, form_for
 from office.citizen_inbox.rules import (
     CAN_REOPEN,
     MODULE_OF,
@@ -33,6 +33,7 @@ from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.letters.identity import Identities, mask_writer
 from office.letters.permissions import has_permit
+from office.privacy.forms import may_send
 from office.submissions import store
 from office.submissions.files import files_of, send_sealed
 from office.submissions.mail import tell_sender
@@ -47,6 +48,7 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
+    from office.kit.forms import Form
 
 
 def page(request: PageRequest) -> Response:
@@ -66,7 +68,7 @@ def look(request: PageRequest) -> Response:
     try:
         with change(request.site.office, request.acting_user, request.now) as tx:
             item = _get_item(tx.connection, request)
-            sender = operations.writer_of(store.content_of(tx.connection, settings, item))
+            sender = store.content_of(tx.connection, settings, item).reader.own
             reason = mask_writer(sender, request.form.get("reason", ""), protected=True)
             if "lift" in request.form:
                 operations.end_protection(tx, settings, item, reason)
@@ -130,8 +132,8 @@ def _act(request: PageRequest) -> bool:
         item = or_404(queries.find(connection, parse_id(request.path["id"])))
         form = form_for(way, connection, request, item, Content())
         may_copy = way in _open_ways(connection, request, item)
-    if not form.accepted():
-        return False
+        if not (form.accepted() and _may_send(connection, request, item, form)):
+            return False
     operation = _prepare(request, way, item, form) if may_copy else None
 
     def work(tx: Change) -> bool:
@@ -144,6 +146,16 @@ def _act(request: PageRequest) -> bool:
         return True
 
     return bool(run_idempotent(request, work))
+
+
+def _may_send(connection: Connection, request: PageRequest, item: Row[Any], form: Form) -> bool:
+    """A denouncer's name is flagged like any other, or the warning would confirm a guess."""
+    if not isinstance(form, ReplyForm):
+        return True
+    protected = queries.protected_writer(connection, item)
+    settings = request.site.auth.settings
+    reader = None if protected else store.content_of(connection, settings, item).reader
+    return may_send(form, "reply", request.form, reader)
 
 
 def _prepare(request: PageRequest, way: Way, item: Row[Any], form: Any) -> Callable[..., None]:
@@ -183,12 +195,13 @@ def _render(
         values = {
             "files": files_of(connection, item.id) if readable else (),
             "trail": follow(connection, item),
+            "merged": messages.merged_into_petition(connection, item.id),
             "permitted": has_permit(connection, request.session.person),
             "waiting": queries.count_waiting(connection),
             "oldest": queries.oldest_waiting(connection),
         }
-    if form is not None and request.form:
-        form.accepted()
+        if form is not None and request.form and form.accepted():
+            _may_send(connection, request, item, form)
     values |= {
         "item": item,
         "content": content,

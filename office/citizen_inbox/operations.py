@@ -61,13 +61,8 @@ def receive(tx: Change, settings: Settings, submission: int, kind: Kind) -> None
     store.set_track(connection, submission, TRACK_OF[kind])
 
 
-def writer_of(content: Content) -> Writer:
-    name = content.name or extract_reporter_name(content.text)
-    return Writer(name=name, address=content.address, phone=content.phone)
-
-
 def without_sender(content: Content, words: str, *, protected: bool = False) -> str:
-    return mask_personal_data(mask_writer(writer_of(content), words, protected=protected))
+    return mask_personal_data(mask_writer(content.reader.own, words, protected=protected))
 
 
 def enter_petition(

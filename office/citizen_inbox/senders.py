@@ -6,8 +6,9 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from office.citizen_inbox import evidence, origins, queries
+from office.citizen_inbox import evidence, matters, origins, queries
 from office.citizen_inbox.erasure import erase_again
+from office.citizen_inbox.mentions import Mask, mask_matter
 from office.citizen_inbox.operations import share_submission, update
 from office.citizen_inbox.rules import Kind, State, TrackName
 from office.citizen_inbox.tables import items
@@ -17,6 +18,7 @@ from office.feedback.screening.erasure import seal_report, sender_of_report, sha
 from office.feedback.tables import reporters
 from office.kit.shortcuts import or_404
 from office.letters import store as letters
+from office.letters.earlier_petitions import petitions_behind
 from office.letters.identity import Identities, Writer
 from office.letters.rules import Eligibility, first_eligibility
 from office.letters.rules import State as LetterState
@@ -62,6 +64,7 @@ def letter_entered(tx: Change, settings: Settings, letter: int) -> None:
     if protected:
         for case in every.cases:
             seal_report(tx, settings, case, letter)
+        _mask_denouncers(tx, settings, row, every)
         for other in _letters_of(connection, every):
             identities.protect(other["writer"])
     for submission in every.submissions if protected else own.submissions:
@@ -72,6 +75,18 @@ def letter_entered(tx: Change, settings: Settings, letter: int) -> None:
         if item.letter != letter and (protected or not queries.protected_writer(connection, item)):
             evidence.keep_files(tx, settings, item, letter)
     erase_again(tx, settings, letter, own)
+
+
+def _mask_denouncers(
+    tx: Change, settings: Settings, letter: RowMapping, sent: origins.Origins
+) -> None:
+    """The petitions that were merged with theirs or repeat it go on, and may name them."""
+    connection = tx.connection
+    matter = matters.around(connection, petitions_behind(connection, letter["id"]), sent.cases)
+    theirs = matters.Matter(set(), set(), set(sent.submissions), set())
+    people = matters.senders_in(connection, settings, theirs)
+    people.append(Identities(connection, settings).contact(letter["writer"]))
+    mask_matter(tx, settings, matter, Mask(people))
 
 
 def _letters_of(connection: Connection, sent: origins.Origins) -> list[RowMapping]:

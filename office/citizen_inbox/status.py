@@ -50,7 +50,7 @@ def status(
         headline = writer.t(f"citizen_inbox.headline_{item.state}")
         if item.state == State.REPLIED:
             words = reply_of(settings, item)
-            steps.append(Step(day, writer.t("citizen_inbox.step_replied"), words))
+            steps.append(Step(day, writer.t("citizen_inbox.step_replied"), words, cleared=True))
         come = _lines(writer.t("citizen_inbox.come_in_person"), writer.in_person())
         return Status(headline, steps, come if item.state == State.DECLINED else "")
 
@@ -178,14 +178,14 @@ class StatusWriter:
         title = self.t("citizen_inbox.step_case", code=code)
         link = (path, self.t("citizen_inbox.case_page")) if module_on("feedback") else ("", "")
         steps = [Step(row["received_on"], title, "", *link, key=key)]
-        steps += [
-            Step(answer.day, self.t("citizen_inbox.step_answered", body=answer.body), answer.text)
-            for answer in case.answers
-        ]
+        for answer in case.answers:
+            title = self.t("citizen_inbox.step_answered", body=answer.body)
+            steps.append(Step(answer.day, title, answer.text, cleared=case.public))
         note = row["remark"] if row["state"] == CaseState.REJECTED else ""
         state = self.t(f"feedback.mark_{case.mark}")
         headline = self.t("citizen_inbox.headline_case", code=code, state=state)
-        return Status(headline, steps, note, case.title or self.t(f"feedback.kind_{case.kind}"))
+        subject = case.title or self.t(f"feedback.kind_{case.kind}")
+        return Status(headline, steps, note, subject, subject_cleared=case.public)
 
     def _must_sign(self) -> str:
         return _lines(self.t("citizen_inbox.must_sign"), self.in_person())

@@ -46,7 +46,7 @@ def _status(
     note = t(f"consultations.next_{state}") if waits else ""
     part = queries.by_key(queries.parts_of(connection, consultation.id))[row.part]
     subject = f"{queries.name_of(language, part)} · {consultation.title}"
-    return Status(t(f"consultations.status_{state}"), steps, note, subject)
+    return Status(t(f"consultations.status_{state}"), steps, note, subject, subject_cleared=True)
 
 
 def _own_steps(
@@ -56,12 +56,14 @@ def _own_steps(
     part = queries.by_key(queries.parts_of(connection, consultation.id))[row.part]
     about = f"{consultation.title} · {queries.name_of(language, part)}"
     page = f"{consultation.path}/{row.part}"
-    yield Step(_day(row.at), t("consultations.step_received"), about, page, t("consultations.read"))
+    cleared = partial(Step, cleared=True)
+    label = t("consultations.read")
+    yield cleared(_day(row.at), t("consultations.step_received"), about, page, label)
     if row.state == State.REJECTED:
         yield Step(_day(row.moderated_at), t("consultations.step_rejected"), row.reason)
     if row.state == State.APPROVED:
         shown = t("consultations.step_edited" if row.edited else "consultations.step_approved")
-        yield Step(_day(row.moderated_at), shown, row.text)
+        yield cleared(_day(row.moderated_at), shown, row.text)
     if row.answer:
         verdict = t(f"consultations.verdict_{row.verdict}")
         yield Step(_day(row.answered_at), f"{consultation.drafter}: {verdict}", row.answer_text)
@@ -86,6 +88,7 @@ def _council_steps(
             describe_fate(language, fate) if fate else "",
             f"{consultation.path}/{part}" if fate else outcome.path,
             t("consultations.see_outcome"),
+            cleared=True,
         )
 
 

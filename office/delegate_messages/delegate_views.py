@@ -15,6 +15,7 @@ from office.delegate_messages.tables import messages
 from office.kit.acts import run_idempotent
 from office.kit.council.profile import module_on
 from office.kit.rendering import render
+from office.privacy.forms import may_send
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -38,13 +39,15 @@ def every(request: PageRequest) -> Response:
 def one(request: PageRequest) -> Response:
     form = AnswerForm(request.user.language, request.form or None)
 
-    def answer(tx: Change) -> int:
+    def answer(tx: Change) -> int | None:
         row = access.get_own(tx.connection, request)
+        if not may_send(form, "text", request.form, access.opened(request, row).content.reader):
+            return None
         operations.answer(tx, request.site.auth.settings, row, form.data["text"])
         return int(row.id)
 
-    if request.form and form.accepted():
-        return request.redirect(f"{OWN_PATH}/{run_idempotent(request, answer)}?saved")
+    if request.form and form.accepted() and (answered := run_idempotent(request, answer)):
+        return request.redirect(f"{OWN_PATH}/{answered}?saved")
     with request.site.office.connect() as connection:
         row = access.get_own(connection, request)
         values = access.details(connection, request, row)

@@ -11,6 +11,7 @@ from office.delegate_messages.rules import ANSWER_DAYS, OWED, TRACK, State
 from office.delegate_messages.tables import messages, steps, switches
 from office.kit.rights.actors import covers
 from office.kit.rights.tables import closed_account
+from office.petitions.tables import petitions
 from office.publishing.sessions import public
 from office.roster.tables import mandates
 from office.submissions.tables import submissions
@@ -19,7 +20,7 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
     from datetime import date
 
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement, Connection, Row, RowMapping
 
 # A submission that a clerk has moved to another track is no message any more.
 MESSAGES = (
@@ -97,3 +98,13 @@ def for_office(gone: set[str]) -> ColumnElement[bool]:
     """Return the condition for what no delegate will deal with."""
     orphaned = messages.c.state.in_(OWED) & messages.c.delegate.in_(gone)
     return orphaned | (messages.c.state == State.PROTECTED)
+
+
+def merged_into_petition(connection: Connection, message: int) -> list[RowMapping]:
+    """Return other people's petitions that were merged into this message's, or into its parts."""
+    written = select(messages.c.petition).filter_by(id=message)
+    own = select(petitions.c.id).where(petitions.c.id.in_(written)).cte(recursive=True)
+    own = own.union(select(petitions.c.id).join(own, petitions.c.parent == own.c.id))
+    ids = select(own.c.id)
+    merged = select(petitions).where(petitions.c.merged_into.in_(ids), petitions.c.id.not_in(ids))
+    return list(connection.execute(merged.order_by(petitions.c.id)).mappings())

@@ -46,7 +46,7 @@ def history(
     petition = _petition(connection, row, language, now)
     for entry in queries.steps_of(connection, row.id):
         title = text(language, f"delegate_messages.step_{entry.kind}", name=entry.name)
-        step = Step(localtime(entry.at).date(), title)
+        step = Step(localtime(entry.at).date(), title, cleared=True)
         if entry.kind == StepKind.PETITION and petition:
             step = replace(step, text=f"{petition.headline}.\n{petition.note}".strip())
         elif entry.kind == StepKind.QUESTION:

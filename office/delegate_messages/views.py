@@ -14,6 +14,7 @@ from office.kit.acts import run_idempotent
 from office.kit.forms.views import render_form, save_form
 from office.kit.rendering import render
 from office.letters.permissions import has_permit
+from office.privacy.forms import may_send
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
@@ -50,13 +51,15 @@ def every(request: PageRequest) -> Response:
 def one(request: PageRequest) -> Response:
     form = AnswerForm(request.user.language, request.form or None)
 
-    def answer(tx: Change) -> int:
+    def answer(tx: Change) -> int | None:
         row = access.get_any(tx.connection, request)
+        if not may_send(form, "text", request.form, access.opened(request, row).content.reader):
+            return None
         operations.answer_for_office(tx, request.site.auth.settings, row, form.data["text"])
         return int(row.id)
 
-    if request.form and form.accepted():
-        return request.redirect(f"{PATH}/{run_idempotent(request, answer)}?saved")
+    if request.form and form.accepted() and (answered := run_idempotent(request, answer)):
+        return request.redirect(f"{PATH}/{answered}?saved")
     with request.site.office.connect() as connection:
         row = access.get_any(connection, request)
         protected = row.state == State.PROTECTED
@@ -66,6 +69,7 @@ def one(request: PageRequest) -> Response:
             "recipients": queries.recipients(connection, request.now),
             "may_deliver": row.state in OWED or may_return,
             "may_protect": row.state in operations.CAN_BE_PROTECTED and not row.erased_at,
+            "merged": queries.merged_into_petition(connection, row.id),
             "owed": row.state in OWED,
             "saved": "saved" in request.query,
         }

@@ -36,6 +36,7 @@ class Slot(Enum):
     PETITION = auto()  # petition:12
     LETTER = auto()  # letter:12
     CASE = auto()  # case:12, a report of the on-site feedback
+    ERASURE = auto()  # submission:12 or reporter:12; on a waiting request to erase it
     VERSION = auto()  # version:12; above the pages of a session's document
     RESOLUTION = auto()  # resolution:SESSION:ITEM
     ACT = auto()  # act:n12; above the text of an issued act in the library

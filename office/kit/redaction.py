@@ -56,7 +56,7 @@ def redact_rows(
 def redact_texts(
     tx: Change, table: Table, id: int, names: Collection[str], mask: Callable[[str], str]
 ) -> None:
-    """Pass text columns through `mask`, in a row and in each of its revisions.
+    """Pass text columns through `mask`, in a row, even a deleted one, and in its revisions.
 
     Unlike `redact_rows`, this keeps the differences between revisions.
     """
@@ -71,8 +71,8 @@ def redact_texts(
     revisions = select(changed_rows).filter_by(table_name=table.name, row_id=str(id))
     _redact_revisions(tx, connection.execute(revisions).all(), replacements_for)
     tx.rewrite_lines(table, [str(id)], lambda line: _redact_line(line, replacements_for))
-    current = connection.execute(select(table).where(primary_key_of(table) == id)).one()
-    if replacements := replacements_for(current._asdict()):
+    current = connection.execute(select(table).where(primary_key_of(table) == id)).first()
+    if current and (replacements := replacements_for(current._asdict())):
         _overwrite(connection, table, id, replacements)
 
 

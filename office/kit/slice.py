@@ -206,5 +206,8 @@ class Slice(Struct, frozen=True, kw_only=True):
     petition_writer: Callable[[Change, Settings, int], int | None] | None = None
     # Called with a letter that is new, or whose writer has become protected.
     letter_entered: Callable[[Change, Settings, int], None] | None = None
+    # Called with `submission` or `reporter` and its id, before that is erased on request. Returns
+    # the keys that explain what stays.
+    erasing_sender: Callable[[Change, Settings, str, int], Sequence[str]] | None = None
     # Called with a reporter who is erased on request. Returns the keys that explain what stays.
     reporter_erased: Callable[[Change, Settings, int], Sequence[str]] | None = None

@@ -21,6 +21,7 @@ from office.kit.tables.cells import format_value
 from office.outgoing.tables import outgoing
 from office.petitions import store
 from office.petitions.columns import COLUMNS
+from office.petitions.evaluation.permissions import is_own
 from office.petitions.likeness.lineage import family, is_free
 from office.petitions.likeness.suggestions import suggest_for
 from office.petitions.lists import late_by
@@ -71,6 +72,8 @@ def one(request: PageRequest) -> Response:
         "step": step_of(row),
         "own": _may_take(request, row, step_of(row)),
         "free": is_free(row),
+        "may_correct": may(actor_of(request), EVALUATE, fate)
+        and not is_own(actor_of(request), fate),
     }
     values |= {"files": FILES.panel(request, row), "columns": COLUMNS, "written": format_value}
     values["sections"] = load_sections(request, Slot.PETITION, f"petition:{row['id']}")

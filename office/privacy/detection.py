@@ -63,8 +63,13 @@ def confirmation_token(texts: Iterable[str]) -> str:
     return fingerprint_of(sorted(flagged)) if flagged else ""
 
 
+def is_confirmed(texts: Iterable[str], form: Mapping[str, str]) -> bool:
+    """Say whether nothing is flagged, or the form has the tick for just these flagged parts."""
+    return confirmation_token(texts) in ("", form.get("confirmed"))
+
+
 def require_confirmation(texts: Iterable[str], form: Mapping[str, str]) -> None:
-    if confirmation_token(texts) not in ("", form.get("confirmed")):
+    if not is_confirmed(texts, form):
         raise UserError("privacy.unconfirmed")
 
 

@@ -19,12 +19,14 @@ from office.petitions.evaluation.rules import DATED
 from office.petitions.rules import WITH_BODY, Confirmation, Result, State
 from office.petitions.tables import answers, petitions
 from office.privacy.reporters import mask_personal_data
+from office.publishing.outcomes.public_texts import apply_edits, free_texts, read_edits
 from office.publishing.outcomes.tables import proofs
 from office.publishing.petitions.public import find_by_keys
+from office.publishing.petitions.shapes import path_of
 from office.submissions.tracks import AnswerFile, Disputable, Status, Step
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
+    from collections.abc import Iterator, Mapping, Sequence
 
     from sqlalchemy import Connection, Row, RowMapping
 
@@ -82,13 +84,16 @@ class PetitionStatus:
                 notes.append(self._t("submissions.not_done_noted", code=row["code"], day=day))
             elif module_on("petitions"):
                 disputable.append(Disputable(row["id"], row["code"], place.id))
+        path = path_of(row["code"])
+        edits = read_edits(self._connection, path)[path]
         subject = "\n".join(
-            ("" if part["id"] == first else f"{part['code']}: ") + mask_personal_data(part["text"])
+            ("" if part["id"] == first else f"{part['code']}: ") + _worded(part["text"], edits)
             for part in own
         )
         state = f"citizen_inbox.petition_state_{row['state']}"
         headline = self._t(state, code=row["code"], body=row["body"])
-        return Status(headline, list(self._steps(row)), "\n".join(notes), subject, disputable)
+        steps = list(self._steps(row, edits))
+        return Status(headline, steps, "\n".join(notes), subject, disputable)
 
     def _notes(self, row: RowMapping, own: list[RowMapping]) -> Iterator[str]:
         t = partial(self._t, code=row["code"])
@@ -104,30 +109,42 @@ class PetitionStatus:
         elif row["state"] in WITH_BODY and (due := row["due_again"] or row["due"]):
             yield t("citizen_inbox.petition_due", day=format_value(due))
 
-    def _steps(self, row: RowMapping) -> Iterator[Step]:
+    def _steps(self, row: RowMapping, edits: Mapping[str, str]) -> Iterator[Step]:
         """An answer is told once the committee has accepted it."""
         connection, code = self._connection, row["code"]
+        public = find_by_keys(connection, [code], self._now) if module_on("petitions") else []
         if row["sent_on"]:
-            public = module_on("petitions") and find_by_keys(connection, [code], self._now)
             title = self._t("citizen_inbox.step_transferred", code=code, body=row["body"])
             link = (public[0].path, self._t("citizen_inbox.public_page")) if public else ("", "")
             yield Step(row["sent_on"], title, "", *link)
         accepted = select(answers).filter_by(petition=row["id"], state="accepted")
         for answer in connection.execute(accepted.order_by(answers.c.id)).all():
             title = self._t("submissions.petition_answered", body=answer.body, code=code)
+            words = _worded(answer.text, edits)
             yield Step(
                 answer.day or row["received"],
                 f"{title} ({answer.notation})" if answer.notation else title,
-                mask_personal_data(answer.text),
-                files=list(self._files(answer)),
+                words,
+                files=list(self._files(answer, edits)),
+                cleared=words in free_texts(tuple(public)),
             )
 
-    def _files(self, answer: Row[Any]) -> Iterator[AnswerFile]:
-        """A document may hold hidden content, so it needs the copy that a clerk has chosen."""
+    def _files(self, answer: Row[Any], edits: Mapping[str, str]) -> Iterator[AnswerFile]:
+        """Return what a clerk has chosen for the public, and an unmerged petition's photos.
+
+        A document may hold hidden content, and a photo may show another petitioner or their home.
+        """
+        merged = select(petitions.c.id).filter_by(merged_into=answer.petition)
+        is_shared = self._connection.scalar(merged.limit(1)) is not None
         for number, file in enumerate(evidence_of(self._connection, [answer.id]), 1):
             is_photo = file.type in IMAGE_TYPES
             query = select(proofs).filter_by(attachment=file.id)
             if chosen := self._connection.execute(query).first():
-                yield AnswerFile(chosen.title, chosen.file, is_photo)
-            elif is_photo:
+                yield AnswerFile(apply_edits(chosen.title, edits), chosen.file, is_photo)
+            elif is_photo and not is_shared:
                 yield AnswerFile(self._t("submissions.photo", number=number), file.file, is_photo)
+
+
+def _worded(source: str, edits: Mapping[str, str]) -> str:
+    """Return a text of the register as the clerk has worded it for the public."""
+    return str(apply_edits(mask_personal_data(source), edits))

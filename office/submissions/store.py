@@ -12,6 +12,8 @@ from sqlalchemy import select
 from hub.meeting.base import UserError
 from office.kit.files.encryption import key_for
 from office.letters.identity import Identities, Writer, release_writers
+from office.privacy.readers import Reader
+from office.privacy.reporters import extract_reporter_name
 from office.submissions.tables import submission_files, submissions
 
 if TYPE_CHECKING:
@@ -33,6 +35,13 @@ class Content(Struct, frozen=True, kw_only=True):
     email: str = ""
     address: str = ""
     details: dict[str, str] = {}
+
+    @property
+    def reader(self) -> Reader:
+        """The sender, for checking what others write to them or about them."""
+        name = self.name or extract_reporter_name(self.text)
+        own = Writer(name=name, address=self.address, phone=self.phone, email=self.email)
+        return Reader(own, "\n".join(filter(None, (self.text, self.details.get("place")))))
 
 
 class SealedFile(Struct, frozen=True):

@@ -100,6 +100,8 @@ def find(connection: Connection, settings: Settings, typed: str, *, in_person: b
 
 def erase(tx: Change, settings: Settings, subject: Subject) -> list[str]:
     """Erase it, and return the catalogue keys that explain what must stay."""
+    hooks = filter(None, (entry.erasing_sender for entry in secrecy_slices()))
+    mentions = [key for masking in hooks for key in masking(tx, settings, subject.kind, subject.id)]
     if subject.kind == REPORTER:
         kept = erase_reporter(tx, subject.id)
         for hook in filter(None, (entry.reporter_erased for entry in secrecy_slices())):
@@ -109,7 +111,7 @@ def erase(tx: Change, settings: Settings, subject: Subject) -> list[str]:
         assert row is not None
         kept = list(tracks()[row.track].erase(tx, settings, subject.id))
         erase_content(tx.connection, [subject.id], tx.now)
-    return list(dict.fromkeys([*kept, "submissions.kept_dates"]))
+    return list(dict.fromkeys([*kept, *mentions, "submissions.kept_dates"]))
 
 
 def _of_submission(row: Row[Any]) -> Subject:

@@ -33,6 +33,7 @@ class Step(Struct, frozen=True):
     label: str = ""
     key: str = ""  # posted to `path`, which then opens for its owner
     files: Sequence[AnswerFile] = ()
+    cleared: bool = False  # `text` is public, or its writer has checked it for this sender
 
 
 class Disputable(Struct, frozen=True):
@@ -44,13 +45,14 @@ class Disputable(Struct, frozen=True):
 
 
 class Status(Struct, frozen=True):
-    """What whoever holds the code may read. It must not name the sender."""
+    """What whoever holds the code may read, once `citizen_inbox.receipts` has checked it."""
 
     headline: str
     steps: Sequence[Step] = ()
     note: str = ""  # what happens next, or what the citizen must still do
     subject: str = ""  # a shared phone lists it, so never words that nobody has screened
     disputable: Sequence[Disputable] = ()
+    subject_cleared: bool = False  # it is public
 
 
 class Track(Struct, frozen=True, kw_only=True):

@@ -11,7 +11,9 @@ from hub.meeting.base import UserError
 from office.kit.changes import change
 from office.kit.confirm import confirm_action
 from office.kit.formats import parse_id
+from office.kit.hooks import Slot
 from office.kit.paging import paginate
+from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.submissions import erasure, subjects
 from office.submissions.erasure import State
@@ -61,8 +63,9 @@ def detail(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         row = erasure.get(connection, parse_id(request.path["id"]))
         subject = subjects.load(connection, row.subject)
-    kept, obstacle = row.kept, None
+    kept, obstacle, sections = row.kept, None, []
     if subject and row.state == State.WAITING:
+        sections = load_sections(request, Slot.ERASURE, subject.name)
         try:
             kept = erasure.preview(request, subject)
         except UserError as error:
@@ -74,6 +77,7 @@ def detail(request: PageRequest) -> Response:
         row=row,
         subject=subject,
         kept=kept,
+        sections=sections,
         this_day=request.today,
         refusal=obstacle,
     )

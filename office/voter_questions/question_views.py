@@ -13,6 +13,7 @@ from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.members.rules import roster_of
+from office.privacy.forms import may_send
 from office.session.access import get_session
 from office.submissions.codes import current_code
 from office.submissions.store import unseal
@@ -42,7 +43,7 @@ def decide(request: PageRequest) -> Response:
     context, state = get_session(request), request.form.get("act", "")
     form = _offer_delegates(DecisionForm(request.user.language, request.form), context)
     form.require_for(state)
-    if not form.accepted():
+    if not (form.accepted() and may_send(form, "reply", request.form)):
         return _show(request, context, form)
 
     def work(tx: Change) -> bool:

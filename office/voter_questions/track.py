@@ -38,15 +38,16 @@ def status(
     if row.state != State.NEW:
         shown = row.state in WITH_REPLY and not row.erased_at
         reply = store.unseal(store.key_of(settings), row.reply if shown else None).text
-        is_raised = row.state == State.RAISED
-        link = (session.path, t("voter_questions.see_session")) if session and is_raised else ()
-        steps.append(Step(day, describe(language, row), reply, *link))
+        path = session.path if session and row.state == State.RAISED else ""
+        label = t("voter_questions.see_session") if path else ""
+        steps.append(Step(day, describe(language, row), reply, path, label, cleared=True))
     note = "" if row.state in WITH_REPLY else t(f"voter_questions.note_{row.state}")
     if row.state in (State.CHAIR, State.DELEGATE) and session and session.stage is Stage.CLOSED:
         note = t("voter_questions.note_ended")
     topics = [topic.title for topic in session.topics if topic.id == row.topic] if session else []
     subject = " · ".join([*topics, session.name]) if session else ""
-    return Status(t(f"voter_questions.headline_{row.state}"), steps, note, subject)
+    headline = t(f"voter_questions.headline_{row.state}")
+    return Status(headline, steps, note, subject, subject_cleared=True)
 
 
 def describe(language: str, row: Row[Any]) -> str:

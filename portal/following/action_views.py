@@ -9,6 +9,7 @@ from sqlalchemy import select
 from db.engine import write
 from hub.meeting.base import UserError
 from hub.web.typed_text import within
+from office.citizen_inbox.receipts import checked_case, reader_of_report
 from office.deadlines.calculator import Deadlines
 from office.feedback import answers, dispatch, identity, store
 from office.feedback.intake import CITIZEN, LONGEST_WORDS, MOST_PHOTOS, add_photos, clean_input
@@ -47,12 +48,12 @@ def act(request: PortalRequest) -> Response:
     if name and not reporter["decides"]:
         return reporter_page(request, reporter, key, UserError("following.only_first"))
     if name == "doubt" and may_judge(row):
-        return _objection_page(request, row, key)
+        return _objection_page(request, row, reporter, key)
     try:
         message = _do(request, row, name) if name in ACTS else ""
     except UserError as error:
         if name == "object" and error.reason != "feedback.moved_on":
-            return _objection_page(request, row, key, error)
+            return _objection_page(request, row, reporter, key, error)
         return reporter_page(request, reporter, key, error)
     return reporter_page(request, reporter, key, told=message)
 
@@ -144,11 +145,18 @@ def _ground(form: dict[str, str]) -> str:
 
 
 def _objection_page(
-    request: PortalRequest, row: RowMapping, key: str, error: UserError | None = None
+    request: PortalRequest,
+    row: RowMapping,
+    reporter: RowMapping,
+    key: str,
+    error: UserError | None = None,
 ) -> Response:
     with request.office.connect() as connection:
         due = Deadlines(connection).due("case_again", request.today).day
-        case = public_case(connection, row, request.today, ViewerKind.REPORTER)
+        reader = reader_of_report(connection, request.settings, reporter)
+        case = checked_case(
+            reader, public_case(connection, row, request.today, ViewerKind.REPORTER)
+        )
     return draw(request, "reopen", error, case=case, own={"key": key}, due=due, grounds=GROUNDS)
 
 

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from hub.clock import localtime
 from hub.meeting.base import UserError
+from office.citizen_inbox import receipts
 from office.citizen_inbox.status import status_of_moved_case
 from office.deadlines.calculator import Deadlines
 from office.feedback import identity, store, switches
@@ -65,11 +66,15 @@ def case_page(
     row: Case,
     viewer: ViewerKind,
     error: UserError | None = None,
+    reporter: RowMapping | None = None,
     **more: object,
 ) -> Response:
     with request.office.connect() as connection:
-        case = public_case(connection, row, request.today, viewer)
-        story = public_history(connection, row, viewer)
+        reader = receipts.reader_of_report(connection, request.settings, reporter)
+        case = receipts.checked_case(reader, public_case(connection, row, request.today, viewer))
+        story = receipts.checked_events(reader, public_history(connection, row, viewer))
+        moved = _moved(connection, request, row, viewer)
+        remark = row["remark"] if viewer == ViewerKind.REPORTER else ""
         main = row["same_as"] and main_case(connection, store.read(connection, row["same_as"]))
         values = {
             "case": case,
@@ -77,7 +82,8 @@ def case_page(
             "reply_by": _reply_by(connection, case, story),
             "screening": _screening(connection, case, request.now),
             "main": main and public_case(connection, main, request.today),
-            "moved": _moved(connection, request, row, viewer),
+            "moved": moved and receipts.checked_status(reader, moved),
+            "remark": reader.checked(remark, cleared=True),
             "joinable": case.public and case.state in OPEN and switches.takes_reports(connection),
         }
     seen = ""
@@ -128,6 +134,6 @@ def reporter_page(
     own = {"key": key, "decides": reporter["decides"], "told": told, "zalo": zalo}
     if not reporter["decides"]:
         return case_page(request, row, ViewerKind.PUBLIC, error, own=own)
-    own |= {value: row[value] for value in ("reason", "remark", "verdict", "rating")}
+    own |= {value: row[value] for value in ("reason", "verdict", "rating")}
     own["may_judge"] = may_judge(row)
-    return case_page(request, row, ViewerKind.REPORTER, error, own=own)
+    return case_page(request, row, ViewerKind.REPORTER, error, reporter, own=own)

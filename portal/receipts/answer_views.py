@@ -9,6 +9,7 @@ from sqlalchemy import select
 
 from hub.meeting.base import UserError
 from hub.web.download import file_response
+from office.citizen_inbox import receipts
 from office.citizen_inbox.status import status_of_moved_case
 from office.feedback.intake import CITIZEN
 from office.feedback.links import key_in
@@ -23,7 +24,6 @@ from office.petitions.evaluation import voters
 from office.petitions.evaluation.places import places_of
 from office.petitions.rules import Confirmation
 from office.submissions import store, subjects
-from office.submissions.tracks import tracks
 from portal.following.case_views import reporter_page
 from portal.receipts.views import status_page
 
@@ -80,12 +80,14 @@ def _status(connection: Connection, request: PortalRequest, subject: Subject) ->
     language, now = request.language, request.now
     if subject.kind == subjects.SUBMISSION:
         row = or_404(store.get(connection, subject.id))
-        return tracks()[row.track].status(connection, request.settings, row, language, now)
+        return receipts.status_of(connection, request.settings, row, language, now)
     reporter = _reporter(connection, subject)
     if not reporter["decides"]:
         raise UserError("following.only_first")
     case = reporter["feedback"]
-    return or_404(status_of_moved_case(connection, case, language, now, for_reporter=True))
+    status = or_404(status_of_moved_case(connection, case, language, now, for_reporter=True))
+    reader = receipts.reader_of_report(connection, request.settings, reporter)
+    return receipts.checked_status(reader, status)
 
 
 def _reporter(connection: Connection, subject: Subject) -> RowMapping:

@@ -8,6 +8,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 from starlette.responses import JSONResponse
 
+from office.citizen_inbox import receipts
 from office.citizen_inbox.queries import is_protected
 from office.citizen_inbox.status import status_of_moved_case
 from office.citizen_inbox.trail import follow_case
@@ -145,7 +146,7 @@ def _submission(connection: Connection, request: PortalRequest, item: Remembered
         return None
     if not item.chosen and (track.confidential or is_protected(connection, row.id)):
         return None
-    status = track.status(connection, request.settings, row, request.language, request.now)
+    status = receipts.status_of(connection, request.settings, row, request.language, request.now)
     return Entry(
         remembered=item,
         at=row.at,
@@ -164,7 +165,8 @@ def _report(connection: Connection, request: PortalRequest, item: Remembered) ->
     if reporter is None or follow_case(connection, row["id"]).letters:
         return None
     viewer = ViewerKind.REPORTER if reporter["decides"] else ViewerKind.PUBLIC
-    case = public_head(row, request.today, viewer)
+    reader = receipts.reader_of_report(connection, request.settings, reporter)
+    case = receipts.checked_case(reader, public_head(row, request.today, viewer))
     what = case.title or request.t(f"feedback.kind_{case.kind}")
     moved = status_of_moved_case(
         connection, row["id"], request.language, request.now, for_reporter=False

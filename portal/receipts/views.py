@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from hub.clock import localtime
 from hub.meeting.base import UserError
+from office.citizen_inbox.receipts import status_of
 from office.kit.shortcuts import or_404
 from office.kit.text import format_timestamp
 from office.privacy.reissues import reissue_times
@@ -34,7 +35,7 @@ def status_page(request: PortalRequest, submission: int, *, just_sent: bool = Fa
     with request.office.connect() as connection:
         row = or_404(store.get(connection, submission))
         track = or_404(tracks().get(row.track))
-        status = track.status(connection, request.settings, row, request.language, request.now)
+        status = status_of(connection, request.settings, row, request.language, request.now)
         name = subjects.name_of(subjects.SUBMISSION, submission)
         asked, reissued = erasure.latest(connection, name), reissue_times(connection, name)
         code = current_code(connection, request.settings, submission)

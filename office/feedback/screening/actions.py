@@ -22,7 +22,7 @@ from office.kit.council.profile import module_on
 from office.kit.rights.actors import people_in_units
 from office.kit.rights.bodies import Body
 from office.kit.rights.tables import unit
-from office.privacy.detection import require_confirmation
+from office.privacy.detection import is_confirmed, require_confirmation
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -115,6 +115,13 @@ def _empty(
     return lambda connection, request, _: form(connection, request)
 
 
+def _send_elsewhere(tx: Change, case: RowMapping, form: forms.ElsewhereForm) -> None:
+    """The reporter reads this unmasked, since it often gives an authority's number or address."""
+    if not is_confirmed([form.where_to.data], form.ask.form):
+        raise UserError("privacy.unconfirmed_answer")
+    dispatch.reject(tx, case["id"], form.reason.data, form.where_to.data)
+
+
 def _pass_on(tx: Change, case: RowMapping, form: forms.PassForm) -> None:
     if form.lead.unit == case["unit"]:
         raise UserError("screening.same_body")
@@ -184,13 +191,7 @@ ACTS = {
         (State.ASKING,),
     ),
     "merge": Act(_empty(forms.MergeForm), _merge, OPEN),
-    "elsewhere": Act(
-        _elsewhere_form,
-        lambda tx, case, form: dispatch.reject(
-            tx, case["id"], form.reason.data, form.where_to.data
-        ),
-        OPEN,
-    ),
+    "elsewhere": Act(_elsewhere_form, _send_elsewhere, OPEN),
     "spam": Act(
         _empty(forms.CaseForm),
         lambda tx, case, _: dispatch.reject(tx, case["id"], Reason.SPAM, ""),

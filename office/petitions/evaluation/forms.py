@@ -1,10 +1,10 @@
-"""The evaluator's form, and that of a place."""
+"""The evaluator's forms, and that of a place."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from office.kit.forms.fields import ChoiceField, DateField, Invalid, LongTextField
+from office.kit.forms.fields import ChoiceField, DateField, Invalid, LongTextField, TextField
 from office.kit.forms.form import Form
 from office.petitions.evaluation.rules import DATED
 from office.petitions.rules import Confirmation, Result
@@ -55,6 +55,13 @@ class Verdict(Form):
     def validate_result_due(self, field: DateField) -> None:
         if field.data <= self.today:
             raise Invalid(field, "evaluation.day_passed")
+
+
+class Correction(Form):
+    text = LongTextField("answering.text", longest=20_000)  # as an imported answer
+    claim_reason = LongTextField("answering.claim_reason", longest=20_000)
+    notation = TextField("answering.notation", longest=300)
+    verdict = LongTextField("evaluation.remark", longest=2000)
 
 
 class Word(Form):

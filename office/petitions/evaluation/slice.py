@@ -1,7 +1,7 @@
 """Registers the evaluation of answers and the question to the voters."""
 
 from office.kit.slice import Area, Entry, Page, Slice
-from office.petitions.evaluation import confirmation_views, views
+from office.petitions.evaluation import confirmation_views, correction_views, views
 from office.petitions.evaluation.permissions import ASKED, LISTEN
 from office.petitions.evaluation.today import to_confirm, to_judge, today
 from office.petitions.permissions import EVALUATE
@@ -14,6 +14,7 @@ SLICE = Slice(
         Page(views.PATH, EVALUATE.allowed, get=views.following, post=views.take_back),
         Page(JUDGE, EVALUATE.allowed, get=views.page, post=views.decide),
         Page(f"{PATH}/{{id}}/evaluate/files/{{file}}", EVALUATE.allowed, get=views.evidence),
+        Page(correction_views.PATH, EVALUATE.allowed, correction_views.page, correction_views.save),
         Page(confirmation_views.PATH, ASKED, get=confirmation_views.every),
         Page(CONFIRM, LISTEN, get=confirmation_views.page, post=confirmation_views.answer),
     ],
@@ -23,7 +24,7 @@ SLICE = Slice(
             "evaluation.title",
             views.PATH,
             count=to_judge,
-            pages=[JUDGE],
+            pages=[JUDGE, correction_views.PATH],
             parent="/office/petitions",
         ),
         Entry(

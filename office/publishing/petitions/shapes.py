@@ -10,6 +10,10 @@ from office.publishing.outcomes.work import Statement, Task
 PETITIONS = "petitions"
 
 
+def path_of(code: str) -> str:
+    return f"/{PETITIONS}/{code}"
+
+
 class Origin(Struct, frozen=True):
     """A petition of a merged family. `remark` is what its voters said of the result."""
 
@@ -33,7 +37,7 @@ class Petition(Struct, frozen=True, kw_only=True):
 
     @property
     def path(self) -> str:
-        return f"/petitions/{self.key}"
+        return path_of(self.key)
 
     @property
     def title(self) -> str:

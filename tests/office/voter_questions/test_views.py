@@ -15,6 +15,7 @@ from office.voter_questions import operations
 from office.voter_questions.jobs import CLOSE, ERASE
 from office.voter_questions.tables import texts
 from tests.office.delegate_messages.council import HOLDER, TOPIC, page, submit
+from tests.office.privacy.confirming import tick_on
 from tests.office.secretariat import read_pdf
 from tests.portal.sending import send_form
 
@@ -55,6 +56,20 @@ def test_a_question_reaches_the_chair_only_as_the_secretariat_words_it(council):
     assert "đã được chuyển đến chủ tọa" in council.status(code)
     with council.office.connect() as connection:
         assert not re.search("thuốc\\?|Hoa", str(connection.execute(select(changed_rows)).all()))
+
+
+@pytest.mark.slow
+def test_a_reply_that_names_somebody_needs_a_tick_and_hides_the_groups_other_senders(council):
+    clerk = opened(council)
+    hers, his = (council.ask("Thuốc?", name=name) for name in ("Lê Thị Hoa", "Hoàng Văn Cú"))
+    submit(clerk, QUEUE, act="group", row=["1", "2"])
+    typed = {"act": "answered", "reply": "Đã cấp thuốc cho ông Hoàng Văn Cú."}
+    clerk.open(f"{QUEUE}/1")
+    held = clerk.fill_in(f"{QUEUE}/1", **typed)
+    assert "Đã cấp thuốc" not in council.status(his)
+    submit(clerk, f"{QUEUE}/1", confirmed=tick_on(held.text), **typed)
+    assert typed["reply"] in council.status(his)
+    assert "Đã cấp thuốc cho ông […]." in council.status(hers)
 
 
 @pytest.mark.slow

@@ -1,7 +1,6 @@
 """A published report points at no house and names nobody unless a clerk has confirmed it."""
 
 import pytest
-from lxml.html import fromstring
 
 from office.feedback import answers, store
 from office.feedback.intake import CITIZEN, new_case
@@ -10,12 +9,9 @@ from office.feedback.tables import cases
 from office.kit.changes import change
 from tests.office.feedback.screening.test_screening import PATH, act, press
 from tests.office.petitions.likeness.said import DAY
+from tests.office.privacy.confirming import tick_on
 
 HOME, NEIGHBOUR, CENTRE = (16.41234, 107.30187), (16.4081, 107.2983), (16.41, 107.3)
-
-
-def token(clerk) -> str:
-    return fromstring(clerk.page).xpath("//input[@name='confirmed']/@value")[0]
 
 
 @pytest.mark.both_databases
@@ -55,12 +51,14 @@ def test_a_flagged_report_or_answer_is_published_only_once_confirmed(street):
     clerk, case = street.house.clerk, street.reported(said="nha ba tran thi lan do rac")
     assert "<mark>tran thi lan</mark>" in clerk.open(f"{PATH}/screen").text
     assert press(clerk, "/screen", body="Sở Y tế", public="yes") == 400
-    assert press(clerk, "/screen", public="yes", confirmed=token(clerk), text="Ông Hùng") == 400
-    assert press(clerk, "/screen", public="yes", confirmed=token(clerk)) == 303
+    assert (
+        press(clerk, "/screen", public="yes", confirmed=tick_on(clerk.page), text="Ông Hùng") == 400
+    )
+    assert press(clerk, "/screen", public="yes", confirmed=tick_on(clerk.page)) == 303
     street.answer(case)
     clerk.open(f"{PATH}/{case}/review")
     assert press(clerk, "/review", act="publish", text="da nhac ong tuan") == 400
-    assert press(clerk, "/review", act="publish", confirmed=token(clerk)) == 303
+    assert press(clerk, "/review", act="publish", confirmed=tick_on(clerk.page)) == 303
     assert street.case(case)["state"] == "answered"
 
 

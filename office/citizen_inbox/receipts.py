@@ -1,0 +1,74 @@
+"""The one way to what a sender reads. Every text passes `Reader.checked` here."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from msgspec.structs import replace
+
+from office.citizen_inbox.matters import reader_of
+from office.kit.shortcuts import or_404
+from office.privacy.readers import Reader
+from office.submissions.subjects import REPORTER, SUBMISSION
+from office.submissions.tracks import tracks
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from sqlalchemy import Connection, Row, RowMapping
+
+    from hub.settings import Settings
+    from office.feedback.public import PublicCase
+    from office.feedback.public_history import PublicEvent
+    from office.submissions.tracks import Status, Step
+
+
+def status_of(
+    connection: Connection, settings: Settings, submission: Row[Any], language: str, now: int
+) -> Status:
+    """Return what the holder of a submission's code reads."""
+    track = or_404(tracks().get(submission.track))
+    status = track.status(connection, settings, submission, language, now)
+    return checked_status(reader_of(connection, settings, SUBMISSION, submission.id), status)
+
+
+def reader_of_report(
+    connection: Connection, settings: Settings, reporter: RowMapping | None
+) -> Reader:
+    """Return a report's first reporter, or a reader who knows no sender.
+
+    Anybody can join a public report, and a mask in its public text would tell them who reported.
+    """
+    if reporter is None or not reporter["decides"]:
+        return Reader()
+    return reader_of(connection, settings, REPORTER, reporter["id"])
+
+
+def checked_status(reader: Reader, status: Status) -> Status:
+    return replace(
+        status,
+        steps=[_checked_step(reader, step) for step in status.steps],
+        note=reader.checked(status.note, cleared=True),
+        subject=reader.checked(status.subject, cleared=status.subject_cleared),
+    )
+
+
+def checked_case(reader: Reader, case: PublicCase) -> PublicCase:
+    """The centre has confirmed the texts of a public case, but not those of a private one."""
+    checked = partial(reader.checked, cleared=case.public)
+    given = (replace(it, text=checked(it.text), team=checked(it.team)) for it in case.answers)
+    return replace(case, title=checked(case.title), text=checked(case.text), answers=tuple(given))
+
+
+def checked_events(reader: Reader, events: Iterable[PublicEvent]) -> list[PublicEvent]:
+    return [replace(event, text=reader.checked(event.text)) for event in events]
+
+
+def _checked_step(reader: Reader, step: Step) -> Step:
+    return replace(
+        step,
+        title=reader.checked(step.title, cleared=True),
+        text=reader.checked(step.text, cleared=step.cleared),
+        files=[replace(file, title=reader.checked(file.title)) for file in step.files],
+    )

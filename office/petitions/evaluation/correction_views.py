@@ -1,0 +1,86 @@
+"""Corrects the wording of an answer that was sent. The result and the deadlines stay."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from hub.meeting.base import UserError
+from office.kit.acts import run_idempotent
+from office.kit.formats import parse_id
+from office.kit.jobs import enqueue
+from office.kit.lists import ListColumn
+from office.kit.redaction import redact_texts
+from office.kit.register.history import format_history
+from office.kit.rendering import render
+from office.kit.rights import actor_of
+from office.kit.shortcuts import or_404
+from office.petitions import store
+from office.petitions.detail_views import get_petition
+from office.petitions.evaluation.forms import Correction
+from office.petitions.evaluation.operations import answers_to
+from office.petitions.evaluation.permissions import is_own
+from office.petitions.permissions import EVALUATE
+from office.petitions.tables import answers
+from office.privacy.detection import mask_flagged
+from office.record.transcripts.erasure import OVERWRITE
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection, RowMapping
+    from starlette.responses import Response
+
+    from hub.web.requests import PageRequest
+    from office.kit.changes import Change
+
+PATH = f"{store.PATH}/{{id}}/answers/{{answer}}"
+COLUMNS = (
+    ListColumn("text", "answering.text"),
+    ListColumn("claim_reason", "answering.claim_reason"),
+    ListColumn("notation", "answering.notation"),
+    ListColumn("verdict", "evaluation.remark"),
+)
+NAMES = [column.name for column in COLUMNS]
+
+
+def page(request: PageRequest) -> Response:
+    """Show the form with the answer's history; one that was sent comes back with its errors."""
+    with request.site.office.connect() as connection:
+        petition, answer = _get(connection, request)
+        story = format_history(connection, request, answers, answer["id"], COLUMNS)
+    form = _form(request, answer)
+    if request.form:
+        form.accepted()
+    values = {"petition": petition, "answer": answer, "saved": "saved" in request.query}
+    values["forgets"] = "forget" in request.form
+    story = [entry for entry in story if entry.differences]
+    return render(request, "evaluation/correction.html", form=form, story=story, **values)
+
+
+def save(request: PageRequest) -> Response:
+    def work(tx: Change) -> int | None:
+        _, answer = _get(tx.connection, request)
+        form = _form(request, answer)
+        if not form.accepted():
+            return None
+        if request.form.get("forget"):
+            redact_texts(tx, answers, answer["id"], NAMES, mask_flagged)
+            enqueue(tx.connection, OVERWRITE)
+        tx.update(answers, answer["id"], **form.data)
+        return int(answer["id"])
+
+    # Leaving a field should not wait for the write lock.
+    saved = None if "check" in request.form else run_idempotent(request, work)
+    return request.redirect(f"{request.user.path}?saved") if saved else page(request)
+
+
+def _form(request: PageRequest, answer: RowMapping) -> Correction:
+    form = Correction(request.user.language, request.form or None, answer)
+    form.text.required = bool(answer["text"])  # an imported result has only a remark
+    return form
+
+
+def _get(connection: Connection, request: PageRequest) -> tuple[RowMapping, RowMapping]:
+    petition = get_petition(connection, request, EVALUATE)
+    if is_own(actor_of(request), petition):
+        raise UserError("evaluation.own_answer")
+    given = {row["id"]: row for row in answers_to(connection, petition["id"])}
+    return petition, or_404(given.get(parse_id(request.path["answer"])))

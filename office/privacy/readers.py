@@ -1,0 +1,90 @@
+"""Decides what a citizen may read of a text that somebody else has written."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from msgspec import Struct
+
+from hub.meeting.sitting.names import fold
+from office.privacy.detection import Segment, segments
+from office.privacy.redaction import MASK, Writer, mask_writer, names_of
+
+_DOOR = re.compile(r"\d.*")
+_SENTENCE_END = re.compile(r"[.;!?]\s|\n")
+_STREET = re.compile(r"(?:\W+\w+){0,2}")
+
+
+class Reader(Struct, frozen=True):
+    """A sender with their own `words`, and the `others` who sent something about the matter."""
+
+    own: Writer = Writer()
+    words: str = ""
+    others: Sequence[Writer] = ()
+
+    def __repr__(self) -> str:
+        return "Reader(…)"  # no traceback or log gets the values
+
+    def checked(self, text: str, *, cleared: bool = False) -> str:
+        """Mask the other senders, and what the publishing page flags unless it is the reader's.
+
+        A text is `cleared` if a person has published it, or has written it to this reader alone.
+        """
+        left = text
+        for other in self.others:
+            if is_named(other, left):
+                left = mask_writer(other, left)
+        if cleared and left == text:
+            return text
+        parts = segments(left)
+        foreign = {at for at, part in enumerate(parts) if part.kind and not self._owns(parts, at)}
+        if MASK not in left and all(parts[at].kind in ("health", "number") for at in foreign):
+            foreign = {at for at in foreign if not self._is_own_illness(parts, at)}
+        return "".join(MASK if at in foreign else part.text for at, part in enumerate(parts))
+
+    def _is_own_illness(self, parts: Sequence[Segment], at: int) -> bool:
+        """Among several senders, an illness is the reader's only if its sentence names them."""
+        before = "".join(part.text for part in parts[:at])
+        sentence = _SENTENCE_END.split(before)[-1]
+        is_alone = bool(self.words) and not self.others
+        return parts[at].kind == "health" and (is_alone or is_named(self.own, sentence))
+
+    def _owns(self, parts: Sequence[Segment], at: int) -> bool:
+        """Say whether the reader has given a flagged part, as their contact or in their words."""
+        own, (found, kind) = self.own, parts[at]
+        if kind == "name":
+            is_own = any(f" {fold(name)}".endswith(f" {fold(found)}") for name in names_of(own))
+            return is_own or bool(re.search(rf"\b{re.escape(found)}\b", self.words))
+        if kind == "address":  # the flag ends at the number, and the street tells the house
+            door, street = _DOOR.search(found), _STREET.match(parts[at + 1].text)
+            found = (door[0] if door else found) + (street[0] if street else "")
+        given = " ".join((own.address, own.phone, own.email, self.words))
+        return kind != "health" and _spaced(found) in _spaced(given)
+
+
+def is_named(writer: Writer, text: str) -> bool:
+    """Say whether a text has a writer's name, address, number or e-mail address."""
+    if writer.email and writer.email.lower() in text.lower():
+        return True
+    # A report may have hundreds of senders, so the slow masks run only on a likely text.
+    phrases = [*names_of(writer), writer.address.partition(",")[0]]
+    ends = [word for phrase in phrases for word in _spaced(phrase).split()[-1:]]
+    ends += filter(None, (re.sub(r"\D", "", it)[-4:] for it in (writer.phone, writer.id_number)))
+    bare = _spaced(text).replace(" ", "")
+    if not any(end in bare for end in ends):
+        return False
+    return mask_writer(writer, text) != mask_writer(Writer(), text)
+
+
+def without_person(writer: Writer, text: str) -> str:
+    """Mask a writer, and the addresses, numbers and illnesses in a text that names them."""
+    if not is_named(writer, text):
+        return text
+    parts = segments(mask_writer(writer, text))
+    return "".join(part.text if part.kind in ("", "name") else MASK for part in parts)
+
+
+def _spaced(text: str) -> str:
+    words = re.findall(r"\w+", fold(text))
+    return f" {' '.join(words)} "

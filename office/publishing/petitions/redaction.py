@@ -1,0 +1,52 @@
+"""Takes a person out of what was published of a petition."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from msgspec import json
+from sqlalchemy import select
+
+from office.kit.fingerprints import fingerprint_of
+from office.privacy.reporters import mask_personal_data
+from office.publishing import editions, tables
+from office.publishing.outcomes.public_texts import apply_edits, free_texts, read_edits, save_edits
+from office.publishing.petitions.offers import draft_of
+from office.publishing.petitions.shapes import PETITIONS, Petition, path_of
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
+    from office.kit.changes import Change
+
+
+def mask_published(
+    tx: Change, code: str, mask: Callable[[str], str], changed: Mapping[str, str]
+) -> None:
+    """Erase the versions that `mask` would change, and publish the current one again, masked.
+
+    `changed` has the register's texts before and after the mask, so that the clerk's edits follow.
+    """
+    connection, path = tx.connection, path_of(code)
+    sources = {_source(before): _source(after) for before, after in changed.items()}
+    edits = read_edits(connection, path)[path]
+    save_edits(connection, path, {sources.get(id, id): mask(text) for id, text in edits.items()})
+
+    kept = select(tables.editions).where(
+        editions.edition_condition(PETITIONS, code),
+        tables.editions.c.state != editions.State.ERASED,
+    )
+    current = max(editions.versions(connection, PETITIONS, code, tx.now), default=None)
+    replacement = None
+    for row in connection.execute(kept).all():
+        content = json.decode(row.content, type=Petition)
+        masked = apply_edits(content, {fingerprint_of(it): mask(it) for it in free_texts(content)})
+        if masked != content:
+            editions.erase(tx, tables.editions.c.id == row.id)
+            replacement = masked if row.version == current else replacement
+    if replacement:
+        editions.publish(tx, PETITIONS, code, draft_of(replacement))
+
+
+def _source(text: str) -> str:
+    return fingerprint_of(mask_personal_data(text))

@@ -1,0 +1,284 @@
+"""What others write about a sender is hidden from other senders, and erased with the sender."""
+
+import re
+
+import pytest
+from sqlalchemy import select
+
+from db.tables import office as metadata
+from office.citizen_inbox.receipts import reader_of_report
+from office.delegate_messages import operations as messages
+from office.delegate_messages import queries
+from office.delegate_messages.rules import TRACK
+from office.feedback import answers as case_answers
+from office.feedback import dispatch
+from office.feedback import store as cases
+from office.feedback.identity import Contact
+from office.feedback.tables import answers as case_answer_table
+from office.feedback.tables import reporters
+from office.kit.database.verify import verify_tables
+from office.kit.fingerprints import fingerprint_of
+from office.petitions import store as register
+from office.petitions.answering.operations import notify_body
+from office.petitions.evaluation.operations import RETURNING, judge
+from office.petitions.likeness import lineage
+from office.petitions.tables import answers
+from office.publishing import editions
+from office.publishing.outcomes.public_texts import save_edits
+from office.publishing.petitions.drafts import drafts
+from office.publishing.petitions.offers import draft_of
+from office.submissions import store, subjects
+from office.submissions.codes import code_of
+from tests.office.citizen_inbox.test_views import KEY, erase
+from tests.office.privacy.confirming import tick_on
+from tests.office.registers.desk import fill
+from tests.portal.contact.citizen import SENDER, take, took
+from tests.portal.contact.test_answers import accept_answer
+from tests.portal.sending import look_up
+
+CU = {"name": "Hoàng Văn Cú", "phone": "0912345678"}
+VISIT = "Sở đã đến nhà ông Hoàng Văn Cú, 9 Bến Đò, bị bệnh tiểu đường. Cầu đã sửa."
+PRIVATE = "Văn Cú|9 Bến Đò|tiểu đường"
+CORRECTION = "/office/petitions/1/answers/1"
+
+
+def petition(citizen, sender, text="Sửa cầu.") -> str:
+    item = citizen.send("petition", text=text, **sender)
+    took(citizen.house.clerk, item, "petition", text="Sửa cầu.")
+    return citizen.code
+
+
+def message(street, sender, *, taken_up=True) -> str:
+    settings, content = street.house.doors.settings, store.Content(text="Thư riêng", **sender)
+    with street.change() as tx:
+        new = store.NewSubmission(track=TRACK, key=KEY, content=content, language="vi", at=tx.now)
+        id = store.add(tx.connection, store.key_of(settings), new)
+        messages.assign(tx, id, "key", "Nguyễn Văn Năm")
+        if taken_up:
+            row = queries.find(tx.connection, id)
+            messages.take_up_as_petition(tx, settings, row, "Vá mặt cầu.", "Đông")
+    return code_of(settings, id)
+
+
+def accept(street, text=VISIT, petition=1, remark="") -> None:
+    blank = dict.fromkeys(("owner", "claim", "claim_reason", "verdict", "notation"), "")
+    with street.change() as tx:
+        register.amend(tx, petition, state="answered", body="Sở Y tế", sent_on=street.today)
+        said = {"body": "Sở Y tế", "text": text, "day": street.today}
+        tx.insert(answers, petition=petition, state="sent", **said, **blank)
+        judge(tx, petition, street.today, result="resolved", result_due=None, remark=remark)
+
+
+def publish(street) -> None:
+    with street.change() as tx:
+        editions.publish(tx, "petitions", "KN-0001", draft_of(drafts(tx.connection)[-1]))
+
+
+def tables_with(house, pattern: str) -> list[str]:
+    with house.office.connect() as connection:
+        return [
+            table.name
+            for table in metadata.tables.values()
+            if re.search(pattern, str([*map(tuple, connection.execute(select(table)))]))
+        ]
+
+
+@pytest.fixture
+def codes(citizen, street) -> tuple[str, str]:
+    """The codes of Cú, and of Xuyến, whose petition is merged into his."""
+    sent = petition(citizen, CU, "Sửa cầu trước nhà 9 Bến Đò."), petition(citizen, SENDER)
+    street.do(lineage.merge, 2, 1)
+    return sent
+
+
+@pytest.mark.slow
+def test_a_receipt_shows_no_other_senders_details(citizen, street, codes):
+    accept(street)
+    his, hers = (look_up(citizen.guest, code) for code in codes)
+    assert VISIT in his
+    assert "ông […], […] Bến Đò, […] […]. Cầu đã sửa." in hers
+
+
+@pytest.mark.slow
+def test_receipts_follow_the_public_wording(citizen, street, codes):
+    signed = "Cầu đã sửa. Giám đốc Lê Văn Tám ký."
+    accept(street, signed)
+    assert "Lê Văn Tám" not in look_up(citizen.guest, codes[1])
+    publish(street)
+    assert signed in look_up(citizen.guest, codes[1])
+    with street.change() as tx:
+        save_edits(tx.connection, "/petitions/KN-0001", {fingerprint_of(signed): "Đã xong cầu."})
+    assert "Đã xong cầu." in look_up(citizen.guest, codes[1])
+
+
+@pytest.mark.slow
+@pytest.mark.both_databases
+def test_erasure_reaches_answers_remarks_history_and_the_portal(citizen, house, street, codes):
+    with street.change() as tx:
+        register.amend(tx, 1, unit=street.health.unit)
+    accept(street, remark="Đã hỏi lại ông Hoàng Văn Cú.")
+    publish(street)
+    with street.change() as tx:
+        edit = {fingerprint_of(VISIT): "Đã xong cầu nhà ông Hoàng Văn Cú."}
+        save_edits(tx.connection, "/petitions/KN-0001", edit)
+        notify_body(tx, {"id": 1}, RETURNING, reason="Chưa gặp ông Hoàng Văn Cú")
+    assert {"notice", "petition_answer", "public_text"} < set(tables_with(house, PRIVATE))
+
+    page = house.clerk.follow(fill(house.clerk, "/office/erasure", code=codes[0]))
+    assert "tên người gửi được che" in house.clerk.text()
+    house.clerk.follow(fill(house.clerk, f"{page}/erase"))
+    assert tables_with(house, PRIVATE) == []
+    receipt = look_up(citizen.guest, codes[0])
+    assert "Đã xong cầu nhà ông […]." in receipt
+    assert "trong đó có thể còn tên người gửi" in receipt
+    assert "Cầu đã sửa." in citizen.guest.open("/petitions/KN-0001").text
+    assert verify_tables(house.office, house.doors.settings.data_dir).redacted
+
+
+@pytest.mark.slow
+def test_erasure_says_what_it_cannot_take_for_the_senders(citizen, house, street):
+    petition(citizen, CU), petition(citizen, SENDER)
+    accept(street, "Đã gặp bà Lê Thị Hoa.")
+    accept(street, petition=2)
+    assert erase(street) == [
+        "petitions.kept_text",
+        "citizen_inbox.kept_unmatched",
+        "citizen_inbox.kept_elsewhere",
+        "submissions.kept_dates",
+    ]
+    assert house.rows(answers, "text")[1] == (VISIT,)
+
+
+@pytest.mark.slow
+def test_a_denouncer_leaves_the_answer_of_a_petition_that_goes_on(citizen, house, street):
+    hers, clerk, page = petition(citizen, SENDER), house.clerk, "/office/delegate-messages/2"
+    message(street, CU)
+    street.do(lineage.merge, 2, 1)
+    accept(street)
+    for action in (f"{page}/protect", "/office/inbox/2/take"):
+        clerk.open(page)
+        clerk.follow(clerk.fill_in(action))
+    took(clerk, "/office/inbox/2", "letter", kind="denunciation", summary="Về một cán bộ.")
+    assert tables_with(house, PRIVATE) == []
+    assert "Cầu đã sửa." in look_up(citizen.guest, hers)
+
+
+@pytest.mark.slow
+def test_a_protected_message_warns_of_the_petitions_merged_into_its_own(citizen, house, street):
+    message(street, CU), petition(citizen, SENDER)
+    street.do(lineage.merge, 2, 1)
+    clerk, page = house.clerk, "/office/delegate-messages/1"
+    clerk.open(page)
+    clerk.follow(clerk.fill_in(f"{page}/protect"))
+    assert "Người gửi được ẩn" in clerk.text()
+    assert 'href="/office/petitions/2/compare/1"' in clerk.page
+    clerk.follow(clerk.fill_in("/office/inbox/1/take"))
+    assert "mất hẳn nội dung và trả lời" in clerk.open("/office/inbox/1?way=letter").text
+    street.do(lineage.unmerge, 2)
+    assert "mất hẳn" not in clerk.open("/office/inbox/1?way=letter").text
+
+
+@pytest.mark.slow
+def test_an_accepted_answer_is_corrected_with_its_history(citizen, house, street, codes):
+    accept(street)
+    clerk = house.clerk
+    assert "Có thể có thông tin cá nhân" in clerk.open("/office/petitions/1/evaluate").text
+    assert f'href="{CORRECTION}"' in clerk.open("/office/petitions/2").text
+    assert clerk.open("/office/petitions/2/answers/1").status_code == 404
+    assert fill(clerk, CORRECTION, text="").status_code == 400
+    clerk.follow(fill(clerk, CORRECTION, text="Cầu đã sửa ngày 5."))
+    assert f"<del>{VISIT}</del>" in clerk.page
+    assert "Cầu đã sửa ngày 5." in look_up(citizen.guest, codes[1])
+    clerk.follow(fill(clerk, CORRECTION, text="Cầu đã sửa ngày 6.", forget="yes"))
+    assert "<del>Cầu đã sửa ngày 5.</del>" in clerk.page
+    assert tables_with(house, PRIVATE) == []
+    assert verify_tables(house.office, house.doors.settings.data_dir).redacted
+
+
+@pytest.mark.slow
+def test_a_reply_that_names_somebody_else_needs_a_tick(citizen, house):
+    clerk, own = house.clerk, citizen.send("other", text="Xin hỏi.", **SENDER)
+    took(clerk, own, "reply", reply="Kính gửi bà Kiều Thị Xuyến: đã xong.")
+    assert "Kiều Thị Xuyến" in citizen.status()
+    item, reply = citizen.send("other", text="Xin hỏi nữa.", **SENDER), "Gặp ông Lê Văn Tám."
+    held = take(clerk, item, "reply", reply=reply)
+    assert (held.status_code, reply in citizen.status()) == (400, False)
+    took(clerk, item, "reply", reply=reply, confirmed=tick_on(held.text))
+    assert reply in citizen.status()
+
+
+@pytest.mark.slow
+def test_an_answer_to_a_message_that_names_somebody_else_needs_a_tick(citizen, house, street):
+    code, path = message(street, SENDER, taken_up=False), "/office/delegate-messages/1"
+    held = fill(house.clerk, path, text=VISIT)
+    assert "Cầu đã sửa" not in look_up(citizen.guest, code)
+    house.clerk.follow(fill(house.clerk, path, text=VISIT, confirmed=tick_on(held.text)))
+    assert VISIT in look_up(citizen.guest, code)
+
+
+@pytest.mark.slow
+def test_a_merged_report_is_checked_corrected_and_erased(citizen, house, street):
+    case = street.routed(key=KEY, contact=Contact(**SENDER))
+    other = street.reported(contact=Contact(name="Lê Zzten"))
+    street.do(dispatch.merge, other, case)
+    street.answer(case, proof=False)
+    street.do(case_answers.publish, case)
+    clerk, edit = house.clerk, f"/office/feedback/{case}/words?skip="
+    clerk.follow(fill(clerk, edit, text_1="Đã vá, theo lê zzten."))
+    link = f"/feedback/{street.case(case)['code']}#k={KEY}"
+    assert "Đã vá, theo […]." in look_up(citizen.guest, link)
+    with street.change() as tx:
+        subjects.erase(tx, house.doors.settings, subjects.load(tx.connection, "reporter:2"))
+    assert tables_with(house, "zzten") == []
+    with street.change() as tx:
+        cases.amend(tx, case, public=False)
+        tx.update(case_answer_table, 1, text=VISIT)
+    assert not re.search(PRIVATE, look_up(citizen.guest, link))
+
+
+@pytest.mark.slow
+def test_joining_a_report_does_not_tell_who_reported_it(house, street):
+    case = street.routed(contact=Contact(name="Lê Zzten"))
+    street.do(dispatch.merge, street.reported(), case)
+    with street.change() as tx:
+        second = cases.read(tx.connection, 2, reporters)
+        first, joined = (
+            reader_of_report(tx.connection, house.doors.settings, row)
+            for row in (second, {**second, "decides": False})
+        )
+    assert first.checked("Theo lê zzten.", cleared=True) == "Theo […]."
+    assert joined.checked("Theo lê zzten.", cleared=True) == "Theo lê zzten."
+
+
+@pytest.mark.slow
+def test_where_to_go_needs_a_tick_and_then_keeps_its_number(citizen, house, street):
+    case, where = street.reported(key=KEY), "Gọi anh Tuấn, điện lực, 0905111222."
+    path = f"/office/feedback/{case}/elsewhere?skip="
+    held = fill(house.clerk, path, where_to=where)
+    assert street.case(case)["state"] == "received"
+    house.clerk.follow(fill(house.clerk, path, where_to=where, confirmed=tick_on(held.text)))
+    assert where in look_up(citizen.guest, f"/feedback/{street.case(case)['code']}#k={KEY}")
+
+
+@pytest.mark.slow
+def test_merged_senders_get_no_photo_that_a_clerk_has_not_chosen(citizen, street, codes):
+    photo, _ = accept_answer(street)
+    for code in codes:
+        assert "Ảnh 1" not in look_up(citizen.guest, code)
+        asked = citizen.guest.browser.post("/sent/answer", data={"code": code, "file": photo})
+        assert asked.status_code == 404
+
+
+@pytest.mark.slow
+def test_the_clerk_learns_of_a_senders_other_submissions(citizen, house):
+    def request_page(code: str) -> str:
+        house.clerk.follow(fill(house.clerk, "/office/erasure", code=code))
+        return house.clerk.text()
+
+    code, hint = petition(citizen, CU), "có thể còn gửi nội dung khác"
+    citizen.send("complaint", kind="denunciation", text="Tố cáo.", address="Xã An", **CU)
+    denunciation = citizen.code
+    assert hint not in request_page(code)
+    citizen.send("other", text="Xin hỏi.", **CU)
+    assert "cùng họ tên · cùng số điện thoại" in request_page(code)
+    assert hint not in request_page(denunciation)
