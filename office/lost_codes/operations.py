@@ -14,12 +14,13 @@ from office.citizen_inbox import queries
 from office.feedback import identity
 from office.feedback import store as cases
 from office.feedback.links import link_url
+from office.feedback.messages.jobs import post_reissue
 from office.feedback.tables import reporters
 from office.letters.identity import Identities
 from office.privacy.reissues import IdentityCheck, record_reissue
 from office.submissions import store, subjects
 from office.submissions.codes import current_code
-from office.submissions.mail import tell_sender
+from office.submissions.mail import REISSUED, tell_sender
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
@@ -52,12 +53,13 @@ def reissue(tx: Change, settings: Settings, match: Match, check: IdentityCheck) 
     record_reissue(tx, subject.name, check)
     if subject.kind == subjects.REPORTER:
         _replace_key(tx, id=subject.id)
+        post_reissue(tx.connection, settings, subject.id, tx.now)
         return
     item = queries.find(tx.connection, subject.id)
     if item and item.reporter_key:  # the old receipt also opened the report
         key = _replace_key(tx, feedback=item.feedback, decides=True)
         inbox.update(tx, item, reporter_key=store.key_of(settings).seal(key.encode()))
-    tell_sender(tx.connection, settings, subject.id, tx.now)
+    tell_sender(tx.connection, settings, subject.id, tx.now, REISSUED)
 
 
 def code_or_link(connection: Connection, settings: Settings, subject: Subject) -> str:

@@ -22,15 +22,20 @@ if TYPE_CHECKING:
     from hub.settings import Settings
     from office.kit.jobs import Job
 
+NEWS, REISSUED = "submissions.mail_subject", "submissions.reissued_subject"
+_TEXTS = {NEWS: "submissions.mail_text", REISSUED: "submissions.reissued_text"}
 
-def tell_sender(connection: Connection, settings: Settings, submission: int, now: int) -> None:
-    """Queue a mail in the caller's transaction, if there is an address and none waits already."""
+
+def tell_sender(
+    connection: Connection, settings: Settings, submission: int, now: int, subject: str = NEWS
+) -> None:
+    """Queue a mail in the caller's transaction, if there is an address and no such mail waits."""
     row = store.get(connection, submission)
     if not (row and settings.sends_mail and store.content_of(connection, settings, row).email):
         return
-    waiting = select(submission_mails.c.id).filter_by(link=submission)
+    waiting = select(submission_mails.c.id).filter_by(link=submission, key=subject)
     if not connection.scalar(waiting.where(submission_mails.c.next_at.is_not(None))):
-        OUTBOX.post(connection, submission, "submissions.mail_subject", {}, now)
+        OUTBOX.post(connection, submission, subject, {}, now)
 
 
 def _send(job: Job, mail: Row[Any]) -> None:
@@ -40,7 +45,7 @@ def _send(job: Job, mail: Row[Any]) -> None:
     if not (row and address):
         raise UserError("submissions.mail_erased")
     day, url = format_value(localtime(row.at).date()), f"{job.settings.portal_url}/look-up"
-    body = text(row.language, "submissions.mail_text", day=day, url=url)
+    body = text(row.language, _TEXTS[mail.key], day=day, url=url)
     deliver_mail(job, address, text(row.language, mail.key), body, sender=current_profile().name)
 
 

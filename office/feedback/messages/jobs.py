@@ -94,6 +94,13 @@ def _post_receipt(
             connection.execute(table.insert().values(**row, at=now, next_at=0))
 
 
+def post_reissue(connection: Connection, settings: Settings, reporter: int, now: int) -> None:
+    """Tell a reporter that their link was replaced, in case somebody else has asked for that."""
+    for table, receiver in _ways(connection, settings, store.read(connection, reporter, reporters)):
+        row = {"link": reporter, "key": "reissued", "facts": {}, "receiver": receiver}
+        connection.execute(table.insert().values(**row, at=now, next_at=0))
+
+
 def _post_news(connection: Connection, settings: Settings, step: RowMapping, now: int) -> None:
     if step["step"] not in NEWS:
         return

@@ -2,16 +2,24 @@
 
 import pytest
 
+from hub.settings import Settings
 from office.feedback.identity import Contact
+from office.feedback.messages.sender import SEND
+from office.feedback.rules import format_code
 from office.feedback.tables import looks as report_looks
+from office.kit.jobs import enqueue
+from office.kit.notices import smtp
 from office.letters.tables import looks
 from office.privacy.tables import reissues
+from office.submissions.mail import OUTBOX
 from tests.hub.auth.hall import CLERK
 from tests.office.letters.counter import permit
 from tests.office.registers.desk import fill
+from tests.office.submissions.jobs import run_jobs
 from tests.portal.contact.citizen import SENDER, WRITER, took
 from tests.portal.sending import look_up, receipt_code
 
+ADDRESS = "xuyen@example.test"
 PATH, KEY, NOTHING = "/office/lost-codes", "k" * 32, "Không tìm thấy"
 
 
@@ -71,3 +79,26 @@ def test_a_denouncer_is_found_only_with_a_permit_and_a_logged_look(citizen, hous
     assert fill(clerk, PATH, protected="yes", **SENDER).text.count('name="subject"') == 3
     assert house.rows(looks, "field") == [("submission",)] * 3
     assert reissue(clerk, "submission:1", protected="yes").status_code == 200
+
+
+@pytest.mark.slow
+def test_the_sender_is_told_that_the_code_was_replaced(citizen, house, street, monkeypatch):
+    mails = []
+    monkeypatch.setattr(smtp, "_deliver", lambda _, mail: mails.append(mail))
+    house.set(smtp_host="127.0.0.1", smtp_from="vp@example.test")
+    monkeypatch.setattr(Settings, "sends_mail", True)  # the pages keep their first settings
+    took(
+        house.clerk, citizen.send("petition", text="Sửa cầu.", email=ADDRESS, **SENDER), "petition"
+    )
+    street.reported(contact=Contact(email=ADDRESS, **SENDER))
+    for subject in ("submission:1", "reporter:1"):
+        assert reissue(house.clerk, subject).status_code == 200
+    with street.change() as tx:
+        enqueue(tx.connection, SEND)
+    run_jobs(house, OUTBOX.job, SEND)
+    told = [mail["Subject"] for mail in mails if "không yêu cầu" in mail.get_content()]
+    code = format_code(street.case(1)["code"])
+    assert sorted(told) == [
+        "Mã tra cứu của ông/bà đã được thay",
+        f"Đường dẫn của phản ánh {code} đã được thay",
+    ]
