@@ -131,6 +131,7 @@ class Council:
         if (offer := offers.find_offer(page, sending)) is None:
             return None
         route = self.route(person, sending.action)
+        self.secrets.note_typed(step.number, self.clock.now, sending.values)
         answer = offers.send(person, page, offer, sending)
         if answer.status >= 500:
             self.report(f"failed: {answer.status} at {route}", f"{person}: {answer.words()[:200]}")

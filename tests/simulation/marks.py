@@ -13,6 +13,8 @@ MARK = re.compile("zz(?:ten|loi)[a-z]{4}")
 STAFF_ONLY = re.compile(r"/office/|/my/")
 # A denunciation stays in its register, for those with a permit, and in papers that were issued.
 REGISTER = re.compile(r"/office/(letters|reception|outgoing|signing)")
+# A sender's name is stored for at least this long, in microseconds. Later nothing can find it.
+KNOWN_FOR = 89 * 24 * 3600 * 10**6
 NOWHERE = re.compile(r"(?!)")
 # The forms that hide the row in their address, and the table that it is in.
 DENOUNCING = {
@@ -22,6 +24,7 @@ DENOUNCING = {
     "/office/letters/{id}/edit": "letter",
     "/office/letters/new": "",
 }
+ANSWER_FIELDS = ("text", "remark")
 WITHHOLDING = {"/office/feedback/{id}/secret": "feedback_case"}
 
 
@@ -31,6 +34,11 @@ def text_mark(step: int) -> str:
 
 def name_mark(step: int) -> str:
     return f"zzten{_letters(step)}"
+
+
+def senders_of(words: str) -> set[str]:
+    """Return the name marks of the steps that typed these texts."""
+    return {mark.replace("zzloi", "zzten") for mark in marks_in(words) if "zzloi" in mark}
 
 
 def _letters(number: int) -> str:
@@ -48,6 +56,9 @@ class Restriction:
     is_deleted: bool = False  # no table may hold it in plain text
 
 
+A_NAME = Restriction("a citizen's name", STAFF_ONLY)
+
+
 class Secrets:
     """Which marks are hidden, and from whom."""
 
@@ -56,6 +67,23 @@ class Secrets:
         self._created_in: dict[tuple[str, int], int] = {}  # the step, by table and id
         self.receipts: dict[str, int] = {}  # the step, by code
         self._erasures: dict[int, int] = {}  # the sender's step, by the request's id
+        self.quoted: set[str] = set()  # senders' names that somebody else has typed
+        self._named_at: dict[str, int] = {}  # when each name was first typed
+        self._now = 0
+
+    def note_typed(self, step: int, now: int, values: dict[str, list[str]]) -> None:
+        """Remember the names in a form. Even a refused one may be kept as a draft."""
+        self._now = now
+        for mark in marks_in(values):
+            if mark == name_mark(step):
+                self._named_at.setdefault(mark, now)
+            elif self.hidden.get(mark) == A_NAME and set(ANSWER_FIELDS) & set(values):
+                self.quoted.add(mark)
+
+    def known_names(self, now: int) -> set[str]:
+        """Return the senders' names that the product still has, and need not hide from staff."""
+        recent = (mark for mark, at in self._named_at.items() if now - at < KNOWN_FOR)
+        return {mark for mark in recent if self.hidden.get(mark) == A_NAME}
 
     def note_rows(self, step: int, before: dict[str, int], after: dict[str, int]) -> None:
         """Remember the step that made a row, unless it made several, which then share its mark."""
@@ -64,7 +92,7 @@ class Secrets:
                 self._created_in.setdefault((table, last), step)
 
     def hide_sender(self, step: int) -> None:
-        self.hidden.setdefault(name_mark(step), Restriction("a citizen's name", STAFF_ONLY))
+        self.hidden.setdefault(name_mark(step), A_NAME)
 
     def hide_sitting(self, step: int) -> None:
         self.hidden[text_mark(step)] = Restriction("a closed sitting", STAFF_ONLY)
@@ -85,12 +113,17 @@ class Secrets:
             self._hide(source, Restriction("an erased name", REGISTER, is_deleted=True), name_mark)
 
     def _hide(self, step: int | None, restriction: Restriction, *kinds) -> None:
-        self.hidden |= {kind(step): restriction for kind in kinds if step}
+        # A name that has expired stays in an answer, and the erasure's page says so.
+        expired = {it for it in self.quoted if self._now - self._named_at.get(it, 0) >= KNOWN_FOR}
+        marks = {kind(step) for kind in kinds if step} - expired
+        self.hidden |= dict.fromkeys(marks, restriction)
 
     def leaked(self, words: str, path: str) -> list[tuple[str, str]]:
         """Return each mark that this page must not show, with the reason."""
         found = ((mark, self.hidden.get(mark)) for mark in sorted(marks_in(words)))
-        return [(mark, it.reason) for mark, it in found if it and not it.pages.match(path)]
+        # Its writer reads a quoted name, and a clerk may publish it. `mentions.py` checks receipts.
+        unquoted = ((mark, it) for mark, it in found if it != A_NAME or mark not in self.quoted)
+        return [(mark, it.reason) for mark, it in unquoted if it and not it.pages.match(path)]
 
     def stored(self, office: Engine) -> list[tuple[str, str, str]]:
         """Return each deleted mark that a table still holds, with the reason and the table."""

@@ -58,6 +58,10 @@ class Runs:
         """Return whether a story's steps lead to its fault."""
         return _in_child(_replay, self._installed(story.start), story)
 
+    def play_script(self, start: str, script: Callable[[Council], None]) -> list[Fault]:
+        """Return the faults that a script's own steps lead to."""
+        return _in_child(_play_script, self._installed(start), script)
+
     def _installed(self, start: str) -> Path:
         data = self._folder / start
         if not data.exists():
@@ -120,6 +124,12 @@ def _play(installed: Path, seed: int, options: Options) -> Outcome:
         waiting = [title for title, fault in council.faults.items() if fault not in stories]
         reported = list(stories.values())[: None if options.keep_going else 1]
         return Outcome(len(steps), reported, waiting, set(+council.accepted))
+
+
+def _play_script(installed: Path, script: Callable[[Council], None]) -> list[Fault]:
+    with _council(installed) as council:
+        script(council)
+        return list(council.faults.values())
 
 
 def _last_line(fault: Fault) -> str:

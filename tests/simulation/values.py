@@ -3,6 +3,7 @@
 import random
 import re
 from collections import Counter
+from collections.abc import Set
 from dataclasses import dataclass
 from datetime import date, timedelta
 from itertools import groupby
@@ -10,7 +11,7 @@ from itertools import groupby
 from lxml.html import HtmlElement
 
 from tests.form_walk import Form, Values
-from tests.simulation.marks import name_mark, text_mark
+from tests.simulation.marks import ANSWER_FIELDS, name_mark, senders_of, text_mark
 
 # Few, so that matters resemble each other and get merged.
 SENTENCES = (
@@ -26,6 +27,7 @@ BODY = re.compile(
 PERSON = re.compile(r"^(name|signer|author|chair|person|handler|presenter|proposer|stranger)$")
 PAST = re.compile(r"received|dated|arrived|_on$|first_day|born|election|^from$")
 FUTURE = re.compile(r"due|until|closes|ends|expires|last_day|_by$|deadline|effective|resume")
+ANSWERING = re.compile(r"/(answers?|evaluate|review|cases?)\b")
 LATE = re.compile(r"ends|until|^to$")
 
 
@@ -39,6 +41,7 @@ class Typist:
     codes: list[str]  # of citizens' receipts
     chosen: Counter[str]  # how often each option of this route was taken before
     eagerness: float
+    senders: Set[str] = frozenset()  # the name marks that an answer may quote
 
     def fill(self, form: Form) -> Values:
         """Return the values of all controls but the hidden ones, files and buttons."""
@@ -141,7 +144,18 @@ class Typist:
         if re.search("code|number|login", name):
             return f"{'a' * (name == 'login')}{self.chance.randint(100, 9999)}"
         sentence = self.chance.choice(SENTENCES)
-        return f"{sentence if control.tag == 'textarea' else sentence[:32]} {text_mark(self.step)}"
+        sentence = sentence + self._mention(control) if control.tag == "textarea" else sentence[:32]
+        return f"{sentence} {text_mark(self.step)}"
+
+    def _mention(self, control: HtmlElement) -> str:
+        """Sometimes name, in an answer or a remark, a sender whose words are on the page."""
+        action = control.xpath("string(ancestor::form/@action)")
+        if _name(control) not in ANSWER_FIELDS or not ANSWERING.search(action):
+            return ""
+        names = sorted(senders_of(control.xpath("string(//main)")) & self.senders)
+        if not names or self.chance.random() < 0.5:
+            return ""
+        return f", theo ông Lê {self.chance.choice(names).title()},"
 
     def _day(self, name: str) -> date:
         past, future = -self.chance.randint(0, 3), self.chance.randint(10, 40)

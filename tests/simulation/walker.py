@@ -263,6 +263,7 @@ class Walker:
             list(council.secrets.receipts),
             self._options[kind.route],
             eagerness=self._chance.choice((0.1, 0.5, 0.5, 0.9)),
+            senders=council.secrets.known_names(council.clock.now),
         )
         if kind.route in SWITCHES and offer.form:
             self._plan_undoing(step, choice, typist)

@@ -82,6 +82,10 @@ class Year:
             audit(council)
         return fault.title in council.faults
 
+    def take(self, step: Step) -> None:
+        """Do one step that a script has made."""
+        self._take(step, self._perform)
+
     def _take(self, step: Step, perform: Callable[[Step], None]) -> None:
         """Perform a step at its time, run the jobs, and check what has come of it."""
         council = self.council

@@ -1,0 +1,88 @@
+"""Plays what a random year seldom reaches: an answer names one of two merged senders.
+
+Then that sender is erased. `python -m tests.simulation.merged_answer FOLDER` prints the faults.
+"""
+
+import random
+import sys
+from collections import Counter
+from pathlib import Path
+
+from hub.auth.audit import ActingUser
+from office.kit.changes import change
+from office.petitions import store
+from office.petitions.likeness import lineage
+from tests.form_walk import Page
+from tests.simulation import offers, runs
+from tests.simulation.checks import audit
+from tests.simulation.council import Council
+from tests.simulation.marks import name_mark, text_mark
+from tests.simulation.people import CITIZEN
+from tests.simulation.steps import Sending, Step
+from tests.simulation.values import Typist
+from tests.simulation.year import Year
+
+CLERK = "lan"
+
+
+class Script:
+    def __init__(self, council: Council) -> None:
+        self.council, self.year, self.number = council, Year(council, 0), 0
+
+    def send(self, person: str, path: str, button: tuple[str, str] = ("", ""), **typed) -> None:
+        """Send the page's form that has these fields, ticking what it asks to confirm."""
+        council, self.number = self.council, self.number + 1
+        page = council.open(council.people.present[person], path)
+        offer = _offer(page, button, set(typed))
+        typist = Typist(random.Random(0), self.number, council.clock.today, [], Counter(), 0)
+        values = typist.keep(offer.form) | {name: [value] for name, value in typed.items()}
+        if ticks := page.tree.xpath("//input[@type='checkbox'][@name='confirmed']/@value"):
+            values["confirmed"] = ticks
+        sending = Sending(action=offer.action, button=button, label=offer.label, values=values)
+        step = Step(number=self.number, kind="form", now=council.clock.now + 1, person=person)
+        step.page, step.sendings, accepted = path, [sending], council.accepted.total()
+        self.year.take(step)
+        assert council.accepted.total() > accepted, (path, list(council.faults.values()))
+
+
+def _offer(page: Page, button: tuple[str, str], fields: set[str]) -> offers.Offer:
+    return next(
+        offer
+        for offer in offers.offers_on(page)
+        if offer.form
+        and offer.button == button
+        and offer.action.startswith(page.path.partition("?")[0])
+        and fields <= {control.get("name") for control in offer.form.controls}
+    )
+
+
+def play(council: Council) -> None:
+    script, today = Script(council), council.clock.today
+    script.send(CLERK, "/office/inbox")
+    for number in (1, 2):
+        step = script.number + 1
+        sender = {"text": f"Sửa cầu {text_mark(step)}", "name": f"Lê {name_mark(step).title()}"}
+        script.send(CITIZEN, "/contact/petition", **sender)
+        script.send(CLERK, f"/office/inbox/{number}?way=petition")
+    with change(council.server.office, ActingUser(CLERK, ""), council.clock.now) as tx:
+        lineage.merge(tx, 2, 1)
+        store.amend(tx, 1, state="sent", body="Sở Y tế", sent_on=today, due=today)
+
+    code, step = next(iter(council.secrets.receipts.items()))
+    answer = {"text": f"Đã đến nhà ông Lê {name_mark(step).title()}.", "claim": "explained"}
+    answer["day"] = format(today, "%d/%m/%Y")
+    script.send(CLERK, "/office/petitions/1/answer", ("act", "draft"), **answer)
+    script.send(CLERK, "/office/petitions/1/answer", ("act", "send"))
+    script.send(CLERK, "/office/petitions/1/evaluate", result="explained")
+    audit(council, verifies=False)
+    script.send(CLERK, "/office/erasure", code=code)
+    script.send(CLERK, "/office/erasure/1/erase")
+    audit(council)
+
+
+if __name__ == "__main__":
+    folder = Path(sys.argv[1])
+    folder.mkdir(parents=True, exist_ok=True)
+    faults = runs.Runs(folder).play_script("empty", play)
+    print(*(f"{fault.title}: {fault.detail}" for fault in faults), sep="\n")
+    sys.exit(1 if faults else 0)
