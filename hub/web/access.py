@@ -133,6 +133,11 @@ PAGES: dict[str, tuple[Allowed, tuple[Door, ...]]] = {
     "/watch/now": (TECHNICAL, STAFF_DOOR),
 }
 
+# These screens know only the sessions' own lists, and never wait for the office's database.
+SITTING_PATHS = ("/desk", "/card", "/tablet", "/meetings", "/display", "/call", "/join", "/box")
+# Here a mandate that has ended counts no longer, even if a session still lists it.
+OFFICE_PATHS = ("/office", "/my")
+
 # These also accept `metrics_token` as a bearer token, if it is set.
 BEARER_PATHS = frozenset({"/metrics"})
 

@@ -34,7 +34,7 @@ def home_path(request: PageRequest) -> str:
     ):
         return first_run.GUIDE
     number = _next_desk(request)
-    roles = request.user.roles | request.user.roles_in(number)
+    roles = (request.user.roles - request.user.unlisted_roles) | request.user.roles_in(number)
     if not roles & rights.STAFF and first_council_session(request, rights.DESK):
         return "/office"  # only the papers of a closed session are left to them
     roles |= request.user.roles_in(first_council_session(request, TABLET))
@@ -42,7 +42,7 @@ def home_path(request: PageRequest) -> str:
         return "/sign-in/staff"  # they signed in as a delegate, but are only staff
     if not roles and request.user.posts():
         return "/office"
-    if not roles and request.user.may(DEPUTIES):
+    if not roles and (request.user.unlisted_roles or request.user.may(DEPUTIES)):
         return "/my"
     default = rights.landing_path(roles)
     standing_only = not request.site.roles_of(request.session.person)

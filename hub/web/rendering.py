@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 
 from jinja2 import BaseLoader, Environment, PackageLoader, StrictUndefined
 from markupsafe import Markup, escape
+from msgspec.structs import replace
 from starlette.responses import HTMLResponse, Response
 
 from hub.auth.posts import DELEGATION_POSTS
@@ -22,7 +23,7 @@ from hub.meeting.rules.grounds import BEHIND
 from hub.meeting.rules.rule_table import cited
 from hub.meeting.sitting.namesakes import with_apart
 from hub.meeting.state.meeting import Meeting
-from hub.web.access import STAFF_DOOR
+from hub.web.access import SITTING_PATHS, STAFF_DOOR
 from hub.web.static_files import content_hash
 from hub.web.users import Site, User, csrf_token, opens_for_leader, page_exists
 from hub.web.whitespace import ExplicitWhitespace
@@ -111,6 +112,8 @@ def may_see(site: Site, user: User, path: str) -> bool:
     at_seat = user.session is not None and user.session.door is Door.SEAT
     if at_seat and rule.doors == STAFF_DOOR and not opens_for_leader(site, user, rule, session):
         return False
+    if user.unlisted_roles and rule.path.startswith(SITTING_PATHS):
+        user = replace(user, roles=user.roles - user.unlisted_roles)
     allowed = rule.allowed
     is_councils_row = user.workspaces == ("council",) and path.startswith(f"{user.path}/")
     if is_councils_row and isinstance(allowed, frozenset):

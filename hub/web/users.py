@@ -23,6 +23,8 @@ from hub.meeting.sitting.schedule import Schedule
 from hub.meeting.state.host_state import sign_in_roles_in
 from hub.meeting.state.meeting import Meeting
 from hub.web.access import (
+    OFFICE_PATHS,
+    SITTING_PATHS,
     AccessRule,
     AccessTable,
     Allowed,
@@ -73,6 +75,11 @@ class Site(Struct, frozen=True, kw_only=True):
     council: Callable[[], str] = str
     sessions: Sessions = NoSessions()
     faults: Callable[[], HubFaults] = HubFaults
+    roles_by_roster: rights.RolesOf | None = None  # `roles_of`, corrected by today's mandates
+
+    def roles_today(self, person: str) -> frozenset[Role]:
+        """Return a person's roles on the council outside its sittings."""
+        return (self.roles_by_roster or self.roles_of)(person)
 
     def at_hand(self) -> Meeting:
         """Return the session that the hall shows, or an empty meeting."""
@@ -116,10 +123,11 @@ class User(Struct, kw_only=True):
     theme: str
     session: Session | None = None
     roles: frozenset[Role] = frozenset()  # on the council, and the account's standing roles
+    unlisted_roles: frozenset[Role] = frozenset()  # those of `roles` that no session gives yet
     roles_by_session: Callable[[], dict[int, frozenset[Role]]] = dict  # the next session first
     hidden_meetings: Callable[[], frozenset[int]] = frozenset  # private, and not the user's
     posts: Callable[[], tuple[Post, ...]] = tuple
-    delegation_roles: Callable[[], frozenset[PostRole]] = frozenset  # with a PIN too
+    own_posts: Callable[[], tuple[Post, ...]] = tuple  # with a PIN too, for the user's own work
     name: str = ""
     host: str = ""  # the Host header
     copies: str = ""  # the cookie with the key to offline documents
@@ -129,6 +137,10 @@ class User(Struct, kw_only=True):
     workspaces: tuple[str, ...] = ()  # those between which the page lets the user choose
     has_delegation: bool | None = None  # whether the installation has one, once the office asks
     cookies: list[Cookie] = []
+
+    def delegation_roles(self) -> frozenset[PostRole]:
+        """Return the posts in the National Assembly delegation, however the user signed in."""
+        return DELEGATION_POSTS & {post.role for post in self.own_posts()}
 
     def roles_in(self, session: int | None) -> frozenset[Role]:
         """Return the roles in force in one session."""
@@ -241,7 +253,7 @@ def authenticate(
             ended.append(name)
     # An ended session's cookie must not shadow another. Otherwise it stays: this answer may
     # arrive after a new sign-in in another tab or frame, and would delete that one's cookie.
-    if candidates and _opens_page(connection):
+    if candidates and opens_page(connection):
         user.cookies.extend(Cookie(name=name, value="", seconds=0) for name in ended)
     if user.copies and not candidates and Door.SEAT in doors:
         # An expired session leaves no cookie. Only lock the copies: their owner will be back.
@@ -262,7 +274,7 @@ def user_of_session(site: Site, anonymous: User, person: str, session_id: str) -
     return None
 
 
-def _opens_page(connection: HTTPConnection) -> bool:
+def opens_page(connection: HTTPConnection) -> bool:
     """Tell navigation from a script's request."""
     mode = connection.headers.get("sec-fetch-mode", "navigate")
     return connection.scope.get("method") == "GET" and mode == "navigate"
@@ -272,7 +284,17 @@ def _attach_posts(site: Site, user: User, session: Session) -> None:
     """Load posts lazily, so that live pages never query the office's database."""
     held = cache(lambda: () if session.room_only else site.posts_of(session.person))
     user.posts = held if rights.grants_posts(session) else tuple
-    user.delegation_roles = lambda: DELEGATION_POSTS & {post.role for post in held()}
+    user.own_posts = held
+
+
+def _attach_roles(site: Site, user: User, session: Session, standing: frozenset[Role]) -> None:
+    """Set the roles that count outside any one session. Off a sitting, the roster decides."""
+    listed = held = site.roles_of(session.person)
+    may_be_unlisted = Role.DELEGATE not in listed and not user.path.startswith(SITTING_PATHS)
+    if not session.is_display and (user.path.startswith(OFFICE_PATHS) or may_be_unlisted):
+        held = site.roles_today(session.person)
+    user.roles = (held | standing) & rights.permitted_roles(session)
+    user.unlisted_roles = held - listed
 
 
 def _attach_session(site: Site, user: User, session: Session) -> None:
@@ -300,7 +322,7 @@ def _attach_session(site: Site, user: User, session: Session) -> None:
     roles_by_session = cache(by_session)
     user.session = session
     _attach_posts(site, user, session)
-    user.roles = (site.roles_of(person) | roles) & permitted
+    _attach_roles(site, user, session, roles)
     user.roles_by_session = roles_by_session
     user.hidden_meetings = cache(hidden)
 

@@ -61,6 +61,7 @@ from nghitruong.app.worker_process import WorkerProcess
 from office.kit.council.store import last_profile
 from office.kit.rights.actors import posts_of
 from office.kit.stored_settings.store import follow_stored
+from office.roster.in_office import roles_by_roster
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Sequence
@@ -141,6 +142,9 @@ class Application:
             council=self.council,
             sessions=self.pages,
             faults=self._faults,
+            roles_by_roster=lambda person: roles_by_roster(
+                self.record.office, self.opened.schedule(), person, self.clock.now()
+            ),
         )
 
     def _faults(self) -> HubFaults:

@@ -98,12 +98,16 @@ def _readers(connection: Connection, request: PageRequest) -> dict[str, str]:
     query = select(post.c.person, unit.c.kind).join_from(post, unit)
     posts = connection.execute(query.where(post_is_staffed(localtime(request.now).date())))
     inside = {person for person, kind in posts if kind in READING_KINDS}
-    open = [account for account in accounts.list_accounts(request.site.auth) if not account.closed]
+    site = request.site
+    open = [account for account in accounts.list_accounts(site.auth) if not account.closed]
     return {
         account.person: account.name
         for account in sorted(open, key=lambda account: name_key(account.name))
         if account.person in inside
-        or (request.site.roles_of(account.person) | account.standing) & READ.all
+        or account.standing & READ.all
+        or (
+            site.roles_of(account.person) & READ.all and site.roles_today(account.person) & READ.all
+        )
     }
 
 

@@ -7,17 +7,19 @@ from typing import Any
 from sqlalchemy import Row, select
 
 from hub.auth import accounts
+from hub.auth.audit import ActingUser
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.meeting.base import HUB_ACTOR
 from hub.meeting.state.meeting import Meeting
 from hub.settings import Settings
-from hub.web.users import Site
+from hub.web.users import OPEN_SECONDS, Site
 from office.invitations import mail
 from office.invitations.paths import MEETINGS, OWN
 from office.invitations.queries import INVITED, get_announcement, invitations_to, invitees
 from office.invitations.rules import OUTSIDE_PREFIX, Reply
 from office.invitations.tables import announcements, invitations, keys
-from office.kit.changes import Change
+from office.kit.changes import Change, change
 from office.kit.notices import notify
 from office.kit.notices.inbox import delete_notices
 from office.kit.notices.mail import receiving_mailbox
@@ -70,6 +72,14 @@ def announce(
             )
             messages.append((mail.NEW, invitation))
     send(tx, site.auth.settings, messages)
+
+
+def follow_members(site: Site, number: int) -> None:
+    """Invite who has joined a meeting through a post, and withdraw the invitations of leavers."""
+    meeting = site.sessions.meeting(number, OPEN_SECONDS)
+    with change(site.office, ActingUser(HUB_ACTOR, ""), site.now()) as tx:
+        if get_announcement(tx.connection, number):  # else its organizer is about to announce it
+            announce(tx, site, {number: meeting}, {})
 
 
 def _last_address(tx: Change, person: str) -> str:
@@ -133,7 +143,9 @@ def send(tx: Change, settings: Settings, messages: Iterable[Message]) -> None:
         first = rows[0]
         link = OWN if key in mail.ENDED or len(rows) > 1 else f"{OWN}/{first.session}"
         when = mail.format_time(first) + (f" (+{len(rows) - 1})" if len(rows) > 1 else "")
-        if person != tx.by.actor:
+        # Somebody whose post has ended may have no page left, so they get only the mail.
+        has_left = key == mail.WITHDRAWN and tx.by.actor == HUB_ACTOR
+        if person != tx.by.actor and not has_left:
             notify(tx.connection, person, key, tx.now, link=link, name=first.name, when=when)
             occasion = f"{key} {first.invitation} {tx.id}"
             queue_message(tx.connection, person_recipient(person), link, occasion)

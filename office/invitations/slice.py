@@ -3,6 +3,7 @@
 from hub.web.access import ACCOUNT_HOLDERS, ANYBODY, SEAT_DOOR, InAnySession
 from office.invitations import form_views, mail, paper, reply_views, views
 from office.invitations.calendar_file import format_place
+from office.invitations.notifications import follow_members
 from office.invitations.paths import LINKED, MEETINGS, OWN
 from office.invitations.today import today
 from office.kit.slice import Area, Entry, Page, Slice
@@ -53,6 +54,7 @@ SLICE = Slice(
     ],
     jobs=[mail.OUTBOX.job, mail.RETRY],
     today=today,
+    members_changed=follow_members,
     notice_outdated=mail.has_own_mail,
     for_macros={"meeting_place": format_place},
     manual="invitations",

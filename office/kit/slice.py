@@ -182,9 +182,14 @@ class Slice(Struct, frozen=True, kw_only=True):
     typed_numbers: Select[*tuple[Any, ...]] | None = None
     # Called with a notice and the time before it is mailed. True keeps it out of the mail.
     notice_outdated: Callable[[Connection, Row[Any], int], bool] | None = None
+    # Called with a notice whose reader has no password, whether they have a PIN, and the time.
+    # True keeps it out of the mail: the slice sends it with a link that needs no account.
+    mail_with_link: Callable[[Connection, Row[Any], bool, int], bool] | None = None
     # Yields the slice's events on some days, for the calendars and the weekly schedule.
     calendar: Callable[[Connection, CalendarQuery], Iterable[CalendarEntry]] | None = None
     own_page: OwnPage | None = None
+    # Called with a body's meeting after the hub has given it the members of its day.
+    members_changed: Callable[[Site, int], None] | None = None
 
     # The hooks below protect state secrets; see `SECRECY_SLICES` in `office/slices.py`.
     # Called inside the change that erases a file as a state secret, whether or not its item is one.

@@ -3,6 +3,7 @@
 import logging
 from datetime import date
 from functools import cache, partial
+from typing import Any
 
 from msgspec.structs import asdict
 from sqlalchemy import Connection, func, select
@@ -13,6 +14,7 @@ from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.schedule import Schedule, first_day
 from hub.web.users import Site
 from office.kit.database.tables import changed_rows
+from office.kit.registry import slices
 from office.meetings.operations import list_clerks, update_meeting
 from office.meetings.queries import list_bodies, other_delegates
 from office.meetings.rules import is_outdated
@@ -93,13 +95,19 @@ class MemberRefresher:
 
     def _update(self, number: int, schedule: Schedule) -> None:
         if number in schedule.private:
-            update_meeting(self._site, HUB_ACTOR, number)
+            _take_members(self._site, number)
         else:
             follow_roster(self._site, number)
 
 
 def _replan(site: Site, number: int, rules: RuleSet) -> None:
-    update_meeting(site, HUB_ACTOR, number, settings=asdict(rules.settings))
+    _take_members(site, number, settings=asdict(rules.settings))
+
+
+def _take_members(site: Site, number: int, **changes: Any) -> None:
+    update_meeting(site, HUB_ACTOR, number, **changes)
+    for hook in filter(None, (entry.members_changed for entry in slices())):
+        hook(site, number)
 
 
 def _outdated(connection: Connection, schedule: Schedule, clerks: list[str]) -> list[int]:

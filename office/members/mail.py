@@ -14,6 +14,7 @@ from sqlalchemy import func, select
 
 from db.engine import write
 from hub.catalogue import text
+from hub.clock import localtime
 from hub.meeting.base import UserError
 from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
 from office.kit.notices.mail import RECEIVES_MAIL, get_mailbox, receiving_mailbox
@@ -26,10 +27,12 @@ from office.kit.notices.sender import (
     send_all,
 )
 from office.kit.notices.tables import mailbox
+from office.kit.rights.actors import actor
 from office.kit.zalo.consent import person_recipient
 from office.kit.zalo.outbox import last_occasion, queue_message
 from office.members.rules import Delegate
 from office.members.tables import letters
+from office.roster.in_office import Mandates
 
 if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection, Row
@@ -198,6 +201,9 @@ def _batch(job: Job[BatchArgs]) -> Iterator[Row[Any]]:
 
 def _send(compose: Compose, job: Job, row: Row[Any]) -> None:
     with job.office.connect() as connection:
+        if _has_left(connection, row.person, job.now):
+            _mark(job, letters.c.id == row.id, State.NEEDLESS)
+            return
         box = get_mailbox(connection, row.person)
         if box is None or not box.address:
             raise UserError("members.no_address")
@@ -207,6 +213,12 @@ def _send(compose: Compose, job: Job, row: Row[Any]) -> None:
     if letter:
         mail(job, box.address, letter)
     _mark(job, letters.c.id == row.id, State.SENT if letter else State.NEEDLESS)
+
+
+def _has_left(connection: Connection, person: str, now: int) -> bool:
+    """Say whether a mandate has ended. With a post, as in the delegation, letters still come."""
+    is_former = Mandates(connection).former([person], localtime(now).date())
+    return bool(is_former) and not actor(connection, person, now).posts
 
 
 def _record_failure(job: Job[BatchArgs], row: Row[Any], error: UserError) -> None:

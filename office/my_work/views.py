@@ -30,7 +30,11 @@ def index(request: PageRequest) -> Response:
         documents = queries.unread_documents(connection, request)
         to_appraise = queries.files_to_appraise(connection, request)
         counts = constituency_counts(connection, request) if may_open(VOTERS) else None
-        opinions = sent_to(connection, request.session.person) if may_open("/my/opinions") else []
+        opinions = (
+            sent_to(connection, request.session.person, request.today)
+            if may_open("/my/opinions")
+            else []
+        )
         decides = Access(connection, request).takes_part()
     return render(
         request,

@@ -53,7 +53,7 @@ def answer(request: PageRequest) -> Response:
 
 
 def _get_user_inquiry(connection: Connection, request: PageRequest) -> Inquiry:
-    inquiry = queries.inquiry_of(connection, parse_id(request.path["form"]))
+    inquiry = queries.inquiry_of(connection, parse_id(request.path["form"]), request.today)
     if inquiry.delegate(request.session.person) is None:  # a draft has asked nobody
         raise UserError("doors.no_page")
     return inquiry

@@ -39,7 +39,8 @@ def remind_when_due(job: Job) -> None:
         remind_members(connection, job, days)
         if not module_on("opinions"):
             return
-        for inquiry in queries.inquiries(connection, queries.SENT, forms.c.deadline > job.now):
+        today, running = localtime(job.now).date(), forms.c.deadline > job.now
+        for inquiry in queries.inquiries(connection, today, queries.SENT, running):
             sent = localtime(inquiry.sent_at or 0).date()
             last = mailing(inquiry).last_day(connection) or sent
             if reminder_due(localtime(inquiry.deadline).date(), days, last, localtime(job.now)):
@@ -49,7 +50,7 @@ def remind_when_due(job: Job) -> None:
 def _compose(job: Job, row: Row[Any], language: str) -> Letter | None:
     """Word a letter. It holds the question, but no answer and no number."""
     with job.office.connect() as connection:
-        inquiry = queries.inquiry_of(connection, row.matter)
+        inquiry = queries.inquiry_of(connection, row.matter, localtime(job.now).date())
         answered = inquiry.id in queries.answered_by(connection, row.person)
     kind, to = row.occasion.partition(" ")[0], inquiry.delegate(row.person)
     asks = kind not in (SUBMITTED, SHARED, WITHDRAWN)

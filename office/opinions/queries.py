@@ -1,6 +1,11 @@
 """Reads forms and answers."""
 
+from collections import Counter
+from collections.abc import Sequence
+from datetime import date
+
 from msgspec import convert
+from msgspec.structs import replace
 from sqlalchemy import ColumnElement, Connection, select
 
 from hub.catalogue import text
@@ -9,19 +14,32 @@ from hub.meeting.base import UserError
 from office.kit.formats import format_weekday
 from office.opinions.rules import Answer, Inquiry
 from office.opinions.tables import answers, forms
+from office.roster.in_office import Mandates
 
 SENT = forms.c.sent_at.is_not(None) & forms.c.withdrawn_at.is_(None)
 PAGE = 50
 
 
-def inquiries(connection: Connection, *conditions: ColumnElement[bool]) -> list[Inquiry]:
+def inquiries(
+    connection: Connection, today: date, *conditions: ColumnElement[bool]
+) -> list[Inquiry]:
     """Return a page of forms, the newest first."""
     query = select(forms).where(*conditions).order_by(forms.c.id.desc()).limit(PAGE)
-    return [convert(row, Inquiry, from_attributes=True) for row in connection.execute(query)]
+    found = [convert(row, Inquiry, from_attributes=True) for row in connection.execute(query)]
+    mandates = Mandates(connection)
+    return [_without_leavers(inquiry, mandates, today) for inquiry in found]
 
 
-def inquiry_of(connection: Connection, id: int) -> Inquiry:
-    for inquiry in inquiries(connection, forms.c.id == id):
+def _without_leavers(inquiry: Inquiry, mandates: Mandates, today: date) -> Inquiry:
+    """Keep those who are in office today or, once a form is closed, were so on that day."""
+    ends = (inquiry.deadline, inquiry.submitted_at, inquiry.shared_at, inquiry.withdrawn_at)
+    day = min(today, localtime(min(filter(None, ends))).date())
+    gone = mandates.former([delegate.id for delegate in inquiry.roster], day)
+    return replace(inquiry, roster=tuple(one for one in inquiry.roster if one.id not in gone))
+
+
+def inquiry_of(connection: Connection, id: int, today: date) -> Inquiry:
+    for inquiry in inquiries(connection, today, forms.c.id == id):
         return inquiry
     raise UserError("doors.no_page")
 
@@ -31,14 +49,22 @@ def answers_to(connection: Connection, inquiry: Inquiry) -> dict[str, Answer]:
     return {row.person: Answer(tuple(row.chosen), row.remark) for row in rows}
 
 
+def count_answers(connection: Connection, listed: Sequence[Inquiry]) -> Counter[int]:
+    """Return how many of each form's delegates have answered, by its id."""
+    asked = {(inquiry.id, delegate.id) for inquiry in listed for delegate in inquiry.roster}
+    ids = [inquiry.id for inquiry in listed]
+    query = select(answers.c.form, answers.c.person).where(answers.c.form.in_(ids))
+    return Counter(form for form, person in connection.execute(query) if (form, person) in asked)
+
+
 def answered_by(connection: Connection, person: str) -> set[int]:
     return set(connection.scalars(select(answers.c.form).filter_by(person=person)))
 
 
-def sent_to(connection: Connection, person: str) -> list[tuple[Inquiry, bool]]:
+def sent_to(connection: Connection, person: str, today: date) -> list[tuple[Inquiry, bool]]:
     """Return a delegate's latest forms, each with whether they have answered it."""
     answered = answered_by(connection, person)
-    own = (inquiry for inquiry in inquiries(connection, SENT) if inquiry.delegate(person))
+    own = (inquiry for inquiry in inquiries(connection, today, SENT) if inquiry.delegate(person))
     return [(inquiry, inquiry.id in answered) for inquiry in own]
 
 

@@ -28,7 +28,9 @@ def today(request: PageRequest) -> list[Todo]:
 def _to_answer(connection: Connection, request: PageRequest) -> Iterator[Todo]:
     t, person = partial(text, request.user.language), request.session.person
     answered = queries.answered_by(connection, person)
-    for inquiry in queries.inquiries(connection, queries.SENT, forms.c.deadline > request.now):
+    for inquiry in queries.inquiries(
+        connection, request.today, queries.SENT, forms.c.deadline > request.now
+    ):
         if inquiry.id not in answered and inquiry.delegate(person):
             then = localtime(inquiry.deadline)
             title, action = (

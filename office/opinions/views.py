@@ -6,7 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from msgspec import to_builtins
-from sqlalchemy import func, select
+from sqlalchemy import select
 
 from hub.clock import localtime
 from hub.meeting.base import UserError
@@ -24,7 +24,7 @@ from office.opinions.decisions.access import Access
 from office.opinions.forms import InquiryForm, as_typed
 from office.opinions.paper import result_sheet
 from office.opinions.rules import Inquiry, Stage, result_of
-from office.opinions.tables import answers, forms
+from office.opinions.tables import forms
 from office.session.access import require_unchanged
 from office.session.membership.queries import council_on
 
@@ -48,9 +48,10 @@ def every(request: PageRequest) -> Response:
         query = query.where(forms.c.id < before)
     with request.site.office.connect() as connection:
         rows, paginator = paginate(connection, request, query, queries.PAGE)
-        inquiries = queries.inquiries(connection, forms.c.id.in_([row.id for row in rows]))
-        counted = select(answers.c.form, func.count()).group_by(answers.c.form)
-        counts = {form: count for form, count in connection.execute(counted)}  # noqa: C416
+        inquiries = queries.inquiries(
+            connection, request.today, forms.c.id.in_([row.id for row in rows])
+        )
+        counts = queries.count_answers(connection, inquiries)
         decisions = Access(connection, request).readable()[:DECISIONS_SHOWN]
     values = {"inquiries": inquiries, "counts": counts, "decisions": decisions}
     return page(request, "list", paginator=paginator, **values)
@@ -136,7 +137,7 @@ def page(request: PageRequest, template: str, **values: Any) -> Response:
 
 
 def _get_inquiry(connection: Connection, request: PageRequest) -> Inquiry:
-    return queries.inquiry_of(connection, parse_id(request.path["form"]))
+    return queries.inquiry_of(connection, parse_id(request.path["form"]), request.today)
 
 
 def _send(tx: Change, request: PageRequest, inquiry: Inquiry) -> None:

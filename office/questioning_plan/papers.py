@@ -88,7 +88,7 @@ def _opens(topics: Topics) -> str:
 
 
 def _call(connection: Connection, topics: Topics, today: date, blank: Draft) -> Draft:
-    form = standing_form(connection, get_plan(connection, topics.session).proposal_form)
+    form = standing_form(connection, get_plan(connection, topics.session).proposal_form, today)
     day = localtime(form.deadline).date() if form else last_day_to_propose(topics, today)
     bodies = [
         name
@@ -104,7 +104,7 @@ def _call(connection: Connection, topics: Topics, today: date, blank: Draft) -> 
 
 
 def _compilation(connection: Connection, topics: Topics, today: date, blank: Draft) -> Draft:
-    form = standing_form(connection, get_plan(connection, topics.session).proposal_form)
+    form = standing_form(connection, get_plan(connection, topics.session).proposal_form, today)
     proposals = list_proposals(connection, topics.session, form)
     listed = _numbered(f"{proposal.author}: {proposal.text}" for proposal in proposals)
     return replace(

@@ -176,7 +176,7 @@ def _cancel(tx: Change, session: int) -> None:
 
 def withdraw_forms(tx: Change, ids: Iterable[int | None]) -> None:
     for id in ids:
-        form = standing_form(tx.connection, id)
+        form = standing_form(tx.connection, id, localtime(tx.now).date())
         if form and form.stage(tx.now) is Stage.OPEN:
             tx.update(forms, form.id, withdrawn_at=tx.now)
 

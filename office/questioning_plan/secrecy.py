@@ -9,6 +9,7 @@ from sqlalchemy import select
 
 from db import journal
 from db.engine import read_only_engine
+from hub.clock import localtime
 from hub.meeting.questioning.question_groups import GroupChanged, GroupProposed
 from hub.meeting.registry import decode_event
 from office.documents.pipeline.erasure import erase
@@ -102,7 +103,8 @@ def _erase_topics(tx: Change, session: int) -> None:
     for id in {plan["choice_form"] for plan in past if plan.get("choice_form")}:
         options = tx.connection.scalar(select(forms.c.options).filter_by(id=id)) or []
         redact_rows(tx, forms.c.id, [id], options=[NO_NAME] * len(options))
-        if (form := standing_form(tx.connection, id)) and form.stage(tx.now) is Stage.DRAFT:
+        form = standing_form(tx.connection, id, localtime(tx.now).date())
+        if form and form.stage(tx.now) is Stage.DRAFT:
             tx.delete(forms, id)
         elif form:
             tx.update(forms, id, withdrawn_at=tx.now)

@@ -48,9 +48,11 @@ def save_plan(tx: Change, session: int, **values: object) -> None:
         tx.insert(plans, id=session, **values)
 
 
-def standing_form(connection: Connection, id: int | None) -> Inquiry | None:
+def standing_form(connection: Connection, id: int | None, today: date) -> Inquiry | None:
     """Return an opinion form unless it was deleted or withdrawn."""
-    found = inquiries(connection, forms.c.id == id, forms.c.withdrawn_at.is_(None)) if id else []
+    found = (
+        inquiries(connection, today, forms.c.id == id, forms.c.withdrawn_at.is_(None)) if id else []
+    )
     return next(iter(found), None)
 
 

@@ -50,8 +50,8 @@ class Timetable:
         self.papers = {step: paper_subject(step, session) for step in WRITERS}
         self.editions: dict[str, Row[Any]] = last_editions(connection, self.papers.values())
         self.forms = {
-            Step.COLLECT: standing_form(connection, plan.proposal_form),
-            Step.CHOOSE: standing_form(connection, plan.choice_form),
+            Step.COLLECT: standing_form(connection, plan.proposal_form, request.today),
+            Step.CHOOSE: standing_form(connection, plan.choice_form, request.today),
         }
         self.proposals = list_proposals(connection, session, self.forms[Step.COLLECT])
         opinions = requests_of(connection, session, Step.CONSULT)

@@ -136,7 +136,9 @@ def _remove_proposal(tx: Change, topics: Topics, request: PageRequest) -> None:
 def _apply_choice(request: PageRequest, context: SessionContext) -> None:
     """Drop the topics below the line. The others stay proposed until the council decides."""
     with request.site.office.connect() as connection:
-        form = standing_form(connection, get_plan(connection, context.number).choice_form)
+        form = standing_form(
+            connection, get_plan(connection, context.number).choice_form, request.today
+        )
         if form is None:
             raise UserError("changed_meanwhile")
         form.require(Stage.LOCKED, request.now)

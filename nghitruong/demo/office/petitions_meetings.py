@@ -75,7 +75,7 @@ def _add(tx: Change, site: Site, commune: Commune, **values: Any) -> int:
         "commune": commune.id,
         "place": commune.title,
         "venue": f"Nhà văn hóa {commune.title}",
-        "delegates": ", ".join(present),
+        "delegates": ", ".join(present) if values["day"] < localtime(tx.now).date() else "",
         "voters": 48 + commune.id * 37 % 90,
     }
     return store.add(tx, **usual | values)

@@ -13,6 +13,7 @@ from office.kit.council.workspace import (
 from office.kit.rights import may
 from office.kit.rights.tables import unit
 from office.petitions.meetings import store
+from office.petitions.meetings.invitation_views import leavers
 from office.petitions.meetings.rules import Stage
 from office.petitions.meetings.tables import invitations
 from office.petitions.permissions import KEEP, READ
@@ -28,6 +29,7 @@ def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[C
     )
     for row in connection.execute(rows).all():
         mine = any(person["id"] == query.actor.person for person in row.roster or ())
+        mine = mine and not leavers(connection, row, [query.actor.person])
         starts = f"{row.day}T{row.hour}" if row.hour else str(row.day)
         yield CalendarEntry(
             key=f"voter-meeting-{row.id}",

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, convert, to_builtins
+from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.auth import accounts
@@ -30,7 +32,9 @@ from office.petitions.meetings import papers, store
 from office.petitions.meetings.rules import Stage
 from office.petitions.meetings.tables import invitations
 from office.petitions.tables import meetings
+from office.roster.in_office import Mandates
 from office.roster.queries import members_on
+from office.roster.tables import mandates
 from office.session.membership.queries import council_on
 
 if TYPE_CHECKING:
@@ -59,15 +63,30 @@ class Status(Struct, frozen=True):
     roster: list[Delegate]
     delivery: Delivery | None  # none: nobody was invited yet
     outdated: bool
+    named_leavers: list[str]  # former delegates whose names are typed in the meeting's form
 
 
 def status(connection: Connection, request: PageRequest, row: Row[Any]) -> Status:
     roster, last = delegates_of(connection, request.site, row), _last(connection, row.id)
+    named = _named_leavers(connection, row)
     if last is None:
-        return Status(roster, None, outdated=False)
+        return Status(roster, None, outdated=False, named_leavers=named)
     mailing, settings = Mailing(LETTERS, row.id), request.site.auth.settings
     delivery = mailing.delivery(connection, settings, str(last.edition), last.roster)
-    return Status(roster, delivery, outdated=last.facts != _facts(row, roster))
+    return Status(roster, delivery, last.facts != _facts(row, roster), named)
+
+
+def _named_leavers(connection: Connection, row: Row[Any]) -> list[str]:
+    if not row.delegates or row.workspace == DELEGATION_WORK:
+        return []
+    names = select(mandates.c.name)
+    former = names.where(mandates.c.last_day < row.day).except_(
+        names.where(covers(mandates, row.day))
+    )
+    typed = {name.strip() for name in re.split("[,;]", row.delegates)}
+    return sorted(
+        name for name in connection.scalars(former) if any(one.endswith(name) for one in typed)
+    )
 
 
 def delegates_of(connection: Connection, site: Site, row: Row[Any]) -> list[Delegate]:
@@ -127,24 +146,41 @@ def _facts(row: Row[Any], roster: list[Delegate]) -> str:
 
 
 def _last(connection: Connection, meeting: int) -> Invitation | None:
+    """Return the last invitation, without those who are out of office on the meeting's day."""
     row = connection.execute(select(invitations).filter_by(id=meeting)).first()
-    return convert(row, Invitation, from_attributes=True) if row else None
+    if row is None:
+        return None
+    sent, held = convert(row, Invitation, from_attributes=True), store.read(connection, meeting)
+    gone = leavers(connection, held, [delegate.id for delegate in sent.roster])
+    return replace(sent, roster=[one for one in sent.roster if one.id not in gone])
+
+
+def leavers(connection: Connection, row: Row[Any], invited: list[str]) -> set[str]:
+    """Return those of a meeting's invited people who are out of office on its day."""
+    if row.workspace == DELEGATION_WORK:
+        members = members_on(connection, row.unit, row.day)
+        return set(invited) - {member.person for member in members}
+    return Mandates(connection).former(invited, row.day)
 
 
 def invited_to(connection: Connection, request: PageRequest) -> list[Row[Any]]:
     """Return the meetings to come that the visitor is invited to."""
     coming = select(invitations.c.id, invitations.c.roster).join(meetings)
     sent = connection.execute(coming.where(meetings.c.day >= request.today))
-    own = [
-        row.id for row in sent if any(entry["id"] == request.session.person for entry in row.roster)
-    ]
-    return store.of_both_bodies(connection, meetings.c.id.in_(own)) if own else []
+    person = request.session.person
+    own = [row.id for row in sent if any(entry["id"] == person for entry in row.roster)]
+    rows = store.of_both_bodies(connection, meetings.c.id.in_(own)) if own else []
+    return [row for row in rows if not leavers(connection, row, [person])]
+
+
+def is_invited(connection: Connection, meeting: int, person: str) -> bool:
+    sent = _last(connection, meeting)
+    return sent is not None and any(delegate.id == person for delegate in sent.roster)
 
 
 def get_own_meeting(connection: Connection, request: PageRequest) -> Row[Any]:
     meeting = parse_id(request.path["id"])
-    sent = _last(connection, meeting)
-    if sent is None or all(delegate.id != request.session.person for delegate in sent.roster):
+    if not is_invited(connection, meeting, request.session.person):
         raise UserError("doors.no_page")
     return store.read(connection, meeting)
 
@@ -162,9 +198,9 @@ def _compose(job: Job, letter: Row[Any], language: str) -> Letter | None:
             return None
         if letter.day <= row.day < localtime(job.now).date():  # it took place meanwhile
             return None
-        to = next(
-            delegate for delegate in (*sent.roster, *sent.dropped) if delegate.id == letter.person
-        )
+        to = next((one for one in (*sent.roster, *sent.dropped) if one.id == letter.person), None)
+        if to is None:  # they have left while it waited
+            return None
         about, dropped = (sent.sender, row, job.now), to in sent.dropped
         address = addresses(connection).get(to.id, "")
         event = papers.calendar(connection, job.settings, *about, dropped=dropped, attendee=address)

@@ -5,7 +5,7 @@ from typing import Any
 from sqlalchemy import Row
 
 from hub.catalogue import LANGUAGES
-from hub.web.access import SEAT_DOOR
+from hub.web.access import DEPUTIES, SEAT_DOOR, WithPin
 from office.kit.rights import actor_of, permitted
 from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.slice import Area, Entry, Page, Slice
@@ -28,6 +28,7 @@ from office.petitions.tables import meetings
 ONE, TYPED = f"{PATH}/{{id}}", f"{TYPING}/{{id}}"
 # Both policies grant all rows of a workspace or none.
 READERS, KEEPERS = READ.all, KEEP.all
+INVITED = WithPin(DELEGATES | DEPUTIES)
 
 
 def _hit(row: Row[Any]) -> Hit:
@@ -49,7 +50,7 @@ SLICE = Slice(
         Page(f"{TYPING}/worker.js", KEEPERS, entry_views.worker),
         Page(HOSTING, host_views.HOSTS, host_views.index, host_views.confirm),
         Page(counter.PATH, KEEPERS, counter.index, counter.take),
-        Page(f"{OWN}/{{id}}/{{file}}", DELEGATES, invitation_views.my_invitation, doors=SEAT_DOOR),
+        Page(f"{OWN}/{{id}}/{{file}}", INVITED, invitation_views.my_invitation, doors=SEAT_DOOR),
     ],
     entries=[
         Entry(Area.VOTERS, "meetings.title", PATH, order=2),

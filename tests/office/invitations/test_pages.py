@@ -155,6 +155,23 @@ def test_members_and_guests_hear_by_zalo(office: Secretariat, postbox: Postbox) 
     assert queued >= {("person:A12", OWN), ("address:an@example.test", "")}
 
 
+@pytest.mark.slow
+def test_invitations_follow_the_posts(office: Secretariat, postbox: Postbox) -> None:
+    for name, value in postbox.settings.items():
+        office.hub.environment[f"NGHITRUONG_{name.upper()}"] = str(value)
+    head = start(office)
+    with office.tables() as engine, change(engine, ActingUser(CLERK, ""), 1) as tx:
+        for person in ("A12", "A21"):
+            keep_address(tx, person, f"{person.lower()}@example.test", "vi")
+    send(head, NEW, **USUAL)
+    postbox.take(1)
+    with office.tables() as engine, change(engine, ActingUser(CLERK, ""), 1) as tx:
+        held = tx.connection.scalar(select(post.c.id).filter_by(person="A12"))
+        tx.update(post, held, person="A21")
+    methods = {who: invitation_in(mail)["METHOD"] for who, mail in postbox.take(2).items()}
+    assert methods == {"A12": "CANCEL", "A21": "REQUEST"}
+
+
 def test_series(office: Secretariat) -> None:
     def times() -> list[str]:
         query = announcements.select().filter_by(cancelled=False).order_by("id")

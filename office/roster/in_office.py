@@ -1,0 +1,70 @@
+"""Corrects a copied list of delegates, such as a session's, by the roster of a day."""
+
+import logging
+from collections.abc import Collection
+from datetime import date
+
+from sqlalchemy import Connection, Engine, select
+from sqlalchemy.exc import SQLAlchemyError
+
+from hub.clock import localtime
+from hub.meeting.people import Role
+from hub.meeting.sitting.schedule import Schedule
+from office.kit.rights.actors import covers
+from office.roster.tables import mandates, terms
+
+log = logging.getLogger(__name__)
+
+LEADING = frozenset({Role.PRESIDING, Role.PRESIDIUM})
+
+
+class Mandates:
+    """All mandates, read once for many lists and days."""
+
+    def __init__(self, connection: Connection) -> None:
+        rows = connection.execute(select(*mandates.c["person", "first_day", "last_day"]))
+        self._spans = [(person, first, last or date.max) for person, first, last in rows]
+
+    def former(self, listed: Collection[str], day: date) -> set[str]:
+        """Return those of a list of delegates who are out of office on a day.
+
+        Somebody whom the roster never names counts only if it names most of the list, because it
+        may still be being typed in. A day without any delegate says nothing.
+        """
+        serving = {person for person, first, last in self._spans if first <= day <= last}
+        gone = {person for person, _, last in self._spans if last < day}
+        if 2 * len(serving.intersection(listed)) > len(listed):
+            gone |= set(listed) - {person for person, _, _ in self._spans}
+        return gone.intersection(listed) - serving if serving else set()
+
+
+def has_mandate(connection: Connection, person: str, day: date) -> bool:
+    query = select(mandates.c.id).filter_by(person=person).where(covers(mandates, day))
+    return connection.scalar(query.limit(1)) is not None
+
+
+def roles_by_roster(office: Engine, schedule: Schedule, person: str, now: int) -> frozenset[Role]:
+    """Return a person's roles on the council today. Without the database, the session's count."""
+    try:
+        with office.connect() as connection:
+            return _roles(connection, schedule, person, localtime(now).date())
+    except SQLAlchemyError:
+        log.warning("the roster could not be read")
+        return schedule.council_roles(person)
+
+
+def _roles(connection: Connection, schedule: Schedule, person: str, day: date) -> frozenset[Role]:
+    roles = schedule.council_roles(person)
+    if has_mandate(connection, person, day):
+        return roles | {Role.DELEGATE}
+    if Role.DELEGATE not in roles or schedule.council is None:
+        return roles
+    people = schedule.outlines[schedule.council].roles.items()
+    listed = {person, *(key for key, held in people if Role.DELEGATE in held)}
+    if person not in Mandates(connection).former(listed, day):
+        return roles
+    # After a full term, the leaders stay until the new council has elected its own.
+    own = select(mandates.c.id).filter_by(person=person)
+    served_term = connection.scalar(own.join(terms).where(mandates.c.last_day == terms.c.last_day))
+    left_since = connection.scalar(own.join(terms).where(covers(terms, day)))
+    return roles - {Role.DELEGATE} - (frozenset() if served_term and not left_since else LEADING)

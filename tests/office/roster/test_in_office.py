@@ -1,0 +1,133 @@
+"""Today's roster decides who is a delegate, while a sitting keeps its own list."""
+
+from datetime import date, timedelta
+
+import pytest
+from sqlalchemy import select
+
+from hub.auth import accounts
+from hub.auth.service import Door
+from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.sitting.session import OpenSitting
+from office.kit.changes import change
+from office.roster.in_office import Mandates
+from office.roster.operations import add_delegate, begin_term, end_mandate
+from office.roster.rules import Delegate, Position
+from office.roster.tables import mandates
+from tests.days import day_ahead
+from tests.hub.web.guests import where
+from tests.office.members.council import BY, SIX, council
+from tests.office.petitions.meetings.planning import ACT, ONE, add_communes, plan
+
+FIRST_DAY = date(2021, 7, 1)
+GROUP = (Position("group", "Tổ 1", "Tổ viên", "member"),)
+
+
+def enter(engine, *people):
+    with change(engine, BY, 1) as tx:
+        term = begin_term(tx, "X", "2021-2026", FIRST_DAY)
+        for person in people:
+            add_delegate(tx, term, FIRST_DAY, Delegate(person=person, name=person, positions=GROUP))
+
+
+def end(engine, person, day):
+    with change(engine, BY, 1) as tx:
+        row = tx.connection.execute(select(mandates).filter_by(person=person)).one()
+        end_mandate(tx, row, day)
+
+
+@pytest.fixture
+def engine(office):
+    """A sitting of A1 to A6 is open. The roster also has X1."""
+    office.hub.environment["NGHITRUONG_LANGUAGE"] = "vi"
+    present = [(person, CheckIn(sitting="B1")) for person in sorted(SIX)]
+    office.opens(council(day_ahead(0)), *present, ("A1", OpenSitting(sitting="B1")))
+    newcomer = accounts.NewAccount(person="X1", name="X1")
+    accounts.enrol(office.hub.doors, [newcomer], BY, office.hub.clock.now())
+    with office.tables() as engine:
+        enter(engine, *SIX, "X1")
+        yield engine
+
+
+def today():
+    return date.fromisoformat(day_ahead(0))
+
+
+def test_a_list_loses_its_leavers_but_not_those_whom_the_clerk_has_yet_to_type(office_db):
+    def former(*listed, day=date(2024, 1, 1)):
+        with office_db.connect() as connection:
+            return Mandates(connection).former(listed, day)
+
+    assert former("A", "B") == set()
+    enter(office_db, "A", "B", "C")
+    end(office_db, "C", date(2024, 1, 1))
+    assert former("A", "B", "C") == {"C"}
+    assert former("A", "B", "C", day=date(2023, 12, 31)) == set()
+    assert former("A", "B", "D") == {"D"}
+    assert former("A", "C", "D", "E") == {"C"}
+
+
+def test_the_roster_gives_and_ends_a_delegates_pages(office, engine):
+    journal = office.meeting().number
+    former, newcomer = (office.visitor(person, Door.SEAT) for person in ("A5", "X1"))
+    vice_chair = office.visitor("A2")
+    assert former.open("/my/messages").status_code == 200
+    assert vice_chair.open("/office/petitions").status_code == 200
+    end(engine, "A5", today())
+    end(engine, "A2", today())
+    end(engine, "A4", today() + timedelta(days=1))
+    assert former.open("/my/messages").status_code == 403
+    assert "/my/messages" not in former.open("/my").text
+    assert former.open("/tablet").status_code == 200
+    assert vice_chair.open("/office/petitions").status_code == 403
+    assert office.visitor("A4", Door.SEAT).open("/my/messages").status_code == 200
+
+    assert where(newcomer.open("/")) == "/my"
+    for path in ("/my/messages", "/my/questions/new", "/my/calendar", "/account", "/my"):
+        assert newcomer.open(path).status_code == 200, path
+    assert 'href="/tablet"' not in newcomer.page
+    assert newcomer.open("/tablet").status_code == 403
+    assert office.meeting().number == journal
+
+
+@pytest.mark.slow
+def test_a_sitting_goes_on_without_the_roster(office, engine):
+    with engine.begin() as connection:
+        connection.exec_driver_sql("ALTER TABLE roster_mandate RENAME TO lost")
+    assert office.visitor("A5", Door.SEAT).open("/tablet").status_code == 200
+    assert office.visitor("A1").open("/desk").status_code == 200
+    assert office.visitor("A5", Door.SEAT).open("/my/search").status_code == 200
+
+
+@pytest.mark.slow
+def test_a_leavers_opinion_does_not_count(office, engine):
+    clerk, new, form = office.visitor("C1"), "/office/opinions/new", "/office/opinions/1"
+    clerk.open(new)
+    asked = {"question": "Chất vấn gì?", "options": "Đất\nRác", "most": "1", "proposed": "1"}
+    clerk.follow(clerk.fill_in(new, **asked, day=day_ahead(3), hour="17h"))
+    clerk.follow(clerk.send(form, act="send"))
+    for person in ("A5", "X1"):
+        delegate = office.visitor(person, Door.SEAT)
+        delegate.open("/my/opinions/1")
+        delegate.follow(delegate.fill_in("/my/opinions/1", chosen=["0"]))
+    assert "2 trong 7" in clerk.open(form).text
+    end(engine, "A5", today())
+    assert "1 trong 6" in clerk.open(form).text
+    assert "1 trong 6" in clerk.open("/office/opinions").text
+
+
+@pytest.mark.slow
+def test_a_leaver_is_off_a_coming_voters_meeting(office, engine):
+    add_communes(engine)
+    clerk, leaver = office.visitor("C1"), office.visitor("A5", Door.SEAT)
+    clerk.follow(plan(clerk, day=day_ahead(5), delegates="A4, bà A5"))
+    clerk.open(ONE)
+    clerk.send(ACT, act="invite")
+    assert "Ưu Lộc" in leaver.open("/my/calendar?span=ahead").text
+    assert "7 đại biểu" in clerk.open(ONE).text
+    end(engine, "A5", today() + timedelta(days=2))
+    assert "Ưu Lộc" not in leaver.open("/my/calendar?span=ahead").text
+    assert "/my/meetings/1" not in leaver.open("/my/meetings").text
+    assert leaver.open("/my/meetings/1").status_code == 404
+    assert "6 đại biểu" in clerk.open(ONE).text
+    assert "A5 không còn là đại biểu" in clerk.page
