@@ -32,6 +32,7 @@ from hub.web.access import (
     AccessRule,
     session_number,
 )
+from hub.web.own_pages import find_own_page
 from hub.web.rendering import render_page, with_cookies
 from hub.web.security import BodyLimitMiddleware, SecurityHeadersMiddleware, TrustedOriginMiddleware
 from hub.web.unavailable import StorageErrorMiddleware
@@ -41,6 +42,7 @@ from hub.web.users import (
     authenticate,
     csrf_token,
     opens_for_leader,
+    opens_page,
     page_exists,
     remember_next_path,
 )
@@ -181,10 +183,10 @@ class GuardMiddleware:
             # As a handler answers for a number that no session has.
             error = UserError("doors.no_page")
             return user, render_page(self._site, user, "refused.html", 404, refusal=error)
+        if target := self._own_page(rule, user, connection):
+            return user, with_cookies(self._site, user, RedirectResponse(target, 303))
         if user.session is None:
             return user, self._redirect_to_sign_in(rule, user, connection)
-        if connection.scope["method"] in ("GET", "HEAD") and (target := self._own_page(user)):
-            return user, with_cookies(self._site, user, RedirectResponse(target, 303))
         self._audit_denial(user)
         has_no_rights = rights.grants_posts(user.session) and not user.may(ACCOUNT_HOLDERS)
         error = UserError("doors.no_rights" if has_no_rights else "doors.not_allowed")
@@ -211,15 +213,12 @@ class GuardMiddleware:
         user = authenticate(self._site, connection, (Door.DESK, Door.SEAT), ANYBODY)
         return user if opens_for_leader(self._site, user, rule, session) else None
 
-    def _own_page(self, user: User) -> str | None:
-        """Return a post holder's own page for a refused address, as when it was forwarded."""
-        if user.session is None or not user.posts():
-            return None
-        site = self._site
-        for find in site.pages.own_pages:
-            if target := find(site.office, user.session.person, user.path, site.now()):
-                return target
-        return None
+    def _own_page(self, rule: AccessRule, user: User, connection: HTTPConnection) -> str | None:
+        """Return the user's own page for a refused address, as one in a notice or a mail."""
+        if user.session is None and rule.doors == STAFF_DOOR and opens_page(connection):
+            user = authenticate(self._site, connection, (Door.SEAT,), ANYBODY)
+        is_read = connection.scope["method"] in ("GET", "HEAD")
+        return find_own_page(self._site, user) if is_read else None
 
     def _redirect_to_sign_in(
         self, rule: AccessRule, user: User, connection: HTTPConnection

@@ -11,6 +11,7 @@ from hub.web.requests import PageRequest
 from office.assignments.contacts import address_of, remember_address
 from office.assignments.kinds import assignment_kinds
 from office.assignments.links import Links
+from office.assignments.open_work import count_open_work, mail_open_work
 from office.assignments.tables import contacts
 from office.kit.changes import Change, change
 from office.kit.forms import EmailField, Form
@@ -30,20 +31,23 @@ class BodyAddressForm(Form):
     address = EmailField("assignments.address", width=6)
 
 
-def links_at(connection: Connection, body: str, address: str) -> list[tuple[Links, Row[Any]]]:
+def links_at(
+    connection: Connection, body: str, address: str, *, with_copied: bool = False
+) -> list[tuple[Links, Row[Any]]]:
     """Return a body's active links of all kinds that were mailed to an address."""
-    kinds = [kind.reminders.links for kind in assignment_kinds(with_off=True)] if address else []
+    addresses = {address, ""} if with_copied else {address} - {""}  # a copied link has none
+    kinds = [kind.reminders.links for kind in assignment_kinds(with_off=True)] if addresses else []
     return [
         (links, link)
         for links in kinds
         for link in links.active(
-            connection, links.table.c.body == body, links.table.c.address == address
+            connection, links.table.c.body == body, links.table.c.address.in_(addresses)
         )
     ]
 
 
-def revoke_address(tx: Change, body: str, address: str) -> None:
-    for links, link in links_at(tx.connection, body, address):
+def revoke_address(tx: Change, body: str, address: str, *, with_copied: bool = False) -> None:
+    for links, link in links_at(tx.connection, body, address, with_copied=with_copied):
         links.revoke(tx, link.id)
 
 
@@ -86,11 +90,14 @@ def edit(request: PageRequest) -> Response:
         raise UserError("doors.no_page")
     edited = _form_context(request, body)
     form = edited["form"]
+    form["address"].required = "mail" in request.form
     if request.form and form.accepted():
         with change(request.site.office, request.acting_user, request.now) as tx:
             if request.form.get("revoke") == edited["address"]:
-                revoke_address(tx, body, edited["address"])
+                revoke_address(tx, body, edited["address"], with_copied=True)
             remember_address(tx, body, form.data["address"])
+            if "mail" in request.form:
+                mail_open_work(tx, body, form.data["address"])
         return request.redirect(UNITS.path)
     return render(request, "assignments/address.html", body=body, form=form, edited=edited)
 
@@ -98,7 +105,16 @@ def edit(request: PageRequest) -> Response:
 def _form_context(request: PageRequest, body: str) -> dict[str, Any]:
     with request.site.office.connect() as connection:
         address = address_of(connection, body)
-        count = len(links_at(connection, body, address))
+        count = len(links_at(connection, body, address, with_copied=True))
+        owed = count_open_work(connection, body)
     form = BodyAddressForm(request.user.language, request.form or None, {"address": address})
     action = f"{PATH}/edit?{urlencode({'body': body})}"
-    return {"action": action, "address": address, "count": count, "form": form}
+    ticked = {name for name in ("mail", "revoke") if name in request.form}
+    return {
+        "action": action,
+        "address": address,
+        "count": count,
+        "owed": owed,
+        "ticked": ticked,
+        "form": form,
+    }

@@ -13,6 +13,7 @@ from hub.web.access import Allowed
 from hub.web.requests import PageRequest
 from office.assignments.contacts import people_of_lead
 from office.assignments.links import Links
+from office.kit.changes import Change
 from office.kit.registry import active_slices, slices
 from office.kit.rights import Actor
 
@@ -60,10 +61,18 @@ class Reminders(Struct, frozen=True, kw_only=True):
     link_note: Callable[[Connection, int, int], str] = lambda *_: ""
 
 
+class Helping(Struct, frozen=True):
+    """The open work in which a body only co-operates, and of which it is not reminded."""
+
+    subjects: Callable[[Connection, str], Sequence[int]]  # takes the body's name
+    mail: Callable[[Change, int, int], None]  # takes a subject, and the link to mail
+
+
 class AssignmentKind(Struct, frozen=True):
     worklist: Worklist
     reminders: Reminders
     requests: Collection[str] = ()  # keys of the notices that are mailed only while work is owed
+    helping: Helping | None = None
 
 
 def assignment_kinds(*, with_off: bool = False) -> list[AssignmentKind]:

@@ -58,6 +58,7 @@ class Links(Struct, frozen=True, kw_only=True):
     subject: Column[int]  # the column that says what a link opens
     keys: LinkKeys
     valid: ColumnElement[bool] = true()  # what else must hold for a link to open
+    gets_news: ColumnElement[bool] = true()  # the links to which the body's news is mailed
     in_change_log: bool = False
 
     @property
@@ -98,13 +99,21 @@ class Links(Struct, frozen=True, kw_only=True):
         Links in the change log are only made by `grant`, as are those that a clerk has revoked.
         """
         address = "" if has_accounts or self.in_change_log else address_of(connection, body)
-        if address and self._was_revoked(connection, subject, body, address):
-            address = ""
+        if address:
+            self.ensure(connection, subject, body, address, now)
+        mailed = self.gets_news & (self.table.c.address != "")
+        return self.active(connection, self.held_by(subject, body), mailed)
+
+    def ensure(
+        self, connection: Connection, subject: int, body: str, address: str, now: int, **more: str
+    ) -> None:
+        """Give an address a link, unless it has one or a clerk has revoked its last one."""
+        if self._was_revoked(connection, subject, body, address):
+            return
         with suppress(UserError):  # it has enough links
-            if address and self._existing(connection, subject, body, address) is None:
-                values = {self.subject.name: subject, "body": body, "address": address}
+            if self._existing(connection, subject, body, address) is None:
+                values = {self.subject.name: subject, "body": body, "address": address} | more
                 self.log(connection, self._insert(connection, values), Action.GRANTED, now)
-        return self.active(connection, self.held_by(subject, body), self.table.c.address != "")
 
     def revoke(self, tx: Change, link: int) -> None:
         if self.in_change_log:

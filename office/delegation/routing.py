@@ -77,6 +77,7 @@ ROWS: dict[str, Select[Any]] = {
     "/my/visits": _VISIT,
     "/office/tasks": _TASK,
     "/office/work": _TASK,
+    "/my/tasks": _TASK,
 }
 SUBJECTS = {
     "petition": _PETITION,

@@ -10,8 +10,7 @@ from office.kit.roles import ORGANIZERS, ORGANIZERS_AND_CHAIR
 from office.kit.slice import Area, Entry, Page, Period, Slice
 from office.record.life.rules import DRAFTS, LIBRARY
 from office.tasks.doing.links import LINKS
-from office.tasks.permissions import LEAD
-from office.tasks.store import WORK
+from office.tasks.doing.pages import work_pages
 
 ONE = f"{DRAFTS}/{{id}}"
 REPORT, LINKED = "appraisals/{document}", f"{LINKS.keys.path}/{{key}}"
@@ -30,7 +29,7 @@ SLICE = Slice(
             for action in edit_views.FORMS
         ),
         *views.FILES.pages(),
-        Page(f"{WORK}/{{id}}/{REPORT}", LEAD.allowed, appraisal.send_document),
+        *work_pages(f"/{REPORT}", appraisal.send_document),
         *LINKS.logged([Page(f"{LINKED}/{REPORT}", ANYBODY, appraisal.send_document, doors=())]),
     ],
     sections=[Section(Slot.WORK, "draft_board/appraisals.html", "reports", appraisal.load_section)],

@@ -5,7 +5,9 @@ from __future__ import annotations
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING
 
+from hub.auth.rights import grants_posts
 from hub.meeting.base import UserError
+from hub.web.own_pages import find_own_page
 from hub.web.rendering import may_see
 from hub.web.requests import error_status
 from office.kit.notices.inbox import NOTICE_CLOSED, has_notice
@@ -28,9 +30,17 @@ def explain_lost_page(handler: Handler, request: PageRequest) -> Response:
     except UserError as error:
         if error.reason in PREVIEW_GONE:
             return render_refusal(request, error)
-        if error_status(error) in (403, 404) and _was_notified_of(request):
-            return request.redirect(NOTICE_CLOSED)
+        if error_status(error) in (403, 404) and (target := _page_instead(request)):
+            return request.redirect(target)
         raise
+
+
+def _page_instead(request: PageRequest) -> str | None:
+    """Return where a refused address leads: a PIN's own page, or word that the matter is gone."""
+    # A meeting's leader passes the guard with a PIN, but reads only that meeting's rows.
+    if request.user.session and not grants_posts(request.session):
+        return find_own_page(request.site, request.user)
+    return NOTICE_CLOSED if _was_notified_of(request) else None
 
 
 def _was_notified_of(request: PageRequest) -> bool:

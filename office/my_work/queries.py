@@ -21,6 +21,7 @@ from office.kit.today import Todo
 from office.members.views import MY
 from office.signing.papers import PATH as SIGNING
 from office.signing.today import today as signing_todos
+from office.tasks.doing.own_views import todos as task_todos
 
 EVENTS_SHOWN = 4
 
@@ -44,7 +45,7 @@ def todos(request: PageRequest) -> list[Todo]:
     # Whoever leads a body's meeting signs its papers with the same sign-in.
     to_sign = signing_todos(request) if may_see(request.site, request.user, SIGNING) else ()
     return sorted(
-        (*own, *to_sign),
+        (*own, *task_todos(request), *to_sign),
         key=lambda todo: (not todo.urgent, todo.due or date.max, todo.hour or time.max),
     )
 

@@ -1,14 +1,26 @@
-"""Registers a delegate's home page, and its to-dos for the tablet."""
+"""Registers a delegate's home page, their notices, and the to-dos for the tablet."""
 
-from hub.web.access import DEPUTIES, SEAT_DOOR, InAnySession, WithPin
+from hub.web.access import ACCOUNT_HOLDERS, DEPUTIES, SEAT_DOOR, InAnySession, WithPin
+from office.kit.notices.mail import OWN_PATH as NOTICES
 from office.kit.slice import Page, Slice
 from office.members.views import DELEGATES, MY
-from office.my_work import views
+from office.my_work import notice_views, views
+from office.my_work.own_pages import own_page
 
 SLICE = Slice(
     pages=[
         Page(MY, WithPin(DELEGATES | DEPUTIES), views.index, doors=SEAT_DOOR),
         Page("/shelf/waiting", InAnySession(DELEGATES), views.waiting, doors=SEAT_DOOR),
+        Page(NOTICES, ACCOUNT_HOLDERS, notice_views.index, notice_views.read_all, doors=SEAT_DOOR),
+        Page(
+            f"{NOTICES}/settings",
+            ACCOUNT_HOLDERS,
+            notice_views.settings,
+            notice_views.settings,
+            doors=SEAT_DOOR,
+        ),
+        Page(f"{NOTICES}/{{notice}}", ACCOUNT_HOLDERS, notice_views.detail, doors=SEAT_DOOR),
     ],
+    own_page=own_page,
     manual="my-work",
 )

@@ -24,8 +24,7 @@ from office.supervision.permissions import KEEP, PATH, READ
 from office.supervision.tables import papers
 from office.supervision.teams import list_teams
 from office.tasks.doing.links import LINKS
-from office.tasks.permissions import LEAD
-from office.tasks.store import WORK
+from office.tasks.doing.pages import work_pages
 
 READERS, KEEPERS = READ.allowed, KEEP.allowed
 ONE = f"{PATH}/{{id}}"
@@ -55,7 +54,7 @@ SLICE = Slice(
         Page(f"{PAPER}/word", KEEPERS, post=paper_views.read_word, file=True),
         Page(f"{PAPER}/issued", KEEPERS, paper_views.record, paper_views.record),
         Page(f"{PAPER}/unrecord", KEEPERS, paper_views.unrecord, paper_views.unrecord),
-        Page(f"{WORK}/{{id}}/notice", LEAD.allowed, paper.notice_of_task),
+        *work_pages("/notice", paper.notice_of_task),
         *LINKS.logged(
             [Page(f"{LINKS.keys.path}/{{key}}/notice", ANYBODY, paper.notice_of_task, doors=())]
         ),

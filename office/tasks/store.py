@@ -23,6 +23,7 @@ if TYPE_CHECKING:
 
 PATH = "/office/tasks"  # for those inside the council
 WORK = "/office/work"  # for whoever does the work
+OWN = "/my/tasks"  # the same for a card and PIN
 COUNTED = tasks.c.status != Status.WITHDRAWN
 IS_OPEN = tasks.c.status.in_(OPEN)
 TO_REVIEW = tasks.c.source_change > ""  # unlike `!=`, this uses the index

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from datetime import date
 from typing import Any
+from urllib.parse import urlsplit
 
 from sqlalchemy import Connection, Row, Select, delete, insert, select, update
 
@@ -71,6 +72,14 @@ def has_notice(connection: Connection, person: str, link: str) -> bool:
     """Return whether one of a person's notices leads to this path."""
     query = select(notice.c.id).filter_by(person=person, link=link)
     return connection.execute(query).first() is not None
+
+
+def newest_notice(connection: Connection, person: str, path: str) -> int | None:
+    """Return the id of a person's last notice that leads to a page, with any query or fragment."""
+    return next(
+        (row.id for row in list_notices(connection, person) if urlsplit(row.link).path == path),
+        None,
+    )
 
 
 def delete_notices(connection: Connection, path: str) -> None:

@@ -16,6 +16,7 @@ from office.kit.council.workspace import COUNCIL_WORK, DELEGATION_WORK, call_in_
 from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
 from office.kit.jobs.tables import jobs
 from office.kit.notices.formatting import format_notice
+from office.kit.notices.readers import SignIn, sign_in_of
 from office.kit.notices.rules import mail_time, topic_of
 from office.kit.notices.sender import deliver_mail, mail_job, report_fault, send_all
 from office.kit.notices.tables import mailbox, notice
@@ -23,6 +24,7 @@ from office.kit.registry import slices
 from office.kit.rights.closed_accounts import account_is_open
 
 PATH = "/office/notices"
+OWN_PATH = "/my/notices"  # the same for a card and PIN
 TABLET_PATH = "/tablet"
 TRIALS_AN_HOUR = 5  # anybody's address can be typed in
 RECEIVES_MAIL = (mailbox.c.address != "") & account_is_open(mailbox.c.person)
@@ -42,12 +44,14 @@ class Entry(NamedTuple):
     headline: str
     detail: str
     link: str
+    notice: int
 
 
 class Digest(NamedTuple):
     box: Row[Any] | None
     entries: list[Entry]
     settled: list[int]  # the notices that wait no longer once it is sent
+    by_pin: bool
 
 
 def get_mailbox(connection: Connection, person: str) -> Row[Any] | None:
@@ -122,21 +126,35 @@ def _prepare_digest(
     """Word the notices that are still worth mailing. Those that fail are added to `faults`."""
     # Notices are also shown in the office, so they do not wait for a server to be configured.
     box = receiving_mailbox(connection, job.args.person) if job.settings.sends_mail else None
+    sign_in = sign_in_of(job.settings, box.person) if box else SignIn.STAFF
     entries = []
     for row in rows:
         if box is None or row.read_at is not None or topic_of(row.key) in box.muted.split():
             continue
         try:
-            if not is_outdated(connection, row, job.now):
-                entries.append(Entry(*format_notice(row, box.language), row.link))
+            if not (is_outdated(connection, row, job.now) or _mailed_with_link(job, row, sign_in)):
+                entries.append(Entry(*format_notice(row, box.language), row.link, row.id))
         except Exception as error:
             faults[row.id] = report_fault(job, error)
-    return Digest(box, entries, [row.id for row in rows if row.id not in faults])
+    settled = [row.id for row in rows if row.id not in faults]
+    return Digest(box, entries, settled, sign_in is SignIn.PIN)
+
+
+def _mailed_with_link(job: Job, row: Row[Any], sign_in: SignIn) -> bool:
+    """Offer the slices a notice of somebody without a password. Return whether one took it."""
+    if sign_in is SignIn.STAFF:
+        return False
+    hooks = [entry.mail_with_link for entry in slices() if entry.mail_with_link]
+    with write(job.office) as connection:
+        is_taken = any(hook(connection, row, sign_in is SignIn.PIN, job.now) for hook in hooks)
+        if is_taken:  # at once, or it would be taken again if the digest fails
+            connection.execute(update(notice).filter_by(id=row.id).values(mail_at=None))
+    return is_taken
 
 
 def _send_digest(job: Job, digest: Digest) -> None:
     if digest.box and digest.entries:
-        _send_entries(job, digest.box, digest.entries)
+        _send_entries(job, digest.box, digest.entries, digest.by_pin)
     with write(job.office) as connection:
         done = notice.c.id.in_(digest.settled)
         connection.execute(update(notice).where(done).values(mail_at=None))
@@ -167,21 +185,28 @@ def _waiting(person: str, at: int) -> ColumnElement[bool]:
     return (notice.c.person == person) & (notice.c.mail_at == at)
 
 
-def _send_entries(job: Job, box: Row[Any], entries: Sequence[Entry]) -> None:
+def _send_entries(job: Job, box: Row[Any], entries: Sequence[Entry], by_pin: bool) -> None:
     origin = job.settings.public_origins[0]
     paragraphs = [
-        "\n".join(filter(None, (entry.headline, entry.detail, origin + entry.link)))
+        "\n".join(filter(None, (entry.headline, entry.detail, origin + _link(entry, by_pin))))
         for entry in entries
     ]
     # A delegate has no office pages.
     if not all(entry.link.startswith(TABLET_PATH) for entry in entries):
-        paragraphs.append(_footer(job, box.language))
+        paragraphs.append(_footer(job, box.language, OWN_PATH if by_pin else PATH))
     several = text(box.language, "notices.digest", count=len(entries))
     _send(job, box.address, several if entries[1:] else entries[0].headline, paragraphs)
 
 
-def _footer(job: Job, language: str) -> str:
-    choices = f"{job.settings.public_origins[0]}{PATH}/settings"
+def _link(entry: Entry, by_pin: bool) -> str:
+    """Return the path to mail. For a PIN, the notice's own page replaces a staff page."""
+    return (
+        f"{OWN_PATH}/{entry.notice}" if by_pin and entry.link.startswith("/office") else entry.link
+    )
+
+
+def _footer(job: Job, language: str, home: str = PATH) -> str:
+    choices = f"{job.settings.public_origins[0]}{home}/settings"
     return f"-- \n{text(language, 'notices.choose')}: {choices}"
 
 

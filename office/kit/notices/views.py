@@ -38,11 +38,15 @@ def index(request: PageRequest) -> Response:
     """Render the notices as a page or, with `?drawer`, as a fragment for the drawer."""
     with request.site.office.connect() as connection:
         notices = [
-            _summarize(request, row) for row in list_notices(connection, request.session.person)
+            summarize(request, row) for row in list_notices(connection, request.session.person)
         ]
     template = "drawer" if "drawer" in request.query else "front"
     return render(
-        request, f"notices/{template}.html", notices=notices, closed="closed" in request.query
+        request,
+        f"notices/{template}.html",
+        notices=notices,
+        home=PATH,
+        closed="closed" in request.query,
     )
 
 
@@ -83,22 +87,26 @@ def save_settings(request: PageRequest) -> Response:
     language = request.user.language
     form = MailboxForm(language, request.form)
     form.address.required = "trial" in request.form
-    muted = sorted(topics(language).keys() - request.form_lists.get("topic", []))
     if not form.accepted():
-        return _settings(request, form, muted)
-    values = {**form.data, "language": language, "muted": " ".join(muted)}
+        return _settings(request, form, muted_topics(request, "").split())
+    values = {**form.data, "language": language}
     with change(request.site.office, request.acting_user, request.now) as tx:
         if box := get_mailbox(tx.connection, person):
-            hidden = (topic for topic in box.muted.split() if f"{topic}." in topics_off())
-            values["muted"] = " ".join(sorted({*muted, *hidden}))
-            tx.update(mailbox, box.id, **values)
+            tx.update(mailbox, box.id, muted=muted_topics(request, box.muted), **values)
         else:
-            tx.insert(mailbox, person=person, **values)
+            tx.insert(mailbox, person=person, muted=muted_topics(request, ""), **values)
     if "trial" not in request.form:
         return request.redirect(f"{PATH}/settings?saved")
     with write(request.site.office) as connection:
         enqueue_trial(connection, person, values["address"], language, request.now)
     return request.redirect("/office/jobs")
+
+
+def muted_topics(request: PageRequest, stored: str) -> str:
+    """Return the topics that a form leaves unticked, and the stored ones that it cannot show."""
+    unticked = topics(request.user.language).keys() - request.form_lists.get("topic", [])
+    hidden = (topic for topic in stored.split() if f"{topic}." in topics_off())
+    return " ".join(sorted({*unticked, *hidden}))
 
 
 def _settings(request: PageRequest, form: MailboxForm, muted: list[str]) -> Response:
@@ -110,7 +118,7 @@ def _settings(request: PageRequest, form: MailboxForm, muted: list[str]) -> Resp
     return render(request, "notices/settings.html", form=form, **values)
 
 
-def _summarize(request: PageRequest, row: Row[Any]) -> NoticeSummary:
+def summarize(request: PageRequest, row: Row[Any]) -> NoticeSummary:
     lines = format_notice(row, request.user.language)
     return NoticeSummary(row.id, row.read_at is None, _format_time(request, row.at), *lines)
 

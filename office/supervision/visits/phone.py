@@ -7,7 +7,6 @@ from functools import wraps
 from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
-from sqlalchemy import true
 from starlette.responses import Response
 
 from db.engine import write
@@ -19,6 +18,7 @@ from office.kit.acts import submission_key
 from office.kit.changes import change
 from office.kit.files.attachments import Attachments
 from office.kit.files.content import send_file
+from office.kit.files.evidence import send_attachment
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
 from office.kit.rendering import render
@@ -34,7 +34,7 @@ from office.supervision.visits.store import OWN
 from office.supervision.visits.tables import visits
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Row
+    from sqlalchemy import Row
 
     from hub.web.requests import PageRequest
     from office.kit.slice import Handler
@@ -48,12 +48,7 @@ def _visit(request: PageRequest) -> Row[Any]:
         return store.get_writable_visit(connection, request)
 
 
-def _taken_along(request: PageRequest) -> ColumnElement[bool]:
-    _visit(request)
-    return true()
-
-
-FILES = Attachments(visits, OWN, Policy(all=store.WRITERS), Policy(), narrow=_taken_along)
+FILES = Attachments(visits, OWN, Policy(), Policy())  # `document` sends them to those who go
 
 
 def _for_the_writer(handler: Handler) -> Handler:
@@ -141,6 +136,10 @@ def photo(request: PageRequest) -> Response:
             digest = entry.small if "small" in request.query else entry.photo
             return send_file(request, digest, f"anh-{row.day:%d-%m-%Y}-{entry.id}.jpg", inline=True)
     raise UserError("doors.no_page")
+
+
+def document(request: PageRequest) -> Response:
+    return send_attachment(request, FILES.panel(request, _visit(request)).files)
 
 
 def programme(request: PageRequest) -> Response:

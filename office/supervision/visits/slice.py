@@ -6,7 +6,7 @@ from msgspec.structs import replace
 from sqlalchemy import ColumnElement, Row, select
 
 from hub.catalogue import LANGUAGES
-from hub.web.access import OWN_DOOR
+from hub.web.access import DEPUTIES, OWN_DOOR, WithPin
 from hub.web.requests import PageRequest
 from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.slice import Page, Slice
@@ -20,6 +20,7 @@ from office.supervision.visits.tables import entries, visits
 from office.supervision.visits.today import today
 
 ONE, MINE, READERS = f"{PATH}/{{id}}", f"{OWN}/{{id}}", permissions.READ.allowed
+GOING = WithPin(WRITERS | DEPUTIES)  # each handler checks who is on the visit
 FIELDS = 300  # a tick for each of a delegation
 
 
@@ -38,13 +39,13 @@ def _inside(request: PageRequest) -> ColumnElement[bool]:
 
 
 _THEIRS = (
-    Page(MINE, WRITERS, phone.page, phone.save_without_script, file=True),
-    Page(f"{MINE}/lines", WRITERS, phone.every, phone.save, file=True),
-    Page(f"{MINE}/device", WRITERS, post=phone.device),
-    Page(f"{MINE}/photos/{{file}}", WRITERS, phone.photo),
-    Page(f"{MINE}/papers/{{file}}", WRITERS, phone.programme),
-    Page(f"{OWN}/worker.js", WRITERS, worker),
-    *(replace(page, post=None) for page in phone.FILES.pages() if page.get),
+    Page(MINE, GOING, phone.page, phone.save_without_script, file=True),
+    Page(f"{MINE}/lines", GOING, phone.every, phone.save, file=True),
+    Page(f"{MINE}/device", GOING, post=phone.device),
+    Page(f"{MINE}/photos/{{file}}", GOING, phone.photo),
+    Page(f"{MINE}/papers/{{file}}", GOING, phone.programme),
+    Page(f"{OWN}/worker.js", GOING, worker),
+    Page(f"{MINE}/files/{{file}}", GOING, phone.document),
 )
 
 SLICE = Slice(

@@ -56,7 +56,7 @@ def one(request: PageRequest) -> Response:
             "review": review_of(connection, request, task),
             "urging": ladder.next,
             "away": warning(connection, language, task["unit"], task["person"], task["due"]),
-            "reach": reach_of(connection, task, request.now),
+            "reach": reach_of(connection, request, task),
             "reminders": reminders_of(connection, task["id"], request.today),
             "works": connection.scalar(query) is not None,
             "is_correctable": store.is_correctable(connection, task),

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import urlencode
 
 from msgspec import Struct
+from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
@@ -15,13 +16,14 @@ from hub.web.requests import PageRequest
 from office.assignments.links import link_holder
 from office.kit.formats import parse_id
 from office.kit.rendering import render
-from office.kit.rights import Policy, actor_of, may, require
+from office.kit.rights import Actor, Policy, actor_of, may, require
 from office.kit.rights.groups import OFFICE
 from office.tasks import store
 from office.tasks.doing.links import LINKS
+from office.tasks.doing.personal_links import body_served
 from office.tasks.doing.roles import Hold, hold_of
 from office.tasks.permissions import LEAD
-from office.tasks.store import PATH, WORK
+from office.tasks.store import OWN, PATH, WORK
 from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
@@ -42,6 +44,16 @@ class Doer(Struct, frozen=True, kw_only=True):
     on_paper: bool = False
 
     @property
+    def by_pin(self) -> bool:
+        return self.home.startswith(OWN)
+
+    @property
+    def layout(self) -> str:
+        if self.link:
+            return "assignments/outside.html"
+        return "members/base.html" if self.by_pin else "office/base.html"
+
+    @property
     def report(self) -> str:
         return f"{self.home}/report" if self.on_paper else self.home
 
@@ -51,9 +63,8 @@ class Doer(Struct, frozen=True, kw_only=True):
         return f"{path}?{urlencode(whose | query)}".removesuffix("?")
 
     def show(self, template: str, **values: object) -> Response:
-        layout = "assignments/outside.html" if self.link else "office/base.html"
         values |= {"who": self, "hold": self.hold, "task": self.hold.task, "today": self.ask.today}
-        return render(self.ask, f"doing/{template}", layout=layout, **values)
+        return render(self.ask, f"doing/{template}", layout=self.layout, **values)
 
 
 def doer(request: PageRequest, connection: Connection) -> Doer:
@@ -66,13 +77,18 @@ def doer(request: PageRequest, connection: Connection) -> Doer:
     return _signed_in(request, connection, task)
 
 
+def own_actor(request: PageRequest) -> Actor:
+    """Return the user with their posts, also after a PIN. Use it only for the work they owe."""
+    return replace(actor_of(request), posts=request.user.own_posts())
+
+
 def _signed_in(request: PageRequest, connection: Connection, task: RowMapping) -> Doer:
-    leads, units = (
-        partial(may, actor_of(request), LEAD),
-        {post.unit for post in request.user.posts()},
-    )
+    by_pin = request.user.path.startswith(OWN)
+    actor = own_actor(request) if by_pin else actor_of(request)
+    leads, units = partial(may, actor, LEAD), {post.unit for post in actor.posts}
     if hold := hold_of(connection, task, leads, lambda helper: helper["unit"] in units):
-        return Doer(ask=request, by=request.acting_user, hold=hold, home=f"{WORK}/{task['id']}")
+        home = f"{OWN if by_pin else WORK}/{task['id']}"
+        return Doer(ask=request, by=request.acting_user, hold=hold, home=home)
     raise UserError("doors.no_page")
 
 
@@ -101,7 +117,10 @@ def _by_link(request: PageRequest, connection: Connection) -> Doer:
     link = LINKS.authenticate(request, connection)
     task = connection.execute(select(tasks).filter_by(id=link.task)).mappings().first()
     hold = task and _hold_by_name(connection, task, link.body)
-    if not isinstance(hold, Hold):
+    has_left = link.person and (
+        body_served(connection, link.task, link.person, request.now) != link.body
+    )
+    if has_left or not isinstance(hold, Hold):
         raise UserError("assignments.link_closed")
     acting_user = link_holder(request, link)
     return Doer(

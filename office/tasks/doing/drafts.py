@@ -61,7 +61,7 @@ class TaskReports:
         who = self.who
         if not who.hold.lost or who.link or who.on_paper or report["owner"] == who.by.actor:
             return True
-        return report["unit"] in {post.unit for post in who.ask.user.posts()}
+        return report["unit"] in {post.unit for post in who.ask.user.own_posts()}
 
     def files_of(self, report: Mapping[Any, Any] | None) -> list[Any]:
         return [file for file in self.files if report and file.row_id == str(report["id"])]

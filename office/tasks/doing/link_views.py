@@ -4,8 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from sqlalchemy import select
+
 from hub.meeting.base import UserError
 from office.assignments.contacts import people_of_lead
+from office.assignments.kinds import Helping
 from office.assignments.link_panel import LinkPanel, LinkTarget
 from office.kit.formats import parse_id
 from office.kit.rendering import render
@@ -14,20 +17,27 @@ from office.tasks import notifications, store
 from office.tasks.doing.access import ENTER
 from office.tasks.doing.links import LINKS, as_helper
 from office.tasks.doing.mail import OUTBOX
+from office.tasks.doing.reach import locked_out
 from office.tasks.rules import OPEN
+from office.tasks.tables import helpers, tasks
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
+
     from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
+    from office.kit.changes import Change
     from office.tasks.doing.roles import Values
 
 
-def reach_of(connection: Connection, task: Values, now: int) -> dict[str, Any]:
+def reach_of(connection: Connection, request: PageRequest, task: Values) -> dict[str, Any]:
     """Return how the lead hears of a task: its accounts, its links and the last mail to each."""
     deliveries = LINK_PANEL.deliveries(connection, task["id"], task["body"])
-    return deliveries | {"accounts": len(people_of_lead(connection, task, now))}
+    people = people_of_lead(connection, task, request.now)
+    names = locked_out(connection, request.site, people)
+    return deliveries | {"accounts": len(people), "locked_out": names}
 
 
 def page(request: PageRequest, links: dict[str, Any] | None = None) -> Response:
@@ -39,7 +49,7 @@ def page(request: PageRequest, links: dict[str, Any] | None = None) -> Response:
             "task": task,
             "links": links,
             "bodies": [row["body"] for row in bodies],
-            "accounts": len(people_of_lead(connection, task, request.now)),
+            "reach": reach_of(connection, request, task),
         }
     return render(request, "doing/link.html", form=links["form"], **context)
 
@@ -70,4 +80,17 @@ def _link_target(connection: Connection, request: PageRequest) -> LinkTarget:
     )
 
 
+def _helped_tasks(connection: Connection, body: str) -> Sequence[int]:
+    query = (
+        select(tasks.c.id).join_from(tasks, helpers).where(store.IS_OPEN, helpers.c.body == body)
+    )
+    return connection.scalars(query).all()
+
+
+def _mail_helper(tx: Change, task: int, link: int) -> None:
+    facts = notifications.facts_of(store.read(tx.connection, task))
+    OUTBOX.post(tx.connection, link, LINK_PANEL.notice, facts, tx.now)
+
+
 LINK_PANEL = LinkPanel(LINKS, OUTBOX, "doing.notice_link", _link_target)
+HELPING = Helping(_helped_tasks, _mail_helper)

@@ -4,8 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from sqlalchemy import exists
+
 from office.assignments.links import Links
 from office.kit.link_keys import LinkKeys
+from office.kit.notices.mail import RECEIVES_MAIL
+from office.kit.notices.tables import mailbox
 from office.tasks.doing.tables import keys, links
 
 if TYPE_CHECKING:
@@ -13,7 +17,17 @@ if TYPE_CHECKING:
 
     Task = Mapping[Any, Any]
 
-LINKS = Links(kind="task", subject=links.c.task, keys=LinkKeys(keys, "/task"))
+_IS_BODYS = links.c.person == ""
+_IS_AT_OWN_ADDRESS = exists().where(
+    mailbox.c.person == links.c.person, mailbox.c.address == links.c.address, RECEIVES_MAIL
+)
+LINKS = Links(
+    kind="task",
+    subject=links.c.task,
+    keys=LinkKeys(keys, "/task"),
+    valid=_IS_BODYS | _IS_AT_OWN_ADDRESS,
+    gets_news=_IS_BODYS,  # a personal link is mailed its person's notices instead
+)
 
 
 def as_helper(task: Task, helper: Task) -> Task:

@@ -3,20 +3,22 @@
 from functools import partial
 
 from hub.auth.service import Door
-from hub.web.access import ANYBODY, STAFF_DOOR, Allowed
+from hub.web.access import ANYBODY, SEAT_DOOR, STAFF_DOOR, Allowed
 from office.assignments.kinds import AssignmentKind
 from office.assignments.refusals import keeping_text
 from office.assignments.views import count_owed, filtered
 from office.kit.live.sockets import changes_page
 from office.kit.search.sources import OwnSearch
 from office.kit.slice import Area, Entry, Page, Slice
-from office.tasks.doing import extension, link_views, lists, views
+from office.tasks.doing import extension, link_views, lists, own_views, views
 from office.tasks.doing.access import ENTER
 from office.tasks.doing.links import LINKS
 from office.tasks.doing.mail import MAIL_AGAIN, OUTBOX, REQUESTS
+from office.tasks.doing.pages import WITH_PIN, work_pages
+from office.tasks.doing.personal_links import mail_with_link
 from office.tasks.permissions import LEAD, READ
 from office.tasks.reminders.reminders import REMINDERS
-from office.tasks.store import PATH, WORK
+from office.tasks.store import OWN, PATH, WORK
 from office.tasks.tables import tasks
 
 TASK = f"{PATH}/{{id}}"
@@ -38,7 +40,9 @@ SLICE = Slice(
             Page(WORK, LEAD.allowed, partial(filtered, lists.WORKLIST)),
             changes_page(f"{WORK}/changes", LEAD.allowed, tables=tasks.name),
             *_of_one(f"{WORK}/{{id}}", f"{WORK}/{{id}}", LEAD.allowed, STAFF_DOOR),
-            Page(f"{WORK}/{{id}}/paper", LEAD.allowed, views.asking_paper),
+            Page(OWN, WITH_PIN, own_views.index, doors=SEAT_DOOR),
+            *_of_one(f"{OWN}/{{id}}", f"{OWN}/{{id}}", WITH_PIN, SEAT_DOOR),
+            *work_pages("/paper", views.asking_paper),
             LINKS.zalo_page(),
             *LINKS.logged([Page(f"{LINKED}/paper", ANYBODY, views.asking_paper, doors=())]),
             *LINKS.logged(_of_one(LINKED, LINKED, ANYBODY, ())),
@@ -58,7 +62,8 @@ SLICE = Slice(
         )
     ],
     jobs=[OUTBOX.job, MAIL_AGAIN],
+    mail_with_link=mail_with_link,
     search=[OwnSearch("doing.title", lists.find, {})],
-    assignment=AssignmentKind(lists.WORKLIST, REMINDERS, REQUESTS),
+    assignment=AssignmentKind(lists.WORKLIST, REMINDERS, REQUESTS, link_views.HELPING),
     manual="doing-tasks",
 )

@@ -17,6 +17,8 @@ links = Table(
     Column("owner", Text, nullable=False, default=""),  # in older rows, who granted it
     Column("taken_at", BigInteger),  # when the task went to another body
     Column("revoked_at", BigInteger),
+    # Whose link it is, if it takes the place of their sign-in.
+    Column("person", Text, nullable=False, server_default=""),
     sqlite_autoincrement=True,
 )
 keys = key_table("task_link_key", links)

@@ -39,8 +39,7 @@ def page(request: PageRequest) -> Response:
     except UserError as refused:
         error = refused
     values = {"who": who, "ladder": ladder, "form": form, "refusal": error}
-    layout = "assignments/outside.html" if who.link else "office/base.html"
-    return render(request, "escalation/explain.html", layout=layout, **values)
+    return render(request, "escalation/explain.html", layout=who.layout, **values)
 
 
 def _give(request: PageRequest, who: Doer, text: str, notation: str) -> None:

@@ -3,15 +3,16 @@
 from sqlalchemy import select
 
 from hub.auth.service import Door
-from hub.web.access import ANYBODY, STAFF_DOOR, Allowed
+from hub.web.access import ANYBODY, SEAT_DOOR, STAFF_DOOR, Allowed
 from office.kit.rights.groups import OFFICE
 from office.kit.slice import Area, Entry, Page, Slice
 from office.tasks.doing.links import LINKS
+from office.tasks.doing.pages import WITH_PIN
 from office.tasks.escalation import lead_views, lists, operations, papers, views
 from office.tasks.escalation.lists import LIST
 from office.tasks.escalation.tables import steps
 from office.tasks.permissions import GIVE, LEAD, READ
-from office.tasks.store import PATH, WORK
+from office.tasks.store import OWN, PATH, WORK
 
 ONE = f"{PATH}/{{id}}/escalate"
 _BELOW = ("", "/{form}", "/steps/{rung}", "/steps/{rung}/entered", "/papers/{step}")
@@ -37,6 +38,7 @@ SLICE = Slice(
         Page(f"{ONE}/papers/{{step}}", GIVE.allowed, papers.paper, papers.withdraw),
         Page(f"{ONE}/papers/{{step}}/{{format}}", READ.allowed, papers.file),
         *_of_lead(f"{WORK}/{{id}}", LEAD.allowed, STAFF_DOOR),
+        *_of_lead(f"{OWN}/{{id}}", WITH_PIN, SEAT_DOOR),
         *LINKS.logged(_of_lead(f"{LINKS.keys.path}/{{key}}", ANYBODY, ())),
     ],
     entries=[

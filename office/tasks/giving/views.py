@@ -8,10 +8,11 @@ from sqlalchemy import select
 
 from hub.auth import accounts
 from hub.meeting.base import UserError
-from office.assignments.contacts import is_reachable
+from office.assignments.contacts import is_reachable, people_of_lead
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undoable_changes
 from office.kit.rendering import render
 from office.kit.rights import actor_of
+from office.tasks.doing.reach import locked_out
 from office.tasks.giving import instructions, line_form, operations
 from office.tasks.giving.queries import address_of, open_drafts_of
 from office.tasks.giving.sheet import Sheet, State
@@ -152,4 +153,17 @@ def _remarks(connection: Connection, request: PageRequest, sheet: Sheet) -> dict
             connection, {"body": lead, "unit": units[lead], "person": person}, request.now
         )
     }
-    return {"units": units, "unreachable": unreachable, "absences": absences, "names": names}
+    told = {
+        (lead, person): people_of_lead(
+            connection, {"unit": units[lead], "person": person}, request.now
+        )
+        for lead, person, _ in wanted
+    }
+    shut_out = {key for key, people in told.items() if locked_out(connection, request.site, people)}
+    return {
+        "units": units,
+        "unreachable": unreachable,
+        "locked_out": shut_out,
+        "absences": absences,
+        "names": names,
+    }

@@ -48,7 +48,7 @@ def send(council, monkeypatch):
     smtp = MailServer()
     monkeypatch.setattr(
         "office.kit.notices.smtp._deliver",
-        lambda _, mail: sent.update({mail["To"]: mail.get_content()}),
+        lambda _, mail: sent.update({mail["To"]: sent.get(mail["To"], "") + mail.get_content()}),
     )
 
     def run(day=0):
@@ -107,6 +107,27 @@ def test_a_bodys_address_is_changed_on_its_page(council, send):
     press(council, page, "", address=PRIVATE, revoke=REGISTRY)
     assert PRIVATE in council.house.clerk.open("/office/units").text
     assert council.house.guest().open(link).status_code == 400
+
+
+def test_a_new_address_gets_the_open_work_and_the_old_links_end(council, send):
+    set_account(council, "close")
+    for give in (council.task, council.feedback, council.petition):
+        give(30)
+    council.give("Phối hợp", 30, lead=council.roads, helping=(council.health,))
+    council.give("Của sở khác", 30, lead=council.roads)
+    old = [*links_in(send()[REGISTRY]), council.copy_link(LINK_PAGES["task"])]
+    page = f"/office/addresses/edit?{urlencode({'body': council.health.body})}"
+    clerk, guest = council.house.clerk, council.house.guest()
+    assert "đến địa chỉ này (4)" in clerk.open(page).text
+    assert clerk.fill_in(page, address="", mail="1").status_code == 400
+
+    press(council, page, "", address=PRIVATE, mail="1", revoke=REGISTRY)
+    sent = send()
+    assert REGISTRY not in sent
+    new = links_in(sent[PRIVATE])
+    assert sorted(link.split("/")[1] for link in new) == ["answer", "case", "task", "task"]
+    assert {guest.open(link).status_code for link in new} == {200}
+    assert {guest.open(link).status_code for link in old} == {400}
 
 
 @every_kind

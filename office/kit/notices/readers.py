@@ -1,0 +1,33 @@
+"""Tells a job how the reader of a mail signs in. Accounts are in the live database."""
+
+from enum import Enum, auto
+
+from sqlalchemy import select
+from sqlalchemy.exc import SQLAlchemyError
+
+from db.accounts import account, identity
+from db.engine import read_only_engine
+from hub.settings import Settings
+
+
+class SignIn(Enum):
+    STAFF = auto()  # a password or single sign-on
+    PIN = auto()
+    NONE = auto()
+
+
+def sign_in_of(settings: Settings, person: str) -> SignIn:
+    """Return somebody's strongest way to sign in. Assume a password if that is unknown."""
+    query = select(account.c.pin.is_not(None)).filter_by(person=person, password=None)
+    query = query.where(account.c.person.not_in(select(identity.c.person)))
+    live = read_only_engine(settings.data_dir, settings.database_url)
+    try:
+        with live.connect() as connection:
+            has_pin = connection.scalar(query)
+    except SQLAlchemyError:  # the mail goes all the same: its staff links lead on after a sign-in
+        return SignIn.STAFF
+    finally:
+        live.dispose()
+    if has_pin is None:
+        return SignIn.STAFF
+    return SignIn.PIN if has_pin else SignIn.NONE
