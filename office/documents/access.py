@@ -125,10 +125,7 @@ def reader_of(request: PageRequest) -> Reader:
 
 
 def may_appraise(host: Host | None, roles: frozenset[Role]) -> bool:
-    """Say whether these roles in a body's meeting open the unissued files that it appraises.
-
-    Whoever organizes a meeting chooses those files, so a group's or a team's opens none.
-    """
+    """Say whether these roles in a body's meeting open the unissued files that it appraises."""
     kinds = {body.kind for body in host.bodies} if host else set()
     return bool(kinds & {BodyKind.COMMITTEE, BodyKind.STANDING} and roles & (MEMBERS | KEEPERS))
 
@@ -160,7 +157,8 @@ def to_appraise(reader: Reader) -> ColumnElement[bool]:
 def _items_to_appraise(reader: Reader) -> Iterator[Select[*tuple[Any, ...]]]:
     for entry in slices():
         if (linked := entry.appraised_items) is not None and reader.appraises_in:
-            yield linked.where(linked.selected_columns.session.in_(reader.appraises_in))
+            link = linked.selected_columns
+            yield linked.where(link.opens_file, link.session.in_(reader.appraises_in))
         if (assigned := entry.assigned_items) is not None and reader.day:
             held = post.c.person == reader.person, post_in_force(reader.day)
             own = select(post.c.unit).join(unit).where(*held).correlate(None)

@@ -3,6 +3,8 @@
 Nothing is copied, so a new version or a withdrawal shows at once. `access` says who may read them.
 """
 
+from collections.abc import Iterable
+
 from sqlalchemy import ColumnElement, Connection, func, or_, select
 
 from hub.meeting.state.meeting import Meeting
@@ -24,7 +26,7 @@ def appraised_items(connection: Connection, session: int) -> AppraisedItems:
     }
 
 
-def listed_in(session: int, appraised: AppraisedItems) -> ColumnElement[bool]:
+def listed_in(session: int, appraised: Iterable[tuple[int, str]]) -> ColumnElement[bool]:
     """Return the condition that a document is a meeting's own, or one that it appraises."""
     dossiers = (
         (documents.c.session == plenary) & (documents.c.item == item) for plenary, item in appraised
@@ -41,8 +43,8 @@ def unreadable_items(connection: Connection, session: int, meeting: Meeting) -> 
         recipients.c.document == documents.c.id, recipients.c.person.in_(members)
     )
     reaches_all = documents.c.to_all | (named.scalar_subquery() == len(members))
-    if not may_appraise(meeting.host, MEMBERS):
-        reaches_all &= versions.c.state == State.ISSUED
+    opened = _opened_items(connection, session, meeting)
+    reaches_all &= (versions.c.state == State.ISSUED) | listed_in(session, opened)
     facts = documents.c["id", "session", "item"]
     query = select(*facts, reaches_all.label("is_read")).select_from(SHELF)
     rows = connection.execute(query.where(IN_FILE, listed_in(session, appraised))).all()
@@ -50,3 +52,15 @@ def unreadable_items(connection: Connection, session: int, meeting: Meeting) -> 
     filed = {(row.session, row.item) for row in rows}
     lacking = {(row.session, row.item) for row in rows if row.id not in read}
     return {key: item for key, item in appraised.items() if key in lacking or key not in filed}
+
+
+def _opened_items(connection: Connection, session: int, meeting: Meeting) -> set[tuple[int, str]]:
+    """Return the council's items whose files all members of a meeting read before the issue."""
+    units = [body.unit for body in meeting.host.bodies] if meeting.host else []
+    queries = []
+    for entry in slices():
+        if (linked := entry.appraised_items) is not None and may_appraise(meeting.host, MEMBERS):
+            queries.append(linked.filter_by(session=session, opens_file=True))
+        if (assigned := entry.assigned_items) is not None and len(units) == 1:
+            queries.append(assigned.where(assigned.selected_columns.unit == units[0]))
+    return {(row.plenary, row.draft) for query in queries for row in connection.execute(query)}

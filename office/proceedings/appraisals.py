@@ -120,17 +120,21 @@ def list_submitters(connection: Connection, paper: Paper) -> list[str]:
     )
 
 
-def set_target(tx: Change, paper: Paper, target: Target | None) -> None:
+def set_target(
+    tx: Change, paper: Paper, target: Target | None, *, opens_file: bool = False
+) -> None:
     """Say what an item appraises. A report that is already issued follows."""
     old = targets_of(tx.connection, paper.session).get(paper.item)
     if (old and (old.plenary, old.draft)) == (target and target[:2]):
+        if old and opens_file:
+            tx.update(targets, old.id, opens_file=True)
         return
     if old:
         tx.delete(targets, old.id)
     if target:
         operations.refuse_paper_item(tx, target.plenary, target.draft)
         own = {"session": paper.session, "item": paper.item}
-        tx.insert(targets, **own, plenary=target.plenary, draft=target.draft)
+        tx.insert(targets, **own, plenary=target.plenary, draft=target.draft, opens_file=opens_file)
     if edition := latest(editions_of(tx.connection, paper), State.ISSUED):
         withdraw_copy(tx, edition.id)
         enqueue(tx.connection, FILE_APPRAISAL, PaperArgs(edition.id))

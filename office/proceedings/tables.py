@@ -1,6 +1,16 @@
 """Changes to the drafts, and what was submitted. Texts are not logged, so they can be erased."""
 
-from sqlalchemy import JSON, Boolean, Column, Date, ForeignKey, Integer, Table, UniqueConstraint
+from sqlalchemy import (
+    JSON,
+    Boolean,
+    Column,
+    Date,
+    ForeignKey,
+    Integer,
+    Table,
+    UniqueConstraint,
+    false,
+)
 
 from db.tables import office
 from office.kit.derived_columns import text_columns
@@ -24,6 +34,8 @@ targets = Table(
     Column("session", Integer, nullable=False),
     Column("plenary", Integer, nullable=False),
     *text_columns("item", "draft"),
+    # The Office has made or saved the link, so the members may read the file before it is issued.
+    Column("opens_file", Boolean, nullable=False, server_default=false()),
     UniqueConstraint("session", "item"),
     sqlite_autoincrement=True,
 )

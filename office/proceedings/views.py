@@ -17,6 +17,7 @@ from hub.meeting.state.host_state import Note, NoteKind
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from hub.web.users import OPEN_SECONDS
+from office.documents.access import KEEPERS, reader_of
 from office.documents.pipeline.erasure import discard
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
@@ -153,6 +154,8 @@ def link_drafts(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         items = papers.appraisable_items(connection, context.number, context.meeting)
         offered = appraisals.list_targets(request.site, connection, context.number)
+    # Nobody opens a file to a meeting that they could not read themselves.
+    kept = reader_of(request).sessions_as(KEEPERS)
 
     def work(tx: Change) -> bool:
         for item in items:
@@ -161,7 +164,9 @@ def link_drafts(request: PageRequest) -> Response:
                 raise UserError("unknown_item")
             if chosen is not None:
                 paper = Paper(context.number, Kind.APPRAISAL, item.id)
-                appraisals.set_target(tx, paper, offered.get(chosen))
+                target = offered.get(chosen)
+                opens_file = bool(target and target.plenary in kept)
+                appraisals.set_target(tx, paper, target, opens_file=opens_file)
         return True
 
     run_idempotent(request, work)

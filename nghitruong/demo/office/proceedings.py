@@ -50,7 +50,8 @@ def add_demo_papers(site: Site) -> None:
     ]
     with change(site.office, BY, site.now()) as tx:
         for draft in drafts[:1]:
-            set_target(tx, appraisal, Target(site.sessions.current() or 0, draft.id, "", ""))
+            target = Target(site.sessions.current() or 0, draft.id, "", "")
+            set_target(tx, appraisal, target, opens_file=True)
             papers[appraisal] = draft.title
         for paper, about in papers.items():
             enqueue(tx.connection, ISSUE, IssueArgs(*paper, about))

@@ -54,7 +54,7 @@ def test_a_head_invites_prints_and_cancels(office: Secretariat) -> None:
         "1. Phí",
         "2. Nội dung chỉ dùng bản giấy",
     }
-    assert asks_for_password(member, MEETING)
+    assert member.browser.get(MEETING).headers["location"] == OWN
     send(head, f"{MEETING}/cancel")
     assert asks_for_password(head, MEETING)
 
@@ -158,6 +158,13 @@ def test_a_committee_reads_its_file_unissued_and_nobody_else_does(office: Secret
         add(title="Tệp nội bộ", body="Văn phòng")
         add(kind=Kind.VERIFICATION, title="Tệp thẩm tra")
         add(kind=Kind.DRAFT_RESOLUTION, title="Tệp khác", item="")
+        assert listed(2) == []  # the head has only linked it herself
+        assert head.browser.get(f"/shelf/versions/{draft}/pdf").status_code == 404
+        assert WARNING in head.open(MEETING).text
+        clerk = office.visitor(CLERK)
+        for meeting in (MEETING, f"/office/meetings/{of_group}"):
+            clerk.open(meeting)
+            assert clerk.fill_in(f"{meeting}/papers", **{"draft-2": f"1:{item}"}).is_redirect
         assert listed(2) == ["Tệp dự thảo", "Tệp so sánh"]
         assert set(re.findall("Tệp [^<]+", member.open(OWN).text)) == set(listed(2))
         assert listed(1) == []
@@ -169,7 +176,7 @@ def test_a_committee_reads_its_file_unissued_and_nobody_else_does(office: Secret
     assert pdf in member.open("/my").text
     readers = (member, grouped, office.visitor("A30", Door.SEAT))
     assert [one.browser.get(pdf).status_code for one in readers] == [200, 404, 404]
-    device, clerk = Device(member), office.visitor(CLERK)
+    device = Device(member)
     assert device.save(device.edit(draft, page=1), device.edit(other, page=1)) == [None, None]
     assert len(device.texts()) == 2
     clerk.open(delete := f"/office/sessions/1/documents/versions/{other}/delete")

@@ -22,8 +22,9 @@ def test_clerk_and_committee_follow_the_library_and_the_newest_version(office):
     Council(office).planned(LEGAL, purpose=MeetingPurpose.APPRAISAL)
     office.hub.start()
     head, member = office.visitor("A10", Door.SEAT), office.visitor("A12", Door.SEAT)
-    item = re.findall(r'<option value="1:([^"]+)"', head.open(MEETING).text)[0]
-    head.fill_in(f"{MEETING}/papers", **{"draft-2": f"1:{item}"})
+    clerk = office.visitor(CLERK)
+    item = re.findall(r'<option value="1:([^"]+)"', clerk.open(MEETING).text)[0]
+    clerk.fill_in(f"{MEETING}/papers", **{"draft-2": f"1:{item}"})
     with papers_in(office.hub.data) as papers:
         version = council.draft(papers, item, DRAFT)
         for place, closed in ((item, {"to": ["A20"]}), ("", {"issued": False})):
@@ -34,7 +35,7 @@ def test_clerk_and_committee_follow_the_library_and_the_newest_version(office):
 
         key = add(papers.office, 1, AID_TEXT)
         add(papers.office, 2, f"Điều 1. Bãi bỏ toàn bộ {AID}.")
-        in_office = office.visitor(CLERK), f"/office/documents/versions/{version}"
+        in_office = clerk, f"/office/documents/versions/{version}"
         for visitor, path in (in_office, (head, MEETING), (member, OWN)):
             page = visitor.open(path).text
             assert "2 warnings" in page
