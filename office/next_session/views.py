@@ -27,7 +27,7 @@ from office.next_session.proposal import propose
 from office.next_session.rules import with_signers
 from office.session.convener import set_convener
 from office.session.importing.by_hand import MOST_DAYS
-from office.session.importing.operations import mark_plan, store
+from office.session.importing.operations import after_storing, mark_plan, store
 from office.session.importing.placement import with_opening_hour
 from office.session.reading.commands import plan_of
 
@@ -64,7 +64,7 @@ def create(request: PageRequest) -> Response:
     path = f"/office/sessions/{number}?saved"
     if not proposal.sessions:
         path = guide_or(request.site.auth, request.user.roles, path)
-    return request.redirect(path)
+    return after_storing(request, number, path)
 
 
 def _page(request: PageRequest, form: NextSessionForm, error: UserError | None = None) -> Response:

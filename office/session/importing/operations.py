@@ -9,8 +9,11 @@ from msgspec.structs import replace
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import write
+from hub.auth import accounts
 from hub.auth.audit import AuditAction, record_audit
 from hub.meeting.sitting.session import PlanSession
+from office.kit.rendering import render
+from office.kit.roles import ORGANIZERS
 from office.roster.queries import roster_spans
 from office.session.access import accessible_sessions, command_context, command_id, run_commands
 from office.session.clerks import office_clerks, with_clerks
@@ -20,6 +23,8 @@ from office.session.settings.following import apply_rules
 from office.session.settings.store import get_or_create_council_rules
 
 if TYPE_CHECKING:
+    from starlette.responses import Response
+
     from hub.meeting.sitting.outline import Outline
     from hub.meeting.sitting.session import Plan
     from hub.meeting.state.meeting import Meeting
@@ -50,6 +55,15 @@ def store(request: PageRequest, plan: Plan, target: SessionContext | None, file:
             file=file[:100],
         )
     return number
+
+
+def after_storing(request: PageRequest, number: int, path: str) -> Response:
+    """Lead to a stored session's page, or say why its maker cannot open it."""
+    person, site = request.session.person, request.site
+    standing = accounts.standing_roles(site.auth, person)
+    if site.sessions.schedule().roles_in(person, number, standing) & ORGANIZERS:
+        return request.redirect(path)
+    return render(request, "importing/handed_over.html")
 
 
 def _create(request: PageRequest, plan: Plan) -> int:

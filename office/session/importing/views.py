@@ -35,6 +35,7 @@ from office.session.importing.appraisers import save_appraisers
 from office.session.importing.contacts import contact_changes, save_contact_changes
 from office.session.importing.labels import KIND, labels_in
 from office.session.importing.operations import (
+    after_storing,
     council_session,
     mark_plan,
     open_to,
@@ -135,7 +136,7 @@ class ImportPages:
             layouts_to_save(work.placed.reading.review, work.decisions), request.now
         )
         self.uploads.delete(request)
-        return request.redirect(f"/office/sessions/{number}")
+        return after_storing(request, number, f"/office/sessions/{number}")
 
 
 def index(request: PageRequest) -> Response:

@@ -219,3 +219,17 @@ def test_the_clerk_is_told_of_a_former_chair_in_a_stored_presidium(office):
     clerk = office.opens(replace(stored, people=(*stored.people, former))).visitor("C1")
     assert f'href="{ONE}/people/CT1"' in clerk.open("/office").text
     assert office.visitor("CT1").open("/desk").status_code == 403
+
+
+def test_a_secretary_who_names_another_is_told_that_the_session_is_saved(office):
+    plan = council(day_ahead(2))
+    people = [
+        replace(person, roles=(*person.roles, Role.SECRETARY)) if person.id == "A3" else person
+        for person in plan.people
+    ]
+    secretary = office.opens(replace(plan, people=tuple(people))).visitor("A3")
+    secretary.open(PATH)
+    made = secretary.fill_in(PATH, starts=day_ahead(30), signer="A2", secretary="A4")
+    assert made.status_code == 200
+    assert "The session is saved" in made.text
+    assert Role.SECRETARY not in office.meeting(2).people["A3"].roles
