@@ -131,6 +131,12 @@ def bind(auth: AuthService, id: str, person: str | None, acting_user: ActingUser
         )
 
 
+def tablets_of(auth: AuthService, person: str) -> list[str]:
+    """Return the ids of the tablets that are bound to a person's seat."""
+    with auth.engine.connect() as connection:
+        return list(connection.scalars(select(device.c.id).where(device.c.bound_to == person)))
+
+
 def record_seen(auth: AuthService, client: ClientInfo, now: int) -> None:
     """Record a device that opened the sign-in page, so that it appears in the clerk's list."""
     with write(auth.engine) as connection:

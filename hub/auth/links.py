@@ -206,6 +206,15 @@ def verify_enrolment(secret: str, code: str, now: int) -> Enrolment:
     return Enrolment(secret, step)
 
 
+def count_valid(auth: AuthService, person: str, now: int) -> int:
+    """Return how many of a person's links can still be used."""
+    query = select(link.c.id).where(
+        link.c.person == person, link.c.ended_at.is_(None), link.c.expires_at > now
+    )
+    with auth.engine.connect() as connection:
+        return len(connection.execute(query).all())
+
+
 def revoke_links(auth: AuthService, person: str, acting_user: ActingUser, now: int) -> int:
     """End all links of a person; return how many."""
     condition = (link.c.person == person) & link.c.ended_at.is_(None)

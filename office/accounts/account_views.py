@@ -1,9 +1,11 @@
 """The administrator's pages: everybody's account, and what to do when somebody can't get in."""
 
+import logging
 import re
 from collections.abc import Callable
 from contextlib import suppress
 
+from msgspec.structs import replace
 from sqlalchemy.exc import SQLAlchemyError
 from starlette.responses import Response
 
@@ -16,10 +18,15 @@ from hub.web.requests import PageRequest
 from hub.web.typed_text import within
 from hub.web.users import roles_expected
 from office.accounts.reauthentication import reauthenticated
+from office.kit.changes import change
 from office.kit.edit_conflicts import merged_ticks
+from office.kit.holdings import handover
+from office.kit.holdings.departure import departure_of
 from office.kit.rendering import render
 from office.kit.rights.closed_accounts import copy_closed_accounts
 from office.kit.shortcuts import or_404
+
+log = logging.getLogger(__name__)
 
 NAME_LENGTH = 100
 LOGIN = re.compile(r"[a-z0-9][a-z0-9._-]{1,39}")
@@ -62,9 +69,10 @@ def act(request: PageRequest) -> Response:
     """Do one of the acts an administrator has for an account."""
     doing = or_404(_ACTS.get(request.path["act"]))
     person = request.path["person"]
+    handler = handover.with_review(lambda sent: doing(sent, person))
     if doing in (_set_up, _set_standing):  # either could lead to an administrator's fresh sign-in
-        return reauthenticated(lambda confirmed: doing(confirmed, person))(request)
-    return doing(request, person)
+        return reauthenticated(handler)(request)
+    return handler(request)
 
 
 def _selected_account_roles(request: PageRequest) -> frozenset[Role]:
@@ -77,12 +85,18 @@ def _set_standing(request: PageRequest, who: str) -> Response:
     roles = frozenset(role for role in STANDING if role in ticked)
     if who == request.session.person and Role.ADMINISTRATOR not in roles:
         raise UserError("doors.not_oneself")
+    if held - roles:
+        _review(request, who, roles=roles | request.site.roles_of(who))
     accounts.set_standing(request.site.auth, who, roles, request.acting_user, request.now)
+    if held - roles:
+        _hand_over(request, who, former_roles=held)
     return request.redirect(f"/office/people/{who}")
 
 
 def _new_pin(request: PageRequest, who: str) -> Response:
     pin = accounts.new_pin(request.site.auth, who, request.acting_user, request.now)
+    if "sign_out" in request.form:
+        handover.sign_out_devices(request, who)
     return _issued(request, who, "doors.new_pin", pin=pin)
 
 
@@ -108,24 +122,54 @@ def _sign_in_link(request: PageRequest, who: str) -> Response:
 
 
 def close_account(request: PageRequest, who: str) -> None:
-    """Close an account and end its sign-ins. The caller checks the user's right to do so."""
+    """Close an account, and hand over or end what it holds. The caller checks the user's rights."""
     if who == request.session.person:
         raise UserError("doors.not_oneself")
     accounts.set_closed(request.site.auth, who, True, request.acting_user, request.now)
     links.revoke_links(request.site.auth, who, request.acting_user, request.now)
     sessions.revoke_person(request.site.auth, who, request.acting_user, request.now)
     _copy_closed(request)
+    _hand_over(request, who)
 
 
 def _close(request: PageRequest, who: str) -> Response:
+    if accounts.find(request.site.auth, who).person != request.session.person:
+        _review(request, who, closing=True)
     close_account(request, who)
     return request.redirect(f"/office/people/{who}")
 
 
 def _open(request: PageRequest, who: str) -> Response:
+    if accounts.find(request.site.auth, who).closed:  # an older version ended nothing on closing
+        site, by = request.site, request.acting_user
+        with suppress(SQLAlchemyError), change(site.office, by, request.now) as tx:
+            handover.end_access(tx, departure_of(tx.connection, request, who))
     accounts.set_closed(request.site.auth, who, False, request.acting_user, request.now)
     _copy_closed(request)
     return request.redirect(f"/office/people/{who}")
+
+
+def _review(
+    request: PageRequest, who: str, *, roles: frozenset[Role] | None = None, closing: bool = False
+) -> None:
+    """Show first what somebody holds, if the form asks for that and the office's database works."""
+    with suppress(SQLAlchemyError), request.site.office.connect() as connection:
+        departure = departure_of(connection, request, who, roles=roles, closing=closing)
+        handover.review(connection, departure)
+
+
+def _hand_over(
+    request: PageRequest, who: str, *, former_roles: frozenset[Role] = frozenset()
+) -> None:
+    """If the office's database fails, what is left stays on the person's page of holdings."""
+    try:
+        with change(request.site.office, request.acting_user, request.now) as tx:
+            tx.request = request
+            departure = departure_of(tx.connection, request, who)
+            before = replace(departure.before, roles=departure.before.roles | former_roles)
+            handover.hand_over(tx, replace(departure, before=before))
+    except SQLAlchemyError:
+        log.warning("what an account holds could not be handed over", exc_info=True)
 
 
 def _copy_closed(request: PageRequest) -> None:

@@ -2,8 +2,9 @@
 
 from datetime import timedelta
 
-from office.accounts import account_views, device_views, today
+from office.accounts import account_views, device_views, holding_views, holdings, today
 from office.accounts.device_views import PATH as DEVICES
+from office.kit.holdings.handover import FIELDS, with_review
 from office.kit.jobs import JobKind
 from office.kit.rights.closed_accounts import refresh_closed_accounts
 from office.kit.roles import ADMINISTRATOR, OFFICE, OPERATORS, TECHNICAL
@@ -12,7 +13,14 @@ from office.kit.slice import Area, Entry, Page, Slice
 
 SLICE = Slice(
     pages=[
-        Page("/office/people/{person}/{act}", ADMINISTRATOR, post=account_views.act),
+        Page("/office/people/{person}/{act}", ADMINISTRATOR, post=account_views.act, fields=FIELDS),
+        Page(
+            "/office/people/{person}/holdings",
+            ADMINISTRATOR,
+            holding_views.page,
+            with_review(holding_views.save),
+            FIELDS,
+        ),
         Page(DEVICES, OFFICE, get=device_views.index),
         Page("/office/devices/unlock", OPERATORS, post=device_views.unlock),
         Page("/office/devices/bind", OPERATORS, post=device_views.bind),
@@ -49,4 +57,6 @@ SLICE = Slice(
     ],
     today=today.today,
     manual="roster",
+    notice_outdated=holdings.notice_outdated,
+    holdings=holdings.HOLDINGS,
 )

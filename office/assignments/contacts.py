@@ -11,6 +11,7 @@ from office.assignments.tables import contacts
 from office.kit.changes import Change, history
 from office.kit.rights.actors import deputy_in_force, people_in_units, post_is_staffed
 from office.kit.rights.closed_accounts import account_is_open
+from office.kit.rights.departures import has_left, office_staff
 from office.kit.rights.tables import deputy, post, unit
 
 
@@ -38,9 +39,21 @@ def earlier_address(connection: Connection, name: str) -> str:
 
 def people_of_lead(connection: Connection, item: Mapping[Any, Any], now: int) -> list[str]:
     """Return the item's named `person` with their deputies, or else everybody in its `unit`."""
-    if item["person"] and (people := with_deputies(connection, item["person"], now)):
-        return people
-    return people_in_units(connection, unit.c.id == item["unit"], now)
+    members = people_in_units(connection, unit.c.id == item["unit"], now)
+    ended = select(post.c.id).filter_by(person=item["person"], unit=item["unit"])
+    if not item["person"] or (item["person"] not in members and connection.scalar(ended.limit(1))):
+        return members  # nobody is named, or that person has left the unit
+    return with_deputies(connection, item["person"], now) or members
+
+
+def people_of_assigner(connection: Connection, item: Mapping[Any, Any], now: int) -> list[str]:
+    """Return the item's `assigner` with their deputies, or the Office if the assigner has left."""
+    if not item["assigner"]:
+        return []
+    left = has_left(literal(item["assigner"]), item["told_on"], localtime(now).date())
+    if connection.scalar(select(left)):
+        return office_staff(connection, None, now)
+    return with_deputies(connection, item["assigner"], now)
 
 
 def is_reachable(connection: Connection, item: Mapping[Any, Any], now: int) -> bool:

@@ -11,7 +11,7 @@ from sqlalchemy import Column, ColumnElement, Connection, RowMapping, Select, Ta
 
 from hub.web.access import Allowed
 from hub.web.requests import PageRequest
-from office.assignments.contacts import people_of_lead
+from office.assignments.contacts import people_of_assigner, people_of_lead
 from office.assignments.links import Links
 from office.kit.changes import Change
 from office.kit.registry import active_slices, slices
@@ -43,7 +43,8 @@ class Reminders(Struct, frozen=True, kw_only=True):
     """When and how a body is reminded of its items of one kind."""
 
     # The items whose clock runs, with `id`, `code`, `body`, `unit`, `due`, `told_on` (when the body
-    # learnt that deadline), `subject` (what its link opens) and `assigner` (an account).
+    # learnt that deadline), `subject` (what its link opens) and, for the default `assigners`,
+    # `assigner` (an account).
     items: Select[Any]
     # The item's column in the table of sent reminders, beside `due`, `step`, `day`, `body` and
     # `reached`.
@@ -57,6 +58,7 @@ class Reminders(Struct, frozen=True, kw_only=True):
     links: Links
     mails: Table  # a `mail_table`, in which reminders for links wait for the morning
     recipients: Callable[[Connection, RowMapping, int], list[str]] = people_of_lead
+    assigners: Callable[[Connection, RowMapping, int], list[str]] = people_of_assigner
     # Takes a link's id and the time. Returns a line for its mail if the link cannot answer.
     link_note: Callable[[Connection, int, int], str] = lambda *_: ""
 

@@ -48,6 +48,7 @@ class Action(StrEnum):
     EXTENSION_ASKED = auto()
     INVALID = auto()  # a form came back to be corrected
     CLOSED = auto()  # used after it expired or was revoked
+    HANDED_OVER = auto()  # its `actor` answers for a copied link from now on
     MOVED_ON = auto()  # revoked because the work left the body
 
 

@@ -13,7 +13,7 @@ from sqlalchemy import select
 from db.engine import write
 from hub.clock import localtime
 from office.assignments import mail
-from office.assignments.contacts import heads_of, with_deputies
+from office.assignments.contacts import heads_of
 from office.assignments.kinds import Reminders, assignment_kinds
 from office.assignments.rules import CLOCK_LEAP, counts_as_sent, escalates, is_pressing
 from office.deadlines.reminder_days import step_due
@@ -144,9 +144,7 @@ def _escalate(
     """Notify the body's heads and the assigner, unless they got the reminder themselves."""
     first = items[0]
     paths = dict.fromkeys(heads_of(connection, first, localtime(now).date()), kind.path)
-    if first["assigner"]:
-        assigners = with_deputies(connection, first["assigner"], now)
-        paths |= dict.fromkeys(assigners, kind.assigner_path)
+    paths |= dict.fromkeys(kind.assigners(connection, first, now), kind.assigner_path)
     for person in sorted(paths.keys() - kind.recipients(connection, first, now)):
         notify(
             connection,

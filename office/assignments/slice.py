@@ -1,6 +1,6 @@
 """Registers the list of all that a body owes, and the job that reminds it."""
 
-from office.assignments import addresses, hooks, views
+from office.assignments import addresses, holdings, hooks, views
 from office.assignments.reminders import REMIND
 from office.kit.hooks import Section, Slot
 from office.kit.live.sockets import changes_page
@@ -35,9 +35,10 @@ SLICE = Slice(
         Section(Slot.UNITS, "assignments/addresses.html", "other_bodies", addresses.other_bodies),
         Section(Slot.UNIT, "assignments/addresses.html", "address_form", addresses.unit_section),
     ],
-    jobs=[REMIND],
+    jobs=[REMIND, holdings.REVOKE_LEFT],
     today=views.today,
     notice_outdated=hooks.notice_outdated,
     own_page=hooks.own_page,
     manual="doing-tasks",
+    holdings=holdings.HOLDINGS,
 )

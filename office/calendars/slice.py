@@ -2,7 +2,7 @@
 
 from hub.auth.service import Door
 from hub.web.access import ACCOUNT_HOLDERS, ANYBODY, SEAT_DOOR, STAFF_DOOR, Allowed
-from office.calendars import feed_views, views, week_views
+from office.calendars import feed_views, holdings, views, week_views
 from office.calendars.calendar_entries import calendar_entries
 from office.calendars.paths import LINES, OWN, PATH, SECRET_PATH, WEEK
 from office.calendars.permissions import COUNCIL_STAFF, KEEP, PARTICIPANTS, STAFF, WEEK_READERS
@@ -40,4 +40,5 @@ SLICE = Slice(
     ],
     calendar=calendar_entries,
     manual="calendar",
+    holdings=[holdings.MEETINGS, feed_views.FEEDS.holding("calendars.held_feed")],
 )

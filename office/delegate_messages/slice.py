@@ -2,7 +2,7 @@
 
 from hub.web.access import SEAT_DOOR
 from office.assignments.refusals import keeping_text
-from office.delegate_messages import delegate_views, today, views
+from office.delegate_messages import delegate_views, holdings, today, views
 from office.delegate_messages.access import CLERKS
 from office.delegate_messages.jobs import NOTIFY, REMIND
 from office.delegate_messages.question_views import question
@@ -54,4 +54,5 @@ SLICE = Slice(
     ],
     submission_tracks=[TRACK],
     manual="voter-messages",
+    holdings=[holdings.HOLDING],
 )

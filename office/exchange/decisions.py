@@ -139,7 +139,7 @@ def _close(tx: Change, package: Row[Any], state: State, reason: str) -> None:
         open = select(tasks).filter_by(subject=f"document:{package.incoming}").where(IS_OPEN)
         ending = tx.connection.execute(open).mappings().all()
         if tx.request and "dependents_shown" in tx.request.form:
-            ending = [task for task in ending if was_offered(tx.request, task)]
+            ending = [task for task in ending if was_offered(tx.connection, tx.request, task)]
         for task in ending:
             cancel(tx, task["id"], reason)
 

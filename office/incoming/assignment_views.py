@@ -19,6 +19,7 @@ from office.kit.notices import notify
 from office.kit.registry import active_slices
 from office.kit.rights import actor_of, may
 from office.kit.rights.actors import post_is_staffed
+from office.kit.rights.departures import has_left
 from office.kit.rights.tables import INSIDE_KINDS, post, unit
 from office.kit.today import Todo
 from office.registers.books import IN
@@ -117,6 +118,8 @@ def today(request: PageRequest) -> Iterator[Todo]:
     chores: dict[str, ColumnElement[bool]] = {"mine": given & (incoming.c.assignee == actor.person)}
     if may(actor, OVERSEE, None):
         chores["new"] = state == State.NEW
+        left = has_left(incoming.c.assignee, incoming.c.passed_on, request.today)
+        chores["unowned"] = given & left
     if may(actor, KEEP, None):
         late = incoming.c.due < localtime(request.now).date()
         chores["late"] = given & late & (incoming.c.assignee != actor.person)

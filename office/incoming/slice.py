@@ -1,6 +1,6 @@
 """The register of incoming papers."""
 
-from office.incoming import assignment_views, entry_views, lists, paper, signatures
+from office.incoming import assignment_views, entry_views, holdings, lists, paper, signatures
 from office.incoming.book import IMPORTER
 from office.incoming.tables import READ, incoming
 from office.kit.search.sources import TableSearch
@@ -35,4 +35,5 @@ SLICE = Slice(
     today=assignment_views.today,
     manual="registers",
     register_tabs=lists.tabs,
+    holdings=[holdings.HOLDING],
 )

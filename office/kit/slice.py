@@ -23,6 +23,7 @@ from hub.web.users import Site
 from office.kit.calendar_entries import CalendarEntry, CalendarQuery
 from office.kit.changes import Change
 from office.kit.connections import ServiceConnection
+from office.kit.holdings import Holding
 from office.kit.hooks import (
     ChecklistItem,
     DeliveryChannel,
@@ -149,6 +150,7 @@ class Slice(Struct, frozen=True, kw_only=True):
     # Called with a unit and its successor, inside the change that merges them, which may be undone.
     # Transfers the unit's open work, and returns the counts by catalogue key.
     merged: Callable[[Change, Row[Any], Row[Any]], Mapping[str, int]] | None = None
+    holdings: Sequence[Holding] = ()  # what a person can hold, and hands over on leaving
     # Yields the bodies of a day that can meet although they are no unit.
     teams: Callable[[Connection, date], Iterable[Body]] | None = None
     # Called with the keys of bodies. Yields the titles with which their next agenda starts.

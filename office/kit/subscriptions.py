@@ -1,20 +1,24 @@
 """Secret addresses from which a calendar app reads one person's events."""
 
 from base64 import urlsafe_b64encode
+from collections.abc import Iterator
 from typing import Any
 from urllib.parse import urlsplit
 
 from msgspec import Struct
-from sqlalchemy import BigInteger, Column, Row, Table, Text, select
+from sqlalchemy import BigInteger, Column, Connection, Row, Table, Text, select
 
 from db.tables import office
 from hub.auth import accounts
 from hub.auth.audit import AuditAction, entries_about
 from hub.auth.keys import new_token, token_digest
+from hub.catalogue import text
 from hub.web.links import qr_data_uri
+from hub.web.rendering import format_timestamp
 from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
+from office.kit.holdings import Departure, Held, Holding
 from office.kit.shortcuts import or_404
 
 
@@ -67,6 +71,24 @@ class Subscriptions(Struct, frozen=True):
         row = or_404(self._find(request, digest=token_digest(request.path["key"]).hex()))
         account = accounts.find(request.site.auth, row.person)
         return or_404(None if account.closed else account)
+
+    def holding(self, label: str) -> Holding:
+        """Declare the address as something that a person holds."""
+
+        def find(connection: Connection, departure: Departure) -> Iterator[Held]:
+            query = select(self.table.c.made_at).filter_by(person=departure.person)
+            for made_at in connection.scalars(query):
+                language, at = departure.request.user.language, format_timestamp(made_at)
+                title = text(language, "holdings.made_at", at=at)
+                yield Held(id="feed", title=title, lost=departure.keeps_nothing, otherwise="end")
+
+        def end(tx: Change, departure: Departure, _: str) -> None:
+            tx.connection.execute(self.table.delete().filter_by(person=departure.person))
+
+        columns = [self.table.c.person]
+        return Holding(
+            label=label, find=find, columns=columns, end=end, is_access=True, on_devices=True
+        )
 
     def _find(self, request: PageRequest, **values: str) -> Row[Any] | None:
         """Reopening an account does not bring back an address made before it was closed."""

@@ -26,7 +26,7 @@ from office.petitions.permissions import EVALUATE, KEEP
 from office.petitions.rules import Confirmation
 from office.petitions.store import OWN
 from office.petitions.tables import petitions
-from office.tasks.permissions import DECIDE
+from office.tasks.permissions import DECIDE, decides
 from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
@@ -105,7 +105,11 @@ def _undo(tx: Change, request: PageRequest) -> None:
         undo_verdict(tx, result[0])
         return
     for revision in done:
-        require(actor_of(request), _UNDONE_BY[revision.table], revision.after or revision.before)
+        actor, row = actor_of(request), revision.after or revision.before or {}
+        if revision.table != tasks.name:
+            require(actor, _UNDONE_BY[revision.table], row)
+        elif not decides(tx.connection, actor, row, request.today):
+            raise UserError("doors.no_page")
     tx.undo(result[0])
     for task in {entry.id for entry in done if entry.table == tasks.name}:
         voter_feedback.notify_undone(tx, task)

@@ -30,7 +30,7 @@ from office.petitions.permissions import EVALUATE, KEEP, READ
 from office.record.resolutions.articles import OPEN
 from office.record.resolutions.tables import resolutions
 from office.tasks import store
-from office.tasks.permissions import DECIDE
+from office.tasks.permissions import decides
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -153,7 +153,11 @@ def _disputed_task(request: PageRequest, results: list[Thread]) -> Work | None:
         (work for thread in results for work in thread.tasks if work.disputed),
     )
     with request.site.office.connect() as connection:
-        works = (work for work in disputed if may(actor, DECIDE, store.read(connection, work.id)))
+        works = (
+            work
+            for work in disputed
+            if decides(connection, actor, store.read(connection, work.id), request.today)
+        )
         return next(works, None)
 
 

@@ -13,7 +13,7 @@ from office.ledger.work import hear, work_for
 from office.petitions.evaluation.forms import Word
 from office.petitions.rules import has_number
 from office.tasks import notifications, operations, store
-from office.tasks.permissions import DECIDE
+from office.tasks.permissions import decides
 from office.tasks.rules import Status
 
 if TYPE_CHECKING:
@@ -48,9 +48,9 @@ def write_down(tx: Change, request: PageRequest) -> None:
 
 
 def reopen(tx: Change, request: PageRequest) -> None:
-    task = require(
-        actor_of(request), DECIDE, store.read(tx.connection, parse_id(request.form.get("task", "")))
-    )
+    task = store.read(tx.connection, parse_id(request.form.get("task", "")))
+    if not decides(tx.connection, actor_of(request), task, request.today):
+        raise UserError("doors.no_page")
     work = next(
         (entry for entry in work_for(tx.connection, [task["subject"]]) if entry.id == task["id"]),
         None,

@@ -9,10 +9,11 @@ from sqlalchemy import select
 from hub.auth import accounts
 from office.kit.changes import change
 from office.kit.formats import parse_id
-from office.kit.notices import NOTICES_PATH, notify
+from office.kit.notices import notify
 from office.kit.paging import paginate
 from office.kit.rendering import render
-from office.letters.permissions import has_permit
+from office.kit.rights.departures import notices_of
+from office.letters.permissions import has_permit, is_granted
 from office.letters.store import PATH
 from office.letters.tables import letters, looks, permits
 
@@ -40,9 +41,10 @@ def review(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         rows, paginator = paginate(connection, request, query)
         theirs = select(letters).where(letters.c.writer.in_({row.writer for row in rows}))
+        granted = connection.execute(select(permits).order_by(permits.c.at)).all()
         values = {
             "letters": {row.writer: row for row in connection.execute(theirs)},
-            "permits": connection.execute(select(permits).order_by(permits.c.at)).all(),
+            "permits": [row for row in granted if has_permit(connection, row.id, request.today)],
         }
     people = {account.person: account for account in accounts.list_accounts(request.site.auth)}
     shown = {"looks": rows, "paginator": paginator, "narrowed": narrowed}
@@ -54,9 +56,9 @@ def grant(request: PageRequest) -> Response:
     person = accounts.find(request.site.auth, request.form.get("person", "")).person
     with change(request.site.office, request.acting_user, request.now) as tx:
         has, wanted = has_permit(tx.connection, person), "revoke" not in request.form
+        if is_granted(tx.connection, person) and not (has and wanted):
+            tx.delete(permits, person)
         if wanted and not has:
             tx.insert(permits, id=person, granted_by=request.session.person, at=request.now)
-            notify(tx.connection, person, "letters.granted", tx.now, link=NOTICES_PATH)
-        elif has and not wanted:
-            tx.delete(permits, person)
+            notify(tx.connection, person, "letters.granted", tx.now, link=notices_of(tx, person))
     return request.redirect(LOOKS)

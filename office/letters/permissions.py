@@ -1,9 +1,13 @@
 """Who reads and handles letters. No role shows a denouncer: that takes a permit of its own."""
 
+from datetime import date, timedelta
+
 from sqlalchemy import Connection, select
 
+from hub.clock import localtime, machine_time
 from office.kit.rights import Policy
 from office.kit.rights.groups import DELEGATION_STAFF, LEADERS, OFFICE
+from office.kit.rights.tables import post, unit
 from office.kit.roles import ADMINISTRATOR
 from office.letters.tables import permits
 
@@ -11,7 +15,38 @@ READ = Policy(all=OFFICE | LEADERS, delegation=DELEGATION_STAFF)
 KEEP = Policy(all=OFFICE, delegation=OFFICE)
 GRANT = Policy(all=ADMINISTRATOR)
 REVIEW = Policy(all=ADMINISTRATOR | LEADERS)
+_GIVES_ACCESS = unit.c.kind.in_(("office", "standing", "delegation"))
+_DAY = timedelta(days=1)
 
 
-def has_permit(connection: Connection, person: str) -> bool:
+def is_granted(connection: Connection, person: str) -> bool:
+    """Return whether a permit is stored for somebody, even one that has lapsed."""
     return connection.scalar(select(permits.c.id).filter_by(id=person)) is not None
+
+
+def has_permit(connection: Connection, person: str, day: date | None = None) -> bool:
+    """Return whether a permit holds on a day, by default today.
+
+    It lapses for good when its holder leaves the Office, the Standing Committee or the delegation.
+    """
+    granted_at = connection.scalar(select(permits.c.at).filter_by(id=person))
+    if granted_at is None:
+        return False
+    day = day or localtime(machine_time()).date()
+    query = (
+        select(post, unit.c.last_day.label("unit_ends")).join_from(post, unit).where(_GIVES_ACCESS)
+    )
+    held = [
+        (row.unit, row.first_day, min(row.last_day or date.max, row.unit_ends or date.max))
+        for row in connection.execute(query.where(post.c.person == person))
+    ]
+    return all(
+        any(same == its_unit and first <= last + _DAY <= until for same, first, until in held)
+        for its_unit, _, last in held
+        if localtime(granted_at).date() <= last < day
+    )
+
+
+def permit_units(connection: Connection) -> set[int]:
+    """Return the units with whose posts a permit ends."""
+    return set(connection.scalars(select(unit.c.id).where(_GIVES_ACCESS)))

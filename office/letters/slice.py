@@ -8,6 +8,7 @@ from office.letters import (
     detail_views,
     entry_views,
     from_petition,
+    holdings,
     identity_views,
     lists,
     oversight,
@@ -78,4 +79,5 @@ SLICE = Slice(
     annulled=annulment.paper_voided,
     withdrawn=annulment.paper_voided,
     dependents=annulment.dependents,
+    holdings=[holdings.HOLDING],
 )

@@ -9,6 +9,7 @@ from sqlalchemy import select
 from hub.meeting.base import UserError
 from office.kit.jobs import enqueue
 from office.kit.notices import notify
+from office.kit.rights.departures import owner_or_clerks
 from office.news.public import PAGES
 from office.news.queries import PATH, article_of, edition_key, edition_of, is_on_portal
 from office.news.tables import State, drafts
@@ -70,7 +71,8 @@ def send_back(tx: Change, row: Row[Any], remark: str) -> None:
     if not remark:
         raise UserError("news.remark_needed")
     update(tx.connection, row.id, state=State.RETURNED, remark=remark)
-    notify(tx.connection, row.editor, "news.notice_returned", tx.now, link=f"{PATH}/{row.id}")
+    for person in owner_or_clerks(tx, row.editor):
+        notify(tx.connection, person, "news.notice_returned", tx.now, link=f"{PATH}/{row.id}")
 
 
 def approve(tx: Change, row: Row[Any], shows_at: int = 0) -> None:

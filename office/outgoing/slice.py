@@ -4,7 +4,7 @@ from msgspec.structs import replace
 
 from office.kit.search.sources import TableSearch
 from office.kit.slice import Area, Entry, Page, Slice
-from office.outgoing import annulment, entry_views, lists, numbers, paper, today
+from office.outgoing import annulment, entry_views, holdings, lists, numbers, paper, today
 from office.outgoing.queries import findable, hit_of
 from office.outgoing.tables import outgoing
 from office.registers.books import OUT, REFUSED
@@ -38,4 +38,5 @@ SLICE = Slice(
     manual="registers",
     made_secret=paper.forget,
     register_tabs=lists.tabs,
+    holdings=[holdings.HOLDING],
 )

@@ -13,14 +13,16 @@ from hub.auth import accounts
 from hub.catalogue import text
 from hub.meeting.base import UserError
 from hub.meeting.sitting.names import fold
+from hub.meeting.sitting.schedule import JOBS
 from hub.web.requests import PageRequest
 from office.kit.acts import submission_key
 from office.kit.changes import Change
 from office.kit.derived_columns import text_key
 from office.kit.formats import parse_id
+from office.kit.holdings.handover import leave_posts
 from office.kit.shortcuts import or_404
 from office.roster import operations, queries, rules
-from office.roster.accounts import change_roster, close_leavers, known_names
+from office.roster.accounts import change_roster, close_leavers, known_names, leavers
 from office.roster.forms import DatedForm, DelegateForm, EndForm, LeaveForm, PostForm
 from office.roster.person_views import detail, move_form, person_path
 from office.roster.rules import Delegate, Position
@@ -95,8 +97,11 @@ def edit(request: PageRequest) -> Response:
 
     def work(tx: Change) -> int:
         before = or_404(queries.delegates_on(tx.connection, form.day.data).get(mandate.person))
-        operations.update_delegate(tx, form.day.data, before, _apply(tx, form, shown, before))
+        after = _apply(tx, form, shown, before)
+        operations.update_delegate(tx, form.day.data, before, after)
         operations.retitle(tx, form.day.data, before)
+        if set(before.positions) - set(after.positions):
+            leave_posts(tx, mandate.person, form.day.data)
         return int(mandate.id)
 
     return _submit(request, form, "edit", work, mandate=mandate, groups=groups)
@@ -160,6 +165,7 @@ def move(request: PageRequest) -> Response:
         after = move_committee(before, form.source.data, form.body.data, title, bodies)
         operations.update_delegate(tx, day, before, after)
         operations.retitle(tx, day, before)
+        leave_posts(tx, mandate.person, day)
         return int(mandate.id)
 
     error = None
@@ -186,6 +192,7 @@ def end_post(request: PageRequest) -> Response:
         operations.end_post(tx, row, form.day.data)
         if before:
             operations.retitle(tx, form.day.data, before)
+        leave_posts(tx, mandate.person, form.day.data)
         return int(mandate.id)
 
     return _submit(request, form, "end", work, mandate=mandate, subject=f"{row.title}, {row.name}")
@@ -202,6 +209,10 @@ def leave(request: PageRequest) -> Response:
 
     def work(tx: Change) -> bool:
         operations.end_mandate(tx, mandate, form.day.data, form.reason.data)
+        site, person = request.site, mandate.person
+        roles = accounts.standing_roles(site.auth, person) | (site.roles_of(person) & JOBS)
+        closes = bool(closing) and person in leavers(tx.connection, request, [person])
+        leave_posts(tx, person, form.day.data, roles=roles, closing=closes)
         return True
 
     change_roster(request, work)

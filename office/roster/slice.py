@@ -2,6 +2,7 @@
 
 from functools import partial
 
+from office.kit.holdings.handover import FIELDS, with_review
 from office.kit.lists import update_saved_views
 from office.kit.roles import ADMINISTRATOR
 from office.kit.search.sources import ListSearch
@@ -44,7 +45,10 @@ SLICE = Slice(
         Page(f"{PATH}/undo", KEEPERS, post=views.undo),
         Page(f"{PATH}/{{id}}", READERS, get=delegate_views.to_person),
         Page(f"{PATH}/{{id}}/resume", KEEPERS, post=delegate_views.resume),
-        *(Page(PATH + path, KEEPERS, get=view, post=view) for path, view in _FORMS.items()),
+        *(
+            Page(PATH + path, KEEPERS, view, with_review(view), FIELDS)
+            for path, view in _FORMS.items()
+        ),
     ],
     entries=[
         Entry(

@@ -9,6 +9,7 @@ from office.kit.acts import ActionSummary, run_idempotent, submission_key, undoa
 from office.kit.confirm import confirm_action
 from office.kit.notices import notify
 from office.kit.rights import actor_of
+from office.kit.rights.departures import owner_or_clerks
 from office.kit.tables.cells import format_value
 from office.supervision import hooks, store
 from office.supervision.permissions import PATH, delegation_of, get_supervision, holds, managed_by
@@ -79,7 +80,7 @@ def remind(request: PageRequest) -> Response:
             "title": row["title"],
             "day": format_value(owed[1]),
         }
-        for person in sorted(leading or {row["owner"]}):
+        for person in sorted(leading or owner_or_clerks(tx, row["owner"])):
             notify(
                 tx.connection,
                 person,

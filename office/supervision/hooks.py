@@ -12,6 +12,7 @@ from office.deadlines.calculator import Deadlines
 from office.kit.hooks import Origin
 from office.kit.notices import notify
 from office.kit.rights.bodies import Body
+from office.kit.rights.departures import owner_or_clerks
 from office.supervision import replies, store
 from office.supervision.dossier import issued_as, say
 from office.supervision.permissions import PATH, delegation_of
@@ -55,7 +56,10 @@ def note_issue(tx: Change, id: int, kind: Kind, notation: str, day: date, owner:
         due = row["answers_due"] or Deadlines(tx.connection).due("supervision_answer", day).day
         tx.update(supervisions, id, answers_due=due)
         ask_bodies(tx, id, (day, due), owner)
-    people = {owner, *(entry["person"] for entry in delegation_of(tx.connection, id))}
+    people = {
+        *owner_or_clerks(tx, owner),
+        *(entry["person"] for entry in delegation_of(tx.connection, id)),
+    }
     payload = {"link": f"{PATH}/{id}", "number": notation, "title": row["title"]}
     for person in sorted(people - {"", tx.by.actor}):
         notify(tx.connection, person, "supervision.notice_issued", tx.now, **payload)

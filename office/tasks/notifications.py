@@ -4,24 +4,30 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from sqlalchemy import select
+
 from hub.clock import localtime
 from office.assignments.contacts import people_of_lead, with_deputies
 from office.assignments.rules import is_pressing
 from office.kit.notices import notify
 from office.kit.rights.actors import people_in_units
-from office.kit.rights.tables import unit
+from office.kit.rights.departures import office_staff, unit_heads
+from office.kit.rights.tables import post, unit
 from office.kit.tables.cells import format_value
 from office.kit.text import gist
 from office.tasks.doing.links import as_helper
 from office.tasks.doing.mail import mail_lead
+from office.tasks.permissions import giver_has_left
 from office.tasks.rules import OPEN
 from office.tasks.store import PATH, WORK, helpers_of
+from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
     from sqlalchemy import Connection
 
+    from hub.web.users import Site
     from office.kit.changes import Change
 
     Task = Mapping[Any, Any]
@@ -46,8 +52,23 @@ def notify_body(
 
 
 def notify_owner(tx: Change, task: Task, key: str, **more: Any) -> None:
-    people = set(with_deputies(tx.connection, task["owner"], tx.now)) - {tx.by.actor}
+    site = tx.request.site if tx.request else None
+    people = set(followers(tx.connection, task, tx.now, site)) - {tx.by.actor}
     _notify_people(tx.connection, sorted(people), PATH, task, key, tx.now, more)
+
+
+def followers(connection: Connection, task: Task, now: int, site: Site | None = None) -> list[str]:
+    """Return the giver and their deputies; if the giver has left, their head or else the Office."""
+    today = localtime(now).date()
+    query = select(tasks, giver_has_left(today).label("has_left")).where(tasks.c.id == task["id"])
+    row = connection.execute(query).one()
+    if not row.has_left:
+        return with_deputies(connection, row.owner, now)
+    if heads := list(connection.scalars(unit_heads(today).where(post.c.unit == row.owner_unit))):
+        return heads
+    if site and row.session in site.sessions.schedule().private:
+        return []  # the Office may not read it
+    return office_staff(connection, site, now)
 
 
 def facts_of(task: Task) -> dict[str, Any]:

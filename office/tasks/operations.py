@@ -16,6 +16,7 @@ from office.kit.derived_columns import derived_values, empty_text_values
 from office.kit.hooks import Origin
 from office.kit.rights import INSIDE, actor
 from office.kit.rights.bodies import Body
+from office.kit.rights.groups import GROUPS
 from office.tasks import notifications, store
 from office.tasks.detail.rules import status_after_reopening
 from office.tasks.rules import OPEN, UNDECIDED, ExtensionState, Source, Status, check_open, code_of
@@ -60,7 +61,7 @@ def enter(tx: Change, origin: Origin, new: NewTask, **more: object) -> int:
     )
     del row["lead"], row["helping"]
     row |= {"number": number, "code": code_of(number), "status": Status.NOT_DONE}
-    row |= {"owner": tx.by.actor, "owner_unit": _own_unit(tx), "first_due": new.due}
+    row |= giver(tx, tx.by.actor) | {"first_due": new.due}
     row["given_on"] = new.given_on or localtime(tx.now).date()
     return int(tx.insert(tasks, **row | more | derived_values(tasks, row)))
 
@@ -100,6 +101,14 @@ def reassign(
     notifications.notify_lead(
         tx.connection, store.read(tx.connection, task), "tasks.notice_given", tx.now
     )
+
+
+def change_giver(tx: Change, task: int, person: str) -> None:
+    """Let somebody else follow a task and decide on its reports, and tell them."""
+    row = store.read(tx.connection, task)
+    store.amend(tx, task, **giver(tx, person, row["owner_unit"]))
+    if row["owner"] != person:
+        notifications.notify_owner(tx, store.read(tx.connection, task), "tasks.notice_handed_over")
 
 
 def _record_missed_deadline(tx: Change, row: RowMapping, lead: Body, *, in_error: bool) -> None:
@@ -182,6 +191,8 @@ def lapse_extensions(tx: Change, task: int) -> None:
         tx.update(extensions, entry, state=ExtensionState.LAPSED)
 
 
-def _own_unit(tx: Change) -> int | None:
-    posts = actor(tx.connection, tx.by.actor, tx.now).posts
-    return next((post.unit for post in posts if post.role in INSIDE), None)
+def giver(tx: Change, person: str, preferred: int | None = None) -> dict[str, str | int | None]:
+    """Return the columns that name a giver and their unit. A group of delegates comes last."""
+    posts = [post for post in actor(tx.connection, person, tx.now).posts if post.role in INSIDE]
+    posts.sort(key=lambda post: (post.role in GROUPS, post.unit != preferred))
+    return {"owner": person, "owner_unit": posts[0].unit if posts else None}

@@ -2,29 +2,37 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
+from msgspec.structs import replace
 from sqlalchemy import select
 
-from hub.auth.posts import DELEGATION_POSTS
+from hub.auth.posts import DELEGATION_POSTS, HEADS
 from hub.meeting.base import UserError
 from office.kit.council.cached_sql import cached_sql
+from office.kit.council.workspace import call_in_workspace
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.rights import INSIDE, POST_HOLDERS, Policy, PostRole, may, permitted
+from office.kit.rights.departures import has_left, has_left_unit, unit_heads
 from office.kit.rights.groups import COMMITTEES, DELEGATION_STAFF, LEADERS, OFFICE
+from office.kit.rights.tables import post
 from office.tasks.rules import ExtensionState, Status
 from office.tasks.tables import extensions, helpers, tasks
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping
+    from datetime import date
+
     from sqlalchemy import ColumnElement, Connection, RowMapping
 
+    from hub.web.users import Site
     from office.kit.rights import Actor
 
 READ = Policy(all=OFFICE | LEADERS | INSIDE, delegation=DELEGATION_STAFF, meeting_column="session")
 GIVE = Policy(
     all=OFFICE | LEADERS | COMMITTEES, delegation=DELEGATION_STAFF, meeting_column="session"
 )
-# Whoever assigned it or their deputy; and those above them, since people leave.
+# Whoever assigned it or their deputy, and those above them. Check it with `decidable`.
 DECIDE = Policy(
     all=LEADERS | {PostRole.OFFICE_HEAD},
     mine=GIVE.all | DELEGATION_POSTS,
@@ -35,14 +43,68 @@ DECIDE = Policy(
 DECIDE_REFERRED = Policy(all=LEADERS, delegation=frozenset({PostRole.DELEGATION_HEAD}))
 # The lead's people, and whoever is named.
 LEAD = Policy(unit=POST_HOLDERS, mine=READ.all | POST_HOLDERS, owner_column="person")
+_OFFICE = Policy(all=OFFICE, meeting_column="session")
 _HELP = Policy(unit=POST_HOLDERS)
+
+
+@cached_sql
+def led_by(actor: Actor) -> ColumnElement[bool]:
+    """What `LEAD` gives somebody, less the work of the units that they have left."""
+    ended = select(post.c.unit).where(post.c.person == actor.person, post.c.last_day.is_not(None))
+    left = ended.where(post.c.unit.not_in([held.unit for held in actor.posts]))
+    return permitted(actor, LEAD, tasks) & (tasks.c.unit.is_(None) | tasks.c.unit.not_in(left))
+
+
+def leads(connection: Connection, actor: Actor, task: Mapping[Any, Any]) -> bool:
+    """Return whether somebody works on a task as its lead."""
+    query = select(tasks.c.id).filter_by(id=task["id"]).where(led_by(actor))
+    return connection.scalar(query) is not None
+
+
+@cached_sql
+def giver_has_left(day: date) -> ColumnElement[bool]:
+    left_unit = has_left_unit(tasks.c.owner, tasks.c.owner_unit, day)
+    return has_left(tasks.c.owner, tasks.c.given_on, day) | left_unit
+
+
+@cached_sql
+def with_inherited(actor: Actor, policy: Policy, day: date) -> ColumnElement[bool]:
+    """What a policy gives somebody, once leavers' tasks have gone to their head or the Office."""
+    headed = unit_heads(day).with_only_columns(post.c.unit)
+    has_no_head = tasks.c.owner_unit.is_(None) | tasks.c.owner_unit.not_in(headed)
+    own_units = headed.where(post.c.unit.in_([it.unit for it in actor.posts if it.role in HEADS]))
+    inherits = tasks.c.owner_unit.in_(own_units) | (has_no_head & permitted(actor, _OFFICE, tasks))
+    has_gone = giver_has_left(day)
+    above = permitted(actor, replace(policy, mine=frozenset()), tasks)
+    return above | (permitted(actor, policy, tasks) & ~has_gone) | (inherits & has_gone)
+
+
+def decidable(actor: Actor, day: date) -> ColumnElement[bool]:
+    return with_inherited(actor, DECIDE, day)
+
+
+def decides(connection: Connection, actor: Actor, task: Mapping[Any, Any], day: date) -> bool:
+    """Return whether somebody has the giver's rights to a task."""
+    query = select(tasks.c.id).filter_by(id=task["id"]).where(decidable(actor, day))
+    return connection.scalar(query) is not None
+
+
+def possible_givers(
+    site: Site, people: Iterable[Actor], task: Mapping[Any, Any]
+) -> tuple[str, ...]:
+    """Return those who could take the giver's place. A body's own task stays with that body."""
+    able = [who for who in people if call_in_workspace(task["workspace"], may, who, GIVE, None)]
+    schedule = site.sessions.schedule()
+    if task["session"] in schedule.private:
+        able = [who for who in able if schedule.roles_in(who.person, task["session"])]
+    return tuple(who.person for who in able)
 
 
 @cached_sql
 def assigned_to(actor: Actor) -> ColumnElement[bool]:
     """What somebody works on, as lead or in co-operation. A body outside sees nothing else."""
     helping = select(helpers.c.task).where(permitted(actor, _HELP, helpers))
-    own = permitted(actor, LEAD, tasks) | tasks.c.id.in_(helping)
+    own = led_by(actor) | tasks.c.id.in_(helping)
     return own & (tasks.c.status != Status.WITHDRAWN)
 
 
@@ -71,9 +133,9 @@ def get_readable(connection: Connection, actor: Actor, task: int) -> RowMapping:
     raise UserError("doors.no_page")
 
 
-def may_decide(connection: Connection, actor: Actor, task: RowMapping) -> bool:
+def may_decide(connection: Connection, actor: Actor, task: RowMapping, day: date) -> bool:
     """A request that is referred to the leaders is theirs, even from another body's meeting."""
-    if may(actor, DECIDE, task):
+    if decides(connection, actor, task, day):
         return True
     referred = select(extensions.c.id).filter_by(task=task["id"], state=ExtensionState.REFERRED)
     return may(actor, DECIDE_REFERRED, task) and connection.scalar(referred.limit(1)) is not None

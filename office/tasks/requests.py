@@ -77,7 +77,7 @@ def request_work(
     earlier = load_requests(tx.connection, [key]).get(key)
     if earlier is None or not (earlier.is_open or earlier.is_done):
         task = operations.give(tx, origin, new)
-        store.amend(tx, task, paper=paper, owner=owner or tx.by.actor)
+        store.amend(tx, task, paper=paper, **operations.giver(tx, owner or tx.by.actor))
         return task
     row = earlier.task
     if earlier.is_done:

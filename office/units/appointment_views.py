@@ -1,5 +1,6 @@
 """The forms of posts and deputies, and their undo."""
 
+from datetime import date, timedelta
 from typing import NamedTuple
 
 from sqlalchemy import Connection
@@ -11,6 +12,7 @@ from hub.meeting.base import UserError
 from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
 from office.kit.changes import Change
+from office.kit.holdings.handover import leave_posts
 from office.kit.lists import ListColumn
 from office.kit.register.history import format_history
 from office.kit.rendering import render
@@ -63,10 +65,20 @@ def save(kind: Kind, request: PageRequest) -> Response:
             appointments.appoint(tx, kind, form.data | {kind.parent.name: parent["id"]})
         if row and tx.logged_id:
             appointments.notify_of_change(tx, row["person"], unit)
+        if row and kind is POST and (day := _first_day_without(request, row, form)):
+            leave_posts(tx, row["person"], day)
         return int(unit["id"])
 
     unit = None if "check" in request.form else run_idempotent(request, work)
     return _to_unit(request, unit) if unit else edit(kind, request)
+
+
+def _first_day_without(request: PageRequest, row: Values, form: AppointmentForm) -> date | None:
+    """Return the first day without a post, if the form removes, shortens or demotes it."""
+    if "remove" in request.form or (row["rank"] == "head" and form.data["rank"] != "head"):
+        return request.today
+    last: date | None = form.data["last_day"]
+    return last + timedelta(days=1) if last and last < (row["last_day"] or date.max) else None
 
 
 def undo(request: PageRequest) -> Response:

@@ -7,9 +7,10 @@ from sqlalchemy import Connection, Table, select
 
 from hub.clock import localtime
 from office.kit.changes import Change
-from office.kit.notices import NOTICES_PATH, notify
+from office.kit.notices import notify
 from office.kit.rights import Policy
 from office.kit.rights.actors import deputy_in_force, post_in_force
+from office.kit.rights.departures import notices_of
 from office.kit.rights.tables import deputy, post, unit
 from office.units.forms import AppointmentForm, DeputyForm, PostForm
 from office.units.permissions import KEEP, NAME_DEPUTY
@@ -45,7 +46,9 @@ def appoint(tx: Change, kind: Kind, values: Values) -> int:
         values["person"],
         f"units.{kind.table.name}_given",
         tx.now,
-        link=f"/office/units/{its_post['unit']}" if opens_unit else NOTICES_PATH,
+        link=f"/office/units/{its_post['unit']}"
+        if opens_unit
+        else notices_of(tx, values["person"]),
         due=first,
         title=its_post["title"],
         unit=row_of(tx.connection, unit, its_post["unit"])["name"],
@@ -64,7 +67,8 @@ def remove(tx: Change, kind: Kind, id: int) -> None:
 
 def notify_of_change(tx: Change, person: str, its_unit: Values) -> None:
     """Tell somebody that what they were given is no longer as they were told."""
-    notify(tx.connection, person, "units.changed", tx.now, link=NOTICES_PATH, unit=its_unit["name"])
+    link = notices_of(tx, person)
+    notify(tx.connection, person, "units.changed", tx.now, link=link, unit=its_unit["name"])
 
 
 def unit_of(connection: Connection, kind: Kind, parent: Values) -> Values:

@@ -4,6 +4,7 @@ from functools import partial
 
 from msgspec.structs import replace
 
+from office.kit.holdings.handover import FIELDS, with_review
 from office.kit.register import register_slice
 from office.kit.slice import Area, Entry, Page
 from office.units import merger_views
@@ -14,7 +15,9 @@ from office.units.views import UNITS, detail
 
 
 def _form_page(path: str, kind: Kind) -> Page:
-    return Page(path, kind.policy.allowed, get=partial(edit, kind), post=partial(save, kind))
+    return Page(
+        path, kind.policy.allowed, partial(edit, kind), with_review(partial(save, kind)), FIELDS
+    )
 
 
 _REGISTER = register_slice(UNITS, Area.SETTINGS)

@@ -19,7 +19,7 @@ def remember_figures(site: Site) -> None:
 
 def add_demo_keys(site: Site) -> None:
     """Nobody knows these keys: a demonstration may be reachable from outside."""
-    with change(site.office, ActingUser("", ""), site.now()) as tx:
+    with change(site.office, ActingUser("QT01", ""), site.now()) as tx:
         keys.add(tx, keys.new_secret(), "Nền tảng báo cáo số của tỉnh", keys.Purpose.DATA)
         keys.add(tx, keys.new_secret(), "Ứng dụng Công dân số", keys.Purpose.OPEN311)
 

@@ -6,19 +6,43 @@ import secrets
 from enum import StrEnum, auto
 from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Text, func, select
 
+from hub.auth.posts import PostRole
+from hub.clock import localtime, machine_time
 from office.centre.api_keys.tables import api_keys
 from office.feedback.identity import digest_of
 from office.feedback.store import today_of
+from office.kit.database.tables import changed_rows, changes
+from office.kit.rights import Policy, actor_of
+from office.kit.rights.closed_accounts import account_is_open
+from office.kit.rights.departures import unit_heads
+from office.kit.rights.tables import post
+from office.kit.roles import ADMINISTRATOR
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from datetime import date
+
+    from sqlalchemy import ColumnElement, Connection, RowMapping
 
     from office.kit.changes import Change
+    from office.kit.rights import Actor
 
 ENDING = 4  # characters by which a person tells keys apart
 USUAL_AN_HOUR, MOST_AN_HOUR = 600, 100_000
+KEEP = Policy(all=ADMINISTRATOR | {PostRole.OFFICE_HEAD})
+
+MAKER = (
+    select(changes.c.actor)
+    .join_from(changed_rows, changes)
+    .where(
+        changed_rows.c.table_name == api_keys.name,
+        changed_rows.c.row_id == api_keys.c.id.cast(Text),
+    )
+    .order_by(changes.c.id)
+    .limit(1)
+    .scalar_subquery()
+)
 
 
 class Purpose(StrEnum):
@@ -34,10 +58,35 @@ def new_secret() -> str:
 
 def add(tx: Change, secret: str, name: str, purpose: str, an_hour: int = USUAL_AN_HOUR) -> int:
     kept = {"digest": digest_of(secret), "ending": secret[-ENDING:], "made_on": today_of(tx)}
-    return int(tx.insert(api_keys, name=name, purpose=purpose, an_hour=an_hour, **kept))
+    owner = {"owner": tx.by.actor, "owner_unit": tx.request and unit_of(actor_of(tx.request))}
+    return int(tx.insert(api_keys, name=name, purpose=purpose, an_hour=an_hour, **kept, **owner))
+
+
+def holder() -> ColumnElement[str]:
+    """Select who answers for a key: its owner, or the maker of an older one."""
+    return func.coalesce(api_keys.c.owner, MAKER)
+
+
+def unit_of(who: Actor) -> int | None:
+    """Return the Office, if only a post as its head lets somebody keep keys."""
+    heads = (held.unit for held in who.posts if held.role in KEEP.all and held.holder == who.person)
+    return None if who.roles & KEEP.all else next(heads, None)
+
+
+def has_lapsed(day: date) -> ColumnElement[bool]:
+    """Match the keys whose owner's account is closed, or who no longer heads the Office."""
+    heads = unit_heads(day).where(post.c.person == api_keys.c.owner).correlate(api_keys)
+    has_stepped_down = (
+        api_keys.c.owner_unit.is_not(None)
+        & ~heads.where(post.c.unit == api_keys.c.owner_unit).exists()
+    )
+    return api_keys.c.owner.is_not(None) & (~account_is_open(api_keys.c.owner) | has_stepped_down)
 
 
 def valid(connection: Connection, secret: str, purpose: Purpose) -> RowMapping | None:
     """Read for every request, so that revoking takes effect at once."""
     wanted = {"digest": digest_of(secret.strip()), "purpose": purpose, "revoked_on": None}
-    return connection.execute(select(api_keys).filter_by(**wanted)).mappings().first()
+    query = (
+        select(api_keys).filter_by(**wanted).where(~has_lapsed(localtime(machine_time()).date()))
+    )
+    return connection.execute(query).mappings().first()

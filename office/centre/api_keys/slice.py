@@ -1,13 +1,8 @@
 """Registers the page of keys."""
 
-from hub.auth.posts import PostRole
-from office.centre.api_keys import views
-from office.kit.rights import Policy
-from office.kit.roles import ADMINISTRATOR
+from office.centre.api_keys import holdings, views
+from office.centre.api_keys.keys import KEEP
 from office.kit.slice import Area, Entry, Page, Slice
-
-KEEP = Policy(all=ADMINISTRATOR | {PostRole.OFFICE_HEAD})
-
 
 SLICE = Slice(
     pages=[
@@ -25,4 +20,5 @@ SLICE = Slice(
         )
     ],
     manual="feedback-setup",
+    holdings=[holdings.HOLDING],
 )

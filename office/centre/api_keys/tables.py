@@ -1,6 +1,6 @@
 """Only the digest of a key is kept. A revoked key stays, so that the list tells the past."""
 
-from sqlalchemy import Column, Date, Index, Integer, Table
+from sqlalchemy import Column, Date, Index, Integer, Table, Text
 
 from db.tables import office
 from office.kit.derived_columns import text_columns
@@ -13,6 +13,9 @@ api_keys = Table(
     Column("an_hour", Integer, nullable=False),
     Column("made_on", Date, nullable=False),
     Column("revoked_on", Date),
+    # Who answers for it. An older key has nobody here, and its maker is in the change log.
+    Column("owner", Text),
+    Column("owner_unit", Integer),  # the Office, if they hold it only as its head
     Index("ix_api_key_digest", "digest", unique=True),
     sqlite_autoincrement=True,
 )

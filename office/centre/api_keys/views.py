@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
+from hub.auth import accounts
 from office.centre.api_keys import keys
 from office.centre.api_keys.tables import api_keys
 from office.feedback import store
@@ -41,12 +42,15 @@ class KeyForm(Form):
 
 def every(request: PageRequest, form: KeyForm | None = None, secret: str = "") -> Response:
     order = api_keys.c.revoked_on.is_not(None), api_keys.c.id.desc()
+    lapsed = keys.has_lapsed(request.today).label("has_lapsed")
+    query = select(api_keys, keys.MAKER.label("maker"), keys.holder().label("holder"), lapsed)
     with request.site.office.connect() as connection:
-        rows = connection.execute(select(api_keys).order_by(*order).limit(SHOWN)).all()
+        rows = connection.execute(query.order_by(*order).limit(SHOWN)).all()
     again = "again" in request.query
     values = {"rows": rows, "secret": secret, "portal": request.site.auth.settings.portal_url}
+    names = accounts.names(request.site.auth)
     form = form or KeyForm(request.user.language)
-    return render(request, "api_keys/page.html", form=form, again=again, **values)
+    return render(request, "api_keys/page.html", form=form, again=again, names=names, **values)
 
 
 def make(request: PageRequest) -> Response:

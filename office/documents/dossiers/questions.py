@@ -21,6 +21,7 @@ from office.documents.rules import State
 from office.documents.tables import documents, openings, pages, renditions, versions
 from office.kit.acts import run_idempotent
 from office.kit.notices import notify
+from office.kit.rights.departures import owner_or_clerks
 from office.kit.search.index import index
 from office.kit.tables.cells import tidy
 from office.session.access import get_session
@@ -92,7 +93,8 @@ def _return(tx: Change, request: PageRequest, _: Paper, row: Version) -> list[st
     if row.author != tx.by.actor:
         # Without title or reason: a notice is mailed, and the paper may be for a closed sitting.
         link = paths.item_path(row.session, row.item)
-        notify(tx.connection, row.author, "dossiers.returned_notice", tx.now, link=link)
+        for person in owner_or_clerks(tx, row.author):
+            notify(tx.connection, person, "dossiers.returned_notice", tx.now, link=link)
     return []
 
 

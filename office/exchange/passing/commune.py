@@ -20,6 +20,7 @@ from office.kit.confirm import MAX_REASON_LENGTH
 from office.kit.council.profile import current_profile
 from office.kit.council.workspace import COUNCIL_WORK
 from office.kit.notices import notify
+from office.kit.rights.departures import owner_or_clerks
 from office.kit.tables.cells import format_value
 from office.petitions import store
 from office.petitions.answering.notifications import people_of
@@ -181,7 +182,7 @@ def _notify(tx: Change, sent: Row[Any], key: str) -> None:
     petition = store.read(tx.connection, sent.petition)
     committee = people_of(tx.connection, petition["committee_unit"], tx.now)
     link, code = f"{store.PATH}/{sent.petition}", petition["code"]
-    for person in dict.fromkeys((sent.owner, *committee)):
+    for person in dict.fromkeys((*owner_or_clerks(tx, sent.owner), *committee)):
         notify(tx.connection, person, key, tx.now, link=link, code=code, body=sent.body)
 
 

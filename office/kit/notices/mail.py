@@ -192,7 +192,7 @@ def _send_entries(job: Job, box: Row[Any], entries: Sequence[Entry], by_pin: boo
         for entry in entries
     ]
     # A delegate has no office pages.
-    if not all(entry.link.startswith(TABLET_PATH) for entry in entries):
+    if not all(entry.link.startswith((TABLET_PATH, "/account")) for entry in entries):
         paragraphs.append(_footer(job, box.language, OWN_PATH if by_pin else PATH))
     several = text(box.language, "notices.digest", count=len(entries))
     _send(job, box.address, several if entries[1:] else entries[0].headline, paragraphs)

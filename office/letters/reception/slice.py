@@ -13,6 +13,7 @@ from office.kit.slice import Area, Entry, Page, Slice
 from office.letters.permissions import KEEP, READ
 from office.letters.reception import (
     day_views,
+    holdings,
     recording,
     register_views,
     schedule_views,
@@ -78,4 +79,5 @@ SLICE = Slice(
     today=today,
     calendar=calendar_entries,
     manual="letters",
+    holdings=[holdings.HOLDING],
 )

@@ -11,6 +11,7 @@ from hub.meeting.base import UserError
 from office.kit.changes import revisions
 from office.kit.files.attachments import attach
 from office.kit.notices import notify
+from office.kit.rights.departures import owner_or_clerks
 from office.kit.text import gist
 from office.outgoing import operations as papers
 from office.outgoing.tables import outgoing
@@ -90,8 +91,8 @@ def decline(tx: Change, petition: Mapping[Any, Any], reason: str) -> None:
     sender = tx.connection.scalar(select(outgoing.c.owner).filter_by(id=petition["transfer"]))
     path, facts = f"{store.PATH}/{petition['id']}/triage", facts_of([petition])
     facts["reason"] = gist(reason)
-    person = sender or petition["owner"]
-    notify(tx.connection, person, "answering.notice_declined", tx.now, link=path, **facts)
+    for person in owner_or_clerks(tx, sender or petition["owner"]):
+        notify(tx.connection, person, "answering.notice_declined", tx.now, link=path, **facts)
 
 
 def take_back(tx: Change, change: int) -> int:

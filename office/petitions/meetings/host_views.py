@@ -15,6 +15,7 @@ from office.kit.formats import parse_id
 from office.kit.notices import notify
 from office.kit.rendering import render
 from office.kit.rights.actors import post_is_staffed
+from office.kit.rights.departures import owner_or_clerks
 from office.kit.rights.tables import post, unit
 from office.kit.tables.cells import tidy
 from office.petitions.directory import Directory
@@ -89,5 +90,6 @@ def _confirm(tx: Change, request: PageRequest) -> bool:
     key = "meetings.notice_declined" if declines else "meetings.notice_confirmed"
     if declines and (reason := within(tidy(request.form.get("why", "")), 200)):
         key, facts["why"] = "meetings.notice_declined_why", reason
-    notify(tx.connection, row.owner, key, tx.now, **facts)
+    for person in owner_or_clerks(tx, row.owner):
+        notify(tx.connection, person, key, tx.now, **facts)
     return True

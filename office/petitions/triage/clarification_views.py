@@ -16,6 +16,7 @@ from office.kit.notices import notify
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.kit.rights.actors import post_is_staffed
+from office.kit.rights.departures import owner_or_clerks
 from office.kit.rights.groups import GROUPS
 from office.kit.rights.tables import post, unit
 from office.petitions import store
@@ -87,9 +88,10 @@ def _note(request: PageRequest, words: str, tx: Change) -> int:
     tx.connection.execute(questions.update().filter_by(petition=row["id"]).values(reply=words))
     if asked.owner != tx.by.actor:
         link = f"{store.PATH}/{row['id']}{'/triage' if is_free(row) else '/reply'}"
-        notify(
-            tx.connection, asked.owner, "triage.notice_reply", tx.now, link=link, code=row["code"]
-        )
+        for person in owner_or_clerks(tx, asked.owner):
+            notify(
+                tx.connection, person, "triage.notice_reply", tx.now, link=link, code=row["code"]
+            )
     return int(row["id"])
 
 

@@ -11,6 +11,7 @@ from hub.meeting.sitting import names
 from hub.meeting.sitting.namesakes import with_apart
 from hub.web.rendering import format_timestamp, translate_name
 from office.kit.download import download, make_file
+from office.kit.holdings.handover import sign_out_devices
 from office.kit.rendering import paper_mark, render
 from office.session.access import SessionContext, get_session
 from office.session.people.card_data import PrintedCard, Printing, print_cards
@@ -47,6 +48,8 @@ def issue(request: PageRequest) -> Response:
     # Printed before it is in force: if printing failed, the earlier cards would still be good.
     sheets = _sheets(request, context, chosen, new_cards, known)
     cards.store(request.site.auth, new_cards, request.acting_user, request.now, earlier.mark)
+    for person in chosen if "sign_out" in request.form else ():
+        sign_out_devices(request, person.id)
     name = f"the-ky-hop-{context.number}.pdf" if request.user.language == "vi" else "cards.pdf"
     return download(request, sheets, name)
 
@@ -68,6 +71,7 @@ def _ask_first(
         lacking=[person for person in chosen if person.id not in earlier.people],
         instead_of=earlier.mark,
         what=request.form["what"],
+        sign_out="sign_out" in request.form,
     )
 
 

@@ -95,6 +95,10 @@ class LeadForm(Form):
         in_force(field, field.data, self.directory, self.today)
 
 
+class GiverForm(Form):
+    owner = NameField("detail.new_owner", required=True)
+
+
 class CorrectionForm(Form):
     title = LongTextField("detail.title", required=True)
     product = TextField("detail.product", longest=1000, width=6)

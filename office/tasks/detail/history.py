@@ -27,7 +27,10 @@ COLUMNS = (
     ListColumn("due", "detail.due"),
     ListColumn("due_basis", "detail.due_basis"),
     ListColumn("body", "detail.lead"),
-    *(ListColumn(value, f"detail.{value}") for value in ("person", "title", "product", "amount")),
+    *(
+        ListColumn(value, f"detail.{value}")
+        for value in ("owner", "person", "title", "product", "amount")
+    ),
     ListColumn("amount_of", "detail.amount_of"),
     ListColumn("amount_done", "detail.amount_done"),
     ListColumn("source_title", "detail.origin"),
@@ -88,7 +91,7 @@ def _lines(
         yield "detail.helping", str(after["former"]), str(after["present"])
     elif revision.table == tasks.name:
         for label, old, new in differences(revision, COLUMNS, language):
-            shown = names if label == "detail.person" else {}
+            shown = names if label in ("detail.owner", "detail.person") else {}
             yield label, shown.get(old, old), shown.get(new, new)
     for name in ("remark", "verdict"):
         if after.get(name) and after[name] != before.get(name) and not revision.undoes:

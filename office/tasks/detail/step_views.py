@@ -11,11 +11,11 @@ from office.kit.acts import run_idempotent, submission_key, undoable_changes
 from office.kit.acts.tables import action_batches
 from office.kit.notices.tables import notice
 from office.kit.rendering import render
-from office.kit.rights import actor_of, require
+from office.kit.rights import actor_of
 from office.tasks import notifications, store
 from office.tasks.detail.history import revisions_of
 from office.tasks.detail.steps import STEPS, Step, get_task, matter_of
-from office.tasks.permissions import DECIDE
+from office.tasks.permissions import decides
 from office.tasks.review.queries import review_of
 from office.tasks.rules import Status
 from office.tasks.store import PATH, WORK
@@ -81,17 +81,22 @@ def just_taken(
 
 def undo(request: PageRequest) -> Response:
     def work(tx: Change) -> int:
-        task = require(actor_of(request), DECIDE, get_task(tx.connection, request))
+        task = get_task(tx.connection, request)
         taken = just_taken(
             tx.connection, request.form.get("undo", ""), request.session.person, task["id"]
         )
         if taken is None:
             raise UserError("data.undone")
+        # Who has handed a task over no longer decides on it, but may take that back.
+        if taken[0] != "hand_over" and not decides(
+            tx.connection, actor_of(request), task, request.today
+        ):
+            raise UserError("doors.no_page")
         # A later request or report may rest on the decision without touching its rows.
         if any(revision.change > taken[1] for revision in revisions_of(tx.connection, task["id"])):
             raise UserError("data.changed_since")
         _unsay(tx, task["id"], tx.undo(taken[1])[0].at)
-        if taken[0] not in ("refer", "correct", "keep"):
+        if taken[0] not in ("refer", "correct", "keep", "hand_over"):
             restored = store.read(tx.connection, task["id"])
             notifications.notify_lead(tx.connection, restored, "tasks.notice_undone", tx.now)
         return int(task["id"])

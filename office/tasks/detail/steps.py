@@ -13,6 +13,7 @@ from hub.clock import localtime
 from hub.meeting.base import UserError
 from office.kit.formats import format_number, parse_id
 from office.kit.forms import Form
+from office.kit.holdings.departure import departure_of
 from office.kit.rights import actor_of, may
 from office.kit.rights.actors import people_in_units
 from office.kit.rights.bodies import Body
@@ -26,6 +27,7 @@ from office.tasks.detail.forms import (
     AmountForm,
     CorrectionForm,
     DayForm,
+    GiverForm,
     LeadForm,
     ReasonForm,
     RedatingForm,
@@ -39,6 +41,7 @@ from office.tasks.permissions import (
     DECIDE_REFERRED,
     get_readable,
     may_decide,
+    possible_givers,
 )
 from office.tasks.review import operations as review_operations
 from office.tasks.review.forms import UpdateForm
@@ -77,7 +80,7 @@ def get_task(connection: Connection, request: PageRequest) -> RowMapping:
 
 def matter_of(connection: Connection, request: PageRequest, step: Step) -> Matter:
     task = get_task(connection, request)
-    if not may_decide(connection, actor_of(request), task):
+    if not may_decide(connection, actor_of(request), task, request.today):
         raise UserError("detail.not_yours")
     if step.about is None:
         return Matter(task, task)
@@ -119,6 +122,14 @@ def _lead_form(connection: Connection, request: PageRequest, matter: Matter) -> 
     form.lead.choices = {str(id): name for id, name in rows}
     if not store.has_missed_deadline(connection, matter.task, request.today):
         del form["missed"]
+    return form
+
+
+def _giver_form(connection: Connection, request: PageRequest, matter: Matter) -> Form:
+    form = GiverForm(request.user.language, request.form or None)
+    present = departure_of(connection, request, matter.task["owner"])
+    able = possible_givers(request.site, present.colleagues.values(), matter.task)
+    form.owner.choices = {person: f"{present.names[person]} ({person})" for person in able}
     return form
 
 
@@ -198,6 +209,10 @@ def _reassign(tx: Change, matter: Matter, typed: Typed) -> None:
     operations.reassign(tx, matter.task["id"], lead, in_error=typed.get("missed") == IN_ERROR)
 
 
+def _change_giver(tx: Change, matter: Matter, typed: Typed) -> None:
+    operations.change_giver(tx, matter.task["id"], typed["owner"])
+
+
 def _correct(tx: Change, matter: Matter, typed: Typed) -> None:
     task = matter.task
     own = {name: typed[name] for name in ("product", "amount", "amount_of")}
@@ -275,6 +290,7 @@ STEPS = {
     "correct": Step(_correction_form, _correct),
     "redate": Step(_redating_form, _redate),
     "reassign": Step(_lead_form, _reassign),
+    "hand_over": Step(_giver_form, _change_giver),
     "withdraw": Step(_withdrawal_form, _withdraw),
     "give_up": Step(_REASON, _give_up),
     "reopen": Step(_REASON, _reopen),

@@ -24,7 +24,7 @@ from office.tasks.doing.link_views import reach_of
 from office.tasks.erased import erased_titles
 from office.tasks.escalation.steps import ladder_of
 from office.tasks.links import body_link, list_link
-from office.tasks.permissions import DECIDE_REFERRED, assigned_to, may_decide
+from office.tasks.permissions import DECIDE_REFERRED, assigned_to, giver_has_left, may_decide
 from office.tasks.reminders.absence import warning
 from office.tasks.reminders.record import reminders_of
 from office.tasks.review.queries import review_of
@@ -58,6 +58,9 @@ def one(request: PageRequest) -> Response:
             "away": warning(connection, language, task["unit"], task["person"], task["due"]),
             "reach": reach_of(connection, request, task),
             "reminders": reminders_of(connection, task["id"], request.today),
+            "giver_has_left": connection.scalar(
+                select(giver_has_left(request.today)).where(tasks.c.id == task["id"])
+            ),
             "works": connection.scalar(query) is not None,
             "is_correctable": store.is_correctable(connection, task),
         }
@@ -85,7 +88,7 @@ def _decisions(
     newest = sent.order_by(reports.c.day.desc(), reports.c.id.desc())
     rows, requests = (connection.execute(entry).mappings().all() for entry in (newest, query))
     request = next((row for row in requests if row["state"] in UNDECIDED), None)
-    decides = may_decide(connection, actor_of(page_request), task)
+    decides = may_decide(connection, actor_of(page_request), task, page_request.today)
     leads = decides and may(actor_of(page_request), DECIDE_REFERRED, task)
     rights = {"decides": decides, "leads": leads}
     offered = rules.extension_steps(request["state"], task["source"], **rights) if request else ()

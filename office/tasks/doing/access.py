@@ -16,13 +16,12 @@ from hub.web.requests import PageRequest
 from office.assignments.links import link_holder
 from office.kit.formats import parse_id
 from office.kit.rendering import render
-from office.kit.rights import Actor, Policy, actor_of, may, require
+from office.kit.rights import Actor, Policy, actor_of, require
 from office.kit.rights.groups import OFFICE
-from office.tasks import store
+from office.tasks import permissions, store
 from office.tasks.doing.links import LINKS
 from office.tasks.doing.personal_links import body_served
 from office.tasks.doing.roles import Hold, hold_of
-from office.tasks.permissions import LEAD
 from office.tasks.store import OWN, PATH, WORK
 from office.tasks.tables import tasks
 
@@ -85,7 +84,7 @@ def own_actor(request: PageRequest) -> Actor:
 def _signed_in(request: PageRequest, connection: Connection, task: RowMapping) -> Doer:
     by_pin = request.user.path.startswith(OWN)
     actor = own_actor(request) if by_pin else actor_of(request)
-    leads, units = partial(may, actor, LEAD), {post.unit for post in actor.posts}
+    leads, units = partial(permissions.leads, connection, actor), {post.unit for post in actor.posts}
     if hold := hold_of(connection, task, leads, lambda helper: helper["unit"] in units):
         home = f"{OWN if by_pin else WORK}/{task['id']}"
         return Doer(ask=request, by=request.acting_user, hold=hold, home=home)
@@ -94,7 +93,7 @@ def _signed_in(request: PageRequest, connection: Connection, task: RowMapping) -
 
 def _on_paper(request: PageRequest, connection: Connection, task: RowMapping) -> Doer:
     name = request.query.get("body") or task["body"]
-    if name == task["body"] and may(actor_of(request), LEAD, task):
+    if name == task["body"] and permissions.leads(connection, actor_of(request), task):
         return _signed_in(
             request, connection, task
         )  # as a paper, they could accept their own report

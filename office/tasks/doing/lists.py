@@ -8,13 +8,13 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import exists, select
 
 from office.assignments.kinds import Worklist
-from office.kit.rights import actor_of, may, permitted
+from office.kit.rights import actor_of, may
 from office.kit.search.index import MAX_HITS
 from office.kit.search.rules import terms_of
 from office.kit.search.sources import Hit, joined
 from office.kit.tables.words import normalize_text
 from office.tasks.escalation.steps import ladder_of
-from office.tasks.permissions import LEAD, READ, assigned_to
+from office.tasks.permissions import LEAD, READ, assigned_to, led_by
 from office.tasks.rules import ENDING, ReportState
 from office.tasks.store import IS_OPEN, SUSPENDED, TO_EXTEND, WORK
 from office.tasks.tables import helpers, reports, tasks
@@ -61,7 +61,7 @@ def _load(request: PageRequest, connection: Connection, ids: Sequence[int]) -> l
     """Return tasks with their helpers, and the draft and last report of the user's side."""
     actor = actor_of(request)
     units = {post.unit for post in actor.posts}
-    query = select(tasks, permitted(actor, LEAD, tasks).label("leads"), TO_EXTEND.label("asked"))
+    query = select(tasks, led_by(actor).label("leads"), TO_EXTEND.label("asked"))
     rows: dict[int, dict[str, Any]] = {
         row.id: row._asdict() | {"helping": [], "last": None, "draft": None, "explain": None}
         for row in connection.execute(query.where(T.id.in_(ids)))

@@ -11,14 +11,14 @@ from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.paging import Paginator
 from office.kit.rendering import render
-from office.kit.rights import actor_of, may, permitted
+from office.kit.rights import actor_of, may
 from office.kit.today import Todo
 from office.outgoing.operations import STANDING, UNISSUED
 from office.outgoing.tables import outgoing
 from office.tasks.escalation.rules import SETTLED, ExplanationStatus, Rung
 from office.tasks.escalation.steps import ladders_of
 from office.tasks.escalation.tables import explanations, steps
-from office.tasks.permissions import DECIDE, GIVE, LEAD, readable
+from office.tasks.permissions import GIVE, decidable, led_by, readable
 from office.tasks.rules import Status
 from office.tasks.store import PATH, SUSPENDED, WORK, overdue
 from office.tasks.tables import tasks
@@ -92,7 +92,7 @@ def every(request: PageRequest) -> Response:
     day = request.today
     among, mine = views(day), request.query.get("mine") == "yes"
     view = request.query.get("view", "") if request.query.get("view") in among else "due"
-    whose = permitted(actor_of(request), DECIDE, tasks) if mine else readable(actor_of(request))
+    whose = decidable(actor_of(request), day) if mine else readable(actor_of(request))
     listed = (
         select(tasks)
         .where(among[view], whose, in_workspace(tasks))
@@ -113,9 +113,9 @@ def today(request: PageRequest) -> Iterator[Todo]:
         value: condition for value, condition in views(request.today).items() if value != "all"
     }
     with request.site.office.connect() as connection:
-        owed = connection.execute(_own_owed(permitted(actor, LEAD, tasks))).all()
+        owed = connection.execute(_own_owed(led_by(actor))).all()
         giving = may(actor, GIVE, None)
-        counts = _counts(connection, among, permitted(actor, DECIDE, tasks)) if giving else {}
+        counts = _counts(connection, among, decidable(actor, request.today)) if giving else {}
     for row in owed:
         title, action = (
             text(language, "escalation.todo_explain", code=row.code),

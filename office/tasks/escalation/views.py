@@ -19,7 +19,7 @@ from office.tasks.escalation.next_steps import ways_on
 from office.tasks.escalation.rules import EXPLAINING_LIMITS, RUNGS, Rung
 from office.tasks.escalation.steps import Ladder, ladder_of, path_of
 from office.tasks.escalation.tables import explanations, steps
-from office.tasks.permissions import DECIDE, GIVE, LEAD, get_readable
+from office.tasks.permissions import GIVE, LEAD, decides, get_readable
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
@@ -48,13 +48,14 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     actor, form = actor_of(request), VerdictForm(request.user.language, request.form or None)
     with request.site.office.connect() as connection:
         ladder = get_ladder(connection, request)
+        may_judge = decides(connection, actor, ladder.task, request.today)
         done = (
             get_action_summary(connection, request, steps),
             get_action_summary(connection, request, explanations),
         )
     rights = {
         "may_give": may(actor, GIVE, ladder.task),
-        "may_judge": may(actor, DECIDE, ladder.task),
+        "may_judge": may_judge,
     }
     values = {"ladder": ladder, "form": form, "done": done, "refusal": refusal}
     values |= {"ways": ways_on(request, ladder)}
@@ -76,7 +77,10 @@ def act(request: PageRequest) -> Response:
 
 def _act(tx: Change, request: PageRequest, ladder: Ladder) -> int:
     name, seen = request.form.get("act"), parse_id(request.form.get("seen", ""))
-    require(actor_of(request), DECIDE if name in ("accept", "refuse") else GIVE, ladder.task)
+    if name not in ("accept", "refuse"):
+        require(actor_of(request), GIVE, ladder.task)
+    elif not decides(tx.connection, actor_of(request), ladder.task, request.today):
+        raise UserError("doors.no_page")
     if name in ("accept", "refuse"):
         form = VerdictForm(request.user.language, request.form)
         if not form.accepted():

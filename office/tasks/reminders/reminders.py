@@ -61,7 +61,6 @@ REMINDERS = Reminders(
         *T["id", "code", "title", "body", "unit", "person", "due"],
         func.coalesce(_EXTENDED_ON.scalar_subquery(), T.given_on).label("told_on"),
         T.id.label("subject"),
-        T.owner.label("assigner"),
     ).where(OWED),
     marks=R.task,
     steps=lambda connection: Schedules(connection).steps,
@@ -69,6 +68,7 @@ REMINDERS = Reminders(
     facts=lambda rows: notifications.facts_of(rows[0]),
     path=WORK,
     assigner_path=PATH,
+    assigners=notifications.followers,
     links=LINKS,
     mails=mails,
 )

@@ -29,5 +29,6 @@ SLICE = Slice(
     ],
     jobs=[JobKind("reminders.reminding", REMIND.run)],  # queued by older versions
     today=absence_views.today,
+    holdings=[feed.FEEDS.holding("reminders.held_feed")],
     manual="assignments",
 )

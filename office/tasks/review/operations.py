@@ -9,13 +9,13 @@ from sqlalchemy import select
 from hub.catalogue import text
 from hub.clock import localtime
 from office.kit.hooks import Choice
-from office.kit.rights import actor_of, may
+from office.kit.rights import actor_of
 from office.kit.rights.bodies import Body
 from office.petitions.directory import Directory
 from office.tasks import notifications, operations, store
 from office.tasks.giving.suggestions import Proposer
 from office.tasks.giving.tables import drafts
-from office.tasks.permissions import DECIDE
+from office.tasks.permissions import decides
 from office.tasks.review.marks import changes_of, citation_of
 from office.tasks.review.rules import closest
 from office.tasks.review.sources import Sources, SourceState
@@ -34,7 +34,7 @@ def apply_choice(tx: Change, request: PageRequest, marked: Iterable[RowMapping])
     """Tasks that this user was not shown, or may not decide on, stay marked."""
     sources = Sources(tx.connection, request.today)
     for task in marked:
-        if not was_offered(request, task):
+        if not was_offered(tx.connection, request, task):
             continue
         if tx.choice == Choice.KEEP:
             keep(tx, task, sources.get(task["subject"]))
@@ -43,10 +43,12 @@ def apply_choice(tx: Change, request: PageRequest, marked: Iterable[RowMapping])
             store.amend(tx, task["id"], source_change="")
 
 
-def was_offered(request: PageRequest, task: RowMapping) -> bool:
+def was_offered(connection: Connection, request: PageRequest, task: RowMapping) -> bool:
     """Return whether the source's form asked this user about a task."""
     shown = request.form.get("dependents_shown", "").split()
-    return f"{store.PATH}/{task['id']}" in shown and may(actor_of(request), DECIDE, task)
+    return f"{store.PATH}/{task['id']}" in shown and decides(
+        connection, actor_of(request), task, request.today
+    )
 
 
 def keep(tx: Change, task: RowMapping, state: SourceState) -> None:

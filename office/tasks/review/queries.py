@@ -8,7 +8,7 @@ from sqlalchemy import false, or_, select
 
 from hub.catalogue import text
 from office.kit.hooks import Dependent
-from office.kit.rights import actor_of, may, permitted
+from office.kit.rights import actor_of, permitted
 from office.kit.slice import SigningNote
 from office.kit.tables.cells import format_value
 from office.kit.text import gist
@@ -19,7 +19,7 @@ from office.record.resolutions.effect import KINDS, Effects
 from office.record.resolutions.tables import resolutions
 from office.tasks.giving.sources import passages_of
 from office.tasks.links import list_link
-from office.tasks.permissions import DECIDE, READ
+from office.tasks.permissions import READ, decidable, decides
 from office.tasks.review.marks import changes_of
 from office.tasks.review.operations import propose
 from office.tasks.review.sources import Sources, SourceState
@@ -47,7 +47,9 @@ def review_of(connection: Connection, request: PageRequest, task: RowMapping) ->
         return None
     state = Sources(connection, request.today).get(task["subject"])
     actor = actor_of(request)
-    readable = may(actor, DECIDE, task) or passages_of(connection, task["subject"], actor)
+    readable = decides(connection, actor, task, request.today) or passages_of(
+        connection, task["subject"], actor
+    )
     terms = propose(connection, task, state) if readable and not state.ended else None
     return Review(state, changes_of(task, state, task["source_seen"]), terms)
 
@@ -61,15 +63,19 @@ def open_tasks(request: PageRequest, subjects: Collection[str]) -> Iterator[Depe
         if subject.startswith("resolution:")
     )
     own = tasks.c.subject.in_(subjects) | or_(false(), *articles)
-    query = select(tasks).where(own, IS_OPEN, permitted(actor, READ, tasks)).order_by(tasks.c.id)
+    query = (
+        select(tasks, decidable(actor, request.today).label("decides"))
+        .where(own, IS_OPEN, permitted(actor, READ, tasks))
+        .order_by(tasks.c.id)
+    )
     with request.site.office.connect() as connection:
         rows = connection.execute(query).mappings().all()
     for task in rows:
-        decidable = may(actor, DECIDE, task)
-        key = "review.task" if decidable else "review.task_of_another"
+        is_theirs = bool(task["decides"])
+        key = "review.task" if is_theirs else "review.task_of_another"
         detail = text(request.user.language, key, body=task["body"], day=format_value(task["due"]))
         yield Dependent(
-            f"{task['code']} · {gist(task['title'])}", f"{PATH}/{task['id']}", detail, decidable
+            f"{task['code']} · {gist(task['title'])}", f"{PATH}/{task['id']}", detail, is_theirs
         )
 
 

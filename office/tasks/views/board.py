@@ -11,11 +11,11 @@ from office.kit.council.cached_sql import cached_sql
 from office.kit.formats import format_weekday
 from office.kit.lists.listing import all_of
 from office.kit.rendering import render
-from office.kit.rights import actor_of, may, permitted
+from office.kit.rights import actor_of
 from office.tasks.escalation.rules import ExplanationStatus
 from office.tasks.escalation.steps import next_step
 from office.tasks.escalation.tables import explanations
-from office.tasks.permissions import DECIDE
+from office.tasks.permissions import decidable
 from office.tasks.rules import ENDING, OFFICIAL, Status
 from office.tasks.store import PATH, TO_EXTEND, TO_JUDGE
 from office.tasks.tables import tasks
@@ -99,7 +99,9 @@ def _urging(
     connection: Connection, request: PageRequest, late: Sequence[RowMapping]
 ) -> Step | None:
     """Nobody is urged while their report or their request waits for us."""
-    rows = (row for row in late if may(actor_of(request), DECIDE, row))
+    query = select(tasks.c.id).where(tasks.c.id.in_([row["id"] for row in late]))
+    own = set(connection.scalars(query.where(decidable(actor_of(request), request.today))))
+    rows = (row for row in late if row["id"] in own)
     for task in [row for row in rows if not (row["to_judge"] or row["to_extend"])][:LADDERS]:
         result = next_step(connection, task, request.today)
         if result and may_see(request.site, request.user, result[1]):
@@ -114,7 +116,7 @@ def _first_to_decide(own: ColumnElement[bool]) -> Select[Any]:
 
 
 def _deciding(connection: Connection, request: PageRequest, scope: Scope) -> Step | None:
-    own = all_of(scope.where, permitted(actor_of(request), DECIDE, tasks))
+    own = all_of(scope.where, decidable(actor_of(request), request.today))
     task = connection.execute(_first_to_decide(own)).mappings().first()
     if task is None:
         return None

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 from sqlalchemy import case, select
 
 from office.kit.council.cached_sql import cached_sql
-from office.kit.rights import Policy, actor_of, permitted
-from office.tasks.permissions import READ, assigned_to, readable
+from office.kit.rights import Policy, actor_of
+from office.tasks.permissions import READ, assigned_to, readable, with_inherited
 from office.tasks.rules import ExtensionState
 from office.tasks.store import TO_JUDGE, TO_REVIEW, overdue
 from office.tasks.tables import extensions, tasks
@@ -41,16 +41,16 @@ def visible(request: PageRequest) -> ColumnElement[bool]:
 
 
 @cached_sql
-def followed_by(actor: Actor) -> ColumnElement[bool]:
-    """What somebody has assigned, or the person for whom they stand in.
+def followed_by(actor: Actor, day: date) -> ColumnElement[bool]:
+    """What somebody has assigned, stands in for, or has taken over from a leaver.
 
     The CASE keeps SQLite from the owner's index: one clerk may have assigned nearly all tasks.
     """
-    return case((permitted(actor, _FOLLOW, tasks), 1), else_=0) == 1
+    return case((with_inherited(actor, _FOLLOW, day), 1), else_=0) == 1
 
 
-def whose(actor: Actor) -> dict[str, ColumnElement[bool]]:
-    return {"mine": assigned_to(actor), "followed": followed_by(actor)}
+def whose(actor: Actor, day: date) -> dict[str, ColumnElement[bool]]:
+    return {"mine": assigned_to(actor), "followed": followed_by(actor, day)}
 
 
 @cached_sql

@@ -95,7 +95,7 @@ class TaskListing(Listing):
         if name == "status":
             return _statuses(self.today)
         if name == "whose":
-            return whose(self.actor)
+            return whose(self.actor, self.today)
         if name == "timely":
             return timeliness(self.today)
         return WAITING if name == "waiting" else _EITHER.get(name, {})
@@ -164,7 +164,9 @@ LISTING = TaskListing(
     filters=(
         *(_STATUS, _BODY, _DUE, _SOURCE),
         ListColumn(
-            "whose", "views.whose", {value: f"views.whose_{value}" for value in whose(Actor(""))}
+            "whose",
+            "views.whose",
+            {value: f"views.whose_{value}" for value in ("mine", "followed")},
         ),
         ListColumn(
             "waiting", "views.waiting", {value: f"views.waiting_{value}" for value in WAITING}

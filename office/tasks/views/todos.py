@@ -14,7 +14,7 @@ from office.kit.rights import Actor, actor_of, permitted
 from office.kit.text import gist
 from office.kit.today import Todo
 from office.tasks.links import list_link
-from office.tasks.permissions import DECIDE, DECIDE_REFERRED, READ
+from office.tasks.permissions import DECIDE, DECIDE_REFERRED, READ, decidable
 from office.tasks.store import COUNTED, PATH, overdue
 from office.tasks.tables import tasks
 from office.tasks.views.conditions import WAITING, followed_by
@@ -37,12 +37,12 @@ _LISTS = {
 
 
 def _piles(actor: Actor, day: date) -> dict[str, ColumnElement[bool]]:
-    own = followed_by(actor) & COUNTED & in_workspace(tasks)
+    own = followed_by(actor, day) & COUNTED & in_workspace(tasks)
     return {
         "report": own & WAITING["report"],
         "extension": own & WAITING["extension"],
         "referred": permitted(actor, DECIDE_REFERRED, tasks) & WAITING["referred"],
-        "source": permitted(actor, DECIDE, tasks) & WAITING["source"],
+        "source": decidable(actor, day) & WAITING["source"],
         "overdue": own & overdue(day),
     }
 

@@ -10,12 +10,12 @@ from sqlalchemy import func, select
 from office.assignments.tables import contacts
 from office.kit.council.cached_sql import cached_sql
 from office.kit.lists.listing import all_of
-from office.kit.rights import Actor, actor_of, permitted
+from office.kit.rights import Actor, actor_of
 from office.kit.rights.actors import post_is_staffed
 from office.kit.rights.closed_accounts import account_is_open
 from office.kit.rights.tables import post, unit
 from office.tasks.doing.tables import links
-from office.tasks.permissions import DECIDE
+from office.tasks.permissions import decidable
 from office.tasks.reminders.tables import reminded
 from office.tasks.store import IS_OPEN, PATH
 from office.tasks.tables import tasks
@@ -57,7 +57,7 @@ def _to_nudge(actor: Actor, today: date) -> ColumnElement[bool]:
     named = (tasks.c.person != "") & account_is_open(tasks.c.person)
     has_address = tasks.c.body.in_(select(contacts.c.name).where(contacts.c.address != ""))
     known = named | has_address | tasks.c.unit.in_(staffed) | mailed.exists()
-    return silent & known & permitted(actor, DECIDE, tasks) & ~lately_nudged(today)
+    return silent & known & decidable(actor, today) & ~lately_nudged(today)
 
 
 @cached_sql

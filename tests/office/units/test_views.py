@@ -98,6 +98,9 @@ def test_an_outside_official_sees_their_own_while_the_post_lasts(backoffice, adm
     for weaker in ("by_pin", "room_only"):
         assert not rights.grants_posts(replace(session, **{weaker: True}))
     send(admin, "/posts/1", first_day="1/1/2026", last_day="29/11/2026")
+    admin.follow(admin.fill_in(f"{UNITS}/posts/1"))  # the hand-over, which signs him out
+    assert lam.open("/office").status_code == 303
+    lam = backoffice.signed_in("lam", Door.DESK)
     assert lam.open("/office").status_code == 403
     assert "chức vụ" in lam.refusal()
 
@@ -150,7 +153,7 @@ def test_removing_is_undone_whole_and_a_unit_in_use_stays(backoffice, admin) -> 
     admin.follow(admin.fill_in(f"{UNITS}/posts/1?remove"))
     assert backoffice.rows(post, "id") == [(2,), (3,)]
     assert backoffice.rows(notice, "person", "key")[-1] == ("lam", "units.changed")
-    assert backoffice.rows(notice, "link")[-1] == ("/office/notices",)  # the list needs a post
+    assert backoffice.rows(notice, "link")[-1] == ("/account",)  # the office needs a post
     admin.follow(admin.fill_in(f"{UNITS}/undo?undo"))
     assert holders(backoffice, "khoi", "02 00:00") == ["khoi", "lam"]
     admin.open(UNITS)

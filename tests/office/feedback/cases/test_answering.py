@@ -14,7 +14,7 @@ from office.feedback.photos.redaction import cover_regions
 from office.feedback.rules import Reason
 from office.feedback.tables import answers, photos
 from office.kit.tables.cells import format_value
-from tests.hub.auth.hall import CLERK, SON
+from tests.hub.auth.hall import ADMIN, CLERK, SON
 from tests.office.forms import filled
 
 AFTER = picture("road", mended=True).getvalue()
@@ -226,6 +226,16 @@ def test_a_reopened_case_is_answered_one_level_up_and_that_answer_comes_last(str
     lead.fill_in(CASE, **DONE, no_photo="1")
     in_order = sorted(street.house.rows(answers, "id", "state"))
     assert [state for _, state in in_order] == ["published", "sent"]
+
+
+def test_a_case_is_released_when_its_named_official_leaves(street):
+    case, admin = street.routed(), street.house.signed_in(ADMIN, Door.DESK)
+    street.do(store.amend, case, person=SON)
+    admin.open(f"/office/people/{SON}")
+    admin.fill_in(f"/office/people/{SON}/close", review="yes")
+    assert street.case(case)["person"] == SON
+    admin.fill_in(f"/office/people/{SON}/close")
+    assert street.case(case)["person"] == ""
 
 
 def test_one_clerk_may_enter_both_papers_of_a_reopened_case(street):

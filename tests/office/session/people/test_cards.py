@@ -14,7 +14,7 @@ from PIL import Image
 
 from hub.auth import cards, sign_in
 from hub.auth.audit import ActingUser, AuditAction
-from hub.auth.service import ClientInfo
+from hub.auth.service import ClientInfo, Door
 from hub.meeting.base import UserError
 from office.session.people.card_data import PrintedCard, Printing
 from office.session.people.cards import (
@@ -207,3 +207,17 @@ def test_a_guest_whose_post_is_given_as_guest_is_called_so_once(office: Secretar
     guests = (replace(one, title="Invitee") if one.id == "I1" else one for one in people())
     clerk = office.opens(plan(people=tuple(guests))).visitor("C1")
     assert read_pdf(issue(clerk, "I1", what="card")).casefold().count("invitee") == 1
+
+
+@pytest.mark.slow
+def test_a_clerk_signs_out_a_lost_tablet_with_the_new_pin(office: Secretariat) -> None:
+    clerk = office.opens().visitor("C1")
+    lost, other = (office.visitor(person, Door.SEAT) for person in ("A5", "A6"))
+    issue(clerk, "A5", what="pin")
+    assert lost.open("/my").status_code == 200
+    clerk.open(PAGE)
+    assert clerk.fill_in(ISSUE, person=["A5"], what="pin", sign_out="yes").status_code == 409
+    assert lost.open("/my").status_code == 200
+    pin = pin_on(clerk.fill_in(ISSUE).content)
+    assert [it.open("/my").status_code for it in (lost, other)] == [303, 200]
+    assert comes_in(office, "A5", pin)

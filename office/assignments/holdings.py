@@ -1,0 +1,125 @@
+"""The links that somebody has copied, and those that were mailed to their own address."""
+
+from collections.abc import Iterator
+from datetime import timedelta
+from typing import Any
+
+from msgspec.structs import replace
+from sqlalchemy import ColumnElement, Connection, Row, Select, func, literal, select
+
+from hub.auth.audit import ActingUser
+from hub.catalogue import text
+from hub.clock import localtime
+from hub.meeting.base import HUB_ACTOR
+from office.assignments.contacts import address_of
+from office.assignments.kinds import assignment_kinds
+from office.assignments.links import Action, Links, holder_name
+from office.assignments.tables import events
+from office.kit.changes import Change, change
+from office.kit.holdings import Departure, Held, Holding
+from office.kit.jobs import Job, JobKind
+from office.kit.notices.tables import mailbox
+from office.kit.rights import Policy
+from office.kit.rights.departures import has_left
+from office.kit.rights.groups import COMMITTEES, DELEGATION_STAFF, LEADERS
+
+_SENDERS = Policy(all=DELEGATION_STAFF | LEADERS | COMMITTEES)
+
+
+def _kinds() -> dict[str, Links]:
+    declared = (kind.reminders.links for kind in assignment_kinds(with_off=True))
+    return {links.kind: links for links in declared}
+
+
+def _copies(links: Links) -> Select[int, str, int]:
+    """Select `link`, `actor` and `at` for all who took a link since it was last handed over."""
+    later = events.alias()
+    handed_on = select(later.c.id).where(
+        later.c.kind == events.c.kind,
+        later.c.link == events.c.link,
+        later.c.action == Action.HANDED_OVER,
+        later.c.id > events.c.id,
+    )
+    return select(events.c.link, events.c.actor, events.c.at).where(
+        events.c.kind == links.kind,
+        events.c.action.in_((Action.GRANTED, Action.HANDED_OVER)),
+        events.c.link.in_(select(links.table.c.id).filter_by(address="", revoked_at=None)),
+        ~handed_on.exists(),
+    )
+
+
+def _unexpired(links: Links, now: int) -> ColumnElement[bool]:
+    keys = links.keys.table
+    return links.table.c.id.in_(select(keys.c.link).where(keys.c.expires_at > now))
+
+
+def _copied(connection: Connection, departure: Departure) -> Iterator[Held]:
+    able = departure.able(_SENDERS)
+    for links in _kinds().values():
+        theirs = _copies(links).where(events.c.actor == departure.person)
+        copied = links.table.c.id.in_(theirs.with_only_columns(events.c.link))
+        for link in links.active(connection, copied, _unexpired(links, departure.request.now)):
+            lost = not departure.keeps(_SENDERS.all)
+            yield replace(_held(departure, links, link, lost=lost), receivers=able)
+
+
+def _mailed(connection: Connection, departure: Departure) -> Iterator[Held]:
+    """An address that is also the body's own stays in use."""
+    address = connection.scalar(select(mailbox.c.address).filter_by(person=departure.person))
+    left = {post.unit_name for post in departure.before.posts if post.unit in departure.left_units}
+    for links in _kinds().values() if address else ():
+        to_them = func.lower(links.table.c.address) == func.lower(address)
+        for link in links.active(connection, to_them):
+            thing = _held(departure, links, link, lost=departure.keeps_nothing or link.body in left)
+            is_shared = address_of(connection, link.body) == link.address
+            yield replace(thing, otherwise="keep") if is_shared else thing
+
+
+def _held(departure: Departure, links: Links, link: Row[Any], *, lost: bool) -> Held:
+    kind = text(departure.request.user.language, f"assignments.held_kind_{links.kind}")
+    title = f"{kind} · {holder_name(link)}"
+    return Held(id=f"{links.kind}-{link.id}", title=title, lost=lost, otherwise="end")
+
+
+def _hand_over(tx: Change, _: Departure, id: str, person: str) -> None:
+    kind, link = id.split("-")
+    _kinds()[kind].log(tx.connection, int(link), Action.HANDED_OVER, tx.now, person)
+
+
+def _revoke(tx: Change, _: Departure, id: str) -> None:
+    kind, link = id.split("-")
+    _kinds()[kind].revoke(tx, int(link))
+
+
+def _revoke_left(job: Job) -> None:
+    """Revoke the copied links of those whose post has run out without a hand-over."""
+    today = localtime(job.now).date()
+    with change(job.office, ActingUser(HUB_ACTOR, ""), job.now) as tx:
+        for links in _kinds().values():
+            live = select(links.table.c.id).where(_unexpired(links, job.now))
+            copies = tx.connection.execute(_copies(links).where(events.c.link.in_(live))).all()
+            left = {
+                link
+                for link, person, at in copies
+                if tx.connection.scalar(
+                    select(has_left(literal(person), localtime(at).date(), today))
+                )
+            }
+            for link in sorted(left):
+                links.revoke(tx, link)
+
+
+REVOKE_LEFT = JobKind("assignments.revoking_left", _revoke_left, every=timedelta(days=1))
+HOLDINGS = (
+    Holding(
+        label="assignments.held_copied",
+        find=_copied,
+        columns=[events.c.actor],
+        hand_over=_hand_over,
+        end=_revoke,
+        is_access=True,
+    ),
+    Holding(
+        label="assignments.held_mailed", find=_mailed, end=_revoke, unowned="assignments.held_stays"
+    ),
+)

@@ -1,0 +1,36 @@
+"""Somebody's coming meetings. Their lists follow the posts and the roster, so nothing is chosen."""
+
+from collections.abc import Iterator
+from datetime import date, timedelta
+
+from msgspec.structs import replace
+from sqlalchemy import Connection
+
+from hub.catalogue import text
+from office.calendars import store
+from office.kit.holdings import Departure, Held, Holding
+from office.kit.tables.cells import format_value
+
+AHEAD = timedelta(days=90)
+
+
+def _find(_: Connection, departure: Departure) -> Iterator[Held]:
+    request, person = departure.request, departure.person
+    users = store.query_for(request, departure.day, departure.day + AHEAD)
+    schedule = request.site.sessions.schedule()
+    roles = {number: schedule.roles_in(person, number) for number in schedule.order}
+    entries = store.own_entries(replace(users, actor=departure.before, roles=roles))
+    known = {entry.key for entry in store.council_entries(users)} if entries else set()
+    left = {post.unit_name for post in departure.before.posts if post.unit in departure.left_units}
+    unnamed = text(request.user.language, "calendars.held_private")
+    for entry in entries:
+        if not entry.cancelled and not entry.key.startswith("reception-"):  # a holding of its own
+            day = format_value(date.fromisoformat(entry.starts[:10]))
+            yield Held(
+                id=entry.key,
+                title=f"{day} · {entry.title if entry.key in known else unnamed}",
+                lost=departure.keeps_nothing or not left.isdisjoint(entry.bodies),
+            )
+
+
+MEETINGS = Holding(label="calendars.held", find=_find, unowned="calendars.held_follows")

@@ -1,0 +1,46 @@
+"""The keys for which somebody answers. They end with that person unless they are handed over."""
+
+from collections.abc import Iterator
+
+from sqlalchemy import Connection, select
+
+from office.centre.api_keys import keys
+from office.centre.api_keys.tables import api_keys
+from office.centre.api_keys.views import PATH
+from office.kit.changes import Change
+from office.kit.holdings import Departure, Held, Holding
+
+
+def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
+    may_hand_over = departure.request.user.may(keys.KEEP.allowed)
+    query = select(api_keys, keys.has_lapsed(departure.day).label("has_lapsed"))
+    query = query.where(keys.holder() == departure.person, api_keys.c.revoked_on.is_(None))
+    for row in connection.execute(query.order_by(api_keys.c.id)).all():
+        yield Held(
+            id=str(row.id),
+            title=f"{row.name} (…{row.ending})",
+            path=PATH,
+            lost=row.has_lapsed or not departure.keeps(keys.KEEP.allowed),
+            receivers=departure.able(keys.KEEP) if may_hand_over else (),
+            otherwise="end",
+        )
+
+
+def _hand_over(tx: Change, departure: Departure, id: str, person: str) -> None:
+    unit = keys.unit_of(departure.colleagues[person])
+    tx.update(api_keys, int(id), owner=person, owner_unit=unit)
+
+
+def _revoke(tx: Change, departure: Departure, id: str) -> None:
+    tx.update(api_keys, int(id), revoked_on=departure.request.today)
+
+
+# Not `is_access`: reopening an account must not stop a key that outlived it in an older version.
+HOLDING = Holding(
+    label="api_keys.title",
+    find=_find,
+    columns=[api_keys.c.owner],
+    hand_over=_hand_over,
+    end=_revoke,
+    ending="api_keys.revoke",
+)

@@ -1,0 +1,36 @@
+"""The citizens' reports for which an official is named."""
+
+from collections.abc import Iterator
+
+from sqlalchemy import Connection, select
+
+from office.feedback import store
+from office.feedback.rules import OPEN, format_code
+from office.feedback.tables import cases
+from office.kit.changes import Change
+from office.kit.holdings import Departure, Held, Holding
+
+
+def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
+    """Whoever gave the disputed answer may not answer again, so the Office names the next one."""
+    query = select(cases).where(cases.c.person == departure.person, cases.c.state.in_(OPEN))
+    for row in connection.execute(query.order_by(cases.c.id)).all():
+        yield Held(
+            id=str(row.id),
+            title=f"{format_code(row.code)} · {row.body}",
+            lost=not any(post.unit == row.unit for post in departure.after.posts),
+            otherwise="end",
+        )
+
+
+def _release(tx: Change, _: Departure, id: str) -> None:
+    store.amend(tx, int(id), person="")
+
+
+HOLDING = Holding(
+    label="feedback.held",
+    find=_find,
+    columns=[cases.c.person],
+    end=_release,
+    ending="feedback.held_release",
+)

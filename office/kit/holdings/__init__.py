@@ -1,0 +1,97 @@
+"""What a person can hold, as a slice declares it in `Slice.holdings`."""
+
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from datetime import date
+from typing import Literal
+
+from msgspec import Struct
+from sqlalchemy import Column, Connection
+
+from hub.auth.posts import HEADS
+from hub.auth.service import DAY
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
+from office.kit.rights.rules import Actor, Policy, Roles, may
+
+__all__ = ["Departure", "Held", "Holding"]
+
+
+class Departure(Struct, frozen=True, kw_only=True):
+    """Somebody who loses their account, a role, a post or their mandate."""
+
+    request: PageRequest  # of whoever records it
+    day: date  # the first day without it; never a past one
+    closing: bool
+    before: Actor
+    after: Actor
+    colleagues: Mapping[str, Actor]  # all other open accounts; those of the same unit come first
+    names: Mapping[str, str]
+
+    @property
+    def person(self) -> str:
+        return self.after.person
+
+    @property
+    def at(self) -> int:
+        """A time on `day`."""
+        return self.request.now + (self.day - self.request.today).days * DAY
+
+    @property
+    def keeps_nothing(self) -> bool:
+        return not (self.after.roles or self.after.posts)
+
+    @property
+    def left_units(self) -> set[int]:
+        return {post.unit for post in self.before.posts} - {post.unit for post in self.after.posts}
+
+    def keeps(self, roles: Roles) -> bool:
+        """Return whether one of these roles or posts remains."""
+        return bool(roles & (self.after.roles | {post.role for post in self.after.posts}))
+
+    def able(self, policy: Policy, row: object = None) -> tuple[str, ...]:
+        """Return the colleagues to whom a policy gives a row."""
+        return tuple(person for person, who in self.colleagues.items() if may(who, policy, row))
+
+    def members(self, unit: int | None) -> tuple[str, ...]:
+        return tuple(
+            person
+            for person, who in self.colleagues.items()
+            if any(post.unit == unit for post in who.posts)
+        )
+
+    def head(self, among: Collection[str], unit: int | None = None) -> str:
+        """Return one of these who heads a unit, by default one of the leaver's; or ""."""
+        for wanted in [unit] if unit else [post.unit for post in self.before.posts]:
+            for person in among:
+                posts = self.colleagues[person].posts
+                if any(post.unit == wanted and post.role in HEADS for post in posts):
+                    return person
+        return ""
+
+
+class Held(Struct, frozen=True, kw_only=True):
+    """One thing that somebody holds."""
+
+    id: str
+    title: str  # in the user's language, and with nothing that the user may not read
+    lost: bool  # its holder cannot keep it after the departure
+    path: str = ""
+    receivers: Sequence[str] = ()  # the colleagues who may take it
+    # What becomes of it if it is lost and nobody chooses: it goes to `heir`, or else `otherwise`.
+    heir: str = ""
+    otherwise: Literal["end", "keep"] = "keep"
+
+
+class Holding(Struct, frozen=True, kw_only=True):
+    """One kind of thing that a person can hold. Its words are catalogue keys."""
+
+    label: str
+    find: Callable[[Connection, Departure], Iterable[Held]]
+    columns: Sequence[Column[str]] = ()  # those that name the holder
+    # Both get the id of a `Held`, and the first also who takes it.
+    hand_over: Callable[[Change, Departure, str, str], None] | None = None
+    end: Callable[[Change, Departure, str], None] | None = None
+    ending: str = "holdings.end"
+    unowned: str = ""  # where it goes if nobody takes it; without this it cannot stay undecided
+    is_access: bool = False  # it opens something, so reopening an account must not bring it back
+    on_devices: bool = False  # it also ends when a lost device is signed out

@@ -1,0 +1,65 @@
+"""Describes a departure: what its person had, what remains, and who else is there."""
+
+from collections import defaultdict
+from datetime import date
+
+from sqlalchemy import Connection, select
+
+from hub.auth import accounts
+from hub.auth.posts import Post
+from hub.meeting.people import Role
+from hub.meeting.sitting.names import sort_key
+from hub.web.requests import PageRequest
+from hub.web.users import roles_held
+from office.kit.holdings import Departure
+from office.kit.rights.actors import post_in_force, post_role
+from office.kit.rights.rules import Actor
+from office.kit.rights.tables import post, unit
+
+
+def departure_of(
+    connection: Connection,
+    request: PageRequest,
+    person: str,
+    *,
+    day: date | None = None,
+    roles: frozenset[Role] | None = None,
+    closing: bool = False,
+) -> Departure:
+    """Compare the committed posts with those that `connection` has for `day`, by default today.
+
+    `roles` are those that remain, by default all.
+    """
+    site, day = request.site, max(day or request.today, request.today)
+    everybody = sorted(accounts.list_accounts(site.auth), key=lambda one: sort_key(one.name))
+    closing = closing or any(one.person == person and one.closed for one in everybody)
+    posts = _posts_on(connection, day)
+    own = tuple(held for held in site.posts_of(person) if held.holder == person)
+    units = {held.unit for held in own}
+    everybody.sort(key=lambda one: units.isdisjoint(held.unit for held in posts[one.person]))
+    before = Actor(person, roles_held(site, person), own)
+    remaining = Actor(person, before.roles if roles is None else roles, tuple(posts[person]))
+    return Departure(
+        request=request,
+        day=day,
+        closing=closing,
+        before=before,
+        after=Actor(person) if closing else remaining,
+        colleagues={
+            one.person: Actor(
+                one.person, one.standing | site.roles_of(one.person), tuple(posts[one.person])
+            )
+            for one in everybody
+            if not one.closed and one.person != person
+        },
+        names={one.person: one.name for one in everybody},
+    )
+
+
+def _posts_on(connection: Connection, day: date) -> defaultdict[str, list[Post]]:
+    query = select(post, unit.c.kind, unit.c.name).join_from(post, unit).where(post_in_force(day))
+    posts = defaultdict(list)
+    for row in connection.execute(query.order_by(post.c.id)):
+        role = post_role(row.kind, row.rank)
+        posts[row.person].append(Post(role, row.unit, row.person, row.title, row.name))
+    return posts

@@ -1,0 +1,227 @@
+"""Lists what a leaver holds, asks who takes each thing, and hands it over or ends it.
+
+A form with the field `review` is interrupted by that page, and sent again with the choices.
+Without the field, the defaults apply at once.
+"""
+
+from collections.abc import Iterator, Sequence
+from datetime import date, timedelta
+from functools import partial
+from typing import NamedTuple
+
+from sqlalchemy import Connection
+from starlette.responses import Response
+
+from hub.catalogue import text
+from hub.meeting.base import UserError
+from hub.meeting.people import Role
+from hub.web.requests import PageRequest
+from office.kit.changes import Change, change
+from office.kit.fingerprints import fingerprint_of
+from office.kit.holdings import Departure, Held, Holding
+from office.kit.holdings.departure import departure_of
+from office.kit.notices.tables import notice
+from office.kit.registry import slices
+from office.kit.rendering import render
+from office.kit.rights.departures import ACCOUNT_PATH
+from office.kit.slice import Handler
+
+FIELDS = 400  # of a form that may come back with the choices
+LISTED_SINGLY = 20  # in a longer list, things with the same choices share one
+REVIEW, REVIEWED, CHOICE = "review", "reviewed", "held:"
+END, KEEP, TO = "end", "keep", "to:"
+
+
+class Line(NamedTuple):
+    """Things of one kind with one choice."""
+
+    field: str
+    things: Sequence[Held]
+    options: dict[str, str]
+    chosen: str
+
+
+class Listing(NamedTuple):
+    holding: Holding
+    lines: list[Line]
+
+
+class ReviewNeeded(Exception):
+    """Rolls a change back, to show first what its person holds."""
+
+    def __init__(self, departure: Departure, listings: list[Listing]) -> None:
+        super().__init__()
+        self.departure = departure
+        self.listings = listings
+
+
+def holdings() -> list[Holding]:
+    """Return all kinds, also of modules that are off: their work is back once they are on."""
+    declared = (holding for entry in slices() for holding in entry.holdings)
+    return sorted(declared, key=lambda holding: (holding.is_access, holding.on_devices))
+
+
+def with_review(handler: Handler) -> Handler:
+    """Wrap the handler of a form that calls `review` or `leave_posts`."""
+
+    def reviewed(request: PageRequest) -> Response:
+        try:
+            return handler(request)
+        except ReviewNeeded as needed:
+            error = UserError("holdings.changed") if REVIEWED in request.form else None
+            return render_listings(needed.departure, needed.listings, error)
+
+    return reviewed
+
+
+def leave_posts(
+    tx: Change,
+    person: str,
+    day: date,
+    *,
+    roles: frozenset[Role] | None = None,
+    closing: bool = False,
+) -> None:
+    """Hand over after a form's change has ended posts before `day`. Its undo does not undo this."""
+    if tx.request:
+        departure = departure_of(
+            tx.connection, tx.request, person, day=day, roles=roles, closing=closing
+        )
+        review(tx.connection, departure)
+        tx.follow_ups.append(partial(hand_over, departure=departure))
+
+
+def review(connection: Connection, departure: Departure, *, everything: bool = False) -> None:
+    """Raise ReviewNeeded if the form asks for the page, or its choices are out of date."""
+    form = departure.request.form
+    if REVIEW not in form and REVIEWED not in form:
+        return
+    listings = list_holdings(connection, departure, everything=everything)
+    lines = [line for listing in listings for line in listing.lines if _can_act(listing.holding)]
+    if REVIEWED in form:
+        is_needed = any(form.get(line.field) not in line.options for line in lines)
+    else:
+        is_needed = bool(lines) or departure.closing
+    if is_needed:
+        raise ReviewNeeded(departure, listings)
+
+
+def hand_over(tx: Change, departure: Departure, *, everything: bool = False) -> None:
+    """Carry out the form's choices, and the default for whatever has none."""
+    for holding in filter(_can_act, holdings()):
+        for thing in _find(tx.connection, departure, holding, everything):
+            choice = _choice(departure, holding, thing)
+            if choice == END and holding.end:
+                holding.end(tx, departure, thing.id)
+            elif choice.startswith(TO) and holding.hand_over:
+                holding.hand_over(tx, departure, thing.id, choice.removeprefix(TO))
+    if departure.keeps_nothing and not _is_later(departure):  # no office page opens any more
+        unread = notice.c.person == departure.person, notice.c.read_at.is_(None)
+        tx.connection.execute(notice.delete().where(*unread, notice.c.link != ACCOUNT_PATH))
+
+
+def sign_out_devices(request: PageRequest, person: str) -> None:
+    """End whatever a lost device of this person could still use."""
+    with change(request.site.office, request.acting_user, request.now) as tx:
+        departure = departure_of(tx.connection, request, person)
+        _end(tx, departure, [it for it in holdings() if it.on_devices], everything=True)
+
+
+def end_access(tx: Change, departure: Departure) -> None:
+    """End the permits and links that are still somebody's, and leave their work alone."""
+    _end(tx, departure, [it for it in holdings() if it.is_access], everything=False)
+
+
+def _end(tx: Change, departure: Departure, kinds: Sequence[Holding], *, everything: bool) -> None:
+    for holding in kinds:
+        if holding.end:
+            for thing in _find(tx.connection, departure, holding, everything):
+                holding.end(tx, departure, thing.id)
+
+
+def list_holdings(
+    connection: Connection, departure: Departure, *, everything: bool = False
+) -> list[Listing]:
+    """Return what the person cannot keep, or everything that they hold."""
+    return [
+        Listing(holding, list(_lines(departure, holding, things)))
+        for holding in holdings()
+        if (things := _find(connection, departure, holding, everything))
+    ]
+
+
+def render_listings(
+    departure: Departure, listings: list[Listing], error: UserError | None = None
+) -> Response:
+    """Show the page. It posts to the address that led to it, with the fields that came."""
+    request = departure.request
+    dropped = ("token", "ask", "workspace", REVIEW, REVIEWED)
+    return render(
+        request,
+        "holdings/page.html",
+        409 if error else 200,
+        refusal=error,
+        departure=departure,
+        listings=listings,
+        is_later=_is_later(departure),
+        fields={
+            name: values
+            for name, values in request.form_lists.items()
+            if name not in dropped and not name.startswith(CHOICE)
+        },
+    )
+
+
+def _can_act(holding: Holding) -> bool:
+    return bool(holding.hand_over or holding.end)
+
+
+def _is_later(departure: Departure) -> bool:
+    """Somebody whose last day is today hands over now."""
+    return departure.day > departure.request.today + timedelta(days=1)
+
+
+def _find(
+    connection: Connection, departure: Departure, holding: Holding, everything: bool
+) -> list[Held]:
+    return [thing for thing in holding.find(connection, departure) if thing.lost or everything]
+
+
+def _lines(departure: Departure, holding: Holding, things: Sequence[Held]) -> Iterator[Line]:
+    by_field: dict[str, list[Held]] = {}
+    for thing in things:
+        own, shared = _fields(holding, thing)
+        by_field.setdefault(own if len(things) <= LISTED_SINGLY else shared, []).append(thing)
+    for field, alike in by_field.items():
+        options = _options(departure, holding, alike[0])
+        yield Line(field, alike, options, _choice(departure, holding, alike[0]))
+
+
+def _fields(holding: Holding, thing: Held) -> tuple[str, str]:
+    """Return the name of a thing's own field, and of the one that it shares in a long list."""
+    alike = fingerprint_of((thing.lost, list(thing.receivers), thing.heir, thing.otherwise))
+    return f"{CHOICE}{holding.label}:{thing.id}", f"{CHOICE}{holding.label}:all:{alike}"
+
+
+def _options(departure: Departure, holding: Holding, thing: Held) -> dict[str, str]:
+    t = partial(text, departure.request.user.language)
+    options = {}
+    if not thing.lost or _is_later(departure):
+        options[KEEP] = t("holdings.keep")
+    elif holding.unowned:
+        options[KEEP] = t(holding.unowned)
+    if holding.end:
+        options[END] = t(holding.ending)
+    for person in thing.receivers:
+        options[TO + person] = t("holdings.to", name=departure.names[person], login=person)
+    return options
+
+
+def _choice(departure: Departure, holding: Holding, thing: Held) -> str:
+    form = departure.request.form
+    chosen = next((form[field] for field in _fields(holding, thing) if field in form), None)
+    if chosen and chosen in _options(departure, holding, thing):
+        return chosen
+    if not thing.lost or _is_later(departure):
+        return KEEP
+    return TO + thing.heir if thing.heir else thing.otherwise

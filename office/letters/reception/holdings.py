@@ -1,0 +1,49 @@
+"""The coming days on which a delegate receives citizens."""
+
+from collections.abc import Iterator
+
+from sqlalchemy import Connection, select
+
+from office.kit.changes import Change
+from office.kit.holdings import Departure, Held, Holding
+from office.kit.tables.cells import format_value
+from office.letters.reception import schedule
+from office.letters.reception.paths import SCHEDULE
+from office.letters.reception.tables import days
+from office.members.rules import roster_of
+from office.session.membership.queries import council_on
+
+
+def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
+    """Citizens may have booked a day, so it gets another host and is not cancelled."""
+    query = select(days).filter_by(person=departure.person, cancelled=False)
+    query = query.where(days.c.day > departure.request.today, days.c.day >= departure.day)
+    rows = connection.execute(query.order_by(days.c.day, days.c.id)).all()
+    if not rows:
+        return
+    roster = roster_of(council_on(connection, departure.request.site, departure.day))
+    serving = [delegate.id for delegate in sorted(roster, key=lambda one: not one.leads)]
+    able = [person for person in serving if person in departure.colleagues]
+    for row in rows:
+        yield Held(
+            id=str(row.id),
+            title=f"{format_value(row.day)} · {row.place}",
+            path=f"{SCHEDULE}/{row.id}",
+            lost=departure.closing or departure.person not in serving,
+            receivers=able,
+            heir=departure.head(able) or next(iter(able), ""),
+        )
+
+
+def _hand_over(tx: Change, departure: Departure, id: str, person: str) -> None:
+    council = council_on(tx.connection, departure.request.site, departure.day)
+    schedule.amend(tx, int(id), person=person, host=schedule.host_named(council.people[person]))
+
+
+HOLDING = Holding(
+    label="reception.title",
+    find=_find,
+    columns=[days.c.person],
+    hand_over=_hand_over,
+    unowned="reception.held_later",
+)

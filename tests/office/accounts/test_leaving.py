@@ -1,0 +1,340 @@
+"""Somebody leaves: what they hold is listed, and handed over or ended."""
+
+import re
+from datetime import date, timedelta
+
+import pytest
+from sqlalchemy import select
+
+from hub.auth import accounts, sessions
+from hub.auth.service import DAY, Door
+from hub.meeting.people import Role
+from office.calendars.tables import feeds
+from office.centre.api_keys import keys
+from office.centre.api_keys.tables import api_keys
+from office.incoming.tables import incoming
+from office.kit.derived_columns import derived_values, empty_text_values
+from office.kit.holdings import handover
+from office.kit.jobs import enqueue
+from office.kit.registry import job_kinds
+from office.kit.rights.closed_accounts import copy_closed_accounts
+from office.kit.rights.tables import post
+from office.letters.permissions import has_permit
+from office.letters.tables import permits
+from office.outgoing.tables import outgoing, signers
+from office.tasks import operations
+from office.tasks.doing.links import LINKS
+from office.tasks.operations import NewTask
+from office.tasks.tables import tasks
+from tests.hub.auth.hall import ADMIN, CLERK, HA, SON, THE_HUB
+from tests.office.forms import filled
+from tests.office.tasks.workshop import SAID, Workshop
+
+LAN, HEAD, MEMBER = "lan", "chanh", "uyvien"
+PAGE = f"/office/people/{LAN}"
+CLOSE = f"{PAGE}/close"
+
+
+class Office(Workshop):
+    """Lan works in the Office, under a head."""
+
+    def __init__(self, house) -> None:
+        super().__init__(house)
+        for person in (LAN, HEAD, MEMBER):
+            new = accounts.NewAccount(person=person, name=person.title())
+            accounts.add(house.doors, new, THE_HUB, house.now)
+        self.unit = self.found("Văn phòng", LAN, "office")
+        self.post = house.rows(post, "id")[-1][0]
+        with self.change() as tx:
+            tx.update(post, self.post, title="Chuyên viên")
+        self.heads_post = self.appoint(HEAD, self.unit.unit, "head")
+        self.admin = house.signed_in(ADMIN, Door.DESK)
+
+    def appoint(self, person: str, unit: int, rank: str = "member", first=date(2020, 1, 1)) -> int:
+        with self.change() as tx:
+            return tx.insert(post, unit=unit, person=person, rank=rank, title="CV", first_day=first)
+
+    def run_out(self, held: int) -> None:
+        """Let a post end by its date, with nobody pressing anything."""
+        with self.change() as tx:
+            tx.update(post, held, last_day=self.today)
+        self.house.now += DAY
+        self.today += timedelta(days=1)
+
+    def given_by(self, person: str) -> int:
+        with self.change(person) as tx:
+            new = NewTask(title="Sửa cầu", lead=self.health, due=self.today + timedelta(days=30))
+            return operations.give(tx, SAID, new)
+
+    def hold_everything(self) -> None:
+        self.given, self.owed = self.given_by(LAN), self.give(lead=self.unit, person=LAN)
+        with self.change(LAN) as tx:
+            tx.insert(permits, id=LAN, granted_by=ADMIN, at=tx.now)
+            for secret in ("nt_1111", "nt_2222"):
+                keys.add(tx, secret, f"Khóa {secret}", "data")
+            link = LINKS.grant(tx, self.given, self.health.body, "")
+            self.link = f"/task/{LINKS.keys.new(tx.connection, link, tx.now)}"
+            row = empty_text_values(incoming) | {"year": 2026, "number": 1, "serial": "1"}
+            row |= {"imported": False, "arrived": self.today, "passed_on": self.today}
+            row |= {"title": "Công văn", "state": "assigned", "assignee": LAN, "dated": None}
+            tx.insert(incoming, **row | derived_values(incoming, row))
+            blank = dict.fromkeys(("subject", "place", "link", "head"), "")
+            paper = tx.insert(
+                outgoing,
+                **blank,
+                series="letter",
+                title="Thư mời",
+                recipients=[],
+                state="signing",
+                owner=CLERK,
+                submitted_at=tx.now,
+            )
+            tx.insert(signers, outgoing=paper, field="a", capacity="", name="Lan", person=LAN)
+
+    def works(self, secret: str) -> bool:
+        with self.house.office.connect() as connection:
+            return keys.valid(connection, secret, keys.Purpose.DATA) is not None
+
+    def is_permitted(self) -> bool:
+        with self.house.office.connect() as connection:
+            return has_permit(connection, LAN)
+
+    def link_opens(self) -> bool:
+        return self.house.guest().open(self.link).status_code == 200
+
+    def today_of(self, person: str) -> str:
+        return self.house.signed_in(person, Door.DESK).open("/office").text
+
+
+@pytest.fixture
+def office(backoffice) -> Office:
+    return Office(backoffice)
+
+
+def choices(page: str, action: str) -> dict[str, str]:
+    fields = filled(page, action)
+    return {name.removeprefix("held:"): fields[name] for name in fields if name.startswith("held:")}
+
+
+def test_closing_shows_everything_and_one_press_hands_it_over(office):
+    office.hold_everything()
+    admin, house = office.admin, office.house
+    admin.open(PAGE)
+    admin.fill_in(CLOSE, review="yes")
+    assert not accounts.find(house.doors, LAN).closed
+    assert choices(admin.page, CLOSE) == {
+        "tasks.held_given:1": "to:chanh",
+        "tasks.held_owed:2": "to:chanh",
+        "incoming.title:1": "to:chanh",
+        "outgoing.held:1": "end",
+        "letters.held_permits:lan": "end",
+        "api_keys.title:1": "end",
+        "api_keys.title:2": "end",
+        "assignments.held_copied:task-1": "end",
+    }
+    chosen = {"held:tasks.held_given:1": f"to:{CLERK}", "held:api_keys.title:2": f"to:{ADMIN}"}
+    assert admin.follow(admin.fill_in(CLOSE, **chosen)) == PAGE
+    assert accounts.find(house.doors, LAN).closed
+    assert house.rows(tasks, "owner", "person") == [(CLERK, ""), (CLERK, HEAD)]
+    assert office.notices(CLERK) == ["signer_left", "handed_over"]
+    assert house.rows(incoming, "assignee", "handler") == [(HEAD, "Chanh")]
+    assert house.rows(outgoing, "state") == [("returned",)]
+    assert (office.works("nt_1111"), office.works("nt_2222")) == (False, True)
+    assert not office.link_opens()
+    listed = admin.open("/office/centre/keys").text
+    assert re.search(r"Lan<small> Đã bàn giao cho Trần Quản Trị", listed)
+
+
+def test_the_released_form_closes_at_once_and_reopening_brings_nothing_back(office):
+    office.hold_everything()
+    assert (office.is_permitted(), office.works("nt_1111"), office.link_opens()) == (True,) * 3
+    office.admin.open(PAGE)
+    office.admin.follow(office.admin.fill_in(CLOSE))
+    assert office.read(office.given, "owner") == (HEAD,)
+    office.admin.fill_in(f"{PAGE}/open")
+    assert not accounts.find(office.house.doors, LAN).closed
+    assert (office.is_permitted(), office.works("nt_1111"), office.link_opens()) == (False,) * 3
+
+
+def test_an_account_that_an_older_version_closed_keeps_its_keys_but_no_permit(office):
+    office.hold_everything()
+    with office.change() as tx:
+        tx.update(api_keys, 1, owner=None)
+    accounts.set_closed(office.house.doors, LAN, True, THE_HUB, office.house.now)
+    with office.house.office.connect() as connection:
+        copy_closed_accounts(office.house.doors.engine, connection)
+    assert (office.works("nt_1111"), office.works("nt_2222")) == (True, False)
+    office.admin.open(f"{PAGE}/holdings")
+    assert choices(office.admin.page, f"{PAGE}/holdings")["api_keys.title:1"] == "end"
+    office.admin.open(PAGE)
+    office.admin.fill_in(f"{PAGE}/open")
+    assert (office.is_permitted(), office.link_opens()) == (False, False)
+    assert (office.works("nt_1111"), office.read(office.given, "owner")) == (True, (LAN,))
+
+
+def test_a_head_who_becomes_a_member_hands_over_the_keys(office):
+    head = office.house.signed_in(HEAD, Door.DESK)
+    head.open("/office/centre/keys")
+    head.fill_in("/office/centre/keys", name="Nền tảng", purpose="data")
+    path = f"/office/units/posts/{office.heads_post}"
+    office.admin.open(path)
+    office.admin.fill_in(path, rank="member")
+    assert choices(office.admin.page, path) == {"api_keys.title:1": "end"}
+    office.admin.fill_in(path, **{"held:api_keys.title:1": f"to:{ADMIN}"})
+    assert office.house.rows(api_keys, "owner", "owner_unit", "revoked_on") == [(ADMIN, None, None)]
+
+
+def test_a_choice_that_is_not_offered_or_a_new_thing_asks_again(office):
+    office.given_by(LAN)
+    office.admin.open(PAGE)
+    office.admin.fill_in(CLOSE, review="yes")
+    to_outsider = {"held:tasks.held_given:1": f"to:{SON}"}
+    assert office.admin.fill_in(CLOSE, **to_outsider).status_code == 409
+    office.given_by(LAN)
+    assert office.admin.fill_in(CLOSE).status_code == 409
+    assert not accounts.find(office.house.doors, LAN).closed
+    assert office.admin.fill_in(CLOSE).status_code == 303
+
+
+def test_a_long_list_has_one_choice(office):
+    for _ in range(handover.LISTED_SINGLY + 1):
+        office.given_by(LAN)
+    office.admin.open(PAGE)
+    office.admin.fill_in(CLOSE, review="yes")
+    (field,) = choices(office.admin.page, CLOSE)
+    office.admin.fill_in(CLOSE, **{f"held:{field}": f"to:{CLERK}"})
+    assert set(office.house.rows(tasks, "owner")) == {(CLERK,)}
+
+
+@pytest.mark.parametrize("how", ["remove", "last day"])
+def test_moving_to_a_department_hands_over_the_offices_work(office, how):
+    office.hold_everything()
+    office.appoint(LAN, office.roads.unit)
+    path = f"/office/units/posts/{office.post}"
+    action = f"{path}?remove" if how == "remove" else path
+    office.admin.open(path)
+    typed = {} if how == "remove" else {"last_day": f"{office.today:%d/%m/%Y}"}
+    office.admin.fill_in(action, **typed)
+    assert (office.post, None) in office.house.rows(post, "id", "last_day")
+    assert choices(office.admin.page, path)["outgoing.held:1"] == "keep"
+    kept = {"held:assignments.held_copied:task-1": f"to:{HEAD}"}
+    assert office.admin.fill_in(path, **kept).status_code == 303
+    assert (office.post, None) not in office.house.rows(post, "id", "last_day")
+    assert office.house.rows(tasks, "owner", "person") == [(HEAD, ""), (CLERK, HEAD)]
+    assert (office.is_permitted(), office.link_opens()) == (False, True)
+    office.admin.open(f"/office/people/{HEAD}/holdings")
+    assert "assignments.held_copied:task-1" in office.admin.page
+    assert "held_copied" not in office.admin.open(f"{PAGE}/holdings").text
+
+
+def test_a_post_that_ends_later_changes_nothing_by_default(office):
+    office.hold_everything()
+    path = f"/office/units/posts/{office.post}"
+    office.admin.open(path)
+    office.admin.fill_in(path, last_day=f"{office.today + timedelta(days=20):%d/%m/%Y}")
+    assert set(choices(office.admin.page, path).values()) == {"keep"}
+    assert office.admin.fill_in(path).status_code == 303
+    assert (office.read(office.given, "owner"), office.is_permitted()) == ((LAN,), True)
+
+
+def test_losing_the_administrators_role_ends_the_keys(office):
+    roles = frozenset({Role.ADMINISTRATOR})
+    accounts.set_standing(office.house.doors, LAN, roles, THE_HUB, office.house.now)
+    office.hold_everything()
+    office.admin.open(PAGE)
+    office.admin.fill_in(f"{PAGE}/standing", **{"role-administrator": None})
+    assert choices(office.admin.page, f"{PAGE}/standing")["api_keys.title:1"] == "end"
+    assert office.works("nt_1111")
+    office.admin.fill_in(f"{PAGE}/standing")
+    assert not accounts.find(office.house.doors, LAN).standing
+    assert (office.works("nt_1111"), office.read(office.given, "owner")) == (False, (LAN,))
+
+
+def test_after_a_post_has_run_out_the_head_gets_the_work_and_access_ends(office):
+    office.hold_everything()
+    office.appoint(LAN, office.roads.unit)
+    office.run_out(office.post)
+    office.report(office.given)
+    assert (office.notices(HEAD), office.notices(LAN)) == (["reported"], ["given"])
+    assert f'href="/office/tasks/{office.given}"' in office.today_of(HEAD)
+    clerks = office.today_of(CLERK)
+    assert f'href="/office/tasks/{office.given}"' not in clerks
+    assert "Phân công lại 1 văn bản đến của người đã thôi" in clerks
+    lan = office.house.signed_in(LAN, Door.DESK)
+    assert lan.open(f"/office/work/{office.owed}").headers["location"] == "/office/notices?closed"
+    assert "NV-0002" not in lan.open("/office/work").text
+    assert office.link_opens()
+    with office.change() as tx:
+        enqueue(tx.connection, job_kinds()["assignments.revoking_left"])
+    office.house.work()
+    assert not office.link_opens()
+    office.appoint(LAN, office.unit.unit, first=office.today + timedelta(days=1))
+    office.house.now += DAY
+    assert not office.is_permitted()
+
+
+def test_a_promotion_keeps_the_permit_and_the_work(office):
+    office.hold_everything()
+    office.appoint(LAN, office.unit.unit, "head", office.today + timedelta(days=1))
+    office.run_out(office.post)
+    office.report(office.given)
+    assert (office.is_permitted(), office.notices(HEAD)) == (True, [])
+
+
+def test_without_a_head_the_office_decides_on_a_committee_members_task(office):
+    committee = office.found("Ban Pháp chế", MEMBER, "committee")
+    held, task = office.house.rows(post, "id")[-1][0], office.given_by(MEMBER)
+    step = f"/office/tasks/{task}/decide/correct"
+    assert office.house.signed_in(CLERK, Door.DESK).open(step).status_code == 400
+    office.found("Ban Dân tộc", MEMBER, "committee")
+    office.run_out(held)
+    office.report(task)
+    assert (office.notices(LAN), office.notices(MEMBER)) == (["reported"], [])
+    assert f'href="/office/tasks/{task}"' in office.today_of(CLERK)
+    opens = [office.house.signed_in(it, Door.DESK).open(step).status_code for it in (CLERK, MEMBER)]
+    assert opens == [200, 400]
+    office.appoint(SON, committee.unit, "head")
+    opens = [office.house.signed_in(it, Door.DESK).open(step).status_code for it in (CLERK, SON)]
+    assert opens == [400, 200]
+
+
+def test_the_key_of_the_offices_head_stops_with_the_post_until_it_is_handed_over(office):
+    head = office.house.signed_in(HEAD, Door.DESK)
+    head.open("/office/centre/keys")
+    head.fill_in("/office/centre/keys", name="Nền tảng", purpose="data")
+    secret = re.search(r"nt_\w+", head.page)[0]
+    assert office.works(secret)
+    office.run_out(office.heads_post)
+    assert not office.works(secret)
+    admin, path = office.house.signed_in(ADMIN, Door.DESK), f"/office/people/{HEAD}/holdings"
+    admin.open(path)
+    admin.fill_in(path, **{"held:api_keys.title:1": f"to:{ADMIN}"})
+    assert office.works(secret)
+
+
+def test_a_giver_hands_a_task_over_and_takes_that_back(office):
+    task, clerk = office.give(), office.house.clerk
+    step = f"/office/tasks/{task}/decide/hand_over"
+    clerk.open(step)
+    assert clerk.fill_in(step, owner=SON).status_code == 400
+    clerk.follow(clerk.fill_in(step, owner=LAN))
+    assert office.read(task, "owner", "owner_unit") == (LAN, office.unit.unit)
+    assert office.notices(LAN) == ["handed_over"]
+    clerk.fill_in(f"/office/tasks/{task}/undo")
+    assert (office.read(task, "owner"), office.notices(LAN)) == ((CLERK,), [])
+
+
+@pytest.mark.parametrize("tick", ["yes", None])
+def test_a_new_pin_can_sign_out_a_lost_tablet_and_its_calendar(office, tick):
+    house = office.house
+    house.enter(HA, house.pin_of(HA), "t1")
+    with office.change() as tx:
+        tx.connection.execute(feeds.insert().values(person=HA, seed="", digest="", made_at=tx.now))
+    office.admin.open(f"/office/people/{HA}")
+    office.admin.fill_in(f"/office/people/{HA}/pin", sign_out=tick)
+    with house.office.connect() as connection:
+        left = (
+            sessions.of_person(house.doors, HA, house.now),
+            connection.execute(select(feeds)).all(),
+        )
+    assert list(map(len, left)) == ([0, 0] if tick else [1, 1])
