@@ -23,6 +23,7 @@ from office.tasks.tables import tasks
 from office.tasks.views.conditions import WAITING
 from tests.form_walk import Page, kind_of
 from tests.simulation.council import Council, announced_count, list_total, opens
+from tests.simulation.leavers import check_leavers
 from tests.simulation.mentions import check_receipts
 from tests.simulation.people import CITIZEN, DEPARTMENT, LEAVER, STAFF, UNLISTED, Person
 
@@ -146,6 +147,7 @@ def audit(council: Council, *, verifies: bool = True) -> None:
     check_work(council)
     check_readiness(council)
     check_receipts(council)
+    check_leavers(council)
     for mark, reason, table in council.secrets.stored(council.server.office):
         council.report(f"leak: {reason} in the table {table}", mark)
     if verifies:

@@ -9,9 +9,6 @@ from tests.simulation.steps import Fault
 
 # A pattern for the fault's title, and the change.
 WAITING = {
-    r"dead link for the leaver: ": "Leaving ends what a person holds.",
-    r"unseen work: a (task's report|request for time), of a closed account": (
-        "Work without an owner goes to the head of its unit."
     ),
 }
 

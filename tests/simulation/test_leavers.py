@@ -1,0 +1,78 @@
+"""Lets the demonstration's clerk leave, which a random year rarely does to somebody so busy."""
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from sqlalchemy import text
+
+from hub.auth.audit import ActingUser
+from hub.auth.service import MINUTE
+from office.incoming.tables import incoming
+from office.kit.changes import change
+from office.outgoing.tables import signers
+from office.tasks.tables import tasks
+from tests.simulation import runs
+from tests.simulation.checks import audit
+from tests.simulation.council import Council
+from tests.simulation.people import Person
+
+CLERK = "VP02"  # has the permit
+
+
+def send(council: Council, person: Person, path: str, action: str, **fields: str) -> None:
+    tokens = council.open(person, path).tree.xpath("//input[@name='token' or @name='ask']")
+    data = {field.name: field.value for field in tokens} | fields
+    assert person.browser.post(action, data=data).status_code < 400, action
+
+
+def give_everything(council: Council, clerk: Person, administrator: Person) -> None:
+    page = f"/office/people/{CLERK}"
+    roles = {"role-clerk": "on", "role-administrator": "on"}
+    send(council, administrator, page, f"{page}/standing", **roles)
+    keys = "/office/centre/keys"
+    send(council, clerk, keys, keys, name="Nền tảng", purpose="data", an_hour="600")
+    with change(council.server.office, ActingUser(CLERK, ""), council.clock.now) as tx:
+        first = tx.connection.scalar
+        paper = first(text("SELECT id FROM incoming_paper WHERE state = 'new'"))
+        tx.update(incoming, paper, state="assigned", assignee=CLERK, passed_on=council.clock.today)
+        if signer := first(text("SELECT id FROM outgoing_signer WHERE signed_at IS NULL")):
+            tx.update(signers, signer, person=CLERK)
+        reported = "SELECT task.id, task.body FROM task JOIN task_report ON task = task.id"
+        task, body = tx.connection.execute(text(f"{reported} WHERE state = 'sent'")).first()
+        tx.update(tasks, task, owner=CLERK)
+    links = f"/office/tasks/{task}/link"
+    send(council, clerk, links, links, act="copy", body=body)
+
+
+def close_the_account(installed: Path) -> list[str]:
+    with runs._council(installed) as council:
+        administrator = council.people.with_role("administrator")[0]
+        give_everything(council, council.people.present[CLERK], administrator)
+        council.clock.now += MINUTE
+        page = f"/office/people/{CLERK}"
+        send(council, administrator, page, f"{page}/close")
+        council.server.settle()
+        council.people.refresh()
+        audit(council, verifies=False)
+        return list(council.faults)
+
+
+@pytest.mark.slow
+@pytest.mark.no_cover
+@pytest.mark.timeout(280)
+def test_closing_a_busy_clerks_account_leaves_nothing_behind(tmp_path, bundled):
+    variables = {name: value for name, value in os.environ.items() if name != "TEST_ERROR_LOG"}
+    command = [sys.executable, "-m", "tests.simulation.test_leavers", str(tmp_path)]
+    root = Path(__file__).parents[2]
+    done = subprocess.run(
+        command, cwd=root, env=variables, capture_output=True, text=True, timeout=270
+    )
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+if __name__ == "__main__":
+    demo = runs.Runs(Path(sys.argv[1]))._installed("demo")
+    sys.exit("\n".join(runs._in_child(close_the_account, demo)) or None)
