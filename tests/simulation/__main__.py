@@ -25,7 +25,6 @@ def parse_arguments() -> Namespace:
     add("--start", choices=STARTS, help=f"by default, every {EMPTY_EVERY}th seed starts empty")
     add("--thorough", action="store_true", help="check the whole council after every step")
     add("--keep-going", action="store_true", help="go on after a fault, and report each kind once")
-    add("--strict", action="store_true", help="also report the known faults of waiting.py")
     add("--shrink", type=int, default=300, metavar="SECONDS", help="for shortening each fault")
     add("--routes", action="store_true", help="list the routes that no run got accepted")
     add("--replay", type=Path, metavar="FILE", help="do the steps of a saved fault again")
@@ -36,7 +35,7 @@ def parse_arguments() -> Namespace:
 
 def simulate(runs: Runs, arguments: Namespace) -> int:
     accepted, routes, faults = set(), post_routes(), 0
-    options = Options(arguments.steps, arguments.keep_going, arguments.thorough, arguments.strict)
+    options = Options(arguments.steps, arguments.keep_going, arguments.thorough)
     for seed in arguments.seed:
         start = arguments.start or ("demo" if seed % EMPTY_EVERY else "empty")
         print(f"Seed {seed}, on the {start} installation")
@@ -47,8 +46,8 @@ def simulate(runs: Runs, arguments: Namespace) -> int:
         accepted |= outcome.accepted
         faults += len(outcome.stories)
         print(
-            f"Seed {seed}: {outcome.steps} steps, {len(outcome.stories)} faults, "
-            f"{len(outcome.waiting)} known ones; {share(outcome.accepted, routes)}"
+            f"Seed {seed}: {outcome.steps} steps, {len(outcome.stories)} faults; "
+            f"{share(outcome.accepted, routes)}"
         )
     if arguments.seed[1:]:
         print(f"Together: {faults} faults; {share(accepted, routes)}")

@@ -18,7 +18,6 @@ from tests.hub.forked import ForkedFunctionChild, start_server
 from tests.simulation.council import Council
 from tests.simulation.installation import install
 from tests.simulation.steps import Fault, Step, Story
-from tests.simulation.waiting import is_waiting
 from tests.simulation.year import Year
 from tests.startup import error_log
 
@@ -30,13 +29,11 @@ class Options(Struct):
     steps: int
     keep_going: bool
     thorough: bool
-    strict: bool
 
 
 class Outcome(Struct):
     steps: int
     stories: list[Story]  # one for each kind of fault
-    waiting: list[str]  # the titles of the known faults that it met
     accepted: set[str]  # routes
 
 
@@ -112,8 +109,7 @@ def _play(installed: Path, seed: int, options: Options) -> Outcome:
     with _council(installed) as council:
         for step in Year(council, seed).play(options.steps, audits_each_step=options.thorough):
             steps.append(step)
-            counted = (it for it in council.faults.values() if options.strict or not is_waiting(it))
-            for fault in (it for it in counted if it not in stories):
+            for fault in (it for it in council.faults.values() if it not in stories):
                 print(f"  step {step.number}: {fault.title}\n    {_last_line(fault)}")
                 stories[fault] = Story(seed=seed, start=installed.name, steps=[*steps], fault=fault)
             if stories and not options.keep_going:
@@ -121,9 +117,8 @@ def _play(installed: Path, seed: int, options: Options) -> Outcome:
             if step.number % PROGRESS_STEPS == 0:
                 seconds = monotonic() - began
                 print(f"  step {step.number}, {council.clock.today}, {seconds:.0f} s")
-        waiting = [title for title, fault in council.faults.items() if fault not in stories]
         reported = list(stories.values())[: None if options.keep_going else 1]
-        return Outcome(len(steps), reported, waiting, set(+council.accepted))
+        return Outcome(len(steps), reported, set(+council.accepted))
 
 
 def _play_script(installed: Path, script: Callable[[Council], None]) -> list[Fault]:
