@@ -15,6 +15,7 @@ SCREENS = ("chair_console", "delegate_ui", "room_display", "portal")
 BUNDLES = (*SCREENS, "office", "hub")
 MADE = (
     *(f"{folder}/static/bundle/manifest.json" for folder in BUNDLES),
+    "hub/web/static/bundle/page-owner.js",
     "portal/broadcast/static/bundle/licences.txt",
     "portal/kit/static/bundle/form.js",
     "portal/mapping/static/bundle/licences.txt",

@@ -15,6 +15,7 @@ from hub.meeting.state.meeting import Meeting
 from hub.web.access import session_number
 from hub.web.bundle import entry_bundle, screen_page
 from hub.web.guest_links import guest_id, link_token, link_version
+from hub.web.page_owner import owner_of
 from hub.web.rendering import with_cookies
 from hub.web.requests import PageRequest, get_endpoint, post_endpoint
 from hub.web.users import OPEN_SECONDS
@@ -111,7 +112,8 @@ def _screen(request: PageRequest, kind: str, **data: str) -> Response:
     user = request.user
     bundle = entry_bundle(SCREEN, "call")
     number = str(_number(request))
-    page = screen_page(SCREEN, kind, number, user.language, user.theme, bundle, **data)
+    owner = owner_of(request.site, user)
+    page = screen_page(SCREEN, kind, number, user.language, user.theme, bundle, owner, **data)
     return with_cookies(request.site, user, page)
 
 

@@ -125,7 +125,7 @@ async function letters(folder: string): Promise<Metafile> {
     loader: { ".woff2": "file" },
     logLevel: "warning",
   });
-  await build({ absWorkingDir: ROOT, entryPoints: ["hub/client/office/fetching.ts", "hub/client/forms/merging.ts"], outdir: folder, entryNames: "[name]", bundle: true, minify: true, format: "esm", target: BROWSERS });
+  await build({ absWorkingDir: ROOT, entryPoints: ["hub/client/office/fetching.ts", "hub/client/forms/merging.ts", "hub/client/office/unsent-store.ts"], outdir: folder, entryNames: "[name]", bundle: true, minify: true, format: "esm", target: BROWSERS });
   return metafile;
 }
 
@@ -172,6 +172,7 @@ function copyBundled(files: Record<string, string>, folder: string): void {
 copyBundled(PLAYER, join(ROOT, "portal", "broadcast", "static", "bundle"));
 map(join(ROOT, "portal", "mapping", "static", "bundle"));
 await forms(join(ROOT, "portal", "kit", "static", "bundle"));
+await build({ absWorkingDir: ROOT, entryPoints: ["hub/client/owner/page-owner.ts"], outdir: "hub/web/static/bundle", bundle: true, minify: true, charset: "utf8", target: BROWSERS, logLevel: "warning" });
 const screens = await Promise.all([...SCREENS.map((name) => bundle(name)), verifier()]);
 const built = digest(screens);
 for (const screen of screens) {

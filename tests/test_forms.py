@@ -15,12 +15,18 @@ ROOT = Path(__file__).parents[1]
 POST_FORM = re.compile(r'<form\b[^>]*method="post".*?</form>', re.DOTALL)
 TEXT_AREA = re.compile(r"<textarea\b[^>]*>")
 SIGN_IN_AND_SEARCH = {f"doors/{name}.html" for name in ("parts", "pin", "staff", "manual_parts")}
-WITHOUT_FORMS = {"wall/base.html", "replay/frame.html"}
+REPLAY = "replay/frame.html"  # is shown only inside an office page
+WITHOUT_FORMS = {"wall/base.html", REPLAY}
 
 
 def sources(environment):
     loader = environment.loader
     return {name: loader.get_source(environment, name)[0] for name in loader.list_templates()}
+
+
+def _names_owner_first(layout):
+    before, call, _ = layout.partition("{{ owner_script() }}")
+    return bool(call) and not re.search(r"\bdefer\b|\"module\"|block head", before)
 
 
 def faults(name, source, *, portal):
@@ -29,6 +35,8 @@ def faults(name, source, *, portal):
     is_layout = "<!doctype" in source and name not in WITHOUT_FORMS
     if is_layout and not ("safe-forms.js" in source and UNSENT_PLACE in source):
         yield "lacks the kit's script, or the place for refused text"
+    if "<!doctype" in source and not (portal or name == REPLAY or _names_owner_first(source)):
+        yield "does not load the owner's script before its other deferred scripts"
     is_bare = name in WITHOUT_FORMS or any(f'extends "{it}"' in source for it in WITHOUT_FORMS)
     if is_bare and POST_FORM.search(source):
         yield "has a form in a layout without the kit"

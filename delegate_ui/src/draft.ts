@@ -2,7 +2,8 @@
 
 import { type Signal, signal } from "@preact/signals";
 import { isObject } from "../../hub/client/merge.ts";
-import { type Memory, lasting } from "../../hub/client/storage.ts";
+import { draftMemory } from "../../hub/client/owner/drafts.ts";
+import type { Memory } from "../../hub/client/storage.ts";
 
 export interface Draft {
   readonly text: string;
@@ -35,7 +36,7 @@ export interface Drafts {
   drop(): void;
 }
 
-export function createDrafts(memory: Memory = lasting): Drafts {
+export function createDrafts(memory: Memory = draftMemory): Drafts {
   const draft = signal<Draft | undefined>(undefined);
   let key: string | undefined;
   const set = (next: Draft | undefined): void => {

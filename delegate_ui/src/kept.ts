@@ -2,7 +2,8 @@
 
 import { type Signal, signal } from "@preact/signals";
 import { isObject } from "../../hub/client/merge.ts";
-import { type Memory, lasting } from "../../hub/client/storage.ts";
+import { draftMemory } from "../../hub/client/owner/drafts.ts";
+import type { Memory } from "../../hub/client/storage.ts";
 
 /** Every field is a text; what can't be read is as if it weren't there. */
 export type Fields<T> = { readonly [K in keyof T]: string };
@@ -28,7 +29,7 @@ export function readKept<T extends Fields<T>>(kept: string | null, empty: T): T 
 }
 
 /** `some` says whether there is anything in it worth keeping. */
-export function createKept<T extends Fields<T>>(name: string, empty: T, some: (draft: T) => boolean, memory: Memory = lasting): Kept<T> {
+export function createKept<T extends Fields<T>>(name: string, empty: T, some: (draft: T) => boolean, memory: Memory = draftMemory): Kept<T> {
   const draft = signal(empty);
   let key: string | undefined;
   const set = (next: T): void => {

@@ -2,7 +2,8 @@
 
 import { type Signal, signal } from "@preact/signals";
 import { isObject } from "../../hub/client/merge.ts";
-import { type Memory, lasting } from "../../hub/client/storage.ts";
+import { draftMemory } from "../../hub/client/owner/drafts.ts";
+import type { Memory } from "../../hub/client/storage.ts";
 
 export interface QuestionDraft {
   readonly to: string;
@@ -35,7 +36,7 @@ export interface QuestionDrafts {
   drop(): void;
 }
 
-export function createQuestionDrafts(memory: Memory = lasting): QuestionDrafts {
+export function createQuestionDrafts(memory: Memory = draftMemory): QuestionDrafts {
   const draft = signal(EMPTY);
   const topic = signal("");
   let key: string | undefined;

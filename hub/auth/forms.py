@@ -10,11 +10,22 @@ from hub.auth.service import MINUTE
 from hub.meeting.base import UserError
 
 FIELD_LIFETIME = 10 * MINUTE
+_PROOF_LENGTH = 64
 
 
 def token(key: Key, holder: str) -> str:
     """Return the CSRF token for a session id, or for an anonymous device's id."""
     return key.digest("form", holder.encode()).hex()
+
+
+def owner_tag(key: Key, person: str) -> str:
+    """Return the tag by which a page knows its person. It is the same for all their sign-ins."""
+    return key.digest("page owner", person.encode())[:8].hex()
+
+
+def split_token(given: str) -> tuple[str, str]:
+    """Split a form's token into its owner's tag, which may be empty, and the CSRF token."""
+    return given[:-_PROOF_LENGTH], given[-_PROOF_LENGTH:]
 
 
 def verify_token(key: Key, holder: str, given: str) -> bool:

@@ -27,6 +27,8 @@ export interface Options {
   readonly link?: string;
   /** The session that the hub chose for this page. The page reloads when the hub chooses another. */
   readonly shown?: string;
+  /** The tag of the person for whom this page was drawn. The hub lets it connect as nobody else. */
+  readonly owner?: string;
   /** The build of this page; without it the page never loads itself anew. */
   readonly build?: string;
   /** What else must be over before the page may load itself anew; unsent presses and open votes always must. */
@@ -77,6 +79,7 @@ export function pageOptions(data: DOMStringMap = document.body.dataset): Options
     ...(data.session ? { session: data.session } : {}),
     ...(data.served && !data.session ? { shown: data.served } : {}),
     ...(data.link ? { link: data.link } : {}),
+    ...(data.owner ? { owner: data.owner } : {}),
     ...(data.build ? { build: data.build } : {}),
   };
 }
@@ -86,6 +89,7 @@ export function addressOf(options: Options, page: { readonly protocol: string; r
   if (options.session !== undefined) query.set("session", options.session);
   if (options.link !== undefined) query.set("link", options.link);
   if (options.shown !== undefined) query.set("shown", options.shown);
+  if (options.owner !== undefined) query.set("owner", options.owner);
   return `${page.protocol === "https:" ? "wss:" : "ws:"}//${page.host}/live?${query}`;
 }
 

@@ -95,6 +95,7 @@ PAGES: dict[str, tuple[Allowed, tuple[Door, ...]]] = {
     "/set-up/{token}": (ANYBODY, OWN_DOOR),
     "/pair": (ANYBODY, (Door.WALL,)),
     "/pair/ready": (ANYBODY, (Door.WALL,)),
+    "/signed-in": (ANYBODY, OWN_DOOR),
     "/preferences": (ANYBODY, OWN_DOOR),
     "/certificate": (ANYBODY, OWN_DOOR),
     "/certificate/authority.crt": (ANYBODY, ()),

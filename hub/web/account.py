@@ -1,6 +1,6 @@
 """The account page: sign-in sessions, signing out, language and theme."""
 
-from starlette.responses import Response
+from starlette.responses import PlainTextResponse, Response
 from starlette.routing import Route
 
 from hub.auth import accounts, identities, rights, sessions
@@ -9,6 +9,7 @@ from hub.catalogue import LANGUAGES
 from hub.meeting.base import UserError
 from hub.web import users
 from hub.web.desks import home_path
+from hub.web.page_owner import sign_in_path
 from hub.web.requests import PageRequest, get_endpoint, post_endpoint
 
 
@@ -54,13 +55,24 @@ def revoke_other_sessions(request: PageRequest) -> Response:
 
 
 def sign_out(request: PageRequest) -> Response:
-    """End this session."""
-    current = request.session
-    sessions.revoke(request.site.auth, current.id, request.acting_user, request.now)
-    users.clear_session_cookie(request.site, request.user, current.door)
-    return request.redirect(
-        "/sign-in/staff" if current.door is Door.DESK and not current.by_pin else "/sign-in"
-    )
+    """End the user's sessions in this browser, at the desk's door and at the seat's."""
+    auth, current = request.site.auth, request.session
+    for session in sessions.of_person(auth, current.person, request.now):
+        if session.device == current.device:
+            sessions.revoke(auth, session.id, request.acting_user, request.now)
+            users.clear_session_cookie(request.site, request.user, session.door)
+    return request.redirect(sign_in_path(current))
+
+
+def signed_in(request: PageRequest) -> Response:
+    """Give an open page its owner's current token, or nothing if the owner is signed out.
+
+    The guard has refused already if somebody else is signed in. A PIN does not open a staff page.
+    """
+    session = request.user.session
+    if session is None or (request.query.get("door"), session.door) == (Door.DESK, Door.SEAT):
+        return Response(status_code=204)
+    return PlainTextResponse(users.csrf_token(request.site, request.user))
 
 
 def set_preferences(request: PageRequest) -> Response:
@@ -81,5 +93,6 @@ ROUTES = [
     Route("/account/session", post_endpoint(revoke_session), methods=["POST"]),
     Route("/account/others", post_endpoint(revoke_other_sessions), methods=["POST"]),
     Route("/sign-out", post_endpoint(sign_out), methods=["POST"]),
+    Route("/signed-in", get_endpoint(signed_in), methods=["GET"]),
     Route("/preferences", post_endpoint(set_preferences), methods=["POST"]),
 ]

@@ -12,11 +12,13 @@ from msgspec import Struct
 from starlette.responses import HTMLResponse, Response
 
 from hub.catalogue import text
-from hub.web.rendering import static_url
+from hub.web.rendering import owner_script, static_url
 from hub.web.static_files import CachedFiles
 
 if TYPE_CHECKING:
     from starlette.types import Scope
+
+    from hub.web.page_owner import Owner
 
 
 class Bundle(Struct, frozen=True):
@@ -65,7 +67,7 @@ PAGE = """<!doctype html>
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>{title}</title>
 <link rel="icon" href="{icon}">
-{style}<script type="module" src="{script}"></script>
+{style}{owner}<script type="module" src="{script}"></script>
 </head>
 <body data-session="{session}" data-screen="{kind}" data-build="{build}"{more}>
 <div id="screen"></div>
@@ -91,6 +93,7 @@ def screen_page(
     language: str,
     theme: str,
     bundle: Bundle | None = None,
+    owner: Owner | None = None,
     **data: str,
 ) -> HTMLResponse:
     """Return a live screen's page. It contains no data of the sitting.
@@ -105,11 +108,12 @@ def screen_page(
         title=text(language, f"live.title_{kind}"),
         icon=static_url("icon.svg"),
         style=_stylesheet_link(screen, bundle.style),
+        owner=owner_script(owner) if owner else "",
         script=f"/static/{screen}/{bundle.script}",
         session=session,
         kind=kind,
         build=bundle.build,
-        more=_data_attributes(**data),
+        more=_data_attributes(**data, owner=owner.tag if owner else ""),
         no_script=text(language, "live.no_script"),
     )
     return HTMLResponse(page, headers={"Cache-Control": "no-store"})

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 from hashlib import sha256
 from hmac import compare_digest
-from urllib.parse import urlencode
+from urllib.parse import quote, urlencode
 
 from starlette.concurrency import run_in_threadpool
 from starlette.datastructures import Headers
@@ -23,6 +23,7 @@ from hub.auth.limits import address_key
 from hub.auth.service import Door
 from hub.meeting.base import UserError
 from hub.meeting.sitting.presidium import has_handed_over
+from hub.web import page_owner
 from hub.web.access import (
     ACCOUNT_HOLDERS,
     ANYBODY,
@@ -33,7 +34,7 @@ from hub.web.access import (
     session_number,
 )
 from hub.web.own_pages import find_own_page
-from hub.web.rendering import render_page, with_cookies
+from hub.web.rendering import error_message, render_page, with_cookies
 from hub.web.security import BodyLimitMiddleware, SecurityHeadersMiddleware, TrustedOriginMiddleware
 from hub.web.unavailable import StorageErrorMiddleware
 from hub.web.users import (
@@ -172,6 +173,12 @@ class GuardMiddleware:
         user = authenticate(self._site, connection, candidate_doors, rule.allowed, session)
         if user.session is None and rule.doors == STAFF_DOOR:
             user = self._leader_with_pin(rule, connection, session) or user
+        try:
+            page_owner.check_owner(self._site, user, connection.headers.get(page_owner.HEADER, ""))
+        except UserError as other_person:
+            message = error_message(user.language, other_person)
+            # Also in a header, because the answer to a form's check has no body.
+            return user, PlainTextResponse(message, 409, {"x-form-refusal": quote(message)})
         # Before the roles are checked: they may have gone with the session.
         if user.session and (
             target := redirect_from_deleted(self._site, rule.path, connection.query_params)

@@ -24,6 +24,7 @@ from hub.meeting.rules.rule_table import cited
 from hub.meeting.sitting.namesakes import with_apart
 from hub.meeting.state.meeting import Meeting
 from hub.web.access import SITTING_PATHS, STAFF_DOOR
+from hub.web.page_owner import Owner, owner_of
 from hub.web.static_files import content_hash
 from hub.web.users import Site, User, csrf_token, opens_for_leader, page_exists
 from hub.web.whitespace import ExplicitWhitespace
@@ -65,6 +66,7 @@ def render_to_string(
         for_record=partial(text, LANGUAGES[0]),  # a suggested value that is stored
         token=csrf_token(site, user),
         file=static_url,
+        owner_script=lambda: owner_script(owner_of(site, user)),
         moment=format_timestamp,
         may_see=partial(may_see, site),
         may_open=partial(may_see, site, user),
@@ -76,6 +78,12 @@ def render_to_string(
         council=site.council(),
         unreal=site.mark(),
     )
+
+
+def owner_script(owner: Owner) -> Markup:
+    """Return the element for `page-owner.ts`, which must be a page's first deferred script."""
+    element = '<script src="{}" data-owner="{}" data-door="{}" data-sign-in="{}" defer></script>'
+    return Markup(element).format(static_url("bundle/page-owner.js"), *owner)
 
 
 def error_message(language: str, error: UserError) -> str:

@@ -14,9 +14,10 @@ from hub.auth.audit import ActingUser
 from hub.auth.sessions import Session
 from hub.clock import localtime
 from hub.meeting.base import UserError
+from hub.web.page_owner import check_form_token
 from hub.web.rendering import render_page, with_cookies
 from hub.web.sessions import SessionLoading
-from hub.web.users import Site, User, check_csrf_token
+from hub.web.users import Site, User
 
 MAX_FIELDS = 40
 MAX_FILES = 100
@@ -141,7 +142,7 @@ def build_request(request: Request) -> PageRequest:
 
 def _handle_form(handler: Callable[[PageRequest], Response], request: PageRequest) -> Response:
     try:
-        check_csrf_token(request.site, request.user, request.form.get("token", ""))
+        check_form_token(request.site, request.user, request.form.get("token", ""))
     except UserError as error:
         return request.render("refused.html", 400, refusal=error)
     return _handle(handler, request)

@@ -9,6 +9,7 @@ from hub.meeting.base import HALL, UserError
 from hub.web.access import SCREENS, session_number
 from hub.web.bundle import screen_page
 from hub.web.desks import first_council_session, home_path
+from hub.web.page_owner import owner_of
 from hub.web.rendering import with_cookies
 from hub.web.requests import get_endpoint
 from hub.web.sessions import SessionLoading
@@ -79,6 +80,7 @@ def screen_endpoint(
             kind,
             number,
             *appearance,
+            owner=None if kind == "hall" else owner_of(request.site, request.user),
             served=served,
             room=room(request),
             origin=request.origin,

@@ -395,17 +395,9 @@ def set_preference_cookies(user: User, language: str | None, theme: str | None) 
 
 
 def csrf_token(site: Site, user: User) -> str:
-    """Return the user's CSRF token."""
-    return forms.token(site.auth.key, user.csrf_subject)
-
-
-def check_csrf_token(site: Site, user: User, token: str) -> None:
-    """Raise UserError unless the CSRF token belongs to this session or this device."""
-    holders = (user.csrf_subject, device_id(user.device))
-    for holder in holders:
-        if forms.verify_token(site.auth.key, holder, token):
-            return
-    raise UserError("doors.form_expired")
+    """Return the token for the user's forms: their tag if they are signed in, and a CSRF token."""
+    tag = forms.owner_tag(site.auth.key, user.session.person) if user.session else ""
+    return tag + forms.token(site.auth.key, user.csrf_subject)
 
 
 def screen_token(connection: HTTPConnection, site: Site) -> str:

@@ -16,6 +16,7 @@ from hub.meeting.step import roles_in_force
 from hub.meeting.viewer_roles import viewer_for
 from hub.screens import Screen
 from hub.socket import EXTENSION, LiveProtocol
+from hub.web import page_owner
 from hub.web.access import session_number
 from hub.web.guest_links import guest_id, link_version
 from hub.web.users import anonymous_user, screen_token
@@ -148,11 +149,15 @@ class LiveEndpoint:
         return number in self._app.opened.schedule().deleted
 
     async def _visitor(self, websocket: WebSocket) -> SocketUser | None:
-        token = screen_token(websocket, websocket.app.state.site)
+        """Return who is signed in, unless the screen's page was drawn for somebody else."""
+        site = websocket.app.state.site
+        token = screen_token(websocket, site)
         if not token:
             return None
         async with asyncio.timeout(FIND_SECONDS):
-            return await self._app.visitors.admit(token)
+            visitor = await self._app.visitors.admit(token)
+        tag = websocket.query_params.get(page_owner.PARAMETER, "")
+        return visitor if visitor and page_owner.is_owner(site, visitor.person, tag) else None
 
     def _screen(
         self, websocket: WebSocket, live: LiveMeeting, visitor: SocketUser | GuestUser

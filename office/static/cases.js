@@ -57,7 +57,7 @@ async function take(form, files) {
 async function deliver(form, key) {
   const signal = AbortSignal.timeout(PATIENCE_MS);
   const address = form.getAttribute("action");
-  // Whoever has signed in again in another tab needs the new session's token.
+  // The page's owner needs a new token after signing in again in another tab.
   const fresh = await fetch(address, { signal, redirect: "manual" });
   if (!fresh.ok) return fresh.status >= 500 ? "offline" : "refused";
   const page = new DOMParser().parseFromString(await fresh.text(), "text/html");

@@ -1,7 +1,7 @@
 // The counter's block of codes, and the reports that wait here until the hub has them.
-// Both belong to the browser: whoever is signed in sends what the last shift has left.
+// Both belong to the clerk, like everything in the store.
 import { newKey } from "./typing-outbox.js";
-import { everything } from "./typing-store.js";
+import { everything } from "./bundle/unsent-store.js";
 import { VisitOutbox } from "./visit-outbox.js";
 
 const LOW = 10;

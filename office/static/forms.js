@@ -41,7 +41,7 @@ async function obstacle() {
   if (fresh) return "";
   if (status >= 500) return "offline";
   if (status === 413) return "too-large";
-  // Whoever has signed in again in another tab needs the new session's token.
+  // The page's owner needs a new token after signing in again in another tab.
   const token = (await load()).fresh?.elements.token.value;
   if (!token || token === form.elements.token.value) return "refused";
   form.elements.token.value = token;

@@ -9,7 +9,7 @@ const PREFIX = `nghitruong.${copies}.`;
 const NAME = PREFIX + location.pathname.slice(SCOPE.length);
 const COUNT = `${location.pathname}/count`;
 // No tag names these, and a browser may keep its list of loaded files from the page.
-const MODULES = ["typing-copy", "typing-outbox", "typing-store", "typing-view", "bundle/fetching"].map((name) => new URL(`${name}.js`, import.meta.url).href);
+const MODULES = ["typing-copy", "typing-outbox", "typing-view", "bundle/unsent-store", "bundle/fetching"].map((name) => new URL(`${name}.js`, import.meta.url).href);
 const PATIENCE_MS = 30_000;
 // Browsers allow a service worker only over HTTPS and on localhost.
 const possible = "serviceWorker" in navigator && "caches" in window;

@@ -1,6 +1,6 @@
 // The lines of one meeting or field visit: those the hub has, and those that wait here until it says that it has them.
 import { fetchPatiently } from "./bundle/fetching.js";
-import { everything, forget, write } from "./typing-store.js";
+import { everything, forget, write } from "./bundle/unsent-store.js";
 
 const PATIENCE_MS = 15_000;
 const RETRY_MS = 3000;
@@ -83,7 +83,7 @@ export class Outbox {
     const { address, body, patience } = this.packed(what, fields && { ...fields, token: this.token });
     const answer = await fetchPatiently(address, { method: body ? "POST" : "GET", body, redirect: "manual" }, patience);
     if (answer.status < 500 && answer.headers.get("content-type") === "application/json") return answer.json();
-    throw answer.type === "opaqueredirect" || [400, 403, 404].includes(answer.status) ? "signed_out" : "away";
+    throw answer.type === "opaqueredirect" || [400, 403, 404, 409].includes(answer.status) ? "signed_out" : "away";
   }
 
   async #run() {

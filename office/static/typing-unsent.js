@@ -1,5 +1,5 @@
 // Names the meetings of which this browser still holds lines; their typing page sends them.
-import { everything } from "./typing-store.js";
+import { everything } from "./bundle/unsent-store.js";
 
 const place = document.querySelector("[data-unsent-lines]");
 const counts = new Map();

@@ -32,8 +32,13 @@ class Upload {
     widget.querySelector("[data-rows]").append(this.row);
   }
 
+  /** Not `isConnected`: the page leaves the document while somebody else is signed in. */
+  get isWanted() {
+    return this.row.closest("body") !== null;
+  }
+
   async run() {
-    while (this.row.isConnected) {
+    while (this.isWanted) {
       try {
         await this.send();
         this.row.remove();
@@ -82,7 +87,7 @@ class Upload {
   }
 
   async ask(address, options) {
-    if (!this.row.isConnected) throw new Refusal();
+    if (!this.isWanted) throw new Refusal();
     const request = new AbortController();
     this.request = request;
     setTimeout(() => request.abort(), PATIENCE);

@@ -1,6 +1,6 @@
 // One person's notes and photos of a field visit, and what this device tells the office about them.
 import { newKey, Outbox } from "./typing-outbox.js";
-import { everything, write } from "./typing-store.js";
+import { everything, write } from "./bundle/unsent-store.js";
 
 const PHOTO_MS = 180_000; // a few hundred kilobytes, on one bar of signal
 let device;

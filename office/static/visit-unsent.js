@@ -1,5 +1,5 @@
 // Sends what this device still holds of the visitor's field visits, and links to what is left.
-import { everything } from "./typing-store.js";
+import { everything } from "./bundle/unsent-store.js";
 import { VisitOutbox } from "./visit-outbox.js";
 
 const place = document.querySelector("[data-unsent-notes]");

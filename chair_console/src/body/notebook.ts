@@ -3,8 +3,9 @@
 import { type ReadonlySignal, computed, effect, signal, untracked } from "@preact/signals";
 import { newId } from "../../../hub/client/ids.ts";
 import type { Live } from "../../../hub/client/live.ts";
+import { draftMemory } from "../../../hub/client/owner/drafts.ts";
 import type { Note, NoteKind, WriteNote } from "../../../hub/client/protocol.ts";
-import { type Memory, lasting } from "../../../hub/client/storage.ts";
+import type { Memory } from "../../../hub/client/storage.ts";
 import { outcomeText, say } from "../words.ts";
 
 export type Draft = Required<Omit<WriteNote, "do" | "room">>;
@@ -66,7 +67,7 @@ function commandOf(draft: Draft): WriteNote {
 export function createNotebook(
   live: Pick<Live, "parts" | "welcome" | "ask" | "fresh">,
   isTyping: () => boolean,
-  memory = lasting,
+  memory = draftMemory,
 ): Notebook {
   const key = computed(() => `nghitruong.notes.${live.welcome.value?.session}.${live.welcome.value?.person}`);
   const item = computed(() => live.parts.agenda.value?.under_way ?? "");

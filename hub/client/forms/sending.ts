@@ -32,7 +32,7 @@ export function probe(url: string, headers: Record<string, string> = {}): Promis
   return fetchInTime(url, { method: "HEAD", headers });
 }
 
-/** Asks the hub whether it would take the form. Whoever has signed in again in another tab gets the new session's token. */
+/** Asks the hub whether it would take the form. The page's owner gets a new token after signing in again. */
 export async function askHub(form: HTMLFormElement, action: string): Promise<Response | undefined> {
   const answer = await probe(action, { "x-form-check": "1" });
   const token = form.querySelector<HTMLInputElement>("[name=token]");

@@ -2,7 +2,7 @@
 
 import { type Field, watchLimits } from "../forms/limits.ts";
 import { answersPost, comparedFields, mergeSaved } from "../forms/merging.ts";
-import { askHub, guardSending, hasTypedText, type Obstacle, textFields } from "../forms/sending.ts";
+import { askHub, guardSending, hasTypedText, type Obstacle, showNote, textFields } from "../forms/sending.ts";
 
 const opened = Number(document.currentScript?.dataset.opened);
 const sent = new WeakSet<HTMLFormElement>(); // a fresh copy of these shows the user's own changes
@@ -23,6 +23,11 @@ async function check(form: HTMLFormElement, action: string): Promise<Obstacle> {
   const answer = await askHub(form, action);
   if (answer === undefined) return "offline";
   if (answer.type === "opaqueredirect" || answer.status === 403) return "refused";
+  const refusal = answer.headers.get("x-form-refusal");
+  if (refusal !== null) {
+    showNote(form, decodeURIComponent(refusal));
+    return "explained";
+  }
   if (sizeOf(form) > Number(answer.headers.get("x-form-bytes") ?? Infinity)) return "too_large";
   return !sent.has(form) && (await mergeSaved(form)) ? "explained" : undefined;
 }

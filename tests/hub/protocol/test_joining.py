@@ -151,6 +151,21 @@ async def test_a_socket_that_does_not_come_about_says_why(programme: Programme) 
     assert await closing(programme, "screen=tablet") == (4401, "not_signed_in")
 
 
+async def test_a_screen_does_not_reconnect_as_another_person(programme: Programme) -> None:
+    def page_for(person: str) -> str:
+        token = links.issue(hub.doors, person, Purpose.SEAT, THE_HUB, hub.clock.now())
+        programme.get(f"/in/{token}")
+        programme.send("/in")
+        return re.findall(r'<body .*data-owner="(\w+)"', programme.get("/tablet").text)[0]
+
+    hub = programme.hub
+    first, _ = page_for("A8"), page_for("A9")
+    assert await closing(programme, f"screen=tablet&owner={first}") == (4401, "not_signed_in")
+    page_for("A8")
+    async with programme.socket(f"screen=tablet&owner={first}") as socket:
+        assert "own" in await first_parts(socket)
+
+
 async def revoked(hub: Hub, _: ClientConnection) -> None:
     sessions.revoke_person(hub.doors, WHO, THE_HUB, hub.clock.now())
 

@@ -35,7 +35,7 @@ async function send(path: string, name: string, value: string | File, signal: Ab
   return { result: typeof reply.result === "string" ? reply.result : null, message: String(reply.message) };
 }
 
-/** Whoever has signed in again in another tab needs the new session's token. */
+/** The page's owner needs a new token after signing in again in another tab. */
 async function renewToken(signal: AbortSignal): Promise<void> {
   const response = await fetch(location.href, { signal });
   const page = new DOMParser().parseFromString(await response.text(), "text/html");

@@ -4,7 +4,9 @@ import os
 
 import pytest
 
+from hub.auth.service import Door
 from tests.browsing import faults
+from tests.hub.auth.hall import ADMIN, CLERK
 from tests.office.kit.files.sending import GUEST, PDF, add_guest
 from tests.pace import PATIENCE_MS
 
@@ -59,3 +61,23 @@ def test_an_upload_outlives_a_lost_network(backoffice, page):
     assert [int(offset) >> 20 for offset in offsets] == [0, 1, 1, 2]
     page.goto("/office/jobs")
     assert not faults(page)
+
+
+@pytest.mark.parametrize("office_url", ["sqlite"], indirect=True)
+def test_an_upload_waits_for_its_sender_while_another_is_signed_in(backoffice, page):
+    def come_online_as(person):
+        cookie = backoffice.signed_in(person, Door.DESK).cookie("nt-desk")
+        page.context.add_cookies([{"name": "nt-desk", "value": cookie, "url": backoffice.origin}])
+        page.context.set_offline(False)
+
+    add_guest(backoffice.clerk)
+    page.goto(GUEST)
+    go_offline_at_second_chunk(page)
+    file = {"name": "a.pdf", "mimeType": "application/pdf", "buffer": PDF + os.urandom(2 << 20)}
+    page.set_input_files("input[type=file]", file)
+    page.get_by_text("Mất kết nối. Phần đã gửi").wait_for()
+    come_online_as(ADMIN)
+    page.get_by_text("trên máy này là Trần Quản Trị").wait_for()
+    assert "a.pdf" not in page.content()
+    come_online_as(CLERK)
+    page.get_by_text("Lưu tệp a.pdf").wait_for()

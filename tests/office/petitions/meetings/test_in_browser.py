@@ -21,7 +21,7 @@ SAID = [f"Kiến nghị thứ {number}: đề nghị sửa mương số {number}
 STOPWATCH = """window.took = [];
 addEventListener("keydown", (event) => event.key === "Enter" && requestAnimationFrame(
   () => setTimeout(() => took.push(performance.now() - event.timeStamp))), true);"""
-STORED = "async () => (await (await import('/static/office/typing-store.js')).everything())"
+STORED = "async () => (await (await import('/static/office/bundle/unsent-store.js')).everything())"
 CACHED = """async () => { const texts = [];
   for (const name of await caches.keys())
     for (const one of await (await caches.open(name)).matchAll())
@@ -89,11 +89,13 @@ def lose_the_hub_and_reload(page, hub):
 
 def go_on_until_signed_in_again(page, hub):
     enter(page, *SAID[24:29])
-    hub.start()
-    page.get_by_role("link", name="Đăng nhập lại").wait_for()
     page.get_by_role("button", name="Xong cuộc tiếp xúc này").click()
     page.get_by_text("Chưa kết thúc được").wait_for()
     says(page, "29 kiến nghị đã ghi, 17 câu mới chỉ có trên máy này")
+    hub.start()
+    page.reload()
+    page.get_by_text("Trang này đã được che").wait_for()
+    assert "mương" not in page.content()
     sign_in(page.context, hub)
     says(page, "29 kiến nghị đã ghi")
     return page.evaluate("took")

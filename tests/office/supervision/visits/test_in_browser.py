@@ -24,7 +24,7 @@ from tests.pace import PATIENCE_MS
 pytestmark = [pytest.mark.long, pytest.mark.timeout(240)]
 
 PHONE = {**QUICK, "viewport": {"width": 390, "height": 844}}
-STORED = "(await (await import('/static/office/typing-store.js')).everything())"
+STORED = "(await (await import('/static/office/bundle/unsent-store.js')).everything())"
 PHOTO = f"""async () => btoa([...new Uint8Array({STORED}.find((one) => one.bytes).bytes)]
   .map((byte) => String.fromCharCode(byte)).join(""))"""
 WAITING = f"async () => {STORED}.filter((one) => one.meeting).length"
