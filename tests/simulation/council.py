@@ -8,7 +8,7 @@ from sqlalchemy import text
 
 from hub.auth.service import Door
 from tests.form_walk import Page, kind_of
-from tests.simulation import offers
+from tests.simulation import offers, shared_browser
 from tests.simulation.marks import Secrets
 from tests.simulation.people import CITIZEN, DEPARTMENT, LEAVER, UNLISTED, People, Person
 from tests.simulation.routes import NOT_OPENED, route_of
@@ -132,6 +132,7 @@ class Council:
             return None
         route = self.route(person, sending.action)
         self.secrets.note_typed(step.number, self.clock.now, sending.values)
+        shared_browser.try_as_colleague(self, step, page, offer, sending)
         answer = offers.send(person, page, offer, sending)
         if answer.status >= 500:
             self.report(f"failed: {answer.status} at {route}", f"{person}: {answer.words()[:200]}")
