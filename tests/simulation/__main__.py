@@ -7,6 +7,7 @@ from tempfile import TemporaryDirectory
 
 import msgspec
 
+from tests.simulation import busy_leaver, merged_answer
 from tests.simulation.installation import STARTS
 from tests.simulation.routes import post_routes
 from tests.simulation.runs import Options, Runs
@@ -15,6 +16,11 @@ from tests.simulation.steps import Story
 
 EMPTY_EVERY = 4
 SHOWN_STEPS = 30
+# What a random year seldom reaches, with the installation that it starts from.
+SCENARIOS = {
+    "busy-leaver": ("demo", busy_leaver.play),
+    "merged-answer": ("empty", merged_answer.play),
+}
 
 
 def parse_arguments() -> Namespace:
@@ -28,6 +34,7 @@ def parse_arguments() -> Namespace:
     add("--shrink", type=int, default=300, metavar="SECONDS", help="for shortening each fault")
     add("--routes", action="store_true", help="list the routes that no run got accepted")
     add("--replay", type=Path, metavar="FILE", help="do the steps of a saved fault again")
+    add("--scenario", choices=SCENARIOS, help="play a rare case instead of random steps")
     add("--folder", type=Path, help="keep the installations here, for later runs to reuse")
     add("--save", type=Path, default=Path("artefacts"), metavar="FOLDER", help="for the faults")
     return parser.parse_args()
@@ -80,6 +87,14 @@ def replay(runs: Runs, arguments: Namespace) -> int:
     return 1 if repeats else 0
 
 
+def play_scenario(runs: Runs, name: str) -> int:
+    faults = runs.play_script(*SCENARIOS[name])
+    for fault in faults:
+        print(f"{fault.title}: {fault.detail}")
+    print(f"{name}: {len(faults)} faults")
+    return 1 if faults else 0
+
+
 def main() -> int:
     arguments = parse_arguments()
     sys.stdout.reconfigure(line_buffering=True)
@@ -87,6 +102,8 @@ def main() -> int:
         folder = (arguments.folder or Path(temporary)).absolute()
         folder.mkdir(parents=True, exist_ok=True)
         runs = Runs(folder)
+        if arguments.scenario:
+            return play_scenario(runs, arguments.scenario)
         return replay(runs, arguments) if arguments.replay else simulate(runs, arguments)
 
 

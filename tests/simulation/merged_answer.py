@@ -1,19 +1,17 @@
 """Plays what a random year seldom reaches: an answer names one of two merged senders.
 
-Then that sender is erased. `python -m tests.simulation.merged_answer FOLDER` prints the faults.
+Then that sender is erased.
 """
 
 import random
-import sys
 from collections import Counter
-from pathlib import Path
 
 from hub.auth.audit import ActingUser
 from office.kit.changes import change
 from office.petitions import store
 from office.petitions.likeness import lineage
 from tests.form_walk import Page
-from tests.simulation import offers, runs
+from tests.simulation import offers
 from tests.simulation.checks import audit
 from tests.simulation.council import Council
 from tests.simulation.marks import name_mark, text_mark
@@ -78,11 +76,3 @@ def play(council: Council) -> None:
     script.send(CLERK, "/office/erasure", code=code)
     script.send(CLERK, "/office/erasure/1/erase")
     audit(council)
-
-
-if __name__ == "__main__":
-    folder = Path(sys.argv[1])
-    folder.mkdir(parents=True, exist_ok=True)
-    faults = runs.Runs(folder).play_script("empty", play)
-    print(*(f"{fault.title}: {fault.detail}" for fault in faults), sep="\n")
-    sys.exit(1 if faults else 0)

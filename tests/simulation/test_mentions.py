@@ -1,14 +1,9 @@
 """Staff name a sender in an answer, which no other sender reads and which an erasure reaches."""
 
-import os
 import random
-import subprocess
-import sys
 from collections import Counter
 from datetime import date
-from pathlib import Path
 
-import pytest
 from lxml import html
 
 from tests.form_walk import Form
@@ -31,16 +26,3 @@ def test_the_typist_names_the_sender_of_the_matter_that_it_answers():
 
     assert (name_mark(7) in typed(0), name_mark(8) in typed(0)) == (True, False)
     assert name_mark(7) not in typed(KNOWN_FOR)
-
-
-@pytest.mark.slow
-@pytest.mark.no_cover
-@pytest.mark.timeout(280)
-def test_the_invariants_hold_when_an_answer_names_a_merged_sender(tmp_path, bundled):
-    command = [sys.executable, "-m", "tests.simulation.merged_answer", tmp_path]
-    variables = {name: value for name, value in os.environ.items() if name != "TEST_ERROR_LOG"}
-    root = Path(__file__).parents[2]
-    done = subprocess.run(
-        command, cwd=root, env=variables, capture_output=True, text=True, timeout=270
-    )
-    assert done.returncode == 0, done.stdout + done.stderr

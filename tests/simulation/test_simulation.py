@@ -51,6 +51,15 @@ def test_all_invariants_hold_for_a_fixed_seed(tmp_path, bundled, seed, steps):
     assert int(re.search(r"(\d+) of \d+ POST routes", done.stdout)[1]) >= steps // 3
 
 
+@pytest.mark.slow
+@pytest.mark.no_cover
+@pytest.mark.timeout(280)
+@pytest.mark.parametrize("name", ["busy-leaver", "merged-answer"])
+def test_all_invariants_hold_in_a_rare_case(tmp_path, bundled, name):
+    done = simulate(tmp_path, "--scenario", name)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
 @pytest.mark.long
 @pytest.mark.no_cover
 @pytest.mark.timeout(600)

@@ -84,7 +84,10 @@ def own_actor(request: PageRequest) -> Actor:
 def _signed_in(request: PageRequest, connection: Connection, task: RowMapping) -> Doer:
     by_pin = request.user.path.startswith(OWN)
     actor = own_actor(request) if by_pin else actor_of(request)
-    leads, units = partial(permissions.leads, connection, actor), {post.unit for post in actor.posts}
+    leads, units = (
+        partial(permissions.leads, connection, actor),
+        {post.unit for post in actor.posts},
+    )
     if hold := hold_of(connection, task, leads, lambda helper: helper["unit"] in units):
         home = f"{OWN if by_pin else WORK}/{task['id']}"
         return Doer(ask=request, by=request.acting_user, hold=hold, home=home)

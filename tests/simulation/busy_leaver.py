@@ -1,11 +1,5 @@
 """Lets the demonstration's clerk leave, which a random year rarely does to somebody so busy."""
 
-import os
-import subprocess
-import sys
-from pathlib import Path
-
-import pytest
 from sqlalchemy import text
 
 from hub.auth.audit import ActingUser
@@ -14,7 +8,6 @@ from office.incoming.tables import incoming
 from office.kit.changes import change
 from office.outgoing.tables import signers
 from office.tasks.tables import tasks
-from tests.simulation import runs
 from tests.simulation.checks import audit
 from tests.simulation.council import Council
 from tests.simulation.people import Person
@@ -47,32 +40,12 @@ def give_everything(council: Council, clerk: Person, administrator: Person) -> N
     send(council, clerk, links, links, act="copy", body=body)
 
 
-def close_the_account(installed: Path) -> list[str]:
-    with runs._council(installed) as council:
-        administrator = council.people.with_role("administrator")[0]
-        give_everything(council, council.people.present[CLERK], administrator)
-        council.clock.now += MINUTE
-        page = f"/office/people/{CLERK}"
-        send(council, administrator, page, f"{page}/close")
-        council.server.settle()
-        council.people.refresh()
-        audit(council, verifies=False)
-        return list(council.faults)
-
-
-@pytest.mark.slow
-@pytest.mark.no_cover
-@pytest.mark.timeout(280)
-def test_closing_a_busy_clerks_account_leaves_nothing_behind(tmp_path, bundled):
-    variables = {name: value for name, value in os.environ.items() if name != "TEST_ERROR_LOG"}
-    command = [sys.executable, "-m", "tests.simulation.test_leavers", str(tmp_path)]
-    root = Path(__file__).parents[2]
-    done = subprocess.run(
-        command, cwd=root, env=variables, capture_output=True, text=True, timeout=270
-    )
-    assert done.returncode == 0, done.stdout + done.stderr
-
-
-if __name__ == "__main__":
-    demo = runs.Runs(Path(sys.argv[1]))._installed("demo")
-    sys.exit("\n".join(runs._in_child(close_the_account, demo)) or None)
+def play(council: Council) -> None:
+    administrator = council.people.with_role("administrator")[0]
+    give_everything(council, council.people.present[CLERK], administrator)
+    council.clock.now += MINUTE
+    page = f"/office/people/{CLERK}"
+    send(council, administrator, page, f"{page}/close")
+    council.server.settle()
+    council.people.refresh()
+    audit(council, verifies=False)
