@@ -28,8 +28,8 @@ def last_day_to_propose(topics: Topics, today: date) -> date:
 
 
 def create_proposal_form(tx: Change, topics: Topics) -> int:
-    id = get_plan(tx.connection, topics.session).proposal_form
-    if form := standing_form(tx.connection, id, localtime(tx.now).date()):
+    stored = get_plan(tx.connection, topics.session).proposal_form
+    if form := standing_form(tx.connection, stored, localtime(tx.now).date()):
         return form.id
     id: int = tx.insert(
         forms,
@@ -45,8 +45,8 @@ def create_proposal_form(tx: Change, topics: Topics) -> int:
 
 
 def create_choice_form(tx: Change, topics: Topics) -> int:
-    id = get_plan(tx.connection, topics.session).choice_form
-    if form := standing_form(tx.connection, id, localtime(tx.now).date()):
+    stored = get_plan(tx.connection, topics.session).choice_form
+    if form := standing_form(tx.connection, stored, localtime(tx.now).date()):
         return form.id
     options = list(dict.fromkeys(map(topics.describe, topics.groups)))
     if not 2 <= len(options) <= MOST_OPTIONS:
