@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 from msgspec import Struct
 
 from hub.meeting.sitting.names import fold
+from office.privacy.addresses import street_length
 from office.privacy.detection import Segment, segments
 from office.privacy.redaction import MASK, Writer, mask_writer, names_of
 
@@ -41,7 +42,7 @@ class Reader(Struct, frozen=True):
         foreign = {at for at, part in enumerate(parts) if part.kind and not self._owns(parts, at)}
         if MASK not in left and all(parts[at].kind in ("health", "number") for at in foreign):
             foreign = {at for at in foreign if not self._is_own_illness(parts, at)}
-        return "".join(MASK if at in foreign else part.text for at, part in enumerate(parts))
+        return _masked(parts, foreign)
 
     def _is_own_illness(self, parts: Sequence[Segment], at: int) -> bool:
         """Among several senders, an illness is the reader's only if its sentence names them."""
@@ -56,6 +57,8 @@ class Reader(Struct, frozen=True):
         if kind == "name":
             is_own = any(f" {fold(name)}".endswith(f" {fold(found)}") for name in names_of(own))
             return is_own or bool(re.search(rf"\b{re.escape(found)}\b", self.words))
+        if kind == "number" and own.phone and _figures(found) == _figures(own.phone):
+            return True
         if kind == "address":  # the flag ends at the number, and the street tells the house
             door, street = _DOOR.search(found), _STREET.match(parts[at + 1].text)
             found = (door[0] if door else found) + (street[0] if street else "")
@@ -82,7 +85,20 @@ def without_person(writer: Writer, text: str) -> str:
     if not is_named(writer, text):
         return text
     parts = segments(mask_writer(writer, text))
-    return "".join(part.text if part.kind in ("", "name") else MASK for part in parts)
+    return _masked(parts, {at for at, part in enumerate(parts) if part.kind not in ("", "name")})
+
+
+def _masked(parts: Sequence[Segment], hidden: Collection[int]) -> str:
+    """Join the parts with a mask for the hidden ones. A hidden house takes its street along."""
+    shown = [MASK if at in hidden else part.text for at, part in enumerate(parts)]
+    for at in hidden:
+        if parts[at].kind == "address":
+            shown[at + 1] = shown[at + 1][street_length(shown[at + 1]) :]
+    return "".join(shown)
+
+
+def _figures(phone: str) -> str:
+    return re.sub(r"\D", "", phone).removeprefix("84").removeprefix("0")
 
 
 def _spaced(text: str) -> str:

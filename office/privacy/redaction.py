@@ -21,6 +21,7 @@ _COMPOUND = re.compile(
 SHORTEST_NUMBER = 6
 MOST_MIDDLE_NAMES = 6
 _TITLES = "(?i:ông|bà|anh|chị|cụ|cô|chú|bác|em|cháu|tên là|tôi là|đ/c|đồng chí)"
+_BARE_TITLES = "(?i:ong|ba|chi|cu|co|chu|bac|chau)"
 _NO_PERSON = re.compile("xã|phường|thôn|bản|tỉnh|đường|sông|núi|cầu|chợ|miền|phía|tháng|thứ")
 _NUMBER = re.compile(r"[0-9](?:[ .-]?[0-9]){8,}")
 
@@ -174,7 +175,7 @@ def _means_writer(text: str, start: int, end: int, given: str, protected: bool) 
     if following.istitle() or _NO_PERSON.fullmatch(previous.lower()):
         return False
     if is_several:
-        return protected or (has_given and found.istitle())
+        return protected or (has_given and (found.istitle() or found.isupper()))
     if not protected:
         return False
     if re.search(rf"\b(?:{_TITLES}|(?i:tức|tên|họ|ong|ba|chi)) \Z", before):
@@ -191,7 +192,8 @@ def _without_given_name(given: str, text: str) -> str:
         same = match[2][0].isupper() and _folded(match[2]) == _folded(given)
         return match[1] + MASK if same and not (match[3] or "").isupper() else match[0]
 
-    return re.sub(rf"\b({_TITLES} )(?!{_TITLES} )(\w+)(?=(?: (\w))?)", replace, text)
+    title = f"(?:{_TITLES}|{_BARE_TITLES})"
+    return re.sub(rf"\b({title} )(?!{_TITLES} )(\w+)(?=(?: (\w))?)", replace, text)
 
 
 def _without_lone_name(given: str, text: str) -> str:

@@ -25,7 +25,6 @@ from office.petitions.answering.forms import AnswerForm, PaperForm
 from office.petitions.answering.rules import NEEDS, takes_answer
 from office.petitions.rules import State
 from office.petitions.tables import answers, petitions
-from office.privacy.forms import may_send
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, RowMapping
@@ -138,8 +137,6 @@ def _draft(
         form["text"].errors = [text(form.language, "answering.unmended")]
         return form, draft
     tx.update(answers, draft, **({"day": None} | form.data))
-    if typed.get("act") == "send" and not may_send(form, "text", typed):
-        return form, draft
     return None, draft
 
 

@@ -22,6 +22,7 @@ from office.petitions.evaluation.permissions import is_own
 from office.petitions.permissions import EVALUATE
 from office.petitions.tables import answers
 from office.privacy.detection import mask_flagged
+from office.privacy.forms import may_send
 from office.record.transcripts.erasure import OVERWRITE
 
 if TYPE_CHECKING:
@@ -48,7 +49,7 @@ def page(request: PageRequest) -> Response:
         story = format_history(connection, request, answers, answer["id"], COLUMNS)
     form = _form(request, answer)
     if request.form:
-        form.accepted()
+        _is_accepted(request, form)
     values = {"petition": petition, "answer": answer, "saved": "saved" in request.query}
     values["forgets"] = "forget" in request.form
     story = [entry for entry in story if entry.differences]
@@ -59,7 +60,7 @@ def save(request: PageRequest) -> Response:
     def work(tx: Change) -> int | None:
         _, answer = _get(tx.connection, request)
         form = _form(request, answer)
-        if not form.accepted():
+        if not _is_accepted(request, form):
             return None
         if request.form.get("forget"):
             redact_texts(tx, answers, answer["id"], NAMES, mask_flagged)
@@ -70,6 +71,11 @@ def save(request: PageRequest) -> Response:
     # Leaving a field should not wait for the write lock.
     saved = None if "check" in request.form else run_idempotent(request, work)
     return request.redirect(f"{request.user.path}?saved") if saved else page(request)
+
+
+def _is_accepted(request: PageRequest, form: Correction) -> bool:
+    """Check the form. The body reads a correction unmasked, so personal data needs a tick."""
+    return form.accepted() and ("check" in request.form or may_send(form, "text", request.form))
 
 
 def _form(request: PageRequest, answer: RowMapping) -> Correction:

@@ -96,7 +96,7 @@ def test_a_receipt_shows_no_other_senders_details(citizen, street, codes):
     accept(street)
     his, hers = (look_up(citizen.guest, code) for code in codes)
     assert VISIT in his
-    assert "ông […], […] Bến Đò, […] […]. Cầu đã sửa." in hers
+    assert "ông […], […], […] […]. Cầu đã sửa." in hers
 
 
 @pytest.mark.slow
@@ -186,6 +186,8 @@ def test_an_accepted_answer_is_corrected_with_its_history(citizen, house, street
     assert f'href="{CORRECTION}"' in clerk.open("/office/petitions/2").text
     assert clerk.open("/office/petitions/2/answers/1").status_code == 404
     assert fill(clerk, CORRECTION, text="").status_code == 400
+    assert fill(clerk, CORRECTION, text="Đã gặp ông Lê Văn Tám.").status_code == 400
+    assert tick_on(clerk.page)
     clerk.follow(fill(clerk, CORRECTION, text="Cầu đã sửa ngày 5."))
     assert f"<del>{VISIT}</del>" in clerk.page
     assert "Cầu đã sửa ngày 5." in look_up(citizen.guest, codes[1])

@@ -14,7 +14,6 @@ from office.petitions.tables import answers
 from tests.hub.web.guests import where
 from tests.office.kit.files.sending import PDF
 from tests.office.petitions.sending.desk import ROADS
-from tests.office.privacy.confirming import tick_on
 
 HOME = "/office/answers"
 
@@ -165,12 +164,9 @@ def test_the_office_enters_a_paper_under_its_own_date(desk) -> None:
 
 
 @pytest.mark.slow
-def test_an_answer_with_personal_data_is_sent_only_with_a_tick(desk) -> None:
+def test_the_form_says_that_citizens_read_the_answer_and_marks_personal_data(desk) -> None:
     desk.send(own := desk.add("Hết thuốc."))
     official, path = desk.official(), f"{HOME}/{own}"
-    official.open(path)
-    held = official.fill_in(path, text="Đã khám cho bà Lê Thị Hoa.", claim="explained", act="send")
-    assert (held.status_code, desk.read(own, "state")) == (400, ("sent",))
-    assert "<mark>Lê Thị Hoa</mark>" in held.text
-    official.fill_in(path, confirmed=tick_on(held.text), act="send")
-    assert desk.read(own, "state") == ("answered",)
+    assert "Không nêu tên, địa chỉ" in official.open(path).text
+    official.fill_in(path, text="Đã khám cho bà Lê Thị Hoa.", claim="explained", act="draft")
+    assert "<mark>Lê Thị Hoa</mark>" in official.open(path).text
