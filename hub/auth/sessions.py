@@ -255,6 +255,17 @@ def revoke_person(
     return len(ended)
 
 
+def revoke_other_seats(auth: AuthService, own: Session, acting_user: ActingUser, now: int) -> None:
+    """End other people's sessions at the seat's door, on the device of a session."""
+    others = (session.c.device == own.device) & (session.c.person != own.person)
+    query = select(session.c.id).where(others, session.c.door == Door.SEAT, _ACTIVE)
+    with auth.engine.connect() as connection:
+        ids = connection.scalars(query, {"now": now}).all()
+    for id in ids:
+        with suppress(UserError):  # it has just ended
+            revoke(auth, id, acting_user, now)
+
+
 def end_all(
     connection: Connection, person: str, acting_user: ActingUser, now: int, keep: str = ""
 ) -> list[str]:

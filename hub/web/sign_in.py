@@ -7,7 +7,8 @@ from sqlalchemy.exc import DBAPIError
 from starlette.responses import Response
 from starlette.routing import Route
 
-from hub.auth import accounts, devices, forms, rights, sign_in
+from hub.auth import accounts, devices, forms, rights, sessions, sign_in
+from hub.auth.audit import ActingUser
 from hub.auth.service import Door
 from hub.auth.sessions import NewSession
 from hub.meeting.base import UserError
@@ -93,6 +94,13 @@ def submit_password(request: PageRequest) -> Response:
         )
     except UserError as error:
         return render_staff_form(request, login, error)
+    return complete_staff_sign_in(request, new_session)
+
+
+def complete_staff_sign_in(request: PageRequest, new_session: NewSession) -> Response:
+    """Complete a sign-in by password or single sign-on, and sign out another person's seat."""
+    acting_user = ActingUser(new_session.session.person, request.user.visit.address)
+    sessions.revoke_other_seats(request.site.auth, new_session.session, acting_user, request.now)
     return complete_sign_in(request, new_session)
 
 

@@ -14,7 +14,7 @@ from hub.auth.limits import address_key
 from hub.meeting.base import UserError
 from hub.web.desks import is_desk
 from hub.web.requests import RATE_LIMIT_REASONS
-from hub.web.sign_in import complete_sign_in, render_staff_form
+from hub.web.sign_in import complete_staff_sign_in, render_staff_form
 from office.accounts.reauthentication import reauthenticated
 from office.kit.connections import ServiceError, current_settings, record_error, record_success
 from office.kit.rendering import render
@@ -95,7 +95,7 @@ def finish(request: PageRequest) -> Response:
     except CodeRequired:
         state = attempts.begin(request, identity.issuer, subject=identity.subject)
         return request.redirect(f"{CODE}?state={state}")
-    return complete_sign_in(request, new_session)
+    return complete_staff_sign_in(request, new_session)
 
 
 @or_password_form
@@ -115,7 +115,7 @@ def submit_code(request: PageRequest) -> Response:
     except UserError as error:
         return _render_code_form(request, 429 if error.reason in RATE_LIMIT_REASONS else 400, error)
     attempts.end(request)
-    return complete_sign_in(request, new_session)
+    return complete_staff_sign_in(request, new_session)
 
 
 def _leave(request: PageRequest, linking_session: str | None) -> Response:

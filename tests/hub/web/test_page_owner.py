@@ -8,7 +8,7 @@ import pytest
 from hub.auth import sessions
 from hub.auth.service import Door
 from hub.web.page_owner import HEADER
-from tests.hub.auth.hall import ADMIN, CLERK, HA, SON
+from tests.hub.auth.hall import ADMIN, CLERK, HA, PASSWORD, SON
 from tests.hub.web.guests import Guest, House, forms_of, where
 
 CHECK = {"x-form-check": "1"}
@@ -100,3 +100,12 @@ def test_signing_out_ends_both_doors_of_this_browser_only(house):
     assert where(guest.send("/sign-out?door=desk")) == "/sign-in/staff"
     assert where(guest.open("/account")) == "/sign-in"
     assert phone.open("/account").status_code == 200
+
+
+def test_a_staff_sign_in_ends_another_persons_seat_in_that_browser_only(house):
+    house.staff(CLERK)
+    phone, guest = house.signed_in(SON, Door.SEAT), house.signed_in(SON, Door.SEAT)
+    guest.open("/sign-in/staff")
+    guest.send("/sign-in/staff", login=CLERK, password=PASSWORD, code=house.code())
+    assert len(sessions.of_person(house.doors, SON, house.now)) == 1
+    assert phone.open("/tablet").status_code == 200
