@@ -24,7 +24,7 @@ from office.kit.council.store import last_profile, load_profile
 from office.kit.formats import parse_id
 from office.kit.forms.safety import handle_safely
 from office.kit.meeting_pages import for_meeting
-from office.kit.refusal_page import explain_lost_page
+from office.kit.refusal_page import explain_lost_page, nearest_page
 from office.kit.registry import pages, slices
 from office.kit.rendering import STATIC
 from office.kit.shortcuts import or_404
@@ -107,9 +107,14 @@ def _route(page: Page) -> Route:
         # Two fields more, for the kit's own.
         endpoints["POST"] = post_endpoint(handler, page.fields + 2, file=page.file)
 
+    # A form's address, opened again from the address bar or the history.
+    to_nearest_page = get_endpoint(lambda sent: sent.redirect(nearest_page(sent, sent.user.path)))
+
     async def dispatch(request: Request) -> Response:
         # Otherwise the router would fall through to another matching page, with other permissions.
         if request.method not in endpoints:
+            if request.method == "GET" and request.headers.get("sec-fetch-mode") == "navigate":
+                return await to_nearest_page(request)
             raise HTTPException(405, headers={"allow": ", ".join(endpoints)})
         return await endpoints[request.method](request)
 

@@ -36,6 +36,12 @@ def find(auth: AuthService, person: str) -> Identity | None:
     return Identity(row.issuer, row.subject, row.label) if row else None
 
 
+def linked_people(auth: AuthService) -> frozenset[str]:
+    """Return everybody who can use single sign-on."""
+    with auth.engine.connect() as connection:
+        return frozenset(connection.scalars(select(identity.c.person)))
+
+
 def link(
     auth: AuthService, person: str, outside: Identity, acting_user: ActingUser, now: int
 ) -> None:

@@ -19,7 +19,7 @@ from hub.meeting.base import SECOND, UserError
 from hub.meeting.kinds import Mark
 from hub.meeting.people import Role
 from hub.meeting.sitting.outline import Outline
-from hub.meeting.sitting.schedule import Schedule
+from hub.meeting.sitting.schedule import DUTIES, Schedule
 from hub.meeting.state.host_state import sign_in_roles_in
 from hub.meeting.state.meeting import Meeting
 from hub.web.access import (
@@ -75,7 +75,7 @@ class Site(Struct, frozen=True, kw_only=True):
     council: Callable[[], str] = str
     sessions: Sessions = NoSessions()
     faults: Callable[[], HubFaults] = HubFaults
-    roles_by_roster: rights.RolesOf | None = None  # `roles_of`, corrected by today's mandates
+    roles_by_roster: rights.RolesOf | None = None  # `roles_of`, corrected by mandates and posts
 
     def roles_today(self, person: str) -> frozenset[Role]:
         """Return a person's roles on the council outside its sittings."""
@@ -287,14 +287,21 @@ def _attach_posts(site: Site, user: User, session: Session) -> None:
     user.own_posts = held
 
 
-def _attach_roles(site: Site, user: User, session: Session, standing: frozenset[Role]) -> None:
-    """Set the roles that count outside any one session. Off a sitting, the roster decides."""
+def _attach_roles(
+    site: Site, user: User, session: Session, standing: frozenset[Role]
+) -> frozenset[Role]:
+    """Set the roles that count outside any one session. Off a sitting, the roster decides.
+
+    Return the duties that the sessions still list, but that no longer count on this page.
+    """
     listed = held = site.roles_of(session.person)
     may_be_unlisted = Role.DELEGATE not in listed and not user.path.startswith(SITTING_PATHS)
     if not session.is_display and (user.path.startswith(OFFICE_PATHS) or may_be_unlisted):
         held = site.roles_today(session.person)
     user.roles = (held | standing) & rights.permitted_roles(session)
     user.unlisted_roles = held - listed
+    is_office = user.path.startswith(OFFICE_PATHS)
+    return (listed & DUTIES) - held - standing if is_office else frozenset()
 
 
 def _attach_session(site: Site, user: User, session: Session) -> None:
@@ -302,9 +309,10 @@ def _attach_session(site: Site, user: User, session: Session) -> None:
     person = session.person
     permitted = rights.permitted_roles(session)
     roles = permitted if session.is_display else accounts.standing_roles(site.auth, person)
+    ended = _attach_roles(site, user, session, roles)
 
     def permitted_in(schedule: Schedule, number: int) -> frozenset[Role]:
-        return sign_in_roles_in(schedule.outlines[number].host, permitted)
+        return sign_in_roles_in(schedule.outlines[number].host, permitted) - ended
 
     def by_session() -> dict[int, frozenset[Role]]:
         schedule = site.sessions.schedule()
@@ -322,7 +330,6 @@ def _attach_session(site: Site, user: User, session: Session) -> None:
     roles_by_session = cache(by_session)
     user.session = session
     _attach_posts(site, user, session)
-    _attach_roles(site, user, session, roles)
     user.roles_by_session = roles_by_session
     user.hidden_meetings = cache(hidden)
 

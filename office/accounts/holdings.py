@@ -1,16 +1,19 @@
-"""A person's sign-ins, sign-in links and fixed tablets."""
+"""A person's duties, sign-ins, sign-in links and fixed tablets."""
 
 from collections.abc import Iterator
 from contextlib import suppress
 from functools import partial
 from typing import Any
+from urllib.parse import quote
 
 from sqlalchemy import Connection, Row, literal, select
 
-from hub.auth import devices, links, sessions
+from hub.auth import accounts, devices, links, sessions
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.base import UserError
+from hub.meeting.people import Role
+from hub.meeting.sitting.schedule import DUTIES, Timing
 from hub.web.rendering import format_timestamp
 from office.kit.changes import Change
 from office.kit.holdings import Departure, Held, Holding
@@ -22,6 +25,30 @@ def notice_outdated(connection: Connection, notice: Row[Any], now: int) -> bool:
     left = has_left(literal(notice.person), localtime(notice.at).date(), localtime(now).date())
     is_work = notice.link.startswith("/office") and not notice.key.startswith("units.")
     return bool(is_work and connection.scalar(select(left)))
+
+
+def _duties(_: Connection, departure: Departure) -> Iterator[Held]:
+    request = departure.request
+    if departure.leaves_staff and Role.ADMINISTRATOR in request.user.roles:
+        for role in sorted(accounts.standing_roles(request.site.auth, departure.person) & DUTIES):
+            title = text(request.user.language, f"doors.role_{role}")
+            yield Held(id=role, title=title, lost=True, otherwise="end")
+
+
+def _end_duty(tx: Change, departure: Departure, role: str) -> None:
+    auth, person = departure.request.site.auth, departure.person
+    roles = accounts.standing_roles(auth, person) - {Role(role)}
+    accounts.set_standing(auth, person, roles, tx.by, tx.now)
+
+
+def _desks(_: Connection, departure: Departure) -> Iterator[Held]:
+    """Yield the unfinished sessions whose own list gives a leaver a desk."""
+    schedule, person = departure.request.site.sessions.schedule(), departure.person
+    for number, outline in schedule.outlines.items() if departure.leaves_staff else ():
+        is_open = number not in schedule.private and schedule.timing[number] < Timing.CLOSED
+        if is_open and schedule.roles_in(person, number) & DUTIES:
+            path = f"/office/sessions/{number}/people/{quote(person)}"
+            yield Held(id=str(number), title=outline.session.name, path=path, lost=True)
 
 
 def _sign_ins(_: Connection, departure: Departure) -> Iterator[Held]:
@@ -62,6 +89,8 @@ def _unbind(tx: Change, departure: Departure, device: str) -> None:
 
 
 HOLDINGS = (
+    Holding(label="accounts.held_duties", find=_duties, end=_end_duty, unowned="holdings.keep"),
+    Holding(label="accounts.held_desks", find=_desks, unowned="accounts.held_desk_stays"),
     Holding(
         label="accounts.held_sign_ins",
         find=_sign_ins,

@@ -1,16 +1,18 @@
-"""Corrects a copied list of delegates, such as a session's, by the roster of a day."""
+"""Corrects a copied list of people, such as a session's, by the roster and posts of a day."""
 
 import logging
 from collections.abc import Collection
 from datetime import date
 
-from sqlalchemy import Connection, Engine, select
+from sqlalchemy import ColumnElement, Connection, Engine, literal, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.clock import localtime
 from hub.meeting.people import Role
-from hub.meeting.sitting.schedule import Schedule
-from office.kit.rights.actors import covers
+from hub.meeting.sitting.schedule import DUTIES, Schedule
+from office.kit.rights.actors import covers, post_in_force
+from office.kit.rights.departures import has_left
+from office.kit.rights.tables import post, unit
 from office.roster.tables import mandates, terms
 
 log = logging.getLogger(__name__)
@@ -43,6 +45,17 @@ def has_mandate(connection: Connection, person: str, day: date) -> bool:
     return connection.scalar(query.limit(1)) is not None
 
 
+def has_left_council(person: ColumnElement[str], day: date) -> ColumnElement[bool]:
+    """Match a former delegate who has no post either."""
+    own = select(mandates.c.id).where(mandates.c.person == person)
+    held = select(post.c.id).join_from(post, unit).where(post.c.person == person)
+    return (
+        own.where(mandates.c.last_day < day).exists()
+        & ~own.where(covers(mandates, day)).exists()
+        & ~held.where(post_in_force(day)).exists()
+    )
+
+
 def roles_by_roster(office: Engine, schedule: Schedule, person: str, now: int) -> frozenset[Role]:
     """Return a person's roles on the council today. Without the database, the session's count."""
     try:
@@ -58,7 +71,10 @@ def _roles(connection: Connection, schedule: Schedule, person: str, day: date) -
     if has_mandate(connection, person, day):
         return roles | {Role.DELEGATE}
     if Role.DELEGATE not in roles or schedule.council is None:
-        return roles
+        is_gone = roles & DUTIES and connection.scalar(
+            select(has_left(literal(person), date.min, day))
+        )
+        return roles - DUTIES if is_gone else roles
     people = schedule.outlines[schedule.council].roles.items()
     listed = {person, *(key for key, held in people if Role.DELEGATE in held)}
     if person not in Mandates(connection).former(listed, day):

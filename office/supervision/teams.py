@@ -10,6 +10,7 @@ from hub.catalogue import text
 from hub.meeting.state.host_state import Body, BodyKind
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import DELEGATION_WORK
+from office.roster.in_office import has_left_council
 from office.supervision.tables import members, supervisions
 
 
@@ -24,7 +25,7 @@ def _members_on(day: date) -> Select[int, str, str, str]:
     return (
         select(supervisions.c.id, supervisions.c.title, members.c.person, members.c.rank)
         .join_from(supervisions, members)
-        .where(members.c.person != "")
+        .where(members.c.person != "", ~has_left_council(members.c.person, day))
         .where(supervisions.c.closed_on.is_(None) | (supervisions.c.closed_on >= day))
         .order_by(supervisions.c.id, members.c.rank != "head", members.c.rank, members.c.id)
     )

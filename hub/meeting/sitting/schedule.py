@@ -16,6 +16,7 @@ from hub.meeting.state.host_state import account_roles_in
 RECENT_SECONDS = 3 * 24 * 3600  # after this, somebody has forgotten to close a session
 MEMBERS = STAFF | {Role.DELEGATE, Role.PRESIDIUM, Role.PRESIDING}
 JOBS = STAFF - {Role.SECRETARY}  # held in the Office, whereas each session has its own secretary
+DUTIES = STAFF - {Role.ADMINISTRATOR}  # they end with a person's last post
 SIGNERS = frozenset({Role.PRESIDIUM, Role.PRESIDING, Role.SECRETARY})
 NO_ROLES = frozenset[Role]()
 

@@ -7,8 +7,9 @@ from typing import Literal
 from msgspec import Struct
 from sqlalchemy import Column, Connection
 
-from hub.auth.posts import HEADS
+from hub.auth.posts import DELEGATION_POSTS, HEADS, INSIDE
 from hub.auth.service import DAY
+from hub.meeting.people import Role
 from hub.web.requests import PageRequest
 from office.kit.changes import Change
 from office.kit.rights.rules import Actor, Policy, Roles, may
@@ -26,6 +27,7 @@ class Departure(Struct, frozen=True, kw_only=True):
     after: Actor
     colleagues: Mapping[str, Actor]  # all other open accounts; those of the same unit come first
     names: Mapping[str, str]
+    without_password: frozenset[str]  # the colleagues who cannot open a staff page
 
     @property
     def person(self) -> str:
@@ -39,6 +41,15 @@ class Departure(Struct, frozen=True, kw_only=True):
     @property
     def keeps_nothing(self) -> bool:
         return not (self.after.roles or self.after.posts)
+
+    @property
+    def leaves_staff(self) -> bool:
+        """Whether somebody who is no delegate loses their last post, but keeps their account."""
+        had, has = (
+            any(post.role in INSIDE | DELEGATION_POSTS for post in who.posts)
+            for who in (self.before, self.after)
+        )
+        return had and not (has or self.closing or Role.DELEGATE in self.before.roles)
 
     @property
     def left_units(self) -> set[int]:

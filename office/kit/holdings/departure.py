@@ -3,14 +3,16 @@
 from collections import defaultdict
 from datetime import date
 
+from msgspec.structs import replace
 from sqlalchemy import Connection, select
 
-from hub.auth import accounts
+from hub.auth import accounts, identities
 from hub.auth.posts import Post
 from hub.meeting.people import Role
 from hub.meeting.sitting.names import sort_key
+from hub.meeting.sitting.schedule import DUTIES
 from hub.web.requests import PageRequest
-from hub.web.users import roles_held
+from hub.web.users import Site
 from office.kit.holdings import Departure
 from office.kit.rights.actors import post_in_force, post_role
 from office.kit.rights.rules import Actor
@@ -37,9 +39,9 @@ def departure_of(
     own = tuple(held for held in site.posts_of(person) if held.holder == person)
     units = {held.unit for held in own}
     everybody.sort(key=lambda one: units.isdisjoint(held.unit for held in posts[one.person]))
-    before = Actor(person, roles_held(site, person), own)
+    before = Actor(person, accounts.standing_roles(site.auth, person) | _listed(site, person), own)
     remaining = Actor(person, before.roles if roles is None else roles, tuple(posts[person]))
-    return Departure(
+    departure = Departure(
         request=request,
         day=day,
         closing=closing,
@@ -47,13 +49,24 @@ def departure_of(
         after=Actor(person) if closing else remaining,
         colleagues={
             one.person: Actor(
-                one.person, one.standing | site.roles_of(one.person), tuple(posts[one.person])
+                one.person, one.standing | _listed(site, one.person), tuple(posts[one.person])
             )
             for one in everybody
             if not one.closed and one.person != person
         },
         names={one.person: one.name for one in everybody},
+        without_password=frozenset(one.person for one in everybody if not one.has_password)
+        - identities.linked_people(site.auth),
     )
+    if departure.leaves_staff:
+        return replace(departure, after=replace(remaining, roles=remaining.roles - DUTIES))
+    return departure
+
+
+def _listed(site: Site, person: str) -> frozenset[Role]:
+    """Return the roles that the sessions give somebody, less the duties that have ended."""
+    roles = site.roles_of(person)
+    return roles - (DUTIES - site.roles_today(person)) if roles & DUTIES else roles
 
 
 def _posts_on(connection: Connection, day: date) -> defaultdict[str, list[Post]]:

@@ -213,7 +213,8 @@ def _options(departure: Departure, holding: Holding, thing: Held) -> dict[str, s
     if holding.end:
         options[END] = t(holding.ending)
     for person in thing.receivers:
-        options[TO + person] = t("holdings.to", name=departure.names[person], login=person)
+        key = "holdings.to_unready" if person in departure.without_password else "holdings.to"
+        options[TO + person] = t(key, name=departure.names[person], login=person)
     return options
 
 

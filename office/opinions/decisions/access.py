@@ -46,6 +46,11 @@ class Access:
         session = self.request.session
         return decision.member(session.person) is not None and not session.room_only
 
+    def votes(self, decision: Decision) -> bool:
+        """Say whether the user was asked, and is still a member of the body."""
+        person = self.request.session.person
+        return self.is_member(decision) and person in self.body_of(decision).members
+
     def enters_paper_ballots(self, decision: Decision) -> bool:
         """Nobody who votes enters a colleague's ballot."""
         return self.organizes(decision) and not self.is_member(decision)

@@ -51,7 +51,7 @@ def _todos(access: Access, decision: Decision, ballots: dict[str, Ballot]) -> It
             path = paper_path(decision.subject)
             yield todo(title=t("decisions.todo_paper"), path=path, act=t("decisions.to_paper"))
         return
-    if stage is Stage.OPEN and access.is_member(decision) and request.session.person not in ballots:
+    if stage is Stage.OPEN and access.votes(decision) and request.session.person not in ballots:
         deadline = localtime(decision.deadline)
         yield todo(
             title=t("decisions.todo_vote"),

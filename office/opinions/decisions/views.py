@@ -97,6 +97,7 @@ def detail(request: PageRequest, refusal: UserError | None = None) -> Response:
         values: dict[str, Any] = {
             "organizes": access.organizes(decision),
             "is_member": access.is_member(decision),
+            "votes": access.votes(decision),
             "enters_paper": access.enters_paper_ballots(decision),
             "editions": last_editions(connection, papers.values()),
             "delivery": mail.mailing(decision).delivery(connection, settings, occasion, to),

@@ -60,8 +60,14 @@ def people_on(row: Row[Any]) -> list[str]:
 
 
 def writes(connection: Connection, request: PageRequest, row: Row[Any]) -> bool:
-    """Somebody who is taken off the delegation can still hand in what their device holds."""
+    """Say whether the user may write notes on a visit.
+
+    Somebody who is taken off the delegation can still hand in what their device holds, but not
+    somebody who has left the council.
+    """
     person = request.session.person
+    if not (request.user.roles & WRITERS or request.user.own_posts()):
+        return False
     return (
         person in people_on(row)
         or permissions.holds(

@@ -338,3 +338,25 @@ def test_a_new_pin_can_sign_out_a_lost_tablet_and_its_calendar(office, tick):
             connection.execute(select(feeds)).all(),
         )
     assert list(map(len, left)) == ([0, 0] if tick else [1, 1])
+
+
+@pytest.mark.parametrize(("choice", "left"), [("end", set()), ("keep", {Role.CLERK})])
+def test_a_ticked_duty_ends_with_the_last_post_unless_it_is_kept(office, choice, left):
+    doors, path = office.house.doors, f"/office/units/posts/{office.post}"
+    accounts.set_standing(doors, LAN, frozenset({Role.CLERK}), THE_HUB, office.house.now)
+    office.hold_everything()
+    office.appoint(LAN, office.roads.unit)
+    office.admin.open(path)
+    office.admin.fill_in(f"{path}?remove")
+    offered = choices(office.admin.page, path)
+    assert offered["accounts.held_duties:clerk"] == "end"
+    assert offered["incoming.title:1"] == f"to:{HEAD}"
+    assert f"({HEAD}, chưa có mật khẩu)" in office.admin.page
+    office.admin.fill_in(path, **{"held:accounts.held_duties:clerk": choice})
+    assert accounts.standing_roles(doors, LAN) == left
+
+
+def test_a_forms_address_opened_again_leads_to_its_page(office):
+    answer = office.admin.browser.get(CLOSE, headers={"sec-fetch-mode": "navigate"})
+    assert (answer.status_code, answer.headers["location"]) == (303, PAGE)
+    assert office.admin.browser.get(CLOSE).status_code == 405

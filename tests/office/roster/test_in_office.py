@@ -10,14 +10,17 @@ from hub.auth.service import Door
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
 from office.kit.changes import change
+from office.kit.rights.tables import post
 from office.roster.in_office import Mandates
 from office.roster.operations import add_delegate, begin_term, end_mandate
 from office.roster.rules import Delegate, Position
 from office.roster.tables import mandates
+from office.supervision.teams import list_teams
 from tests.days import day_ahead
 from tests.hub.web.guests import where
 from tests.office.members.council import BY, SIX, council
 from tests.office.petitions.meetings.planning import ACT, ONE, add_communes, plan
+from tests.office.supervision.visits import travelling
 
 FIRST_DAY = date(2021, 7, 1)
 GROUP = (Position("group", "Tổ 1", "Tổ viên", "member"),)
@@ -131,3 +134,29 @@ def test_a_leaver_is_off_a_coming_voters_meeting(office, engine):
     assert leaver.open("/my/meetings/1").status_code == 404
     assert "6 đại biểu" in clerk.open(ONE).text
     assert "A5 không còn là đại biểu" in clerk.page
+
+
+@pytest.mark.slow
+def test_a_leaver_is_off_a_supervisions_team_and_its_visits(office, engine):
+    travelling.add_supervision(engine, A4="A4", A5="A5")
+    clerk, leaver = office.visitor("C1"), office.visitor("A5", Door.SEAT)
+    clerk.follow(travelling.plan(clerk, ["A4", "A5"]))
+    assert leaver.open(travelling.OWN).status_code == 200
+    end(engine, "A5", today())
+    assert leaver.open(travelling.OWN).status_code == 404
+    with engine.connect() as connection:
+        assert [team.members for team in list_teams(connection, today())] == [("A4",)]
+
+
+@pytest.mark.slow
+def test_a_sessions_clerk_loses_the_office_with_her_last_post_but_not_the_desk(office, engine):
+    clerk, pages = office.visitor("C1"), ("/office/letters", "/office/sessions/1/people")
+    with change(engine, BY, 1) as tx:
+        unit = tx.connection.scalar(select(post.c.unit))
+        own = {"unit": unit, "person": "C1", "rank": "member", "title": "CV"}
+        held = tx.insert(post, **own, first_day=FIRST_DAY, last_day=today())
+    assert [clerk.open(path).status_code for path in pages] == [200, 200]
+    with change(engine, BY, 2) as tx:
+        tx.update(post, held, last_day=today() - timedelta(days=1))
+    assert [clerk.open(path).status_code for path in pages] == [403, 403]
+    assert clerk.open("/desk").status_code == 200

@@ -163,7 +163,7 @@ def test_sending_fixes_the_words_files_members_and_rule(bodies):
         tx.update(post, 4, last_day=date(2026, 1, 1))
         texts = {"quorum": "none", "majority": "two_thirds", "secretary": "", "invited": ""}
         tx.insert(body_rules, body="standing:1", **texts, **dict.fromkeys(SWITCHES, True))
-    assert step(bodies.phone(NAM), own(path), "ballot", choice="for").status_code == 400
+    assert without_button(bodies.phone(NAM), own(path), "ballot", choice="for").status_code == 400
     for person in (HA, SON):
         bodies.vote(path, person, "for")
     bodies.days_later(4)
@@ -198,3 +198,13 @@ def test_a_commune_finds_it_and_a_head_starts_it_with_a_pin(bodies):
     step(head, path, "send")
     assert "Dự thảo.pdf" in said(bodies.phone(TAM), path)
     assert bodies.phone(HA).open(path).status_code == 404
+
+
+def test_somebody_who_has_left_the_body_is_no_longer_asked_to_vote(bodies):
+    path, phone = own(bodies.sent()), bodies.phone(NAM)
+    assert f'href="{path}"' in phone.open("/my").text
+    with bodies.house.office.begin() as connection:
+        connection.execute(post.update().filter_by(person=NAM).values(last_day=date(2020, 1, 2)))
+    assert f'href="{path}"' not in phone.open("/my").text
+    assert 'id="ballot"' not in phone.open(path).text
+    assert "không còn là thành viên" in phone.page
