@@ -1,5 +1,7 @@
 """A cached condition is never handed to another person or workspace."""
 
+import re
+
 from hub.auth.posts import Post, PostRole
 from office.kit.council.workspace import DELEGATION_WORK, call_in_workspace
 from office.kit.rights import Actor
@@ -16,4 +18,5 @@ def test_a_condition_follows_the_workspace():
 def test_a_condition_follows_the_posts():
     for unit in (7, 8):
         holder = Actor("H", posts=(Post(PostRole.OFFICE_HEAD, unit, "H"),))
-        assert {7, 8} & set(assigned_to(holder).compile().params.values()) == {unit}
+        values = str(list(assigned_to(holder).compile().params.values()))
+        assert set(re.findall(r"\b[78]\b", values)) == {str(unit)}

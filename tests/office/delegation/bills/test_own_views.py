@@ -71,8 +71,9 @@ def test_a_deputy_reads_the_drafts_own_files(house, deputy) -> None:
 
 
 def test_a_pin_opens_no_staff_page_and_no_other_comment(house, deputy) -> None:
-    for path in (*THEIRS, "/office", "/office/bills/1", "/office/letters/writers/1"):
+    for path in (*THEIRS, "/office", "/office/letters/writers/1"):
         assert where(deputy.browser.get(path)) == "/sign-in/staff", path
+    assert where(deputy.browser.get("/office/bills/1")) == BILL
     assert deputy.browser.get("/my/messages").status_code == 403
     assert deputy.open(f"{BILL}?comment=1").status_code == 404
     assert deputy.open("/account").status_code == 200

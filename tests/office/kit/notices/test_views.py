@@ -62,7 +62,7 @@ def test_a_notice_that_leads_into_a_module_that_is_off_is_not_mailed(office_db) 
     profile = replace(current_profile(), modules_off=frozenset({"tasks"}))
     with office_db.connect() as connection:
         for link, outdated in (("/office/tasks/7?body=1", True), ("/office/jobs", False)):
-            row = SimpleNamespace(key="jobs.notice_done", link=link)
+            row = SimpleNamespace(key="jobs.notice_done", link=link, person=CLERK, at=0)
             assert call_with_profile(profile, is_outdated, connection, row, 0) is outdated
 
 
