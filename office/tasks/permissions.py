@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
     from datetime import date
 
-    from sqlalchemy import ColumnElement, Connection, RowMapping
+    from sqlalchemy import ColumnElement, Connection, RowMapping, Select
 
     from hub.web.users import Site
     from office.kit.rights import Actor
@@ -47,18 +47,23 @@ _OFFICE = Policy(all=OFFICE, meeting_column="session")
 _HELP = Policy(unit=POST_HOLDERS)
 
 
+def _left_units(actor: Actor) -> Select[int]:
+    ended = select(post.c.unit).where(post.c.person == actor.person, post.c.last_day.is_not(None))
+    return ended.where(post.c.unit.not_in([held.unit for held in actor.posts]))
+
+
 @cached_sql
 def led_by(actor: Actor) -> ColumnElement[bool]:
     """What `LEAD` gives somebody, less the work of the units that they have left."""
-    ended = select(post.c.unit).where(post.c.person == actor.person, post.c.last_day.is_not(None))
-    left = ended.where(post.c.unit.not_in([held.unit for held in actor.posts]))
+    left = _left_units(actor)
     return permitted(actor, LEAD, tasks) & (tasks.c.unit.is_(None) | tasks.c.unit.not_in(left))
 
 
 def leads(connection: Connection, actor: Actor, task: Mapping[Any, Any]) -> bool:
-    """Return whether somebody works on a task as its lead."""
-    query = select(tasks.c.id).filter_by(id=task["id"]).where(led_by(actor))
-    return connection.scalar(query) is not None
+    """Return whether somebody works on a task as its lead. `task` may be an older revision."""
+    return may(actor, LEAD, task) and task["unit"] not in set(
+        connection.scalars(_left_units(actor))
+    )
 
 
 @cached_sql
