@@ -120,7 +120,7 @@ def may_see(site: Site, user: User, path: str) -> bool:
     at_seat = user.session is not None and user.session.door is Door.SEAT
     if at_seat and rule.doors == STAFF_DOOR and not opens_for_leader(site, user, rule, session):
         return False
-    if user.unlisted_roles and rule.path.startswith(SITTING_PATHS):
+    if user.unlisted_roles and (session or rule.path.startswith(SITTING_PATHS)):
         user = replace(user, roles=user.roles - user.unlisted_roles)
     allowed = rule.allowed
     is_councils_row = user.workspaces == ("council",) and path.startswith(f"{user.path}/")

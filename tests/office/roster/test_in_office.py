@@ -89,6 +89,7 @@ def test_the_roster_gives_and_ends_a_delegates_pages(office, engine):
     for path in ("/my/messages", "/my/questions/new", "/my/calendar", "/account", "/my"):
         assert newcomer.open(path).status_code == 200, path
     assert 'href="/tablet"' not in newcomer.page
+    assert "/my/comments" not in newcomer.page
     assert newcomer.open("/tablet").status_code == 403
     assert office.meeting().number == journal
 
