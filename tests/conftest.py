@@ -47,6 +47,7 @@ pytest_plugins = [
 
 # Hubs of tests pass on no sound and no picture unless a test wants them to.
 os.environ["NO_PROGRESS"] = "1"  # or stderr would depend on the machine's speed
+os.environ["ORT_DISABLE_TELEMETRY"] = "1"  # for tests that load onnxruntime themselves
 os.environ["NGHITRUONG_MEDIA"] = "off"
 os.environ["NGHITRUONG_PORTAL"] = "off"  # all hubs would want its one port
 os.environ["NGHITRUONG_PORTAL_ALONE_SECONDS"] = "0"  # tests kill hubs, and leave nothing behind

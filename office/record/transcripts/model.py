@@ -66,7 +66,8 @@ def child_command(module: str, settings: Settings) -> list[str]:
 
 def child_environment() -> dict[str, str]:
     """Return an environment that finds our modules and the graphics card, without settings."""
-    own = {"HF_HUB_OFFLINE": "1", "OPENBLAS_NUM_THREADS": "1"}
+    # onnxruntime reports to its maker while it is imported, before a call could stop it.
+    own = {"HF_HUB_OFFLINE": "1", "ORT_DISABLE_TELEMETRY": "1", "OPENBLAS_NUM_THREADS": "1"}
     return python_environment("CUDA_", "COVERAGE_") | _KEEP_MEMORY | own
 
 
