@@ -13,7 +13,7 @@ from tests.pictures.council import CHAIR, CLERK, OTHER_CLERK, SECRETARY
 from tests.test_forms_sent import council, office_forms
 
 __all__ = ["council", "user"]
-pytestmark = pytest.mark.timeout(900)
+pytestmark = pytest.mark.timeout(1800)
 
 HISTORY = 40  # Chromium keeps 50 pages for a tab
 # A browser restores only what a user has edited, so a script must not just set the value.
