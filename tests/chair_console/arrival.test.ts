@@ -12,10 +12,10 @@ function kinds(host?: object): string[] {
   return Object.keys(people).map((id) => arrivalKind(f, id));
 }
 
-await test("a remote room's delegate is online there, even without a tablet", () => {
+test("a remote room's delegate is online there, even without a tablet", () => {
   assert.deepEqual(kinds(), ["present", "online", "behalf"]);
 });
 
-await test("a body's remote member without a device has come in person", () => {
+test("a body's remote member without a device has come in person", () => {
   assert.deepEqual(kinds({}), ["present", "present", "behalf"]);
 });
