@@ -6,7 +6,7 @@ import asyncio
 import random
 import re
 from collections import Counter
-from contextlib import AsyncExitStack
+from contextlib import AsyncExitStack, asynccontextmanager
 from decimal import ROUND_HALF_UP, Decimal
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -102,14 +102,27 @@ async def opened(chamber: Chamber, **asked: Any) -> str:
     return vote
 
 
-async def pressed(chamber: Chamber, vote: str, form: Form, did: dict[str, str]) -> None:
+@asynccontextmanager
+async def voters(chamber: Chamber):
+    """Connect each voter once. One who had only just come back would count as cut off."""
+    async with AsyncExitStack() as connected:
+        seats = {}
+
+        async def connect(who: str):
+            if who not in seats:
+                seats[who] = await connected.enter_async_context(chamber.hub.screen(who))
+            return seats[who]
+
+        yield connect
+
+
+async def pressed(chamber: Chamber, vote: str, form: Form, did: dict[str, str], seat_of) -> None:
     press = CastBallot if form is Form.NAMED else DropSecretBallot
-    async with AsyncExitStack() as connected:  # or they would be counted apart, as cut off
-        for who, what in did.items():
-            seat = await connected.enter_async_context(chamber.hub.screen(who))
-            if what != "silent":
-                await seat.ask(press(vote=vote, choice=Choice(what)))
-        await chamber.ask(CloseVote(vote=vote))
+    for who, what in did.items():
+        seat = await seat_of(who)
+        if what != "silent":
+            await seat.ask(press(vote=vote, choice=Choice(what)))
+    await chamber.ask(CloseVote(vote=vote))
     await (await chamber.desk()).until(lambda parts: "tally" in parts["vote"], PATIENCE)
 
 
@@ -166,23 +179,27 @@ async def test_all_screens_tell_the_same_figures(chamber: Chamber, seed: int) ->
     here, late = [*ids(total)[:10], *ids(total)[15:]], ids(total)[10:14]
     all_of = await screens(chamber)
     forms, items = dice.sample([*Form], 4), dice.sample([*TITLES], 4)
-    for form, item, comes in zip(forms, items, late, strict=True):
-        here.append(comes)
-        came = RecordAttendance(sitting=SITTING, people=(comes,), kind=AttendanceKind.PRESENT)
-        await chamber.ask(came, CLERK)
-        await chamber.ask(StartItem(item=item))
-        vote = await opened(chamber, title=TITLES[item][1], item=item, form=form, seconds=600)
-        heads = all_of.desk.locator(".stage.vote"), all_of.tablet.locator(".votes .it")
-        for place in (*heads, *(wall.locator(".w-vote") for wall in all_of.walls)):
-            await has(place, f"Mục {item}")
-        await preview_is_wall(all_of)
-        did = {who: dice.choice(["for"] * 5 + ["against", "abstain", "silent"]) for who in here}
-        if form is Form.PAPER:
-            did |= dict.fromkeys(dice.sample(here, dice.randint(1, 3)), "invalid")
-        await (pressed if form in (Form.NAMED, Form.SECRET) else counted)(chamber, vote, form, did)
-        await chamber.ask(DeclareResult(vote=vote))
-        await all_tell(all_of, Counter(did.values()), total)
-        await looked_at(all_of, f"{seed}-{form}")
+    async with voters(chamber) as seat_of:
+        for form, item, comes in zip(forms, items, late, strict=True):
+            here.append(comes)
+            came = RecordAttendance(sitting=SITTING, people=(comes,), kind=AttendanceKind.PRESENT)
+            await chamber.ask(came, CLERK)
+            await chamber.ask(StartItem(item=item))
+            vote = await opened(chamber, title=TITLES[item][1], item=item, form=form, seconds=600)
+            heads = all_of.desk.locator(".stage.vote"), all_of.tablet.locator(".votes .it")
+            for place in (*heads, *(wall.locator(".w-vote") for wall in all_of.walls)):
+                await has(place, f"Mục {item}")
+            await preview_is_wall(all_of)
+            did = {who: dice.choice(["for"] * 5 + ["against", "abstain", "silent"]) for who in here}
+            if form is Form.PAPER:
+                did |= dict.fromkeys(dice.sample(here, dice.randint(1, 3)), "invalid")
+            if form in (Form.NAMED, Form.SECRET):
+                await pressed(chamber, vote, form, did, seat_of)
+            else:
+                await counted(chamber, vote, form, did)
+            await chamber.ask(DeclareResult(vote=vote))
+            await all_tell(all_of, Counter(did.values()), total)
+            await looked_at(all_of, f"{seed}-{form}")
 
 
 async def looked_at(all_of: Screens, name: str) -> None:
@@ -218,7 +235,8 @@ async def test_ballot_and_result_name_what_is_voted_on(chamber: Chamber) -> None
         for place in (all_of.tablet.locator(".cover"), *all_of.walls):
             await reads(place.locator("ol li"), line)
         await looked_at(all_of, f"{put.__name__}-vote")
-        await pressed(chamber, vote, Form.NAMED, dict.fromkeys(ids(10), "for"))
+        async with voters(chamber) as seat_of:
+            await pressed(chamber, vote, Form.NAMED, dict.fromkeys(ids(10), "for"), seat_of)
         await chamber.ask(DeclareResult(vote=vote))
         await shows(all_of.wall, "result")
         for place in (all_of.tablet.locator(".votes"), *all_of.walls):
