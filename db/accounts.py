@@ -36,6 +36,11 @@ account = Table(
     Column("theme", Text),
     Column("closed", Boolean, nullable=False, server_default="0"),
     Column("created_at", BigInteger, nullable=False),
+    Column("password_set_at", BigInteger, nullable=False, server_default="0"),
+    Column("former_passwords", Text, nullable=False, server_default=""),  # hashes, newest first
+    Column("wrong", Integer, nullable=False, server_default="0"),  # passwords or codes in a row
+    Column("locked_at", BigInteger, nullable=False, server_default="0"),
+    Column("staff_seen_at", BigInteger, nullable=False, server_default="0"),  # last staff sign-in
 )
 
 device = Table(

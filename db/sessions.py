@@ -24,6 +24,8 @@ session = Table(
     Column("desk_of", Integer),  # the meeting whose hall's desk was opened with it last
     Column("room_only", Boolean, nullable=False, server_default="0"),  # by an operator's link
     Column("by_sso", Boolean, nullable=False, server_default="0"),  # by single sign-on
+    Column("active_at", BigInteger, nullable=False, server_default="0"),  # the user's last action
+    Column("on_screen", Boolean, nullable=False, server_default="0"),  # it opened a live screen
     Index(None, "person", "signed_in", unique=True),
     Index(None, "device"),
 )

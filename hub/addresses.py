@@ -8,7 +8,8 @@ import re
 import socket
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from ipaddress import IPv4Address, IPv6Address, ip_address
+from functools import lru_cache
+from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_address, ip_network
 from pathlib import Path
 from struct import pack, unpack_from
 from urllib.parse import urlsplit
@@ -196,3 +197,26 @@ def _flags(sock: socket.socket, adapter: str) -> int:
         reply = fcntl.ioctl(sock, SIOCGIFFLAGS, pack("16sH22x", adapter.encode(), 0))
         return int(unpack_from("16xH", reply)[0])
     return 0
+
+
+def is_network_list(text: str) -> bool:
+    """Return whether a text is empty, or lists addresses and networks such as `10.0.0.0/8`."""
+    try:
+        return not text or bool(_parse_networks(text))
+    except ValueError:
+        return False
+
+
+def in_networks(address: str, networks: str) -> bool:
+    """Return whether an address is in a list of networks. What is no address is in none."""
+    try:
+        parsed = ip_address(address)
+    except ValueError:
+        return False
+    parsed = getattr(parsed, "ipv4_mapped", None) or parsed
+    return any(parsed in network for network in _parse_networks(networks))
+
+
+@lru_cache(8)
+def _parse_networks(text: str) -> tuple[IPv4Network | IPv6Network, ...]:
+    return tuple(ip_network(item, strict=False) for item in text.replace(",", " ").split())

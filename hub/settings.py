@@ -31,10 +31,18 @@ from hub.settings_file import read_settings_file
 
 __all__ = ["PREFIX", "BadSettings", "Settings", "load"]
 
-from hub.addresses import LOOPBACK, WILDCARD_HOSTS, Origins, lan_addresses, strip_default_port
+from hub.addresses import (
+    LOOPBACK,
+    WILDCARD_HOSTS,
+    Origins,
+    is_network_list,
+    lan_addresses,
+    strip_default_port,
+)
 
 FILE = "settings.toml"
 DESCRIPTORS = 65_536
+NETWORK_LISTS = ("council_networks", "admin_networks")
 AXIS_URLS = ("exchange_url", "exchange_token_url")
 
 Port = Annotated[int, Meta(ge=1, le=65_535)]
@@ -67,6 +75,7 @@ _AXIS_OPERATION = (
 )
 AxisPaths = Annotated[str, Meta(pattern=rf"^(\s*{_AXIS_OPERATION} *= *[\w./%~-]+\s*(,|\Z))*\s*\Z")]
 AxisScopes = Annotated[str, Meta(pattern=rf"^(\s*{_AXIS_OPERATION} *=[^,=]*(,|\Z))*\s*\Z")]
+SecurityLevel = Literal["none", "2", "3"]
 Token = Annotated[str, Meta(pattern="^$|^.{32,}$")]  # empty, or too long to guess
 
 
@@ -197,6 +206,20 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     signing_time_url: Annotated[str, Meta(pattern=r"^$|^https?://\S+$")] = ""
     signing_long_term: bool = False
 
+    security_level: SecurityLevel = "none"
+    # 0 takes the level's value. See `hub/auth/policy.py`.
+    password_kinds: Annotated[int, Meta(ge=0, le=4)] = 0
+    password_history: Annotated[int, Meta(ge=0, le=24)] = 0
+    password_days: Annotated[int, Meta(ge=0, le=3650)] = 0
+    admin_password_days: Annotated[int, Meta(ge=0, le=3650)] = 0
+    lockout_tries: Annotated[int, Meta(ge=0, le=1000)] = 0
+    lockout_minutes: Annotated[int, Meta(ge=0, le=43_200)] = 0
+    idle_minutes: Annotated[int, Meta(ge=0, le=10_080)] = 0
+    admin_confirm_minutes: Annotated[int, Meta(ge=0, le=60)] = 0
+    dormant_days: Annotated[int, Meta(ge=0, le=3650)] = 0
+    council_networks: str = ""  # "10.0.0.0/8, 203.0.113.7"; empty: all private networks
+    admin_networks: str = ""  # empty: any
+
     totp_required: bool = True
     password_length: Annotated[int, Meta(ge=1, le=128)] = 12
     pin_length: Annotated[int, Meta(ge=4, le=12)] = 6
@@ -262,6 +285,11 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     def on_province_server(self) -> bool:
         """Whether this council shares a server, whose technician backs it up and upgrades it."""
         return bool(self.province_socket)
+
+    @property
+    def has_security_level(self) -> bool:
+        """Whether a security level is chosen."""
+        return self.security_level != "none"
 
     @property
     def feeds(self) -> bool:
@@ -420,6 +448,9 @@ def load(
     settings = Settings(**values, data_dir=data_dir, pinned=pinned)
     _check_s3(settings)
     _check_exchange(settings)
+    for name in NETWORK_LISTS:
+        if not is_network_list(getattr(settings, name)):
+            raise BadSettings(SettingProblem("cli.setting_networks", raw_settings[name].source))
     first, last = settings.media_janus_ports
     if first > last:
         raise BadSettings(

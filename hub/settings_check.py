@@ -93,7 +93,7 @@ def validate_settings(
             same = Path(str(value)).absolute() == data.absolute()
             problems += () if same else (SettingProblem("cli.setting_data_dir", source),)
             continue
-        candidate = _split_list(value, inspect.type_info(types[name]))
+        candidate = _coerce(value, inspect.type_info(types[name]))
         try:
             values[name] = msgspec.convert(candidate, types[name], strict=False)
         except msgspec.ValidationError:
@@ -115,8 +115,10 @@ def _unknown(name: str, source: SettingSource, names: Iterable[str]) -> SettingP
     return SettingProblem("cli.setting_meant", source, {"nearest": candidate})
 
 
-def _split_list(value: object, expected: inspect.Type) -> object:
-    """Split a comma-separated string if a list is expected."""
+def _coerce(value: object, expected: inspect.Type) -> object:
+    """Split a comma-separated string if a list is expected, and take `3` for the choice `"3"`."""
+    if isinstance(expected, inspect.LiteralType) and str(value) in expected.values:
+        return str(value)
     if isinstance(value, str) and isinstance(expected, inspect.VarTupleType | inspect.TupleType):
         return [item.strip() for item in value.split(",") if item.strip()]
     return value

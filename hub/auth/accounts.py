@@ -9,7 +9,7 @@ from sqlalchemy import Connection, RowMapping, bindparam, insert, select, update
 
 from db.accounts import account
 from db.engine import chunked, write
-from hub.auth import hashers
+from hub.auth import hashers, passwords
 from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.keys import token_digest
 from hub.auth.service import AuthService
@@ -156,29 +156,46 @@ def set_closed(
         record_audit(connection, action, acting_user, person, now)
 
 
-def check_password(auth: AuthService, password: str) -> None:
-    """Raise UserError unless a new password meets the rules."""
-    if len(password) < auth.settings.password_length:
-        raise UserError("doors.password_short", length=auth.settings.password_length)
+def has_expired_password(auth: AuthService, person: str, now: int) -> bool:
+    """Return whether a person must change their password."""
+    with auth.engine.connect() as connection:
+        return passwords.is_expired(auth.settings, get_row(connection, person), now)
 
 
-def make_secrets(auth: AuthService, password: str, enrolment: Enrolment | None) -> Secrets:
+def hash_new_password(auth: AuthService, person: str, password: str) -> str:
+    """Hash a password, or raise UserError if the person had it lately."""
+    with auth.engine.connect() as connection:
+        row = get_row(connection, person)
+    passwords.check_unused(auth.settings, row, password)
+    return hashers.hash_password(password)
+
+
+def make_secrets(
+    auth: AuthService, person: str, password: str, enrolment: Enrolment | None
+) -> Secrets:
     """Validate and hash new credentials. This is slow, so never call it in a transaction."""
-    check_password(auth, password)
+    passwords.check_strength(auth.settings, password)
     if enrolment is None and auth.settings.totp_required:
         raise UserError("doors.totp_not_set")
     return Secrets(
-        password=hashers.hash_password(password),
+        password=hash_new_password(auth, person, password),
         totp=auth.key.seal(enrolment.secret.encode()) if enrolment else None,
         totp_step=enrolment.step if enrolment else 0,
     )
 
 
 def store_secrets(
-    connection: Connection, person: str, credentials: Secrets, acting_user: ActingUser, now: int
+    connection: Connection,
+    auth: AuthService,
+    person: str,
+    credentials: Secrets,
+    acting_user: ActingUser,
+    now: int,
 ) -> None:
-    """Give a person a new password, and a new TOTP secret or none."""
-    update_row(connection, person, **structs.asdict(credentials))
+    """Give a person a new password, and a new TOTP secret or none. This lifts a lock."""
+    row = get_row(connection, person)
+    columns = passwords.columns_for(auth.settings, row, credentials.password, now)
+    update_row(connection, person, **structs.asdict(credentials) | columns, wrong=0, locked_at=0)
     record_audit(
         connection,
         AuditAction.SECRETS_SET,

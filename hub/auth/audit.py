@@ -28,6 +28,8 @@ class AuditAction(StrEnum):
     ACCOUNT_MADE = "account_made"
     ACCOUNT_CLOSED = "account_closed"
     ACCOUNT_OPENED = "account_opened"
+    ACCOUNT_LOCKED = "account_locked"
+    ACCOUNT_UNLOCKED = "account_unlocked"
     SECRETS_SET = "secrets_set"
     PASSWORD_CHANGED = "password_changed"
     PHONE_CHANGED = "phone_changed"

@@ -1,6 +1,6 @@
 """Preserve the lifetimes of sessions, links and lockouts when the clock is corrected."""
 
-from sqlalchemy import ColumnElement, Connection, Table, Update, update
+from sqlalchemy import ColumnElement, Connection, Table, Update, case, update
 
 from db.accounts import device, link
 from db.engine import write
@@ -49,6 +49,9 @@ def _shift(table: Table, created_at: ColumnElement[int], offset: int) -> Update:
     moved = {created_at: created_at + offset, table.c.expires_at: table.c.expires_at + offset}
     if table is session:
         moved[session.c.seen_at] = session.c.seen_at + offset
+        moved[session.c.active_at] = case(
+            (session.c.active_at > 0, session.c.active_at + offset), else_=0
+        )
     return update(table).where(table.c.ended_at.is_(None)).values(moved)
 
 

@@ -3,7 +3,7 @@
 from msgspec import Struct
 
 from db.engine import write
-from hub.auth import accounts, hashers, reauthentication, sessions, sign_in
+from hub.auth import accounts, hashers, passwords, reauthentication, sessions, sign_in
 from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.service import AuthService
 from hub.auth.sessions import Session
@@ -22,12 +22,16 @@ def change_password(
     auth: AuthService, session: Session, proof: Proof, password: str, address: str, now: int
 ) -> None:
     """Give the session's account a new password. Its phone stays."""
-    accounts.check_password(auth, password)
+    passwords.check_strength(auth.settings, password)
     if password == proof.password:
         raise UserError("doors.password_same")
     _verify(auth, session, proof, address, now)
-    stored = hashers.hash_password(password)
-    _store(auth, session, AuditAction.PASSWORD_CHANGED, address, now, password=stored)
+    # Only after the proof, or an open browser would tell anybody the former passwords.
+    stored = accounts.hash_new_password(auth, session.person, password)
+    with auth.engine.connect() as connection:
+        row = accounts.get_row(connection, session.person)
+    columns = passwords.columns_for(auth.settings, row, stored, now)
+    _store(auth, session, AuditAction.PASSWORD_CHANGED, address, now, **columns)
 
 
 def change_phone(

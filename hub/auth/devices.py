@@ -46,8 +46,13 @@ def short_id(id: str) -> str:
     return id[:SHORT_ID_LENGTH].upper()
 
 
-def count_attempt(auth: AuthService, person: str, client: ClientInfo, now: int) -> None:
-    """Count a sign-in attempt, or raise UserError if it is locked out or rate limited."""
+def count_attempt(
+    auth: AuthService, person: str, client: ClientInfo, now: int, limit_key: str = ""
+) -> None:
+    """Count a sign-in attempt, or raise UserError if it is locked out or rate limited.
+
+    With a `limit_key`, it does not use up the attempts that the person has for their PIN.
+    """
     if not auth.addresses.take(address_key(client.address), now):
         raise UserError("doors.too_many")
     with write(auth.engine) as connection:
@@ -58,18 +63,18 @@ def count_attempt(auth: AuthService, person: str, client: ClientInfo, now: int) 
         familiar = row["bound_to"] == person or _used_by(connection, client.device, person)
     if locked:
         raise UserError("doors.device_locked", minutes=_minutes(row["locked_until"] - now))
-    if not familiar and not auth.accounts.take(person, now):
+    if not familiar and not auth.accounts.take(limit_key or person, now):
         _restore_attempts(auth, client.device, row)
         raise UserError("doors.account_guarded")
 
 
 def record_success(
-    connection: Connection, auth: AuthService, person: str, client: ClientInfo
+    connection: Connection, auth: AuthService, person: str, client: ClientInfo, limit_key: str = ""
 ) -> None:
     """Clear the device's failures and refund the attempt."""
     clear = {"wrong": 0, "locked_until": 0}
     connection.execute(update(device).where(device.c.id == client.device).values(clear))
-    auth.accounts.refund(person)
+    auth.accounts.refund(limit_key or person)
 
 
 def record_failure(

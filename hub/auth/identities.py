@@ -10,7 +10,7 @@ from sqlalchemy import Connection, RowMapping, delete, insert, select, update
 from db.accounts import account, identity
 from db.engine import write
 from db.sessions import session
-from hub.auth import devices, sessions, sign_in
+from hub.auth import accounts, devices, lockout, sessions, sign_in
 from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.service import AuthService, ClientInfo, Door
 from hub.auth.sessions import NewSession
@@ -83,10 +83,14 @@ def authenticate(
     *,
     code: str | None = None,
     multi_factor: bool = False,
+    is_exempt: lockout.IsExempt = lockout.nobody,
 ) -> NewSession:
     """Sign in with a verified identity. `multi_factor` says that the provider checked a second."""
     row = _open_account(auth, outside, client, now)
     person = row["person"]
+    if (lock := lockout.lock_of(auth.settings, row, now)) and not is_exempt(person):
+        devices.record_seen(auth, client, now)
+        raise sign_in.record_failure(auth, person, client, f"doors.lock_{lock}", now)
     sign_in.require_enrolment(auth, row)
     needs_code = row["totp"] is not None and not multi_factor
     if needs_code:
@@ -98,6 +102,7 @@ def authenticate(
             raise UserError("doors.sso_unknown")
         new = sessions.create_session(connection, auth.settings, person, Door.DESK, client, now)
         id = new.session.id
+        accounts.update_row(connection, person, wrong=0, locked_at=0)
         connection.execute(update(session).filter_by(id=id).values(by_sso=True))
         way = "sso_multi_factor" if multi_factor else "sso"
         record_audit(connection, AuditAction.SIGNED_IN, user, person, now, way=way, session=id)
@@ -132,6 +137,7 @@ def _verify_code(
     if not auth.accounts.take(limit_key, now):
         raise UserError("doors.too_many")
     if not sign_in.consume_code(auth, row, code, now):
+        lockout.count_failure(auth, row, client.address, now)
         raise sign_in.record_failure(auth, row["person"], client, "doors.code_refused", now)
     auth.accounts.refund(limit_key)
 

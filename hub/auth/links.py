@@ -16,7 +16,7 @@ from db.accounts import account, link
 from db.displays import display
 from db.engine import write
 from db.sessions import session
-from hub.auth import accounts, first_run, identities, sessions, sign_in, totp
+from hub.auth import accounts, first_run, identities, networks, sessions, sign_in, totp
 from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.keys import new_token, token_digest
 from hub.auth.service import DAY, HOUR, AuthService, ClientInfo, Door
@@ -151,6 +151,9 @@ def look_up(auth: AuthService, token: str, now: int) -> LinkInfo:
 
 def redeem(auth: AuthService, token: str, client: ClientInfo, now: int) -> NewSession:
     """Redeem a link and sign in."""
+    found = look_up(auth, token, now)
+    if found.purpose is Purpose.SEAT:
+        networks.check_device(auth, found.person, client, now)
     with write(auth.engine) as connection:
         row = _consume(connection, token, now)
         for_room = row["purpose"] == Purpose.ROOM
@@ -181,13 +184,14 @@ def set_up(
     first: first_run.FirstAccount | None = None,
 ) -> NewSession:
     """Redeem a set-up link: store the credentials, end all earlier sessions and sign in."""
-    credentials = accounts.make_secrets(auth, password, enrolment)
+    found = look_up(auth, token, now)
+    if found.purpose is not Purpose.SET_UP:
+        raise UserError("doors.link_ended")
+    credentials = accounts.make_secrets(auth, found.person, password, enrolment)
     with write(auth.engine) as connection:
         row = _consume(connection, token, now)
-        if row["purpose"] != Purpose.SET_UP:
-            raise UserError("doors.link_ended")
         acting_user = ActingUser(row["person"], client.address)
-        accounts.store_secrets(connection, row["person"], credentials, acting_user, now)
+        accounts.store_secrets(connection, auth, row["person"], credentials, acting_user, now)
         ended = sessions.end_all(connection, row["person"], acting_user, now)
         # Whoever had the old credentials could have linked an identity of their own.
         ended += identities.unlink_in(connection, row["person"], acting_user, now)

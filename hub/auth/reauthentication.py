@@ -10,18 +10,17 @@ from db.audit import audit
 from db.engine import write
 from hub.auth import accounts, devices, hashers, sign_in
 from hub.auth.audit import ActingUser, AuditAction, record_audit
+from hub.auth.policy import policy_of
 from hub.auth.service import MINUTE, AuthService, ClientInfo
 from hub.auth.sessions import Session
 from hub.meeting.base import UserError
-
-VALID_MINUTES = 15
 
 Factor = Literal["code", "password", "none"]
 
 
 def is_recent(auth: AuthService, session: Session, now: int) -> bool:
     """Return whether this session began, or was confirmed, in the last minutes."""
-    earliest = now - VALID_MINUTES * MINUTE
+    earliest = now - policy_of(auth.settings).admin_confirm_minutes * MINUTE
     latest = now + MINUTE  # another hub's clock may be slightly ahead
     # A provider may sign in without asking anything.
     if earliest <= session.created_at <= latest and not session.by_sso:

@@ -52,6 +52,8 @@ class Session(Struct, frozen=True, kw_only=True):
     room_only: bool = False
     by_sso: bool = False
     desk_of: int | None = None
+    active_at: int = 0  # kept only while there is an idle limit
+    on_screen: bool = False
 
     @property
     def is_display(self) -> bool:
@@ -125,6 +127,8 @@ def create_session(
         "seen_at": now,
         "expires_at": now + _lifetime(settings, door),
     }
+    if door is Door.DESK:
+        connection.execute(update(account).filter_by(person=person).values(staff_seen_at=now))
     on_device = (session.c.device == client.device) & (session.c.door == door)
     replaced = _end(connection, on_device, person, now)
     connection.execute(insert(session).values(row | {"token": token_digest(token)}))
@@ -233,7 +237,7 @@ def display_tokens(auth: AuthService, now: int) -> dict[str, str]:
         return {row.token.hex(): row.person for row in connection.execute(query, {"now": now})}
 
 
-def revoke(auth: AuthService, id: str, acting_user: ActingUser, now: int) -> None:
+def revoke(auth: AuthService, id: str, acting_user: ActingUser, now: int, **detail: str) -> None:
     """End one session; its sockets close within a second."""
     with write(auth.engine) as connection:
         person = connection.execute(select(session.c.person).where(session.c.id == id)).scalar()
@@ -241,7 +245,7 @@ def revoke(auth: AuthService, id: str, acting_user: ActingUser, now: int) -> Non
         if person is None or not ended:
             raise UserError("doors.session_gone")
         action = AuditAction.SIGNED_OUT if acting_user.actor == person else AuditAction.REVOKED
-        record_audit(connection, action, acting_user, person, now, session=id)
+        record_audit(connection, action, acting_user, person, now, session=id, **detail)
     auth.notify_revoked(ended)
 
 

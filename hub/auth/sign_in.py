@@ -9,9 +9,11 @@ from sqlalchemy import Connection, RowMapping, select, update
 
 from db.accounts import account
 from db.engine import write
-from hub.auth import accounts, desks, devices, hashers, sessions, totp
+from hub.auth import accounts, desks, devices, hashers, lockout, networks, passwords, sessions, totp
 from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.limits import address_key
+from hub.auth.lockout import IsExempt, Lock
+from hub.auth.policy import policy_of
 from hub.auth.service import AuthService, ClientInfo, Door
 from hub.auth.sessions import NewSession
 from hub.meeting.base import UserError
@@ -40,6 +42,7 @@ def by_pin(
 ) -> NewSession:
     """Sign in at a seat, or at the desk if the person `leads` and the device is a desk."""
     row = _account_row(auth, person)
+    networks.check_device(auth, person, client, now)  # first, so that outsiders cannot guess
     devices.count_attempt(auth, person, client, now)
     stored = None if row is None or row["closed"] else row["pin"]
     if not hashers.verify_pin(auth.key, person, stored, pin):
@@ -47,30 +50,63 @@ def by_pin(
     return _complete(auth, person, Door.SEAT, client, now, way="pin", leads=leads)
 
 
+def needs_pin(auth: AuthService, client: ClientInfo, now: int) -> bool:
+    """Return whether even a bound tablet must ask for the PIN."""
+    return auth.settings.pin_on_bound_tablets or networks.needs_enrolment(auth, client.address, now)
+
+
 def by_seat(auth: AuthService, person: str, client: ClientInfo, now: int) -> NewSession:
     """Sign in without a PIN on the tablet bound to the seat, if the settings allow it."""
     row = _account_row(auth, person)
     bound = devices.bound_to(auth, client.device) == person
-    if auth.settings.pin_on_bound_tablets or not bound or row is None or row["closed"]:
+    if needs_pin(auth, client, now) or not bound or row is None or row["closed"]:
         raise UserError("doors.pin_needed")
     return _complete(auth, person, Door.SEAT, client, now, way="bound_tablet")
 
 
 def by_password(
-    auth: AuthService, login: str, password: str, code: str, client: ClientInfo, now: int
+    auth: AuthService,
+    login: str,
+    password: str,
+    code: str,
+    client: ClientInfo,
+    now: int,
+    *,
+    is_exempt: IsExempt = lockout.nobody,
 ) -> NewSession:
     """Sign staff in by password, and by TOTP code if one is enrolled or required."""
     with auth.engine.connect() as connection:
         row = accounts.row_by_identifier(connection, login)
     person = row["person"] if row else ""
-    devices.count_attempt(auth, person or login.casefold(), client, now)
-    stored = None if row is None or row["closed"] else row["password"]
+    limit_key = f"Password:{person or login.casefold()}"
+    devices.count_attempt(auth, person or login.casefold(), client, now, limit_key)
+    lock = lockout.lock_of(auth.settings, row, now) if row else None
+    lock = None if lock and is_exempt(person) else lock
+    # A locked account answers as a wrong password does, so guessing on reveals nothing.
+    stored = None if row is None or row["closed"] or lock is Lock.WRONG_TRIES else row["password"]
     if not hashers.verify_password(stored, password) or row is None:
-        raise record_failure(auth, person, client, "doors.wrong_password", now)
+        raise _refuse_password(auth, row, client, now)
     require_enrolment(auth, row)
     if row["totp"] is not None and not consume_code(auth, row, code, now):
-        raise record_failure(auth, person, client, "doors.wrong_password", now)
-    return _complete(auth, person, Door.DESK, client, now, way="password")
+        raise _refuse_password(auth, row, client, now)
+    if lock:
+        raise record_failure(auth, person, client, "doors.lock_dormant", now)
+    # Only now can a password from before the level be judged. A weak one counts as expired.
+    is_weak = auth.settings.has_security_level and passwords.weakness(auth.settings, password)
+    with write(auth.engine) as connection:
+        expiry = {"password_set_at": 0} if is_weak else {}
+        accounts.update_row(connection, person, wrong=0, locked_at=0, **expiry)
+    return _complete(auth, person, Door.DESK, client, now, way="password", limit_key=limit_key)
+
+
+def _refuse_password(
+    auth: AuthService, row: RowMapping | None, client: ClientInfo, now: int
+) -> UserError:
+    if row and row["password"]:
+        lockout.count_failure(auth, row, client.address, now)
+    may_be_locked = policy_of(auth.settings).lockout_tries
+    reason = "doors.wrong_or_locked" if may_be_locked else "doors.wrong_password"
+    return record_failure(auth, row["person"] if row else "", client, reason, now)
 
 
 def by_link(
@@ -118,9 +154,10 @@ def _complete(
     way: str,
     *,
     leads: bool = False,
+    limit_key: str = "",
 ) -> NewSession:
     with write(auth.engine) as connection:
-        devices.record_success(connection, auth, person, client)
+        devices.record_success(connection, auth, person, client, limit_key)
         at_desk = (
             desks.create_desk_session(connection, auth, person, client, now) if leads else None
         )

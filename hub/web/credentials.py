@@ -7,7 +7,7 @@ from hub.auth import accounts, credentials, links, rights, totp
 from hub.auth.accounts import Account
 from hub.auth.credentials import Proof
 from hub.meeting.base import UserError
-from hub.web.links import enrolment_context, read_new_password, read_new_secret
+from hub.web.links import enrolment_context, password_context, read_new_password, read_new_secret
 from hub.web.requests import PageRequest, get_endpoint, post_endpoint
 
 
@@ -22,7 +22,7 @@ def change_password(request: PageRequest) -> Response:
             request.site.auth,
             request.session,
             _proof(request),
-            read_new_password(request),
+            read_new_password(request.form),
             request.user.address,
             request.now,
         )
@@ -76,8 +76,13 @@ def _render(
         refusal=error,
         account=account,
         what="phone" if secret else "password",
-        length=request.site.auth.settings.password_length,
-        **(enrolment_context(request, secret, account.login) if secret else {}),
+        expired=accounts.has_expired_password(request.site.auth, account.person, request.now),
+        **password_context(request.site.auth.settings),
+        **(
+            enrolment_context(request.site.auth.key, secret, account.login, request.now)
+            if secret
+            else {}
+        ),
     )
 
 

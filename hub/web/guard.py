@@ -17,11 +17,13 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 from starlette.websockets import WebSocketClose
 
 from db.engine import write
-from hub.auth import desks, rights
+from hub.auth import accounts, desks, networks, rights
 from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.limits import address_key
+from hub.auth.policy import policy_of
 from hub.auth.service import Door
 from hub.meeting.base import UserError
+from hub.meeting.people import Role
 from hub.meeting.sitting.presidium import has_handed_over
 from hub.web import page_owner
 from hub.web.access import (
@@ -29,6 +31,7 @@ from hub.web.access import (
     ANYBODY,
     BEARER_PATHS,
     FILES,
+    SITTING_PATHS,
     STAFF_DOOR,
     AccessRule,
     session_number,
@@ -42,6 +45,7 @@ from hub.web.users import (
     User,
     authenticate,
     csrf_token,
+    is_needed_today,
     opens_for_leader,
     opens_page,
     page_exists,
@@ -107,6 +111,8 @@ class FastRouteMiddleware:
 
 _SCOPE_TYPES: dict[type, str] = {Route: "http", WebSocketRoute: "websocket"}
 NO_TOKEN = PlainTextResponse("unknown token", 401, {"www-authenticate": "Bearer"})
+PASSWORD_PATH = "/account/password"
+OPEN_WITH_OLD_PASSWORD = (*SITTING_PATHS, "/account", "/sign-out")
 _SIGN_IN_PATHS = {Door.SEAT: "/sign-in", Door.WALL: "/pair", Door.DESK: "/sign-in/staff"}
 
 
@@ -185,6 +191,8 @@ class GuardMiddleware:
         ):
             return user, with_cookies(self._site, user, RedirectResponse(target, 303))
         if user.may(rule.allowed, session):
+            if self._must_change_password(rule, user):
+                return user, with_cookies(self._site, user, RedirectResponse(PASSWORD_PATH, 303))
             if page_exists(self._site, user, rule, session):
                 return user, self._answer_form_check(user, connection)
             # As a handler answers for a number that no session has.
@@ -199,7 +207,32 @@ class GuardMiddleware:
         error = UserError("doors.no_rights" if has_no_rights else "doors.not_allowed")
         if not user.roles and has_handed_over(self._site.council_session(), user.session.person):
             error = UserError("doors.handed_over")
+        if self._is_administrator_outside(user):
+            error = UserError("doors.admin_network", address=user.address)
         return user, render_page(self._site, user, "refused.html", 403, refusal=error)
+
+    def _must_change_password(self, rule: AccessRule, user: User) -> bool:
+        """Judge the password's age as at sign-in, so that it never interrupts work."""
+        auth, session = self._site.auth, user.session
+        policy = policy_of(auth.settings)
+        if session is None or not (policy.password_days or policy.admin_password_days):
+            return False
+        if rule.allowed is ANYBODY or rule.path.startswith(OPEN_WITH_OLD_PASSWORD):
+            return False
+        return (
+            rights.grants_posts(session)
+            and not session.by_sso
+            and accounts.has_expired_password(auth, session.person, session.created_at)
+            and not is_needed_today(self._site, session.person, on_screen=session.on_screen)
+        )
+
+    def _is_administrator_outside(self, user: User) -> bool:
+        auth = self._site.auth
+        return (
+            user.session is not None
+            and not networks.may_administer(auth.settings, user.address)
+            and Role.ADMINISTRATOR in accounts.standing_roles(auth, user.session.person)
+        )
 
     def _answer_form_check(self, user: User, connection: HTTPConnection) -> Response | None:
         """Tell a script that its form may be sent here, with which token and up to what size."""

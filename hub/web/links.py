@@ -1,5 +1,6 @@
 """Pages of sign-in and set-up links. A GET only shows the link; a POST redeems it."""
 
+from collections.abc import Mapping
 from typing import Any
 
 import segno
@@ -7,9 +8,12 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from hub.auth import accounts, devices, first_run, forms, links, totp
+from hub.auth.keys import Key
 from hub.auth.links import LinkInfo, Purpose
+from hub.auth.policy import password_length, policy_of
 from hub.meeting.base import UserError
 from hub.meeting.people import Role
+from hub.settings import Settings
 from hub.web.rehearsal import join_rehearsal
 from hub.web.requests import PageRequest, get_endpoint, post_endpoint
 from hub.web.sign_in import complete_sign_in
@@ -59,7 +63,7 @@ def submit_set_up(request: PageRequest) -> Response:
         new_session = links.set_up(
             auth,
             token,
-            read_new_password(request),
+            read_new_password(request.form),
             _enrolment(request, secret),
             request.user.visit,
             request.now,
@@ -95,10 +99,10 @@ def read_new_secret(request: PageRequest) -> str:
     return forms.decrypt_field(request.site.auth.key, SECRET, sealed, request.now)
 
 
-def read_new_password(request: PageRequest) -> str:
+def read_new_password(form: Mapping[str, str]) -> str:
     """Return the password that was typed twice."""
-    password = request.form.get("password", "")
-    if password != request.form.get("again", ""):
+    password = form.get("password", "")
+    if password != form.get("again", ""):
         raise UserError("doors.passwords_differ")
     if len(password) > MAX_PASSWORD:
         raise UserError("parts.too_long", count=len(password), limit=MAX_PASSWORD)
@@ -125,16 +129,21 @@ def _render_set_up(
         first=_is_first(request, link),
         form=request.form,
         link=token,
-        length=settings.password_length,
         code_needed=settings.totp_required,
-        **enrolment_context(request, secret, link.login),
+        **password_context(settings),
+        **enrolment_context(request.site.auth.key, secret, link.login, request.now),
     )
 
 
-def enrolment_context(request: PageRequest, secret: str, login: str) -> dict[str, Any]:
+def password_context(settings: Settings) -> dict[str, int]:
+    """Return the rules that a form for a new password shows."""
+    return {"length": password_length(settings), "kinds": policy_of(settings).password_kinds}
+
+
+def enrolment_context(key: Key, secret: str, login: str, now: int) -> dict[str, Any]:
     """Return a new TOTP secret for a form: sealed, spelled out and as a QR code."""
     return {
-        "secret": forms.encrypt_field(request.site.auth.key, SECRET, secret, request.now),
+        "secret": forms.encrypt_field(key, SECRET, secret, now),
         "spelled": " ".join(secret[start : start + 4] for start in range(0, len(secret), 4)),
         "picture": qr_data_uri(totp.provisioning_uri(secret, login)),
     }

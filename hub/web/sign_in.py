@@ -1,6 +1,7 @@
 """Sign-in pages: delegates use a number or card and a PIN, staff a password."""
 
 from contextlib import suppress
+from functools import partial
 from typing import Any
 
 from sqlalchemy.exc import DBAPIError
@@ -39,7 +40,10 @@ def index(request: PageRequest) -> Response:
         return _render_number_form(request)
     name = accounts.find(auth, bound).name
     return _render_pin_form(
-        request, bound, name, without_pin=not auth.settings.pin_on_bound_tablets
+        request,
+        bound,
+        name,
+        without_pin=not sign_in.needs_pin(auth, request.user.visit, request.now),
     )
 
 
@@ -90,7 +94,13 @@ def submit_password(request: PageRequest) -> Response:
     login, secret, code = (request.form.get(name, "") for name in ("login", "password", "code"))
     try:
         new_session = sign_in.by_password(
-            request.site.auth, login, secret, code, request.user.visit, request.now
+            request.site.auth,
+            login,
+            secret,
+            code,
+            request.user.visit,
+            request.now,
+            is_exempt=partial(users.is_needed_today, request.site),
         )
     except UserError as error:
         return render_staff_form(request, login, error)

@@ -8,9 +8,10 @@ from msgspec import Struct, field, structs
 from sqlalchemy import Engine
 from starlette.requests import HTTPConnection
 
-from hub.auth import accounts, forms, offline_keys, rights, sessions
+from hub.auth import accounts, forms, idle, networks, offline_keys, rights, sessions
 from hub.auth.devices import new_cookie
 from hub.auth.keys import token_digest
+from hub.auth.policy import policy_of
 from hub.auth.posts import DELEGATION_POSTS, POST_HOLDERS, Post, PostRole
 from hub.auth.service import DAY, AuthService, ClientInfo, Door
 from hub.auth.sessions import NewSession, Session
@@ -44,6 +45,9 @@ NEXT_PATHS = re.compile(
     r"/my(?:/[a-z0-9.]{1,20}){0,5}|/display/centre|/(?:office/meetings|meetings|call)/[0-9]{1,9}"
 )
 NEXT_PATH_SECONDS = 15 * 60
+# Here an administrator stays one on any network, so that they can sign in and out.
+OWN_ACCOUNT_PATHS = re.compile(r"/|/set-up|/sign-out|/(sign-in|account)(/.*)?")
+ACTIVITY_HEADER = "x-user-active"
 OPEN_SECONDS = 10.0  # for a session that is not in memory
 SEAT_FIRST = (Door.SEAT, Door.DESK)
 SCREEN_DOORS = {
@@ -246,7 +250,7 @@ def authenticate(
         name = cookie_name(site, door)
         token = connection.cookies.get(name, "")
         session = sessions.find(site.auth, token, site.now()) if token else None
-        if session is not None and session.door is door:
+        if session and session.door is door and _stays_signed_in(site, connection, user, session):
             candidates.append(structs.replace(user))
             _attach_session(site, candidates[-1], session)
         elif token:
@@ -261,6 +265,49 @@ def authenticate(
     return next(
         (candidate for candidate in candidates if candidate.may(allowed, number)),
         candidates[0] if candidates else user,
+    )
+
+
+def _stays_signed_in(site: Site, connection: HTTPConnection, user: User, session: Session) -> bool:
+    """Apply the idle limit to a staff sign-in, and return whether it goes on."""
+    if not rights.grants_posts(session):
+        return True
+    auth, now = site.auth, site.now()
+    minutes = policy_of(auth.settings).idle_minutes
+    if idle.is_idle(session, minutes, now) and not (
+        session.on_screen and is_needed_today(site, session.person, on_screen=True)
+    ):
+        idle.end(auth, session, user.address, now)
+        return False
+    if user.path.startswith(SITTING_PATHS):
+        idle.record_screen(auth, session)  # at any level, as one may be chosen during a sitting
+    if minutes:
+        idle.record_request(auth, session, now, by_user=_is_by_user(connection))
+    return True
+
+
+def _is_by_user(connection: HTTPConnection) -> bool:
+    """Tell a user's action from a page that polls or reloads by itself."""
+    headers = connection.headers
+    if ACTIVITY_HEADER in headers or "sec-fetch-user" in headers:
+        return True
+    # Over plain HTTP a browser does not say who asked.
+    return "sec-fetch-mode" not in headers and "text/html" in headers.get("accept", "")
+
+
+def is_needed_today(site: Site, person: str, *, on_screen: bool = False) -> bool:
+    """Return whether a person has a desk or seat in a meeting that is open or due today.
+
+    Staff whom a body's meeting does not list count for it only once they are `on_screen`.
+    """
+    schedule = site.sessions.schedule()
+    standing = accounts.standing_roles(site.auth, person) - {Role.ADMINISTRATOR}
+    return any(
+        schedule.roles_in(
+            person, number, standing if on_screen or number not in schedule.private else frozenset()
+        )
+        for number in schedule.outlines
+        if schedule.is_today(number)
     )
 
 
@@ -287,6 +334,14 @@ def _attach_posts(site: Site, user: User, session: Session) -> None:
     user.own_posts = held
 
 
+def _permitted_roles(site: Site, user: User, session: Session) -> frozenset[Role]:
+    """Return the roles that this kind of sign-in can carry from the user's network."""
+    permitted = rights.permitted_roles(session)
+    if networks.may_administer(site.auth.settings, user.address):
+        return permitted
+    return permitted if OWN_ACCOUNT_PATHS.fullmatch(user.path) else permitted - {Role.ADMINISTRATOR}
+
+
 def _attach_roles(
     site: Site, user: User, session: Session, standing: frozenset[Role]
 ) -> frozenset[Role]:
@@ -298,7 +353,7 @@ def _attach_roles(
     may_be_unlisted = Role.DELEGATE not in listed and not user.path.startswith(SITTING_PATHS)
     if not session.is_display and (user.path.startswith(OFFICE_PATHS) or may_be_unlisted):
         held = site.roles_today(session.person)
-    user.roles = (held | standing) & rights.permitted_roles(session)
+    user.roles = (held | standing) & _permitted_roles(site, user, session)
     user.unlisted_roles = held - listed
     is_office = user.path.startswith(OFFICE_PATHS)
     return (listed & DUTIES) - held - standing if is_office else frozenset()
@@ -307,7 +362,7 @@ def _attach_roles(
 def _attach_session(site: Site, user: User, session: Session) -> None:
     """Give the user the roles and posts that their kind of sign-in allows."""
     person = session.person
-    permitted = rights.permitted_roles(session)
+    permitted = _permitted_roles(site, user, session)
     roles = permitted if session.is_display else accounts.standing_roles(site.auth, person)
     ended = _attach_roles(site, user, session, roles)
 

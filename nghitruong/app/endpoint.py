@@ -10,8 +10,10 @@ from typing import TYPE_CHECKING
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.app.socket_users import GuestUser
+from hub.auth.networks import may_administer
 from hub.conversation import TRY_LATER, Conversation, serve_socket
 from hub.meeting.base import HALL, UserError
+from hub.meeting.people import Role
 from hub.meeting.step import roles_in_force
 from hub.meeting.viewer_roles import viewer_for
 from hub.screens import Screen
@@ -156,6 +158,9 @@ class LiveEndpoint:
             return None
         async with asyncio.timeout(FIND_SECONDS):
             visitor = await self._app.visitors.admit(token)
+        address = websocket.client.host if websocket.client else ""
+        if visitor and not may_administer(site.auth.settings, address):
+            visitor.through -= {Role.ADMINISTRATOR}
         tag = websocket.query_params.get(page_owner.PARAMETER, "")
         return visitor if visitor and page_owner.is_owner(site, visitor.person, tag) else None
 

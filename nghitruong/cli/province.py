@@ -42,6 +42,9 @@ def add_parser(subparsers: Subparsers) -> None:
     _parser(acts, "nginx", nginx)
     _parser(acts, "serve", serve)
     _parser(acts, "sign-in", sign_in)
+    parser = _parser(acts, "account", account)
+    _option(parser, "login", "technician", metavar="USERNAME")
+    _option(parser, "--close", "close_account", action="store_true")
     _parser(acts, "status", status)
     parser = _parser(acts, "add", act)
     _option(parser, "names", "names", nargs="*", metavar="NAME")
@@ -133,6 +136,19 @@ def serve(arguments: Namespace) -> int:
             server.serve(settings, ready)
     except AlreadyServed as taken:
         raise CommandError("cli.already_served", data=arguments.data) from taken
+    return 0
+
+
+def account(arguments: Namespace) -> int:
+    from nghitruong.province.client import ProvinceClient
+
+    client = ProvinceClient(province_settings.load(arguments.data))
+    login = arguments.login.strip().lower()
+    if arguments.close:
+        client.close_account(login)
+        print(text(terminal_language(), "province.account_closed", login=login))
+    else:
+        print(client.set_up_link(login))
     return 0
 
 

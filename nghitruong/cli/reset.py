@@ -7,9 +7,9 @@ import json
 import os
 from typing import TYPE_CHECKING
 
-from db.engine import live_engine
+from db.engine import live_engine, office_engine, write
 from hub.auth import keys, links
-from hub.auth.audit import ActingUser
+from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.service import AuthService
 from hub.catalogue import text
 from hub.clock import Clock
@@ -31,6 +31,8 @@ def add_parser(subparsers: Subparsers) -> None:
     parser = command_parser(subparsers, "reset-administrator", run, about="cli.reset")
     about = text(terminal_language(), "cli.reset_login")
     parser.add_argument("login", nargs="?", default="", metavar="USERNAME", help=about)
+    about = text(terminal_language(), "cli.reset_any_network")
+    parser.add_argument("--any-network", action="store_true", help=about)
 
 
 def run(arguments: Namespace) -> int:
@@ -39,13 +41,18 @@ def run(arguments: Namespace) -> int:
     key = keys.read_key(settings.keys_dir) if has_record(settings) else None
     if key is None:
         raise CommandError("cli.reset_no_record", data=arguments.data)
+    # Not the hub, which ends its own set-up links when it starts.
+    issuer = ActingUser(f"shell:{os.environ.get('SUDO_USER') or getpass.getuser()}", "")
     engine = live_engine(settings.data_dir, settings.database_url)
     try:
         auth = AuthService(engine, key, settings)
+        if arguments.any_network:
+            allow_any_network(auth, issuer)
+            done = text(terminal_language(), "cli.reset_networks_done")
+            print(json.dumps({"admin_networks": ""}) if arguments.json else done)
+            return 0
         administrators = links.administrators(auth)
         login = choose_login(list(administrators), arguments.login)
-        # Not the hub, which ends its own set-up links when it starts.
-        issuer = ActingUser(f"shell:{os.environ.get('SUDO_USER') or getpass.getuser()}", "")
         token = links.issue(
             auth, administrators[login], links.Purpose.SET_UP, issuer, Clock().now()
         )
@@ -57,6 +64,34 @@ def run(arguments: Namespace) -> int:
     else:
         print(text(terminal_language(), "cli.reset_link", login=login, hours=hours), url, sep="\n")
     return 0
+
+
+def allow_any_network(auth: AuthService, acting_user: ActingUser) -> None:
+    """Delete the stored `admin_networks`. A running hub follows within seconds."""
+    from office.kit.stored_settings import store
+
+    settings = store.load_stored(auth.settings)
+    if not settings.admin_networks:
+        return
+    if "admin_networks" not in settings.stored:
+        raise CommandError("cli.reset_networks_fixed")
+    office = office_engine(settings.data_dir, settings.database_url)
+    try:
+        with write(office) as connection:
+            store.save(connection, settings, {"admin_networks": ""})
+    finally:
+        office.dispose()
+    with write(auth.engine) as connection:
+        action, before = AuditAction.SETTINGS_CHANGED, settings.admin_networks
+        record_audit(
+            connection,
+            action,
+            acting_user,
+            "admin_networks",
+            Clock().now(),
+            before=before,
+            after="",
+        )
 
 
 def choose_login(logins: list[str], typed: str) -> str:

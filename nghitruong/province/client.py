@@ -36,6 +36,12 @@ class ProvinceClient:
     def sign_in_link(self) -> str:
         return self._request("POST", "/link").decode()
 
+    def set_up_link(self, login: str) -> str:
+        return self._request("POST", "/account", login.encode()).decode()
+
+    def close_account(self, login: str) -> None:
+        self._request("DELETE", "/account", login.encode())
+
     def perform(self, action: Action) -> ProvinceStatus:
         """Return the state once all tasks have ended. They go on if we are interrupted."""
         answer = self._request("POST", "/", msgspec.json.encode(action))
@@ -86,6 +92,8 @@ class ProvinceClient:
                 answer = client.request(method, url, params=params, content=content)
         except httpx.TransportError as error:
             raise not_running from error
+        if answer.status_code == httpx.codes.CONFLICT:
+            raise UserError(answer.text)
         if answer.is_error:
             raise UserError("province.bad_form")
         return answer.content

@@ -52,6 +52,8 @@ def environment(settings: ProvinceSettings, record: Record) -> dict[str, str]:
         "sleep_seconds": settings.sleep_seconds,
         "quota_mb": record.quota_mb,
     }
+    if settings.security_level != "none":
+        values["security_level"] = settings.security_level
     if settings.exchange:
         values |= {
             "exchange_organ_id": record.organ_id,

@@ -5,13 +5,16 @@ Only the server's own user can open it, so it needs no sign-in.
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from http import HTTPStatus
+from typing import TYPE_CHECKING, cast
 
 import msgspec
 from starlette.applications import Starlette
+from starlette.concurrency import run_in_threadpool
 from starlette.responses import PlainTextResponse, Response
 from starlette.routing import Route
 
+from hub.meeting.base import UserError
 from nghitruong.province.actions import Action, perform
 from nghitruong.province.settings import PAGE_HOST
 from nghitruong.province.status import province_status
@@ -22,9 +25,10 @@ if TYPE_CHECKING:
 
     from nghitruong.province.province import Province
     from nghitruong.province.sign_in import SignIn
+    from nghitruong.province.technicians import Technicians
 
 
-def control_application(province: Province, sign_in: SignIn) -> Starlette:
+def control_application(province: Province, sign_in: SignIn, technicians: Technicians) -> Starlette:
     async def status(request: Request) -> Response:
         if request.method == "POST":
             await perform(province, msgspec.json.decode(await request.body(), type=Action))
@@ -35,9 +39,24 @@ def control_application(province: Province, sign_in: SignIn) -> Starlette:
         return Response(content, media_type="application/json")
 
     async def link(_: Request) -> Response:
+        if await run_in_threadpool(technicians.are_required):
+            raise UserError("province.account_needed")
         origin = province.settings.origin(PAGE_HOST)
         return PlainTextResponse(f"{origin}/in/{sign_in.links.issue()}")
 
+    async def account(request: Request) -> Response:
+        act = technicians.close_account if request.method == "DELETE" else technicians.set_up_link
+        login = (await request.body()).decode()
+        return PlainTextResponse(await run_in_threadpool(act, login) or "")
+
+    def refuse(_: Request, error: Exception) -> Response:
+        return PlainTextResponse(cast("UserError", error).reason, HTTPStatus.CONFLICT)
+
     return Starlette(
-        routes=[Route("/", status, methods=["GET", "POST"]), Route("/link", link, methods=["POST"])]
+        routes=[
+            Route("/", status, methods=["GET", "POST"]),
+            Route("/link", link, methods=["POST"]),
+            Route("/account", account, methods=["POST", "DELETE"]),
+        ],
+        exception_handlers={UserError: refuse},
     )

@@ -4,67 +4,59 @@ from __future__ import annotations
 
 import shutil
 from collections import Counter
-from functools import cache, partial, wraps
+from functools import partial, wraps
 from hmac import compare_digest
 from typing import TYPE_CHECKING
 
 import msgspec
-from jinja2 import ChoiceLoader, PackageLoader
 from starlette.applications import Starlette
+from starlette.concurrency import run_in_threadpool
 from starlette.datastructures import UploadFile
 from starlette.middleware import Middleware
-from starlette.responses import HTMLResponse, RedirectResponse, Response
+from starlette.requests import Request
+from starlette.responses import PlainTextResponse, RedirectResponse, Response
 from starlette.routing import Mount, Route
 
+from hub.auth import accounts, sessions
+from hub.auth.audit import ActingUser
 from hub.auth.keys import token_digest
+from hub.auth.networks import may_administer
 from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import UserError
 from hub.record.question_tables import as_csv
-from hub.settings import Settings
-from hub.web.rendering import create_environment, format_timestamp, static_url
 from hub.web.routes import BaseStaticFiles
 from hub.web.security import BodyLimitMiddleware, SecurityHeadersMiddleware, TrustedOriginMiddleware
 from nghitruong.province import actions, moving, releases
+from nghitruong.province.account_pages import AccountPages, client_address
 from nghitruong.province.commands import log_file
-from nghitruong.province.settings import PAGE_HOST
-from nghitruong.province.sign_in import SESSION_SECONDS
+from nghitruong.province.rendering import render
 from nghitruong.province.status import province_status
+from nghitruong.province.technicians import Technicians
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
 
-    from jinja2 import Environment
-    from starlette.requests import Request
+    from starlette.types import ASGIApp, Receive, Scope, Send
 
+    from hub.settings import Settings
     from nghitruong.province.province import Province
     from nghitruong.province.sign_in import SignIn
 
     Handler = Callable[["TechnicianPage", Request], Awaitable[Response]]
 
 LANGUAGE_COOKIE = "nt-language"
-
-
-@cache
-def templates() -> Environment:
-    loaders = [PackageLoader("nghitruong.province"), PackageLoader("hub.web")]
-    return create_environment(ChoiceLoader(loaders))
-
-
-def render(template: str, language: str, status: int = 200, /, **values: object) -> Response:
-    page = templates().get_template(f"province/{template}")
-    shared = {"t": partial(text, language), "file": static_url, "moment": format_timestamp}
-    return HTMLResponse(page.render(values, language=language, **shared), status)
+PASSWORD_PATH = "/password"
 
 
 def signed_in(handler: Handler) -> Handler:
     @wraps(handler)
     async def guarded(page: TechnicianPage, request: Request) -> Response:
-        if not page.sign_in.sessions.is_valid(page.session(request)):
-            return page.message(request, "province.sign_in_first", 403)
+        if refusal := await run_in_threadpool(page.authorize, request):
+            return refusal
         if request.method == "POST":
             sent = str((await request.form(max_files=1)).get("token", ""))
             if not compare_digest(sent.encode(), page.form_token(request).encode()):
-                return page.message(request, "province.sign_in_first", 403)
+                return page.message(request, "doors.form_expired", 403)
         try:
             return await handler(page, request)
         finally:
@@ -73,16 +65,33 @@ def signed_in(handler: Handler) -> Handler:
     return guarded
 
 
+class NetworkMiddleware:
+    """Refuses every address outside `admin_networks`."""
+
+    def __init__(self, app: ASGIApp, settings: Settings) -> None:
+        self._app = app
+        self._settings = settings
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        app = self._app
+        if scope["type"] == "http":
+            address = client_address(Request(scope))
+            if not may_administer(self._settings, address):
+                message = text(self._settings.language, "doors.admin_network", address=address)
+                app = PlainTextResponse(message, 403)
+        await app(scope, receive, send)
+
+
 class TechnicianPage:
     def __init__(self, province: Province, sign_in: SignIn) -> None:
         self.province = province
         self.sign_in = sign_in
         self._secure = province.settings.scheme == "https"
-        self._cookie = "__Host-nt-province" if self._secure else "nt-province"
+        self.technicians = Technicians(province.settings)
+        self._accounts = AccountPages(self.technicians, self.language)
 
     def application(self) -> Starlette:
-        origin = self.province.settings.origin(PAGE_HOST)
-        settings = Settings(origins=(origin,), language=self.province.settings.language)
+        settings = self.technicians.settings
         return Starlette(
             routes=[
                 Route("/", self.overview),
@@ -91,17 +100,38 @@ class TechnicianPage:
                 Route("/links.csv", self.links),
                 Route("/out", self.leave, methods=["POST"]),
                 Route("/in/{link}", self.enter, methods=["GET", "POST"]),
+                Route("/sign-in", self._accounts.sign_in, methods=["POST"]),
+                Route("/set-up/{link}", self._accounts.set_up, methods=["GET", "POST"]),
+                Route(PASSWORD_PATH, self.password, methods=["GET", "POST"]),
                 Mount("/static/doors", BaseStaticFiles()),
             ],
             middleware=[
                 Middleware(SecurityHeadersMiddleware, settings=settings),
+                Middleware(NetworkMiddleware, settings=settings),
                 Middleware(TrustedOriginMiddleware, settings=settings),
                 Middleware(BodyLimitMiddleware, settings=settings, uploads=["/act"]),
             ],
         )
 
     def session(self, request: Request) -> str:
-        return request.cookies.get(self._cookie, "")
+        return request.cookies.get(self._accounts.cookie, "")
+
+    def authorize(self, request: Request) -> Response | None:
+        """Store the personal session in the request, or return the answer to send instead."""
+        technicians, token, path = self.technicians, self.session(request), request.url.path
+        session = request.state.session = technicians.find_session(
+            token, client_address(request), by_user=path != "/progress"
+        )
+        if session:
+            must_change = path not in (PASSWORD_PATH, "/out") and accounts.has_expired_password(
+                technicians.auth, session.person, session.created_at
+            )
+            return RedirectResponse(PASSWORD_PATH, 303) if must_change else None
+        if technicians.are_required():
+            return self._accounts.sign_in_form(request)
+        if not self.sign_in.sessions.is_valid(token):
+            return self.message(request, "province.sign_in_first", 403)
+        return None
 
     def form_token(self, request: Request) -> str:
         return token_digest(f"form {self.session(request)}").hex()
@@ -122,20 +152,26 @@ class TechnicianPage:
             return self.message(request, "", 200)
         self.sign_in.links.end(link)
         response = RedirectResponse("/", 303)
-        response.set_cookie(
-            self._cookie,
-            self.sign_in.sessions.issue(),
-            max_age=SESSION_SECONDS,
-            secure=self._secure,
-            httponly=True,
-            samesite="strict",
-        )
+        self._accounts.set_session_cookie(response, self.sign_in.sessions.issue())
         return response
 
     @signed_in
     async def leave(self, request: Request) -> Response:
         self.sign_in.sessions.end(self.session(request))
+        if session := request.state.session:
+            auth, now = self.technicians.auth, self.technicians.now()
+            user = ActingUser(session.person, client_address(request))
+            await run_in_threadpool(sessions.revoke, auth, session.id, user, now)
         return RedirectResponse("/", 303)
+
+    @signed_in
+    async def password(self, request: Request) -> Response:
+        session, token = request.state.session, self.form_token(request)
+        if session is None:
+            return RedirectResponse("/", 303)
+        if request.method == "POST":
+            return await self._accounts.change_password(request, session, token)
+        return self._accounts.password_form(request, token)
 
     @signed_in
     async def overview(self, request: Request) -> Response:
@@ -155,6 +191,7 @@ class TechnicianPage:
             replaces_work=moving.replaces_work,
             log_file=partial(log_file, province.settings),
             token=self.form_token(request),
+            session=request.state.session,
         )
         if "language" in request.query_params:
             response.set_cookie(LANGUAGE_COOKIE, language, secure=self._secure, samesite="strict")

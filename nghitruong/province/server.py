@@ -104,13 +104,19 @@ async def _serve_sockets(
 ) -> None:
     settings = province.settings
     sign_in = SignIn()
+    page = TechnicianPage(province, sign_in)
     applications = [
-        (settings.socket(PAGE_HOST), WITH_NGINX, TechnicianPage(province, sign_in).application()),
+        (settings.socket(PAGE_HOST), WITH_NGINX, page.application()),
         (settings.socket(GATEWAY_HOST), WITH_NGINX, Gateway(province).application()),
         (settings.sockets_dir / UNAVAILABLE_SOCKET, WITH_NGINX, unavailable_application(province)),
-        (settings.control_socket, OWNER_ONLY, control_application(province, sign_in)),
+        (
+            settings.control_socket,
+            OWNER_ONLY,
+            control_application(province, sign_in, page.technicians),
+        ),
     ]
     with ExitStack() as stack:
+        stack.callback(page.technicians.close)
         servers = {
             PageServer(application): stack.enter_context(listen(path, mode))
             for path, mode, application in applications

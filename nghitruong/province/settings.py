@@ -9,10 +9,10 @@ from typing import Annotated, Literal
 import msgspec
 from msgspec import Meta, Struct
 
-from hub.addresses import strip_default_port
+from hub.addresses import is_network_list, strip_default_port
 from hub.auth.keys import write_private
 from hub.meeting.base import UserError
-from hub.settings import Port, PositiveInt
+from hub.settings import Port, PositiveInt, SecurityLevel
 from hub.settings_file import format_settings, read_settings_file
 
 FILE = "province.toml"
@@ -48,6 +48,12 @@ class ProvinceSettings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     media_port: Annotated[int, Meta(ge=0, le=64_000)] = 30_000  # 0: no audio and video
     exchange: bool = True
     technician_email: Address = ""
+    security_level: SecurityLevel = "none"  # of the page and of every council
+    admin_networks: str = ""  # from which the page opens; empty: any
+
+    def __post_init__(self) -> None:
+        if not is_network_list(self.admin_networks):
+            raise ValueError("admin_networks must list addresses or networks, such as 10.0.0.0/8")
 
     def origin(self, host: str) -> str:
         """Return the address of a host name under the province's domain."""
@@ -112,6 +118,8 @@ def read_values(folder: Path) -> dict[str, object]:
 
 
 def parse(folder: Path, values: dict[str, object]) -> ProvinceSettings:
+    if "security_level" in values:  # TOML reads a bare 3 as a number
+        values = values | {"security_level": str(values["security_level"])}
     try:
         return msgspec.convert(
             values | {"folder": folder.resolve()}, ProvinceSettings, strict=False

@@ -12,8 +12,8 @@ from hub.catalogue import text
 from hub.settings import Settings
 from hub.web.routes import BaseStaticFiles
 from hub.web.security import SecurityHeadersMiddleware
-from nghitruong.province.page import render
 from nghitruong.province.records import State
+from nghitruong.province.rendering import render
 from nghitruong.province.settings import HUB_PREFIX
 
 if TYPE_CHECKING:

@@ -24,7 +24,13 @@ READY = "ready"
 _STORES = ("database_url", "redis_url", "files_at", "recordings_at", "broadcast_at", "models_at")
 _BUCKET = ("s3_endpoint", "s3_bucket", "s3_access_key", "s3_secret_key")
 APART = dict.fromkeys((*_STORES, *_BUCKET, "exchange_url", "exchange_folder"), "")
-FIXED: dict[str, object] = {"origins": (), "behind_proxy": False, "totp_required": False, **APART}
+FIXED: dict[str, object] = {
+    "origins": (),
+    "behind_proxy": False,
+    "totp_required": False,
+    "security_level": "none",
+    **APART,
+}
 
 
 class Orders(Struct, frozen=True, kw_only=True):

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from sqlalchemy.exc import SQLAlchemyError
 from starlette.responses import Response
 
-from hub.auth import accounts, identities, links, rights, sessions
+from hub.auth import accounts, identities, links, lockout, rights, sessions
 from hub.auth.links import Purpose
 from hub.meeting.base import UserError
 from hub.meeting.people import Role
@@ -61,6 +61,7 @@ def account_context(request: PageRequest, person: str) -> dict[str, object]:
     return {
         "sessions": sessions.of_person(request.site.auth, person, request.now),
         "standing": STANDING,
+        "lock": lockout.find_lock(request.site.auth, person, request.now),
         "identity": identities.find(request.site.auth, person),
     }
 
@@ -70,7 +71,11 @@ def act(request: PageRequest) -> Response:
     doing = or_404(_ACTS.get(request.path["act"]))
     person = request.path["person"]
     handler = handover.with_review(lambda sent: doing(sent, person))
-    if doing in (_set_up, _set_standing):  # either could lead to an administrator's fresh sign-in
+    if doing in (
+        _set_up,
+        _set_standing,
+        _unlock,
+    ):  # each could lead to an administrator's fresh sign-in
         return reauthenticated(handler)(request)
     return handler(request)
 
@@ -178,6 +183,11 @@ def _copy_closed(request: PageRequest) -> None:
         copy_closed_accounts(request.site.auth.engine, connection)
 
 
+def _unlock(request: PageRequest, who: str) -> Response:
+    lockout.unlock(request.site.auth, who, request.acting_user, request.now)
+    return request.redirect(f"/office/people/{who}")
+
+
 def _unlink(request: PageRequest, who: str) -> Response:
     identities.unlink(request.site.auth, who, request.acting_user, request.now)
     return request.redirect(f"/office/people/{who}")
@@ -223,6 +233,7 @@ _ACTS: dict[str, Callable[[PageRequest, str], Response]] = {
     "standing": _set_standing,
     "close": _close,
     "open": _open,
+    "unlock": _unlock,
     "unlink": _unlink,
     "sign-out": _sign_out,
     "session": _end_session,

@@ -33,6 +33,7 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
         refusal=error,
         form=request.form,
         operates=operates,
+        enrols=operates and auth.settings.has_security_level,
         desks={id: devices.short_id(id) for id in desks.list_desks(auth)},
         mark=devices.short_id(request.user.visit.device),
         displays=[(one, sessions.of_person(auth, one.id, request.now)) for one in displays],
@@ -111,6 +112,18 @@ def bind(request: PageRequest) -> Response:
         request.site.auth, request.form.get("device", ""), person, request.acting_user, request.now
     )
     return request.redirect(PATH)
+
+
+def enrol(request: PageRequest) -> Response:
+    """Bind the device with a mark to a delegate, who can then sign in on it from anywhere."""
+    auth = request.site.auth
+    try:
+        id = desks.find_by_short_id(auth, request.form.get("device_mark", ""))
+        person = _whose(request, request.form.get("owner", "").strip())
+    except UserError as error:
+        return index(request, error)
+    devices.bind(auth, id, person, request.acting_user, request.now)
+    return request.redirect(f"{PATH}#tablets")
 
 
 def _whose(request: PageRequest, raw_value: str) -> str:

@@ -8,6 +8,7 @@ from starlette.responses import Response
 
 from hub.auth import reauthentication
 from hub.auth.keys import Key
+from hub.auth.policy import policy_of
 from hub.meeting.base import UserError
 from hub.web.requests import RATE_LIMIT_REASONS, PageRequest, Upload
 from office.kit.rendering import render
@@ -84,7 +85,7 @@ def _ask(request: PageRequest, pending: PendingForm, error: UserError | None = N
         refusal=error,
         action=_url(request),
         factor=reauthentication.factor_of(request.site.auth, request.session.person),
-        minutes=reauthentication.VALID_MINUTES,
+        minutes=policy_of(request.site.auth.settings).admin_confirm_minutes,
         has_form=bool(pending.fields),
         has_files=bool(pending.uploads),
         pending=urlsafe_b64encode(_key(request).seal(msgpack.encode(pending))).decode(),

@@ -24,6 +24,7 @@ SLICE = Slice(
         Page(DEVICES, OFFICE, get=device_views.index),
         Page("/office/devices/unlock", OPERATORS, post=device_views.unlock),
         Page("/office/devices/bind", OPERATORS, post=device_views.bind),
+        Page("/office/devices/enrol", OPERATORS, post=device_views.enrol),
         Page("/office/desks", OFFICE, get=redirect_to(f"{DEVICES}#desks")),
         # not for clerks: whoever prints the chair's PIN must not also say where it opens the desk
         Page("/office/desks/make", TECHNICAL, post=device_views.make_desk),

@@ -6,9 +6,11 @@ from typing import Any
 from msgspec import Struct
 
 from db.engine import write
+from hub.addresses import in_networks
+from hub.auth.policy import LEVELS, RULES
 from hub.catalogue import text
 from hub.meeting.base import UserError
-from hub.settings import AXIS_URLS, is_unencrypted
+from hub.settings import AXIS_URLS, NETWORK_LISTS, is_unencrypted
 from hub.web.requests import PageRequest
 from office.admin.log import log_action
 from office.admin.pages import is_open_demonstration
@@ -42,6 +44,8 @@ class SettingField(Struct, frozen=True, kw_only=True):
     name: str
     value: str  # always empty for a secret
     choices: tuple[str, ...]
+    choice_prefix: str  # of the choices' catalogue keys
+    placeholder: str  # the security level's value, which an empty field takes
     error: str
     is_fixed: bool
     is_number: bool
@@ -148,11 +152,17 @@ class SettingsForm:
         for name, required in REQUIRES.items():
             if values.get(name) and not values[required] and changes.keys() & {name, required}:
                 self._add_error(required, "parts.required")
+        address = self._request.user.address
+        if changes.get("admin_networks") and not in_networks(address, changes["admin_networks"]):
+            self._add_error("admin_networks", "admin.own_address_missing", address=address)
         for name in values.keys() & AXIS_URLS:
             if is_unencrypted(values[name]) and not values["exchange_allow_http"]:
                 self._add_error(name, "admin.exchange_plain_http")
 
     def _add_invalid(self, name: str) -> None:
+        if name in NETWORK_LISTS:
+            self._add_error(name, "admin.bad_networks")
+            return
         if name not in RANGES:
             self._add_error(name, "admin.bad_url" if name in SERVICE_URLS else "admin.bad_value")
             return
@@ -176,6 +186,7 @@ class SettingsForm:
         value = getattr(self.settings, name)
         is_fixed = name in self._fixed
         is_secret = name in SECRETS
+        level = LEVELS[self.settings.security_level]
         shown = _without_credentials(name, value) if is_fixed else _format(value)
         if self.errors and not is_fixed:
             shown = self._request.form.get(name, shown)
@@ -183,6 +194,8 @@ class SettingsForm:
             name=name,
             value="" if is_secret else shown,
             choices=choices(name),
+            choice_prefix=_choice_prefix(name),
+            placeholder=_format(getattr(level, name)) if name in RULES else "",
             error=self.errors.get(name, ""),
             is_fixed=is_fixed,
             is_number=name in RANGES,
@@ -201,6 +214,10 @@ def _parse(name: str, raw_value: str) -> Any:
     return clean(name, raw_value) if raw_value else DEFAULTS[name]
 
 
+def _choice_prefix(name: str) -> str:
+    return "admin.level_" if name == "security_level" else "admin.choice_"
+
+
 def _format(value: object) -> str:
     return str(value).lower() if isinstance(value, bool) else str(value or "")
 
@@ -216,5 +233,5 @@ def _for_log(name: str, value: object) -> str:
     if name in SECRETS:
         return "–" if value == DEFAULTS[name] else "••••"
     if choices(name):
-        return f"admin.choice_{_format(value)}"
+        return _choice_prefix(name) + _format(value)
     return _without_credentials(name, value) or "–"

@@ -12,7 +12,14 @@ from office.kit.connections import current_settings
 from office.kit.council.profile import current_profile
 from office.kit.rendering import render
 
-LISTED = ("general", "sign_in", "portal", "signing", "sms")  # the other groups are connections
+LISTED = (
+    "general",
+    "security",
+    "sign_in",
+    "portal",
+    "signing",
+    "sms",
+)  # the other groups are connections
 MODULES = {"sms": "feedback"}  # the module that a group is for
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from contextlib import contextmanager
+from functools import partial
 from threading import BoundedSemaphore
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode
@@ -15,6 +16,7 @@ from hub.meeting.base import UserError
 from hub.web.desks import is_desk
 from hub.web.requests import RATE_LIMIT_REASONS
 from hub.web.sign_in import complete_staff_sign_in, render_staff_form
+from hub.web.users import is_needed_today
 from office.accounts.reauthentication import reauthenticated
 from office.kit.connections import ServiceError, current_settings, record_error, record_success
 from office.kit.rendering import render
@@ -90,7 +92,12 @@ def finish(request: PageRequest) -> Response:
         return _finish_linking(request, attempt.session, identity)
     try:
         new_session = identities.authenticate(
-            auth, identity, request.user.visit, request.now, multi_factor=multi_factor
+            auth,
+            identity,
+            request.user.visit,
+            request.now,
+            multi_factor=multi_factor,
+            is_exempt=partial(is_needed_today, request.site),
         )
     except CodeRequired:
         state = attempts.begin(request, identity.issuer, subject=identity.subject)
@@ -110,7 +117,12 @@ def submit_code(request: PageRequest) -> Response:
     code = request.form.get("code", "")
     try:
         new_session = identities.authenticate(
-            request.site.auth, identity, request.user.visit, request.now, code=code
+            request.site.auth,
+            identity,
+            request.user.visit,
+            request.now,
+            code=code,
+            is_exempt=partial(is_needed_today, request.site),
         )
     except UserError as error:
         return _render_code_form(request, 429 if error.reason in RATE_LIMIT_REASONS else 400, error)

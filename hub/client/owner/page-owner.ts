@@ -4,7 +4,7 @@ import { holdsWork, silenceLeaveWarnings } from "./cover.ts";
 import { guardSigningOut } from "./signing-out.ts";
 import { owner } from "./tag.ts";
 import { clearAfterOthers, forbidRefilling, markTab, watchEdits } from "./traces.ts";
-import { announcePage, nameOwnerInRequests, watchSignIn } from "./watching.ts";
+import { announcePage, nameOwnerInRequests, reportActivity, watchSignIn } from "./watching.ts";
 
 /** After the page's own listeners, which may start or stop objecting to leaving. */
 function markSoon(): void {
@@ -16,6 +16,7 @@ function markSoon(): void {
 announcePage();
 if (owner !== "") {
   nameOwnerInRequests();
+  reportActivity();
   forbidRefilling();
   watchEdits();
   silenceLeaveWarnings();

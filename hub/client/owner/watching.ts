@@ -13,6 +13,7 @@ const LAST_PAGE = "nghitruong.last-page";
 const SIGNED_OUT = `nghitruong.signed-out.${owner}`;
 const ASK_EVERY_MS = 60_000;
 const ASK_COVERED_EVERY_MS = 2000;
+const REPORT_ACTIVITY_EVERY_MS = 30_000;
 const TIMEOUT_MS = 15_000;
 const send = fetch.bind(window);
 const earlierSignOut = lasting.get(SIGNED_OUT);
@@ -92,6 +93,22 @@ export function nameOwnerInRequests(): void {
       if (isCovered()) await uncovered();
     }
   };
+}
+
+/** Tells the hub that staff are at work, which typing and reading alone would not. Its idle limit ignores polling. */
+export function reportActivity(): void {
+  if (door !== "desk") return;
+  let reportedAt = -Infinity;
+  const report = ({ isTrusted, timeStamp }: Event): void => {
+    if (!isTrusted || isCovered() || timeStamp - reportedAt < REPORT_ACTIVITY_EVERY_MS) return;
+    reportedAt = timeStamp;
+    const headers = { [HEADER]: owner, "x-user-active": "1" };
+    send(`/signed-in?door=${door}`, { headers, keepalive: true }).catch(() => {
+      reportedAt = -Infinity;
+    });
+  };
+  for (const type of ["pointerdown", "keydown", "input", "wheel"])
+    addEventListener(type, report, { capture: true, passive: true });
 }
 
 export function watchSignIn(): void {

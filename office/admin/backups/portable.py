@@ -23,7 +23,8 @@ PORTABLE_SETTINGS = (
     "signing_plugin",
     *("signing_seal_", "signing_token_", "signing_remote_", "signing_time_", "signing_long_"),
     *("signing_smartca_", "signing_mysign_"),
-    *("totp_required", "password_length", "pin_", "free_tries", "lock_minutes", "offline_hours"),
+    *("totp_required", "password_", "pin_", "free_tries", "lock_minutes", "offline_hours"),
+    *("security_level", "admin_password_", "admin_confirm_", "lockout_", "idle_", "dormant_"),
     *("staff_session_", "seat_session_", "display_session_", "set_up_link_hours"),
 )
 PORTABLE_SWITCHES = ("portal", "media", "broadcast")

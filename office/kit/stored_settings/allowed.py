@@ -1,7 +1,7 @@
 """Which settings may be stored, and with which values.
 
-None names a program, a path or a socket. None decides whether the hub starts, where it listens or
-whether an administrator can sign in.
+None names a program, a path or a socket. None decides whether the hub starts or where it listens.
+`nghitruong reset-administrator` lets in an administrator whom the security level shuts out.
 """
 
 import re
@@ -12,7 +12,9 @@ from urllib.parse import urlsplit
 
 import msgspec
 
-from hub.settings import Settings
+from hub.addresses import is_network_list
+from hub.auth.policy import RULES
+from hub.settings import NETWORK_LISTS, Settings
 
 # Each group is one form.
 GROUPS = {
@@ -34,6 +36,7 @@ GROUPS = {
         "zalo_api_url",
     ),
     "general": ("language", "file_limit_mb"),
+    "security": ("security_level", *NETWORK_LISTS, *RULES),
     "sign_in": (
         "password_length",
         "pin_length",
@@ -120,6 +123,15 @@ RANGES = {
     "smtp_port": (0, 65_535),
     "file_limit_mb": (1, 8192),
     "password_length": (8, 64),
+    "password_kinds": (0, 4),
+    "password_history": (0, 24),
+    "password_days": (0, 3650),
+    "admin_password_days": (0, 3650),
+    "lockout_tries": (0, 1000),
+    "lockout_minutes": (0, 43_200),
+    "idle_minutes": (0, 10_080),
+    "admin_confirm_minutes": (0, 60),
+    "dormant_days": (0, 3650),
     "pin_length": (4, 12),
     "staff_session_hours": (1, 168),
     "seat_session_hours": (4, 168),
@@ -177,6 +189,8 @@ def fixed_names(settings: Settings) -> set[str]:
 def _is_valid_text(name: str, value: str) -> bool:
     if len(value) > MAX_LENGTH or not value.isprintable():
         return False
+    if name in NETWORK_LISTS:
+        return is_network_list(value)
     if name == "smtp_host":
         return _is_host(value, allow_loopback=True)
     if name == "smtp_user":

@@ -23,7 +23,9 @@ def page(tmp_path):
     values = {"name": "tỉnh Hương Giang", "domain": "hdnd.example", "organ_id": "H99.01"}
     province = Province(province_settings.create(tmp_path, values))
     province.register_own()
-    return TechnicianPage(province, SignIn())
+    page = TechnicianPage(province, SignIn())
+    yield page
+    page.technicians.close()
 
 
 def test_every_route_needs_the_sign_in_and_every_form_its_token(page):
