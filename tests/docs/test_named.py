@@ -17,7 +17,7 @@ pytestmark = pytest.mark.slow
 PAGES_OF_WORDS = [
     page for page in (*PAGES, "CONTRIBUTING.md", "ARCHITECTURE.md") if page != MAKEFILE
 ]
-NAMED = re.compile(r"`(nghitruong|make|python -m) ([\w.]+)([^`]*)`")
+NAMED = re.compile(r"`(nghitruong|make|python -m) ([\w.][\w.-]*)([^`]*)`")
 OPTION = re.compile(r"--[\w-]+")
 ANY = "COMMAND"  # stands for each of ours
 
