@@ -43,8 +43,7 @@ REQUIRES = {
 class SettingField(Struct, frozen=True, kw_only=True):
     name: str
     value: str  # always empty for a secret
-    choices: tuple[str, ...]
-    choice_prefix: str  # of the choices' catalogue keys
+    choices: dict[str, str]  # each value's catalogue key
     placeholder: str  # the security level's value, which an empty field takes
     error: str
     is_fixed: bool
@@ -193,8 +192,7 @@ class SettingsForm:
         return SettingField(
             name=name,
             value="" if is_secret else shown,
-            choices=choices(name),
-            choice_prefix=_choice_prefix(name),
+            choices={choice: _choice_key(name, choice) for choice in choices(name)},
             placeholder=_format(getattr(level, name)) if name in RULES else "",
             error=self.errors.get(name, ""),
             is_fixed=is_fixed,
@@ -214,8 +212,8 @@ def _parse(name: str, raw_value: str) -> Any:
     return clean(name, raw_value) if raw_value else DEFAULTS[name]
 
 
-def _choice_prefix(name: str) -> str:
-    return "admin.level_" if name == "security_level" else "admin.choice_"
+def _choice_key(name: str, value: str) -> str:
+    return f"admin.level_{value}" if name == "security_level" else f"admin.choice_{value}"
 
 
 def _format(value: object) -> str:
@@ -233,5 +231,5 @@ def _for_log(name: str, value: object) -> str:
     if name in SECRETS:
         return "–" if value == DEFAULTS[name] else "••••"
     if choices(name):
-        return _choice_prefix(name) + _format(value)
+        return _choice_key(name, _format(value))
     return _without_credentials(name, value) or "–"
