@@ -151,6 +151,10 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     sms_accepted: str = ""  # text in the gateway's response that means success
     sms_per_day: PositiveInt = 2000
 
+    syslog_host: Host = ""  # the collector of the audit log; empty: it is not sent
+    syslog_port: Annotated[int, Meta(ge=1, le=65_535)] = 6514
+    syslog_client_certificate: str = ""  # a PEM file that also holds the key
+
     zalo_app_id: str = ""  # empty: Zalo is off
     zalo_secret: str = ""
     zalo_template_id: str = ""

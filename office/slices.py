@@ -62,6 +62,7 @@ SLICES = (
     "office.accounts",
     "office.sso",
     "office.admin",
+    "office.admin.audit",
     "office.admin.health",
     "office.admin.backups",
     "office.admin.models",

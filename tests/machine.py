@@ -103,8 +103,8 @@ unshare --mount --pid --uts --ipc --fork sh -ec '
 """
 _PROGRAMS = """
 cc certutil chromium clamd debootstrap espeak-ng iptables janus java nft nginx nsenter openssl
-pdffonts pdfsig pdftoppm pdftotext pulseaudio redis-server setpriv softhsm2-util systemd-analyze
-systemd-nspawn turnserver firefox-esr WebKitWebDriver xvfb-run
+pdffonts pdfsig pdftoppm pdftotext pulseaudio redis-server rsyslogd setpriv softhsm2-util
+systemd-analyze systemd-nspawn turnserver firefox-esr WebKitWebDriver xvfb-run
 """
 # Abilities are tried out: root in a container or a chroot lacks many of them.
 NEEDS = {

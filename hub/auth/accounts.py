@@ -10,7 +10,7 @@ from sqlalchemy import Connection, RowMapping, bindparam, insert, select, update
 from db.accounts import account
 from db.engine import chunked, write
 from hub.auth import hashers, passwords
-from hub.auth.audit import ActingUser, AuditAction, record_audit
+from hub.auth.audit import ActingUser, AuditAction, record_audit, record_roles
 from hub.auth.keys import token_digest
 from hub.auth.service import AuthService
 from hub.auth.totp import Enrolment
@@ -138,12 +138,17 @@ def set_standing(
     auth: AuthService, person: str, roles: frozenset[Role], acting_user: ActingUser, now: int
 ) -> None:
     """Change the roles a person holds outside any session."""
-    text = " ".join(sorted(roles))
     with write(auth.engine) as connection:
-        update_row(connection, person, standing=text)
-        record_audit(
-            connection, AuditAction.SETTINGS_CHANGED, acting_user, person, now, standing=text
-        )
+        store_standing(connection, person, roles, acting_user, now)
+
+
+def store_standing(
+    connection: Connection, person: str, roles: frozenset[Role], acting_user: ActingUser, now: int
+) -> None:
+    """Like `set_standing`, in the caller's transaction."""
+    before = _roles(connection.scalar(_STANDING_OF, {"person": person}) or "")
+    update_row(connection, person, standing=" ".join(sorted(roles)))
+    record_roles(connection, acting_user, person, now, before, roles)
 
 
 def set_closed(
@@ -273,6 +278,7 @@ def _enrol(connection: Connection, new: NewAccount, acting_user: ActingUser, now
     }
     connection.execute(insert(account), row)
     record_audit(connection, AuditAction.ACCOUNT_MADE, acting_user, new.person, now)
+    record_roles(connection, acting_user, new.person, now, (), new.standing)
     return True
 
 

@@ -1,5 +1,6 @@
 """The audit log of sign-ins, refusals, revocations, exports and settings. It holds no secrets."""
 
+from collections.abc import Iterable
 from enum import StrEnum
 
 import msgspec
@@ -30,6 +31,7 @@ class AuditAction(StrEnum):
     ACCOUNT_OPENED = "account_opened"
     ACCOUNT_LOCKED = "account_locked"
     ACCOUNT_UNLOCKED = "account_unlocked"
+    ROLES_CHANGED = "roles_changed"
     SECRETS_SET = "secrets_set"
     PASSWORD_CHANGED = "password_changed"
     PHONE_CHANGED = "phone_changed"
@@ -94,19 +96,25 @@ def record_audit(
     connection.execute(insert(audit), row)
 
 
-def entries(
-    auth: AuthService,
-    before: int | None = None,
-    count: int = 100,
-    actions: tuple[AuditAction, ...] = (),
-) -> list[AuditEntry]:
-    """Return the newest rows, or those just older than row number `before`."""
-    query = select(audit).order_by(audit.c.number.desc()).limit(count)
-    if actions:
-        query = query.where(audit.c.act.in_(actions))
-    if before is not None:
-        query = query.where(audit.c.number < before)
-    return _read(auth, query)
+def record_roles(
+    connection: Connection,
+    acting_user: ActingUser,
+    person: str,
+    now: int,
+    before: Iterable[str],
+    after: Iterable[str],
+    **detail: str | int,
+) -> None:
+    """Write an entry with a person's old and new roles, unless they are the same."""
+    old, new = (" ".join(sorted(roles)) for roles in (before, after))
+    if old != new:
+        action = AuditAction.ROLES_CHANGED
+        record_audit(connection, action, acting_user, person, now, before=old, after=new, **detail)
+
+
+def entries(auth: AuthService, count: int = 100) -> list[AuditEntry]:
+    """Return the newest rows."""
+    return _read(auth, select(audit).order_by(audit.c.number.desc()).limit(count))
 
 
 def entries_about(auth: AuthService, action: AuditAction, subject: str) -> list[AuditEntry]:

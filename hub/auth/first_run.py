@@ -1,12 +1,12 @@
 """A new installation's first account, and how far its guide is, as the audit log records it."""
 
 from msgspec import Struct
-from sqlalchemy import Connection, select, update
+from sqlalchemy import Connection, select
 
 from db.accounts import account
 from db.audit import audit
 from db.engine import write
-from hub.auth import desks
+from hub.auth import accounts, desks
 from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.service import AuthService, ClientInfo
 from hub.meeting.people import Role
@@ -43,13 +43,9 @@ def start(
 ) -> list[str]:
     """Complete the first account and start the guide. Return the sign-in sessions that ended."""
     acting_user = ActingUser(person, client.address)
-    standing = f"{Role.ADMINISTRATOR} {Role.CLERK}" if first.clerk else str(Role.ADMINISTRATOR)
-    connection.execute(
-        update(account).where(account.c.person == person).values(name=first.name, standing=standing)
-    )
-    record_audit(
-        connection, AuditAction.SETTINGS_CHANGED, acting_user, person, now, standing=standing
-    )
+    roles = {Role.ADMINISTRATOR, Role.CLERK} if first.clerk else {Role.ADMINISTRATOR}
+    accounts.update_row(connection, person, name=first.name)
+    accounts.store_standing(connection, person, frozenset(roles), acting_user, now)
     record_audit(connection, AuditAction.GUIDE_STARTED, acting_user, "", now)
     if not first.desk:
         return []

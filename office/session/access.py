@@ -8,9 +8,12 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
+from db.engine import write
 from hub.auth import accounts, rights
+from hub.auth.audit import record_roles
 from hub.meeting.base import CommandContext, UserError
 from hub.meeting.people import Role
+from hub.meeting.sitting.membership import AddPerson, ChangePerson
 from hub.meeting.state.meeting import Meeting
 from hub.web.access import Everyone
 from office.kit.fingerprints import fingerprint_of
@@ -18,7 +21,7 @@ from office.kit.formats import parse_id
 from office.kit.sessions import next_session
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Mapping
 
     from hub.meeting.base import Command
     from hub.meeting.sitting.outline import Outline
@@ -133,6 +136,24 @@ def run_commands(
         (command_id(request, step), command) for step, command in enumerate(commands, first)
     ]
     request.site.sessions.ask(session.number, command_context(request), numbered)
+    _log_roles(request, session, commands)
+
+
+def _log_roles(request: PageRequest, session: SessionContext, commands: Iterable[Command]) -> None:
+    """Audit the roles that accepted commands gave or took."""
+    people = [
+        command.person for command in commands if isinstance(command, AddPerson | ChangePerson)
+    ]
+    known = session.meeting.people
+    before = {person.id: known[person.id].roles if person.id in known else () for person in people}
+    changed = [person for person in people if person.roles != before[person.id]]
+    if not changed:
+        return
+    user, now, number = request.acting_user, request.now, session.number
+    with write(request.site.auth.engine) as connection:
+        for person in changed:
+            roles = before[person.id], person.roles
+            record_roles(connection, user, person.id, now, *roles, meeting=number)
 
 
 def command_id(request: PageRequest, step: int = 0) -> str:

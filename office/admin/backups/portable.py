@@ -20,7 +20,7 @@ PORTABLE_SETTINGS = (
     *("exchange_protocol", "exchange_allow_http", "exchange_system_id", "exchange_secret"),
     *("exchange_client_id", "exchange_username", "exchange_password"),
     *("exchange_paths", "exchange_scopes"),
-    "signing_plugin",
+    *("signing_plugin", "syslog_host", "syslog_port"),
     *("signing_seal_", "signing_token_", "signing_remote_", "signing_time_", "signing_long_"),
     *("signing_smartca_", "signing_mysign_"),
     *("totp_required", "password_", "pin_", "free_tries", "lock_minutes", "offline_hours"),

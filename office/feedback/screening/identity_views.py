@@ -4,21 +4,26 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import false, select
 
 from hub.auth import accounts
 from hub.auth.posts import PostRole
 from hub.meeting.base import UserError
+from hub.web.rendering import format_timestamp
 from office.feedback import identity
 from office.feedback.permissions import SCREEN
+from office.feedback.rules import code_in, format_code
 from office.feedback.screening.queries import Voices, get_case
 from office.feedback.tables import cases, looks, reporters
 from office.kit.changes import change
 from office.kit.formats import parse_id
+from office.kit.log_export import export_log
 from office.kit.paging import paginate
+from office.kit.periods import Period
 from office.kit.rendering import render
 from office.kit.tables.cells import tidy
 from office.letters.identity import REASON
+from office.letters.oversight import look_filters
 from office.letters.permissions import REVIEW
 from office.privacy.reporters import extract_reporter_name, mask_personal_data
 
@@ -30,6 +35,8 @@ if TYPE_CHECKING:
 OVERSEERS = REVIEW.allowed | {PostRole.OFFICE_HEAD}
 A_PAGE = 100
 LOOKS = select(looks, cases.c.code).join_from(looks, cases).order_by(looks.c.id.desc())
+EXPORTED = (looks.c.at, looks.c.person, cases.c.code, looks.c.reason)
+HEADINGS = ("letters.looks_when", "letters.looks_who", "screening.code", "letters.reason")
 
 
 def contact(request: PageRequest) -> Response:
@@ -69,14 +76,28 @@ def _look(request: PageRequest) -> list[identity.Contact]:
 
 
 def every(request: PageRequest) -> Response:
-    query = LOOKS
-    if person := tidy(request.query.get("person", "")):
-        query = query.where(looks.c.person == person)
+    narrowed = look_filters(request, ("person", "code", "from", "to"))
+    names = accounts.names(request.site.auth)
+    try:
+        query, error = LOOKS.where(*Period.parse(narrowed).conditions(looks.c.at)), None
+    except UserError as unreadable_day:
+        query, error = LOOKS.where(false()), unreadable_day
+    if "person" in narrowed:
+        query = query.where(looks.c.person == narrowed["person"])
+    if "code" in narrowed:
+        query = query.where(cases.c.code == code_in(narrowed["code"]))
+    if "export" in request.query and not error:
+        with request.site.office.connect() as connection:
+            exported = [
+                [format_timestamp(at), names.get(person, person), format_code(code), reason]
+                for at, person, code, reason in connection.execute(
+                    query.with_only_columns(*EXPORTED)
+                )
+            ]
+        return export_log(request, "screening.looks", HEADINGS, exported)
     if before := parse_id(request.query.get("before", "")):
         query = query.where(looks.c.id < before)
     with request.site.office.connect() as connection:
         rows, paginator = paginate(connection, request, query, A_PAGE)
-    values = {"looks": rows, "paginator": paginator, "person": person}
-    return render(
-        request, "screening/looks.html", 200, names=accounts.names(request.site.auth), **values
-    )
+    values = {"looks": rows, "paginator": paginator, "narrowed": narrowed, "refusal": error}
+    return render(request, "screening/looks.html", 200, names=names, **values)

@@ -89,6 +89,7 @@ GROUPS = {
         "exchange_scopes",
     ),
     "sms": ("sms_url", "sms_header", "sms_body", "sms_accepted", "sms_per_day"),
+    "syslog": ("syslog_host", "syslog_port"),
 }
 DEFAULTS = {name: getattr(Settings(), name) for names in GROUPS.values() for name in names}
 # Each secret, with the settings that say where it is sent.
@@ -121,6 +122,7 @@ SERVICE_URLS = (
 # Some are narrower than in the settings file.
 RANGES = {
     "smtp_port": (0, 65_535),
+    "syslog_port": (1, 65_535),
     "file_limit_mb": (1, 8192),
     "password_length": (8, 64),
     "password_kinds": (0, 4),
@@ -193,6 +195,8 @@ def _is_valid_text(name: str, value: str) -> bool:
         return is_network_list(value)
     if name == "smtp_host":
         return _is_host(value, allow_loopback=True)
+    if name == "syslog_host":
+        return _is_host(value, allow_loopback=False)
     if name == "smtp_user":
         return value.isascii()
     if name not in (*SERVICE_URLS, "portal_origin"):

@@ -1,9 +1,10 @@
 """All that a body decides about its meetings, and how a meeting's copy differs from it."""
 
+import json
 from collections.abc import Iterator, Mapping
-from typing import Self, TypeVar
+from typing import Any, Self, TypeVar
 
-from msgspec import Struct
+from msgspec import Struct, to_builtins
 from msgspec.structs import asdict, replace
 
 from hub.meeting.rules.citations import Citation, Versions
@@ -26,6 +27,22 @@ class Differences(Struct, frozen=True):
         return len(self.settings) + len(self.rules) + len(self.citations)
 
 
+def flatten_rules(content: Mapping[str, Any]) -> dict[str, str]:
+    """Return each setting, voting rule and citation of a `RuleSet` in JSON as one named text."""
+    flat = {
+        name: value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)
+        for name, value in content.get("settings", {}).items()
+    }
+    for rule in content.get("rules", ()):
+        share = f"{'≥' if rule['at_least'] else '>'} {rule['numerator']}/{rule['denominator']}"
+        parts = share, rule.get("base"), rule.get("name"), rule.get("citation")
+        name = f"rule:{rule['id']} {rule.get('effective_from', '')}".strip()
+        flat[name] = ", ".join(filter(None, parts))
+    for subject, versions in content.get("citations", {}).items():
+        flat[f"citation:{subject}"] = json.dumps(versions, ensure_ascii=False)
+    return flat
+
+
 class RuleSet(Struct, frozen=True):
     settings: Settings = Settings()
     rules: tuple[Rule, ...] = ()
@@ -45,6 +62,12 @@ class RuleSet(Struct, frozen=True):
             [rules[key] for key in _differing(self._rule_versions(), other._rule_versions())],
             _differing(self.citations, other.citations),
         )
+
+    def changes_to(self, new: Self) -> Iterator[tuple[str, str, str]]:
+        """Yield the name, old text and new text of all that differs."""
+        before, after = (flatten_rules(to_builtins(rules)) for rules in (self, new))
+        for name in _differing(before, after):
+            yield name, before.get(name, ""), after.get(name, "")
 
     def merge(self, old: Self, new: Self) -> Self:
         """Take the changes from `old` to `new`. Keep exceptions: all that differs from `old`."""

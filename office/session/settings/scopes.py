@@ -6,6 +6,8 @@ from contextlib import suppress
 from msgspec.structs import replace
 from sqlalchemy.exc import SQLAlchemyError
 
+from db.engine import write
+from hub.auth.audit import AuditAction, record_audit
 from hub.meeting.base import CommandContext, Stamp, UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import Stage
@@ -34,7 +36,6 @@ class CouncilScope:
     held = None
     page = COUNCIL_PATH
     path = COUNCIL_PATH  # of its forms
-    subject = store.COUNCIL  # in the audit log
     rule_prefix = "council"
 
     def __init__(self, request: PageRequest) -> None:
@@ -89,14 +90,13 @@ class MeetingScope:
         self.roles = self.held.roles
         self.path = self.held.path
         self.page = f"{self.path}/settings"
-        self.subject = f"session-{self.held.number}"
 
     def run(self, command: ChangeSettings | ChangeRules) -> None:
         if isinstance(command, ChangeRules):
             require_unchanged(self.request, self.meeting.rules)
         if self.meeting.host is None:
             store.get_or_create_council_rules(self.request)
-        run_commands(self.request, self.held, command)
+        self._run(command)
 
     def usual_rules(self) -> RuleSet | None:
         """Return its body's rules, or None if the office's database is down."""
@@ -117,7 +117,25 @@ class MeetingScope:
             raise UserError("session_begun")
         if (usual := self.usual_rules()) is None:
             raise UserError("record_unreachable")
-        run_commands(self.request, self.held, *RuleSet.of(self.meeting).commands_to(usual))
+        self._run(*RuleSet.of(self.meeting).commands_to(usual))
+
+    def _run(self, *commands: ChangeSettings | ChangeRules) -> None:
+        """Run commands, and audit what they changed. A body's own rules are in the change log."""
+        request, number = self.request, self.held.number
+        run_commands(request, self.held, *commands)
+        new = RuleSet.of(request.site.sessions.meeting(number, OPEN_SECONDS))
+        with write(request.site.auth.engine) as connection:
+            for name, before, after in RuleSet.of(self.meeting).changes_to(new):
+                record_audit(
+                    connection,
+                    AuditAction.SETTINGS_CHANGED,
+                    request.acting_user,
+                    f"session-{number}",
+                    request.now,
+                    setting=name,
+                    before=before,
+                    after=after,
+                )
 
 
 Scope = CouncilScope | MeetingScope

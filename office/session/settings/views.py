@@ -1,13 +1,11 @@
 """The rules page, for the council or for one meeting."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from typing import Any
 
 from msgspec.structs import asdict
 from starlette.responses import Response
 
-from db.engine import write
-from hub.auth.audit import AuditAction, record_audit
 from hub.meeting.base import UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import Base, Stage
@@ -64,7 +62,7 @@ def change(request: PageRequest) -> Response:
             scope.run(ChangeSettings(changes=parsed.changes, reason=request.form.get("reason", "")))
     except UserError as error:
         return _page(request, scope, error)
-    return _saved(request, scope, parsed.changes)
+    return _saved(request, scope)
 
 
 def reset(request: PageRequest) -> Response:
@@ -73,7 +71,7 @@ def reset(request: PageRequest) -> Response:
         scope.reset()
     except UserError as error:
         return _page(request, scope, error)
-    return _saved(request, scope, ["rules"])
+    return _saved(request, scope)
 
 
 def add_rule(request: PageRequest) -> Response:
@@ -85,7 +83,7 @@ def add_rule(request: PageRequest) -> Response:
         scope.run(ChangeRules(rules=wanted, reason=request.form.get("reason", "")))
     except UserError as error:
         return _page(request, scope, error, "rules")
-    return _saved(request, scope, ["rules"], "rules")
+    return _saved(request, scope, "rules")
 
 
 def drop_rule(request: PageRequest) -> Response:
@@ -96,7 +94,7 @@ def drop_rule(request: PageRequest) -> Response:
         scope.run(ChangeRules(rules=wanted, reason=request.form.get("reason", "")))
     except UserError as error:
         return _page(request, scope, error, "rules")
-    return _saved(request, scope, ["rules"], "rules")
+    return _saved(request, scope, "rules")
 
 
 def cite(request: PageRequest) -> Response:
@@ -110,16 +108,10 @@ def cite(request: PageRequest) -> Response:
         scope.run(ChangeSettings(changes={}, citations={subject: citation}, reason=reason))
     except UserError as error:
         return _page(request, scope, error, "citations")
-    return _saved(request, scope, [subject], "citations")
+    return _saved(request, scope, "citations")
 
 
-def _saved(request: PageRequest, scope: Scope, keys: Iterable[str], part: str = "") -> Response:
-    action = AuditAction.SETTINGS_CHANGED
-    with write(request.site.auth.engine) as connection:
-        for key in keys:
-            record_audit(
-                connection, action, request.acting_user, scope.subject, request.now, setting=key
-            )
+def _saved(request: PageRequest, scope: Scope, part: str = "") -> Response:
     return request.redirect(f"{scope.page}?saved" + (f"={part}#{part}" if part else ""))
 
 

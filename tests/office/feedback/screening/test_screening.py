@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
-from hub.auth.service import DAY
+from hub.auth.service import DAY, Door
 from office.feedback import answers, dispatch, switches
 from office.feedback.identity import Contact
 from office.feedback.rules import mark_of
@@ -22,8 +22,9 @@ from office.kit.rights.tables import post, unit
 from office.letters.tables import letters, scans, writers
 from office.petitions.likeness import lineage
 from office.petitions.tables import petitions
-from tests.hub.auth.hall import CLERK, SON
+from tests.hub.auth.hall import ADMIN, CLERK, SON
 from tests.hub.web.guests import forms_of
+from tests.office.admin.audit.reading import csv_rows
 
 PATH = "/office/feedback"
 HOA = Contact(name="Lê Thị Hoa", phone="0912345678")
@@ -102,6 +103,11 @@ def test_a_name_in_the_words_takes_a_recorded_look(street):
     act(street, case, "contact", reason="Gọi lại cho Lê Tám")
     assert "Lê Tám, 0987654321" in clerk.page
     assert street.house.rows(looks, "reason") == [("Gọi lại cho […]",)]
+    admin, code = street.house.signed_in(ADMIN, Door.DESK), street.case(case)["code"]
+    assert "Gọi lại cho" in admin.open(f"{PATH}/looks?code={code}").text
+    assert "Gọi lại cho" not in admin.open(f"{PATH}/looks?code=1").text
+    [row] = csv_rows(admin.browser.get(f"{PATH}/looks?code={code}&export=csv"))
+    assert (row[2].replace(" ", ""), row[3]) == (code, "Gọi lại cho […]")
 
 
 @pytest.mark.slow

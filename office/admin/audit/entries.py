@@ -1,0 +1,156 @@
+"""One form of entry for the audit table's rows and for the office's tracked changes."""
+
+import json
+from enum import IntEnum
+from typing import NamedTuple
+
+from msgspec import Struct
+from sqlalchemy import RowMapping, select
+
+from db.audit import audit
+from hub.auth.audit import AuditAction
+from office.admin.audit.tracked import TRACKED, Category
+from office.kit.database.tables import changed_rows, changes
+
+Value = str | int | bool | None
+AUDIT_ROW = -1  # the `position` of an entry that comes from the audit table
+AUDIT_ROWS = select(audit)
+CHANGED_ROWS = select(changed_rows, changes.c.at, changes.c.actor, changes.c.address)
+CHANGED_ROWS = CHANGED_ROWS.join_from(changed_rows, changes)
+_CATEGORIES = {
+    Category.ACCESS: (
+        AuditAction.SIGNED_IN,
+        AuditAction.SIGNED_OUT,
+        AuditAction.PROVEN,
+        AuditAction.EXPORTED,
+    ),
+    Category.ADMIN_SIGN_IN: (AuditAction.REAUTHENTICATED,),
+    Category.ERROR: (
+        AuditAction.REFUSED,
+        AuditAction.NOT_ALLOWED,
+        AuditAction.DEVICE_LOCKED,
+        AuditAction.BACKUP_FAILED,
+    ),
+    Category.CONFIGURATION: (
+        AuditAction.ADMINISTERED,
+        AuditAction.SETTINGS_CHANGED,
+        AuditAction.SETTINGS_REVIEWED,
+        AuditAction.GUIDE_STARTED,
+        AuditAction.GUIDE_SKIPPED,
+        AuditAction.GUIDE_ENDED,
+        AuditAction.SESSION_STORED,
+        AuditAction.SESSION_DELETED,
+        AuditAction.REHEARSED,
+        AuditAction.BACKED_UP,
+        AuditAction.KEY_ADDED,
+    ),
+}
+# Every action: those of the audit table, and the names of the tracked tables.
+ACTIONS: dict[str, Category] = (
+    {action.value: Category.ACCOUNT for action in AuditAction}
+    | {action.value: category for category, actions in _CATEGORIES.items() for action in actions}
+    | {name: table.category for name, table in TRACKED.items()}
+)
+
+
+class Severity(IntEnum):
+    """As in RFC 5424."""
+
+    ERROR = 3
+    WARNING = 4
+    NOTICE = 5
+    INFO = 6
+
+
+class Position(NamedTuple):
+    """An entry's place in the log, which sorts by time."""
+
+    at: int
+    number: int  # of the audit row or of the change
+    position: int  # within the change
+
+    @property
+    def id(self) -> str:
+        return str(self.number) if self.position == AUDIT_ROW else f"{self.number}.{self.position}"
+
+
+class FieldChange(Struct, frozen=True):
+    field: str
+    before: Value
+    after: Value
+
+
+class LogEntry(Struct, frozen=True, kw_only=True):
+    """Somebody did `action` to `subject`."""
+
+    place: Position
+    actor: str
+    address: str
+    action: str
+    operation: str = ""  # on a tracked table: "added", "changed" or "removed"
+    subject: str
+    details: dict[str, Value]
+    changes: list[FieldChange]
+
+    @property
+    def category(self) -> Category:
+        return ACTIONS.get(self.action, Category.ACCOUNT)
+
+    @property
+    def severity(self) -> Severity:
+        if self.action == AuditAction.BACKUP_FAILED:
+            return Severity.ERROR
+        if self.category is Category.ERROR:
+            return Severity.WARNING
+        return Severity.INFO if self.category is Category.ACCESS else Severity.NOTICE
+
+
+def from_audit_row(row: RowMapping) -> LogEntry:
+    """Convert a row of `AUDIT_ROWS`."""
+    details = json.loads(row["detail"])
+    changed = []
+    if "after" in details:
+        field = "roles" if row["act"] == AuditAction.ROLES_CHANGED else "value"
+        changed.append(FieldChange(field, details.pop("before", None), details.pop("after")))
+    return LogEntry(
+        place=Position(row["at"], row["number"], AUDIT_ROW),
+        actor=row["actor"],
+        address=row["address"],
+        action=row["act"],
+        subject=row["subject"],
+        details=details,
+        changes=changed,
+    )
+
+
+def from_changed_row(row: RowMapping) -> LogEntry | None:
+    """Convert a tracked row of `CHANGED_ROWS`. Return None if no tracked column changed."""
+    table = TRACKED[row["table_name"]]
+    old, new = (json.loads(row[side] or "{}") for side in ("before", "after"))
+    before, after = (
+        {name: _plain(value) for name, value in table.values(side).items()} for side in (old, new)
+    )
+    changed = [
+        FieldChange(name, before.get(name), after.get(name))
+        for name in before | after
+        if before.get(name) != after.get(name)
+    ]
+    if old and new and not changed:
+        return None
+    unchanged = [name for name in table.context if before[name] == after[name] is not None]
+    return LogEntry(
+        place=Position(row["at"], row["change"], row["position"]),
+        actor=row["actor"],
+        address=row["address"],
+        action=row["table_name"],
+        operation="changed" if old and new else "added" if new else "removed",
+        subject=str((new or old).get(table.subject) or ""),
+        details={name: after[name] for name in unchanged},
+        changes=changed,
+    )
+
+
+def _plain(value: object) -> Value:
+    if value is None or value == "":
+        return None
+    return value if isinstance(value, str | int) else json.dumps(value, ensure_ascii=False)

@@ -1,0 +1,157 @@
+"""Send new entries to the collector, in a job. The log itself is the queue."""
+
+from contextlib import suppress
+from datetime import timedelta
+
+from msgspec import Struct, structs
+from sqlalchemy import Connection, Engine, func, select
+
+from db.audit import audit
+from db.engine import LIVE_FILE, read_only_engine, write
+from hub.auth.service import MINUTE
+from hub.settings import Settings
+from office.admin.audit import syslog
+from office.admin.audit.entries import (
+    AUDIT_ROWS,
+    CHANGED_ROWS,
+    LogEntry,
+    from_audit_row,
+    from_changed_row,
+)
+from office.admin.audit.tables import syslog_cursor
+from office.admin.audit.tracked import TRACKED
+from office.admin.audit.wording import account_names
+from office.kit.connections import ServiceConnection, ServiceError, recording
+from office.kit.connections.tables import connection_status
+from office.kit.database.tables import changed_rows, changes
+from office.kit.jobs import Job, JobKind
+
+NAME = "syslog"
+BATCH_SIZE = 2000  # audit rows, and changes
+MAX_BATCHES = 20  # in one run, so that a long history leaves the worker to other jobs
+RETRY_WHEN_ASLEEP = 15 * MINUTE
+MAX_DELAY = 15 * MINUTE
+
+
+class Cursor(Struct, frozen=True):
+    """The last audit row and the last change that a collector has."""
+
+    audit_number: int = 0
+    audit_at: int = 0
+    change: int = 0
+
+
+def forwarding_state(live: Engine, office: Engine, settings: Settings, now: int) -> str:
+    """Return "off", "failing", "behind" or "working". Pass the settings with the stored ones.
+
+    It is "behind" if an entry has waited for `MAX_DELAY`, as when no worker runs.
+    """
+    if not settings.syslog_host:
+        return "off"
+    with office.connect() as connection:
+        if _last_failure(connection) is not None:
+            return "failing"
+    cursor = _load_cursor(live, office, settings)
+    while (batch := _next_batch(live, office, cursor))[1] != cursor:
+        entries, cursor = batch
+        if entries:
+            return "behind" if now - entries[0].place.at > MAX_DELAY else "working"
+    return "working"
+
+
+def _forward(job: Job) -> None:
+    settings = job.settings
+    if not settings.syslog_host:
+        return
+    live = read_only_engine(settings.data_dir, settings.database_url, LIVE_FILE)
+    try:
+        with suppress(ServiceError):  # Health shows it, and the next run tries again
+            _send_batches(job, live)
+    finally:
+        live.dispose()
+
+
+def _send_batches(job: Job, live: Engine) -> None:
+    settings = job.settings
+    cursor = _load_cursor(live, job.office, settings)
+    for done in range(MAX_BATCHES):
+        job.progress(done, MAX_BATCHES)
+        entries, following = _next_batch(live, job.office, cursor)
+        if following == cursor:
+            return
+        if entries:
+            host, names = syslog.sender_name(settings), account_names(live)
+            messages = [
+                message
+                for entry in entries
+                for message in syslog.format_messages(entry, host, names)
+            ]
+            with recording(job.office, NAME, job.now):
+                syslog.deliver(settings, messages)
+        cursor = following
+        _save_cursor(job, cursor)
+
+
+def _next_batch(live: Engine, office: Engine, cursor: Cursor) -> tuple[list[LogEntry], Cursor]:
+    """Return the entries after a cursor, oldest first, and the cursor after them."""
+    query = AUDIT_ROWS.where(audit.c.number > cursor.audit_number).order_by(audit.c.number)
+    with live.connect() as connection:
+        rows = connection.execute(query.limit(BATCH_SIZE)).mappings()
+        entries = [from_audit_row(row) for row in rows]
+    if entries:
+        last = entries[-1].place
+        cursor = structs.replace(cursor, audit_number=last.number, audit_at=last.at)
+    with office.connect() as connection:
+        newest = connection.scalar(select(func.max(changes.c.id))) or 0
+        end = min(newest, cursor.change + BATCH_SIZE)
+        tracked = CHANGED_ROWS.where(
+            changes.c.id.between(cursor.change + 1, end), changed_rows.c.table_name.in_(TRACKED)
+        )
+        entries += filter(None, map(from_changed_row, connection.execute(tracked).mappings()))
+    return sorted(entries, key=lambda entry: entry.place), structs.replace(cursor, change=end)
+
+
+def _load_cursor(live: Engine, office: Engine, settings: Settings) -> Cursor:
+    query = select(*syslog_cursor.c[Cursor.__struct_fields__])
+    with office.connect() as connection:
+        row = connection.execute(query.filter_by(collector=_collector(settings))).first()
+    cursor = Cursor(*row) if row else Cursor()
+    with live.connect() as connection:
+        at = connection.scalar(select(audit.c.at).filter_by(number=cursor.audit_number))
+    # After a restore, the live database may be older than the office's and reuse numbers.
+    return cursor if at == cursor.audit_at else Cursor(change=cursor.change)
+
+
+def _save_cursor(job: Job, cursor: Cursor) -> None:
+    collector = _collector(job.settings)
+    with write(job.office) as connection:
+        connection.execute(syslog_cursor.delete().filter_by(collector=collector))
+        connection.execute(
+            syslog_cursor.insert().values(collector=collector, **structs.asdict(cursor))
+        )
+
+
+def _collector(settings: Settings) -> str:
+    return f"{settings.syslog_host}:{settings.syslog_port}"
+
+
+def _last_failure(connection: Connection) -> int | None:
+    query = select(connection_status.c.error_at).filter_by(name=NAME)
+    at: int | None = connection.scalar(query.where(connection_status.c.failing_since.is_not(None)))
+    return at
+
+
+def _next_run(connection: Connection, settings: Settings, _now: int) -> int | None:
+    """Wake a sleeping council while its collector is down."""
+    failed_at = _last_failure(connection) if settings.syslog_host else None
+    return None if failed_at is None else failed_at + RETRY_WHEN_ASLEEP
+
+
+FORWARD = JobKind("audit.forwarding", _forward, every=timedelta(seconds=30), next_run=_next_run)
+CONNECTION = ServiceConnection(
+    name=NAME,
+    title="audit.connection",
+    about="audit.connection_about",
+    is_set_up=lambda settings: bool(settings.syslog_host),
+    test=lambda _, settings: syslog.deliver(settings, ()),
+)

@@ -1,0 +1,90 @@
+"""Read the audit log from both databases, newest first."""
+
+from collections.abc import Collection, Iterator
+from heapq import merge
+
+from msgspec import Struct
+from sqlalchemy import Engine, literal, select, tuple_
+
+from db.audit import audit
+from office.admin.audit.entries import (
+    AUDIT_ROW,
+    AUDIT_ROWS,
+    CHANGED_ROWS,
+    LogEntry,
+    Position,
+    from_audit_row,
+    from_changed_row,
+)
+from office.admin.audit.tracked import TRACKED
+from office.kit.database.tables import changed_rows, changes
+from office.kit.formats import parse_id
+from office.kit.periods import Period
+
+BATCH_SIZE = 1000
+
+
+class LogFilter(Struct, frozen=True, kw_only=True):
+    person: str = ""  # the actor or the subject
+    period: Period = Period()
+    actions: Collection[str] | None = None
+    before: Position | None = None
+
+
+def read_log(live: Engine, office: Engine, wanted: LogFilter) -> Iterator[LogEntry]:
+    """Yield the matching entries. No connection stays open between batches."""
+    sources = _audit_entries(live, wanted), _office_entries(office, wanted)
+    return merge(*sources, key=lambda entry: entry.place, reverse=True)
+
+
+def find_position(live: Engine, office: Engine, entry_id: str) -> Position | None:
+    """Return the place of the entry with this id, or None if there is none."""
+    raw_number, is_change, raw_position = entry_id.partition(".")
+    if not (number := parse_id(raw_number)):
+        return None
+    engine, query, position = (
+        (office, select(changes.c.at).filter_by(id=number), parse_id(raw_position))
+        if is_change
+        else (live, select(audit.c.at).filter_by(number=number), AUDIT_ROW)
+    )
+    with engine.connect() as connection:
+        at = connection.scalar(query)
+    return None if at is None else Position(at, number, position)
+
+
+def _audit_entries(live: Engine, wanted: LogFilter) -> Iterator[LogEntry]:
+    query = AUDIT_ROWS.where(*wanted.period.conditions(audit.c.at))
+    if wanted.person:
+        query = query.where((audit.c.actor == wanted.person) | (audit.c.subject == wanted.person))
+    if wanted.actions is not None:
+        query = query.where(audit.c.act.in_(wanted.actions))
+    query = query.order_by(audit.c.at.desc(), audit.c.number.desc()).limit(BATCH_SIZE)
+    before = wanted.before
+    while True:
+        batch = query
+        if before:  # `at` by itself lets the database use its index
+            place = tuple_(audit.c.at, audit.c.number, literal(AUDIT_ROW))
+            batch = query.where(audit.c.at <= before.at, place < tuple(before))
+        with live.connect() as connection:
+            entries = [from_audit_row(row) for row in connection.execute(batch).mappings()]
+        yield from entries
+        if len(entries) < BATCH_SIZE:
+            return
+        before = entries[-1].place
+
+
+def _office_entries(office: Engine, wanted: LogFilter) -> Iterator[LogEntry]:
+    """Read them at once: they are few, and the change log has no index by time."""
+    tables = [name for name in TRACKED if wanted.actions is None or name in wanted.actions]
+    place = changes.c.at, changed_rows.c.change, changed_rows.c.position
+    query = CHANGED_ROWS.where(
+        changed_rows.c.table_name.in_(tables), *wanted.period.conditions(changes.c.at)
+    ).order_by(*(column.desc() for column in place))
+    if wanted.before:
+        query = query.where(tuple_(*place) < tuple(wanted.before))
+    with office.connect() as connection:
+        rows = connection.execute(query).mappings().all()
+    for entry in filter(None, map(from_changed_row, rows)):
+        values = (value for change in entry.changes for value in (change.before, change.after))
+        if not wanted.person or wanted.person in (entry.actor, entry.subject, *values):
+            yield entry

@@ -1,0 +1,14 @@
+"""How far each collector has got the audit log. The table is not logged."""
+
+from sqlalchemy import BigInteger, Column, Table, Text
+
+from db.tables import office
+
+syslog_cursor = Table(
+    "syslog_cursor",
+    office,
+    Column("collector", Text, primary_key=True),  # host and port
+    Column("audit_number", BigInteger, nullable=False),
+    Column("audit_at", BigInteger, nullable=False),  # of that row
+    Column("change", BigInteger, nullable=False),
+)

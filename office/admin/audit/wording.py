@@ -1,0 +1,133 @@
+"""Put the audit log's entries into words, for the page and the export."""
+
+import re
+
+from msgspec import Struct
+from sqlalchemy import Engine, select
+
+from db.accounts import account
+from hub.auth.audit import AuditAction
+from hub.catalogue import catalogue, text
+from hub.meeting.base import HUB_ACTOR
+from hub.web.rendering import format_audit_detail, format_timestamp
+from office.admin.audit.entries import FieldChange, LogEntry, Value
+from office.admin.audit.tracked import TRACKED
+from office.kit.rights.tables import post, unit
+
+_PEOPLE = ("person", "owner", "granted_by", "secretary")
+_UNITS = ("unit", "heir")
+# The start of the catalogue keys that name a column's values.
+_CHOICES = {
+    "rank": "units.rank_",
+    "kind": "units.kind_",
+    "purpose": "api_keys.purpose_",
+    "identity_check": "lost_codes.check_",
+}
+_ISO_DAY = re.compile(r"(\d{4})-(\d\d)-(\d\d)")
+
+
+class Line(Struct, frozen=True, kw_only=True):
+    """An entry in the reader's language."""
+
+    id: str
+    when: str
+    who: str
+    what: str
+    subject: str
+    changes: list[str]
+    details: list[str]
+    address: str
+    category: str
+    severity: str
+
+
+def account_names(live: Engine) -> dict[str, str]:
+    """Return each person's name and login, ordered by name."""
+    query = select(account.c.person, account.c.name, account.c.login).order_by(account.c.name)
+    with live.connect() as connection:
+        return {person: f"{name} ({login})" for person, name, login in connection.execute(query)}
+
+
+class Wording:
+    """Names people and units as they are called today."""
+
+    def __init__(self, live: Engine, office: Engine, language: str) -> None:
+        self.people = account_names(live)
+        self._language = language
+        self._texts = catalogue(language)
+        with office.connect() as connection:
+            self._units = {row.id: row.name for row in connection.execute(select(unit))}
+            self._holders = {row.id: row.person for row in connection.execute(select(post))}
+
+    def action(self, name: str) -> str:
+        key = f"audit.table_{name}" if name in TRACKED else f"doors.act_{name}"
+        return self._texts.get(key, name)
+
+    def line(self, entry: LogEntry) -> Line:
+        details = dict(entry.details)
+        what = self.action(entry.action)
+        if entry.operation:
+            what = f"{what}: {self._texts[f'audit.{entry.operation}']}"
+        elif entry.action == AuditAction.ADMINISTERED and "what" in details:
+            what = self._label(str(details.pop("what")))
+        subject = [self._name(entry.subject), self._label(str(details.pop("setting", "")))]
+        return Line(
+            id=entry.place.id,
+            when=format_timestamp(entry.place.at),
+            who=self._name(entry.actor),
+            what=what,
+            subject=" · ".join(filter(None, subject)),
+            changes=[self._change(entry, change) for change in entry.changes],
+            details=[self._detail(entry, name, value) for name, value in details.items()],
+            address=entry.address,
+            category=self._texts[f"audit.category_{entry.category}"],
+            severity=self._texts[f"audit.severity_{entry.severity.name.lower()}"],
+        )
+
+    def _name(self, person: str) -> str:
+        return self._texts["audit.hub"] if person == HUB_ACTOR else self.people.get(person, person)
+
+    def _label(self, name: str) -> str:
+        """Translate a catalogue key, or the name of a column, setting, rule or citation."""
+        kind, _, rest = name.partition(":")
+        if kind in ("rule", "citation") and rest:
+            return text(self._language, f"audit.{kind}", name=self._label(rest))
+        keys = name, f"audit.field_{name}", f"words.setting.{name}"
+        return next((self._texts[key] for key in keys if key in self._texts), name)
+
+    def _detail(self, entry: LogEntry, name: str, value: Value) -> str:
+        if entry.operation:
+            return f"{self._label(name)}: {self._value(name, value)}"
+        return format_audit_detail(self._language, name, value)
+
+    def _change(self, entry: LogEntry, change: FieldChange) -> str:
+        before, after = (
+            self._value(change.field, value) for value in (change.before, change.after)
+        )
+        if entry.action == AuditAction.ADMINISTERED:  # a choice is logged by its catalogue key
+            before, after = (self._texts.get(value, value) for value in (before, after))
+        field = self._label(change.field)
+        return text(self._language, "audit.change", field=field, before=before, after=after)
+
+    def _value(self, field: str, value: Value) -> str:
+        if value is None or value == "":
+            return "–"
+        if isinstance(value, bool) or value in ("true", "false"):
+            return self._texts["audit.yes" if value in (True, "true") else "audit.no"]
+        if isinstance(value, int):
+            return self._number(field, value)
+        if field == "roles":
+            return ", ".join(self._texts.get(f"doors.role_{role}", role) for role in value.split())
+        if field in _PEOPLE:
+            return self._name(value)
+        if field in _CHOICES:
+            return self._texts.get(_CHOICES[field] + value, value)
+        day = _ISO_DAY.fullmatch(value)
+        return day.expand(r"\3/\2/\1") if day else value
+
+    def _number(self, field: str, value: int) -> str:
+        if field in _UNITS:
+            return self._units.get(value, f"#{value}")
+        if field == "post":
+            return self._name(self._holders.get(value, f"#{value}"))
+        return format_timestamp(value) if field == "revoked_at" else str(value)

@@ -1,0 +1,157 @@
+"""The audit log on its way to rsyslog."""
+
+import json
+import re
+import socket
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+from sqlalchemy import delete
+
+from db.audit import audit
+from db.engine import write
+from hub.auth.service import Door
+from office.admin.audit import forwarding, syslog
+from office.admin.audit.entries import FieldChange, LogEntry, Position
+from office.admin.audit.queries import LogFilter, read_log
+from office.admin.health.checks import check_connections
+from office.admin.health.installation import Installation
+from office.kit.jobs.queue import run_now
+from office.kit.jobs.worker import Worker
+from tests.hub.auth.hall import ADMIN, CLERK, HA
+from tests.office.letters.counter import permit
+from tests.pace import PATIENCE
+
+
+def forward(house) -> str:
+    """Run the job, and return the state afterwards."""
+    with write(house.office) as connection:
+        run_now(connection, forwarding.FORWARD)
+    assert Worker(house.office, house.doors.settings, [forwarding.FORWARD]).run_due() == 1
+    return state(house)
+
+
+def state(house) -> str:
+    auth = house.doors
+    return forwarding.forwarding_state(auth.engine, house.office, auth.settings, house.now)
+
+
+def logged_ids(house) -> list[str]:
+    return sorted(it.place.id for it in read_log(house.doors.engine, house.office, LogFilter()))
+
+
+def received_ids(collector, house) -> list[str]:
+    return sorted(body["id"] for _, body in collector.received(len(logged_ids(house))))
+
+
+def health(house):
+    installation = Installation(house.doors.settings, house.now, "en", running=True)
+    installation.office = house.office
+    installation.has_database = lambda _name: True
+    return next(check_connections(installation))
+
+
+@pytest.mark.slow
+@pytest.mark.both_databases
+def test_every_entry_arrives_once_across_an_outage(backoffice, collector, monkeypatch):
+    monkeypatch.setattr(forwarding, "BATCH_SIZE", 10)
+    backoffice.later(16 * 60)
+    assert state(backoffice) == "behind"
+    collector.start()
+    assert forward(backoffice) == "working"
+    assert received_ids(collector, backoffice) == logged_ids(backoffice)
+    collector.stop()
+
+    permit(backoffice)
+    backoffice.knock(HA, "000000", "tablet")
+    assert forward(backoffice) == "failing"
+    assert health(backoffice).status == "warning"
+    assert "Entries are kept" in health(backoffice).message("en")
+
+    collector.start()
+    assert (forward(backoffice), forward(backoffice)) == ("working", "working")
+    assert health(backoffice).status == "ok"
+    assert received_ids(collector, backoffice) == logged_ids(backoffice)
+    messages = {header[-1]: (header, body) for header, body in collector.received(1)}
+    header, body = messages["letter_permit.added"]
+    assert header[:3] == ["1", "13", "notice"]
+    assert re.fullmatch(r"2026-11-30T\d\d:\d\d:\d\d(\.\d{6})?\+07:00", header[3])
+    assert (header[4], body["actor"], body["subject"]) == ("nghitruong", ADMIN, CLERK)
+    assert body["actor_name"].startswith("Trần Quản Trị")
+    assert body["changes"] == [{"field": "granted_by", "before": None, "after": ADMIN}]
+    assert messages["refused"][0][2] == "warning"
+
+
+@pytest.mark.slow
+def test_nothing_counts_as_sent_until_both_sides_trust_each_other(
+    backoffice, collector, monkeypatch, tmp_path
+):
+    collector.start("x509/certvalid")
+    with monkeypatch.context() as patch:
+        patch.delenv("SSL_CERT_FILE")
+        assert forward(backoffice) == "failing"
+        assert "is not trusted" in health(backoffice).message("en")
+    assert forward(backoffice) == "failing"
+    own = tmp_path / "client.pem"
+    backoffice.set(syslog_client_certificate=str(own))
+    assert forward(backoffice) == "failing"
+    assert "syslog_client_certificate" in health(backoffice).message("en")
+    own.write_text(collector.certificate.read_text() + collector.key.read_text())
+    assert forward(backoffice) == "working"
+    assert received_ids(collector, backoffice) == logged_ids(backoffice)
+
+
+@pytest.mark.slow
+def test_a_restored_database_that_reuses_numbers_loses_no_entry(backoffice, collector):
+    collector.start()
+    forward(backoffice)
+    count = len(logged_ids(backoffice))
+    with write(backoffice.doors.engine) as connection:
+        connection.execute(delete(audit).where(audit.c.number == count))
+        row = {"actor": "", "act": "signed_in", "subject": "new", "address": "", "detail": "{}"}
+        connection.execute(audit.insert().values(number=count, at=backoffice.now + 1, **row))
+    forward(backoffice)
+    assert collector.received(2 * count)[-1][1]["subject"] == "new"
+
+
+@pytest.mark.slow
+def test_a_collector_that_hangs_holds_no_lock(backoffice):
+    with socket.create_server(("127.0.0.1", 0)) as silent, ThreadPoolExecutor() as pool:
+        silent.settimeout(PATIENCE)
+        backoffice.set(syslog_host="127.0.0.1", syslog_port=silent.getsockname()[1])
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(syslog, "TIMEOUT_SECONDS", PATIENCE)
+            running = pool.submit(forward, backoffice)
+            with silent.accept()[0]:
+                permit(backoffice)  # writes to both databases
+                assert not running.done()
+        assert running.result(PATIENCE) == "failing"
+
+
+def test_a_long_entry_is_split_and_a_line_break_forges_nothing():
+    changes = [FieldChange(f"field{number}", "ệ" * 3000, "\n\x01" * 900) for number in range(9)]
+    entry = LogEntry(
+        place=Position(1_796_058_000_000_123, 7, 0),
+        actor="a",
+        address="",
+        action="rule_set",
+        operation="changed",
+        subject="x\n<1>1 forged",
+        details={},
+        changes=changes,
+    )
+    messages = list(syslog.format_messages(entry, "hub.example", {}))
+    header = b"<109>1 2026-12-01T00:00:00.000123+07:00 hub.example nghitruong - rule_set.changed - "
+    assert all(len(it) <= syslog.MAX_MESSAGE_BYTES and b"\n" not in it for it in messages)
+    bodies = [json.loads(message.removeprefix(header)) for message in messages]
+    assert [it["field"] for body in bodies for it in body["changes"]] == [
+        it.field for it in changes
+    ]
+
+
+def test_the_page_names_no_collector_on_the_server_itself(backoffice):
+    admin, path = backoffice.signed_in(ADMIN, Door.DESK), "/office/admin/connections/syslog"
+    assert state(backoffice) == "off"
+    admin.open(path)
+    assert admin.fill_in(path, syslog_host="127.0.0.1").status_code == 400
+    assert admin.fill_in(path, syslog_host="siem.example.test").status_code == 303

@@ -1,0 +1,159 @@
+"""The audit log's entries, filters and export."""
+
+from datetime import date
+
+import pytest
+from lxml import html
+
+from db.engine import write
+from hub.auth import accounts
+from hub.auth.audit import AuditAction, record_audit
+from hub.auth.service import DAY, Door
+from hub.catalogue import catalogue, text
+from hub.meeting.base import SECOND
+from hub.meeting.people import Role
+from office.admin.audit import queries, views
+from office.admin.audit.tracked import RULES, TRACKED
+from office.kit.changes import change
+from office.kit.database.migrate import load_metadata
+from office.kit.rights.tables import post
+from office.privacy.reissues import IdentityCheck, record_reissue
+from tests.hub.auth.hall import ADMIN, CLERK, HA, THE_HUB
+from tests.office.admin.audit.reading import LOG, exported, shown
+from tests.office.letters.counter import PATH, permit
+from tests.office.secretariat import ONE
+
+ADMINISTRATOR, OFFICE_CLERK = (text("vi", f"doors.role_{it}") for it in ("administrator", "clerk"))
+
+
+@pytest.fixture
+def admin(backoffice):
+    return backoffice.signed_in(ADMIN, Door.DESK)
+
+
+def test_tracked_columns_exist_and_have_words():
+    tables = load_metadata().tables
+    for name, table in TRACKED.items():
+        assert {*table.columns, table.subject} - {""} <= set(tables[name].c.keys()), name
+        assert set(table.context) <= set(table.columns), name
+        keys = {
+            f"audit.table_{name}",
+            *(f"audit.field_{it}" for it in table.columns if it != RULES),
+        }
+        assert keys <= catalogue("vi").keys()
+
+
+def test_a_new_table_of_switches_links_or_permits_is_tracked():
+    endings = ("_switch", "_setting", "_permit", "_reminder_days", "_rules")
+    tables = load_metadata().tables
+    names = {name for name in tables if name.endswith(endings) or "revoked_at" in tables[name].c}
+    assert names - TRACKED.keys() == {"stored_setting"}  # which its form audits
+
+
+def test_roles_are_logged_with_before_and_after(backoffice, admin):
+    new = accounts.NewAccount(person="lan", name="Lan", standing=(Role.ADMINISTRATOR, Role.CLERK))
+    accounts.add(backoffice.doors, new, THE_HUB, backoffice.now)
+    for _ in range(2):
+        accounts.set_standing(
+            backoffice.doors, "lan", frozenset({Role.CLERK}), THE_HUB, backoffice.now
+        )
+    both = f"{ADMINISTRATOR}, {OFFICE_CLERK}"
+    assert shown(admin, person="lan", action="roles_changed") == [
+        ["Đổi vai trò", "Lan (lan)", f"vai trò: {both} → {OFFICE_CLERK}"],
+        ["Đổi vai trò", "Lan (lan)", f"vai trò: – → {both}"],
+    ]
+
+
+@pytest.mark.both_databases
+def test_a_deleted_post_a_revoked_permit_a_key_and_a_code_stay_in_the_log(backoffice, admin):
+    backoffice.committee(HA)
+    with change(backoffice.office, THE_HUB, backoffice.now) as tx:
+        tx.update(post, 1, rank="head", last_day=date(2031, 5, 2))
+    with change(backoffice.office, THE_HUB, backoffice.now) as tx:
+        tx.delete(post, 1)
+        record_reissue(tx, "submission:3", IdentityCheck.ID_CARD)
+    granting = permit(backoffice)
+    granting.fill_in(f"{PATH}/permits?revoke", revoke="yes")
+    admin.open("/office/centre/keys")
+    admin.fill_in("/office/centre/keys", name="Nền tảng", purpose="data")
+
+    removed, changed, added = shown(admin, action="post")
+    member, head = (text("vi", f"units.rank_{rank}") for rank in ("member", "head"))
+    assert (removed[0], added[0]) == ("Chức vụ: xóa", "Chức vụ: thêm")
+    assert f"vị trí: {head} → –" in removed[2]
+    assert changed[2] == f"vị trí: {member} → {head} · đến ngày: – → 02/05/2031 · đơn vị: Ban"
+    assert [
+        row[0].rpartition(": ")[2] for row in shown(admin, person=CLERK, action="letter_permit")
+    ] == ["xóa", "thêm"]
+    assert [row[:2] for row in shown(admin, object="nen TANG")] == [["Khóa API: thêm", "Nền tảng"]]
+    assert shown(admin, action="code_reissue")[0][1] == "submission:3"
+    changes = {row[0] for row in shown(admin, view="admin")}
+    assert "Chức vụ: xóa" in changes
+    assert "Đăng nhập" not in changes
+
+
+def test_a_setting_is_found_by_its_name(admin):
+    path = "/office/admin/settings/sign_in"
+    admin.open(path)
+    admin.fill_in(path, offline_hours="48")
+    name = text("vi", "admin.name_offline_hours")
+    assert [row[1:] for row in shown(admin, object=name)] == [[name, "giá trị: 72 → 48"]]
+
+
+@pytest.mark.slow
+def test_the_rules_and_roles_of_a_session_and_the_councils_rules_are_logged(office):
+    clerk = office.opens().visitor("C1")
+    usual = office.meeting().settings.first_speech
+    for page, seconds in ((f"{ONE}/settings", 301), ("/office/bodies/council", 302)):
+        clerk.open(page)
+        clerk.fill_in(
+            f"{page.removesuffix('/settings')}/settings/change", first_speech=str(seconds)
+        )
+    clerk.open(f"{ONE}/people")
+    clerk.fill_in(f"{ONE}/people", id="K9", name="Đặng Thị Ánh", role=["invitee"])
+    new = accounts.NewAccount(person="qt", name="Quản Trị", standing=(Role.ADMINISTRATOR,))
+    accounts.add(office.hub.doors, new, THE_HUB, office.hub.clock.now())
+    admin = office.visitor("qt")
+    assert [row[5] for row in exported(admin, action="settings_changed")] == [
+        f"value: {usual} → 301"
+    ]
+    assert exported(admin, action="rule_set")[0][5].endswith(f": {usual} → 302")
+    [row] = exported(admin, person="K9", action="roles_changed")
+    assert row[5:7] == [f"roles: – → {text('en', 'doors.role_invitee')}", "meeting: 1"]
+
+
+@pytest.mark.both_databases
+def test_days_are_whole_days_in_vietnam(backoffice, admin):
+    midnight = 1_796_058_000 * SECOND  # 1 December 2026
+    for at in (midnight - 1, midnight, midnight + DAY - 1, midnight + DAY):
+        accounts.set_closed(backoffice.doors, HA, False, THE_HUB, at)
+        with change(backoffice.office, THE_HUB, at) as tx:
+            record_reissue(tx, "letter:1", IdentityCheck.MAIL)
+    rows = exported(admin, **{"from": "1/12/2026", "to": "2026-12-01"})
+    assert [row[1] for row in rows] == ["23:59:59 01/12/2026"] * 2 + ["00:00:00 01/12/2026"] * 2
+    assert shown(admin, **{"from": "31/2/2026"}) == []
+    assert "31/2/2026" in admin.refusal()
+    assert shown(admin, **{"from": "0001-01-01", "to": "9999-12-31"})
+
+
+@pytest.mark.both_databases
+def test_pages_and_export_hold_each_entry_once(backoffice, admin, monkeypatch):
+    monkeypatch.setattr(views, "PAGE_SIZE", 4)
+    monkeypatch.setattr(queries, "BATCH_SIZE", 3)
+    for number in range(7):
+        now = backoffice.now + number // 3  # many at the same instant, in both databases
+        with write(backoffice.doors.engine) as connection:
+            record_audit(connection, AuditAction.SIGNED_IN, THE_HUB, f"=x{number}", now)
+        with change(backoffice.office, THE_HUB, now) as tx:
+            for half in "ab":
+                record_reissue(tx, f"=x{number}{half}", IdentityCheck.MAIL)
+    subjects, path = [], [f"{LOG}?object=%3Dx"]
+    while path:
+        page = html.fromstring(admin.open(path[0]).text)
+        subjects += [cell.text_content() for cell in page.xpath("//main//tbody/tr/td[4]")]
+        path = page.xpath("//main//a[contains(@href, 'before=')]/@href")
+    assert sorted(subjects) == [
+        f"=x{number}{half}" for number in range(7) for half in ("", "a", "b")
+    ]
+    assert [row[4] for row in exported(admin, object="=x")] == [f"'{it}" for it in subjects]
+    assert len(shown(admin, action="exported")) == 1
