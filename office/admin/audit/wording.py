@@ -16,13 +16,6 @@ from office.kit.rights.tables import post, unit
 
 _PEOPLE = ("person", "owner", "granted_by", "secretary")
 _UNITS = ("unit", "heir")
-# The start of the catalogue keys that name a column's values.
-_CHOICES = {
-    "rank": "units.rank_",
-    "kind": "units.kind_",
-    "purpose": "api_keys.purpose_",
-    "identity_check": "lost_codes.check_",
-}
 _ISO_DAY = re.compile(r"(\d{4})-(\d\d)-(\d\d)")
 
 
@@ -120,8 +113,14 @@ class Wording:
             return ", ".join(self._texts.get(f"doors.role_{role}", role) for role in value.split())
         if field in _PEOPLE:
             return self._name(value)
-        if field in _CHOICES:
-            return self._texts.get(_CHOICES[field] + value, value)
+        choices = {
+            "rank": f"units.rank_{value}",
+            "kind": f"units.kind_{value}",
+            "purpose": f"api_keys.purpose_{value}",
+            "identity_check": f"lost_codes.check_{value}",
+        }
+        if field in choices:
+            return self._texts.get(choices[field], value)
         day = _ISO_DAY.fullmatch(value)
         return day.expand(r"\3/\2/\1") if day else value
 
