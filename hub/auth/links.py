@@ -5,6 +5,7 @@ token appears only in that page's URL and form. It is stored as a digest and nev
 """
 
 import secrets
+from contextlib import suppress
 from enum import StrEnum
 
 from msgspec import Struct
@@ -16,7 +17,7 @@ from db.accounts import account, link
 from db.displays import display
 from db.engine import write
 from db.sessions import session
-from hub.auth import accounts, first_run, identities, networks, sessions, sign_in, totp
+from hub.auth import accounts, first_run, identities, networks, recovery, sessions, sign_in, totp
 from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.keys import new_token, token_digest
 from hub.auth.service import DAY, HOUR, AuthService, ClientInfo, Door
@@ -114,6 +115,9 @@ def first_administrator(auth: AuthService, name: str, now: int) -> str | None:
     if any(secret is None or auth.key.can_unseal(secret) for secret in totp_secrets):
         _end_printed(auth, acting_user, now)
         return None
+    if existing_name is None and not totp_secrets:
+        with suppress(OSError):  # Health offers it later
+            recovery.encrypt_once_printed(auth.settings.keys_dir)
     standing = (Role.ADMINISTRATOR,)
     first = accounts.NewAccount(
         person=FIRST_ADMINISTRATOR, name=existing_name or name, standing=standing

@@ -23,6 +23,8 @@ if TYPE_CHECKING:
 
 CODE_FILE = "recovery.key"
 PRINTED_FILE = "recovery.printed"
+WILL_ENCRYPT_FILE = "encrypt-backups.waiting"  # for the sheet to be confirmed
+ENCRYPTS_FILE = "encrypt-backups.on"
 SEALED_FILE = "nghitruong.keys-{}"  # by fingerprint, so that no other installation overwrites it
 PREPARING = ".restore-preparing"  # in the data folder, during a restore from the first-run page
 CONFIRMED = ".restore-confirmed"
@@ -33,7 +35,9 @@ MAX_SEALED_BYTES = 1 << 20
 _LOOKALIKES = str.maketrans("OIL", "011")
 _POLYNOMIAL = 0b100101
 # Never `box-*.key`: with a backup, it would open the ballots of a secret vote.
-_SAVED = re.compile(r"installation(-\w+)?\.key|authority\.(key|pem)|(recovery|installed)\.key")
+_SAVED = re.compile(
+    r"installation(-\w+)?\.key|authority\.(key|pem)|(recovery|installed)\.key|encrypt-backups\.on"
+)
 
 
 def create_code(keys_dir: Path) -> str:
@@ -85,6 +89,24 @@ def sheet_number(code: str) -> str:
 
 def mark_printed(keys_dir: Path) -> None:
     keys.write_private(keys_dir / PRINTED_FILE, b"")
+    if (keys_dir / WILL_ENCRYPT_FILE).exists():
+        start_encrypting(keys_dir)
+
+
+def encrypt_once_printed(keys_dir: Path) -> None:
+    """Make encryption the default of a new installation."""
+    keys.write_private(keys_dir / WILL_ENCRYPT_FILE, b"")
+
+
+def start_encrypting(keys_dir: Path) -> None:
+    """The caller must know that a code on paper opens these keys."""
+    keys.write_private(keys_dir / ENCRYPTS_FILE, b"")
+    (keys_dir / WILL_ENCRYPT_FILE).unlink(missing_ok=True)
+
+
+def encrypts_backups(keys_dir: Path) -> bool:
+    """Return whether new backups are encrypted."""
+    return (keys_dir / ENCRYPTS_FILE).exists()
 
 
 def is_printed(keys_dir: Path) -> bool:
@@ -98,13 +120,20 @@ def save_keys(keys_dir: Path, folder: Path, other_code_dir: Path | None = None) 
     A province's server seals a second copy with its own code, which is in `other_code_dir`.
     """
     code = read_code(other_code_dir or keys_dir)
-    if not code or (files := _current_files(keys_dir)) in _unseal_all(folder, code):
-        return
+    files = _current_files(keys_dir) if code else {}
     if len(files.get(keys.FILE, b"")) != keys.TOKEN_BYTES:
         return
     suffix = f"-{sheet_number(code)}" if other_code_dir else ""
-    target = folder / SEALED_FILE.format(keys.Key(files[keys.FILE]).fingerprint + suffix)
-    keys.write_private(target, code_key(code).seal(msgpack.encode(files)))
+    name = SEALED_FILE.format(keys.Key(files[keys.FILE]).fingerprint)
+    # Until a new code is on paper, the old sheet is all that would open encrypted backups.
+    is_pending = encrypts_backups(keys_dir) and not (other_code_dir or is_printed(keys_dir))
+    for end in (".new", ".new-copy") if is_pending else ("", ".copy"):
+        target = folder / f"{name}{end}{suffix}"
+        if _unseal(target, code) != files:
+            keys.write_private(target, code_key(code).seal(msgpack.encode(files)))
+    if not (is_pending or other_code_dir):
+        for file in folder.glob(f"{name}.new*"):
+            file.unlink()
 
 
 def are_saved(keys_dir: Path, folder: Path) -> bool:
@@ -133,6 +162,13 @@ def fingerprints(files: dict[str, bytes]) -> set[str]:
     return {keys.Key(secret).fingerprint for secret in found if len(secret) == keys.TOKEN_BYTES}
 
 
+def key_in(files: dict[str, bytes]) -> keys.Key | None:
+    """Return the installation's key among these key files, with its spares."""
+    found = (files[name] for name in sorted(files, reverse=True) if name.startswith("installation"))
+    valid = [secret for secret in found if len(secret) == keys.TOKEN_BYTES]
+    return keys.Key(*dict.fromkeys(valid)) if valid else None
+
+
 def install_keys(keys_dir: Path, files: dict[str, bytes]) -> None:
     """Put recovered keys in place. A replaced installation key stays as a spare."""
     if (keys_dir / keys.FILE).exists():
@@ -155,13 +191,16 @@ def _current_files(keys_dir: Path) -> dict[str, bytes]:
 
 
 def _unseal_all(folder: Path, code: str) -> list[dict[str, bytes]]:
-    opened = []
-    for file in filter(os.path.isfile, folder.glob(SEALED_FILE.format("*"))):
-        with suppress(OSError, ValueError), file.open("rb") as stream:
-            content = code_key(code).unseal(stream.read(MAX_SEALED_BYTES))
-            files = msgpack.decode(content, type=dict[str, bytes])
-            opened.append({name: files[name] for name in files if _SAVED.fullmatch(name)})
-    return opened
+    sealed = filter(os.path.isfile, folder.glob(SEALED_FILE.format("*")))
+    return [files for file in sealed if (files := _unseal(file, code))]
+
+
+def _unseal(file: Path, code: str) -> dict[str, bytes]:
+    with suppress(OSError, ValueError), file.open("rb") as stream:
+        content = code_key(code).unseal(stream.read(MAX_SEALED_BYTES))
+        files = msgpack.decode(content, type=dict[str, bytes])
+        return {name: files[name] for name in files if _SAVED.fullmatch(name)}
+    return {}
 
 
 def code_key(code: str) -> keys.Key:

@@ -28,10 +28,13 @@ FILES = ".files"  # lists the office's files that a copy needs
 OFFICE = ".office"  # holds the head of the office's log in a copy
 TRUSTED = ".trusted"  # holds the certificates of the authorities trusted for signatures
 EXTRAS = ".extras"  # lists the recordings of a copy that was made for a move
+RECORDINGS = ".recordings"  # lists those of an encrypted copy that includes them
 INCOMPLETE = ".incomplete"  # marks a copy whose sessions are proven, but not its office
 MANIFEST = ".manifest"  # names the blocks of a copy that is still whole
 MANIFEST_BEGINS = b"nghitruong blocks 1 "
 SHARED_FILES = "nghitruong.files"  # the office's files, and the packs of blocks
+ENCRYPTED_FILES = "nghitruong.encrypted"  # the same for encrypted backups
+ENCRYPTED_MANIFEST = "encrypted-{}.{}"
 DUMP_BEGINS = b"PGDMP"
 STAMP = "%Y%m%dT%H%M%S"
 _NAME = re.compile(r"nghitruong-(\d{8}T\d{6})(?:-(\d+))?(?:\.dump)?")
@@ -105,9 +108,14 @@ def _by_date(folder: Path) -> list[Backup]:
     for path in folder.iterdir() if folder.is_dir() else ():
         name = _NAME.fullmatch(path.name)
         at = made_at(path)
-        if name and at and (path.suffix == DUMP or (path / LIVE_FILE).is_file() or is_packed(path)):
+        if name and at and _has_content(path):
             backups.append(Backup(at, int(name[2] or 0), path))
     return sorted(backups)
+
+
+def _has_content(path: Path) -> bool:
+    is_whole = path.suffix == DUMP or (path / LIVE_FILE).is_file()
+    return is_whole or is_packed(path) or is_encrypted(path)
 
 
 def made_at(copy: Path) -> datetime | None:
@@ -124,7 +132,12 @@ def is_backup(path: Path) -> bool:
         bool(_NAME.fullmatch(path.absolute().name) and path.exists())
         or is_dump(path)
         or is_packed(path)
+        or is_encrypted(path)
     )
+
+
+def is_encrypted(backup: Path) -> bool:
+    return any(backup.glob(ENCRYPTED_MANIFEST.format("?" * 12, "*")))
 
 
 def manifest_path(backup: Path) -> Path:
@@ -195,11 +208,11 @@ def prune_backups(
         if kept < count:
             kept += old.is_complete  # failed backups must not push out good ones
         elif old.path not in spared:
-            _remove_backup(old.path)
+            remove_backup(old.path)
     sync_to_disk([folder])  # before anything that they shared is deleted
 
 
-def _remove_backup(backup: Path) -> None:
+def remove_backup(backup: Path) -> None:
     """Take its name first, so that an interrupted removal leaves no half of a backup."""
     with suppress(OSError):
         part = backup.rename(backup.with_name(backup.name + PART))

@@ -186,7 +186,7 @@ class BlockStore:
     def _put(self, block: bytes) -> bytes:
         digest = _digest(block)
         if digest not in self._locations and digest not in self._pending:
-            self._queue(digest, zlib.compress(block, wbits=GZIP))
+            self._queue(digest, self._encode(block))
         return digest
 
     def _queue(self, digest: bytes, compressed: bytes) -> None:
@@ -201,7 +201,7 @@ class BlockStore:
             yield Tree(node[start : start + DIGEST_BYTES], tree.depth - 1)
 
     def _get(self, digest: bytes) -> bytes:
-        block, _ = _inflate(self._compressed(digest))
+        block, _ = self._decode(self._compressed(digest))
         if _digest(block) != digest:
             raise MissingBlock
         return block
@@ -213,12 +213,20 @@ class BlockStore:
         with location.pack.open("rb", buffering=0) as stream:
             return os.pread(stream.fileno(), location.length, location.start)
 
-    @staticmethod
-    def _scan(pack: Path) -> Iterator[tuple[bytes, Location]]:
+    def _encode(self, block: bytes) -> bytes:
+        return zlib.compress(block, wbits=GZIP)
+
+    def _decode(self, content: bytes, start: int = 0) -> tuple[bytes, int]:
+        return _inflate(content[start : start + MAX_BLOCK_BYTES + BLOCK_BYTES])
+
+    def _find_member(self, content: bytes, start: int) -> int:
+        return content.find(GZIP_BEGINS, start)
+
+    def _scan(self, pack: Path) -> Iterator[tuple[bytes, Location]]:
         content = _read_pack(pack)
         start = 0
-        while (start := content.find(GZIP_BEGINS, start)) >= 0:
-            block, length = _inflate(content[start : start + MAX_BLOCK_BYTES + BLOCK_BYTES])
+        while (start := self._find_member(content, start)) >= 0:
+            block, length = self._decode(content, start)
             if length:
                 yield _digest(block), Location(pack, start, length)
             start += length or 1

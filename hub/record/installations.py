@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 import sqlite3
+import zlib
 from contextlib import suppress
 from hashlib import sha256
 from pathlib import Path
@@ -41,7 +42,7 @@ if TYPE_CHECKING:
     from hub.record.backups import Backup
     from hub.settings import Settings
 
-_NOTE = re.compile(r"(\S+)=([0-9a-f]{16}|):([01]):([0-9a-f,]*);")
+_NOTE = re.compile(r"(\S+)=([0-9a-f]{16}|):([01]):([0-9a-f,]*);([0-9a-f]{8})?")
 
 
 class Installation(NamedTuple):
@@ -134,13 +135,13 @@ def note_owners(folder: Path, by_name: dict[str, Installation]) -> None:
     with suppress(OSError):
         noted = _read_notes(folder)
         lines = [
-            f"\n{name}={owner.id}:{owner.in_use:d}:{','.join(sorted(owner.keys))};"
+            f"{name}={owner.id}:{owner.in_use:d}:{','.join(sorted(owner.keys))};"
             for name, owner in by_name.items()
             if owner.is_known and noted.get(name) != owner
         ]
         if lines:
             with (folder / backups.ORDER).open("a", encoding="ascii") as file:
-                file.writelines(lines)
+                file.writelines(f"\n{line}{_checksum(line)}" for line in lines)
             backups.sync_to_disk([folder / backups.ORDER])
 
 
@@ -188,7 +189,12 @@ def _read_notes(folder: Path) -> dict[str, Installation]:
     return {
         note[1]: Installation(note[2], note[3] == "1", frozenset(note[4].split(",")) - {""})
         for note in notes
+        if note[5] in (None, _checksum(note[0][:-8]))  # earlier releases wrote none
     }
+
+
+def _checksum(line: str) -> str:
+    return f"{zlib.crc32(line.encode()):08x}"
 
 
 def _read_backups(folder: Path, paths: Iterable[Path]) -> dict[str, Installation]:
@@ -196,6 +202,8 @@ def _read_backups(folder: Path, paths: Iterable[Path]) -> dict[str, Installation
     store = None
     for path in progress.track("cli.backup_step_blocks", paths):
         found[path.name] = Installation()
+        if backups.is_encrypted(path):
+            continue
         with (
             suppress(OSError, DBAPIError, sqlite3.Error, MissingBlock),
             suppress(NoTool, NotReadable, VerificationError),

@@ -19,20 +19,22 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import DecodeError, json
 
-from db.engine import LIVE_FILE, OFFICE_FILE
+from db.engine import LIVE_FILE
 from hub import progress
-from hub.record import backups
-from hub.record.backup_writer import SETTINGS, BackupWriteError
+from hub.record import backups, encrypted_backups
+from hub.record.backup_writer import BackupWriteError
 from hub.record.backups import DUMP, MANIFEST, MANIFEST_BEGINS, SHARED_FILES, sibling_path
 from hub.record.blocks import BlockStore, MissingBlock, Tree, split_lines, split_pages
+from hub.record.encrypted_backups import CONTENT
 from hub.record.replay import VerificationError
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Set
 
+    from hub.auth.keys import Key
+
 Manifest = dict[str, Tree]
 
-CONTENT = (LIVE_FILE, OFFICE_FILE, SETTINGS)
 SIDECARS = (backups.FILES, backups.TRUSTED)
 LOCK_SECONDS = 600.0
 LOCK_POLL_SECONDS = 0.1
@@ -72,9 +74,10 @@ def pack_backups(taken: Path, foreign: Set[Path] = frozenset()) -> Packed:
     """
     folder = taken.parent
     store = BlockStore(folder / SHARED_FILES)
-    pending = sibling_path(taken, MANIFEST)
-    pending.write_bytes(_encode(_store(store, taken)))
-    backups.sync_to_disk([pending, folder])
+    if not backups.is_encrypted(taken):
+        pending = sibling_path(taken, MANIFEST)
+        pending.write_bytes(_encode(_store(store, taken)))
+        backups.sync_to_disk([pending, folder])
     own = [backup.path for backup in backups.complete_backups(folder) if backup.path not in foreign]
     whole = {taken, *own[-1:], *(path for path in foreign if not backups.is_packed(path))}
     manifests = {}
@@ -98,25 +101,53 @@ def pack_backups(taken: Path, foreign: Set[Path] = frozenset()) -> Packed:
 
 
 @contextmanager
-def unpacked(backup: Path) -> Iterator[Path]:
-    """Yield a backup as it was written. It is neither packed nor pruned meanwhile."""
+def unpacked(backup: Path, key: Key | None = None, *, repair: bool = False) -> Iterator[Path]:
+    """Yield a backup as it was written. It is neither packed nor pruned meanwhile.
+
+    An encrypted one needs its installation's `key`. With `repair`, a whole one with a damaged page
+    is read from its blocks.
+    """
     folder = backup.resolve().parent
     with ExitStack() as stack:
         if (folder / SHARED_FILES).is_dir():
             stack.enter_context(lock_backups(folder, fcntl.LOCK_SH))
-        if not backups.is_packed(backup):
+        is_encrypted = backups.is_encrypted(backup)
+        if not (is_encrypted or backups.is_packed(backup) or (repair and _can_repair(backup))):
             yield backup
             return
-        if not (folder / SHARED_FILES).is_dir():
+        if not (folder / (backups.ENCRYPTED_FILES if is_encrypted else SHARED_FILES)).is_dir():
             raise VerificationError(0, "blocks_folder")
         scratch = Path(stack.enter_context(TemporaryDirectory(prefix="nghitruong-")))
         try:
-            copy = _unpack(backup.resolve(), scratch)
+            if not is_encrypted:
+                copy = _unpack(backup.resolve(), scratch)
+            elif source := encrypted_backups.folder_of(backup, key):
+                copy = stack.enter_context(source.decrypted(backup.resolve(), scratch))
+            else:
+                raise VerificationError(0, "encrypted")
         except MissingBlock as error:
             raise VerificationError(0, "blocks") from error
         except OSError as error:
             raise BackupWriteError(scratch.parent, error) from error
         yield copy
+
+
+def _can_repair(backup: Path) -> bool:
+    """One changed page is damage. More may be work that somebody has done in the backup."""
+    manifest = _read_manifest(backup)
+    if not manifest:
+        return False
+    store = BlockStore(backup.resolve().parent / SHARED_FILES)
+    changed = 0
+    with suppress(MissingBlock, OSError):
+        for name, file in _parts(backup).items():
+            if name in manifest:
+                with file.open("rb") as stream:
+                    blocks = store.read(manifest[name])
+                    changed += sum(block != stream.read(len(block)) for block in blocks)
+                    changed += 2 * len(stream.read(1))
+        return changed == 1
+    return False
 
 
 def unpack_record(store: BlockStore, backup: Path, scratch: Path) -> Path:

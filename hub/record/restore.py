@@ -30,7 +30,7 @@ ENDS = ("", "-wal", "-shm", "-journal")
 
 def find_backup(source: Path) -> Path | None:
     """Return the backup that is meant: itself, its file, or the newest in a folder of them."""
-    if backups.is_packed(source):
+    if backups.is_packed(source) or backups.is_encrypted(source):
         return source
     if source.is_dir():
         if (source / LIVE_FILE).is_file():

@@ -69,6 +69,8 @@ def add_parser(subparsers: Subparsers) -> None:
     about = text(language, "cli.backup_make_folder")
     parser.add_argument("--make-folder", action="store_true", help=about)
     parser.add_argument("--move", action="store_true", help=text(language, "cli.backup_move"))
+    about = text(language, "cli.backup_remove_unencrypted")
+    parser.add_argument("--remove-unencrypted", action="store_true", help=about)
 
 
 def at_least_one(raw_value: str) -> int:
@@ -85,6 +87,10 @@ def run(arguments: Namespace) -> int:
         raise CommandError("cli.backup_no_folder", to=folder)
     if arguments.max_age is not None:
         return report_age(arguments.data, folder, arguments.max_age, as_json=arguments.json)
+    if arguments.remove_unencrypted and not recovery.encrypts_backups(
+        load_settings(arguments.data).keys_dir
+    ):
+        raise CommandError("cli.backup_not_encrypted")
     if arguments.move:
         check_move(arguments.data, folder)
     if not folder.is_dir():
@@ -135,7 +141,7 @@ def back_up(arguments: Namespace) -> int:
     """Take a copy, remove those that are too many, and tell."""
     folder: Path = arguments.to
     proven, copy = create_backup(arguments.data, folder, move=arguments.move)
-    tidied = copy.tidy(arguments.keep)
+    tidied = copy.tidy(arguments.keep, remove_unencrypted=arguments.remove_unencrypted)
     if copy.office_misfit is not None:
         status = report_mismatch(0, copy.office_misfit, as_json=arguments.json)
         if not arguments.json:

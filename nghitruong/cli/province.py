@@ -109,6 +109,7 @@ def init(arguments: Namespace) -> int:
         "name": arguments.name.strip(),
         "domain": arguments.domain.strip().lower().strip("*."),
         "organ_id": arguments.organ_id.strip().upper(),
+        "encrypt_backups": True,
     }
     settings = province_settings.create(arguments.data, values)
     code = recovery.create_code(settings.keys_dir)

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 from db.peer_auth import SERVICE
 from hub import progress
 from hub.auth import recovery
+from hub.catalogue import text
 from nghitruong.app.storage import AlreadyServed, is_locked, lock
 from nghitruong.cli import CommandError, terminal_language
 from nghitruong.cli.ownership import owner_of
@@ -40,6 +41,9 @@ def run(arguments: Namespace, typed: str) -> int:
         if owner:
             _hand_over(backups_dir, code, owner)
         plan = restore_plan.make_plan(folder, backups_dir, code, confirmed=arguments.replace)
+    if restore_plan.is_done(plan) and not arguments.json:
+        print(text(terminal_language(), "province.restore_done_before"))
+        return 0
     if is_served := is_locked(folder):
         action = Action(
             action="restore", folder=str(backups_dir), code=code, replace=arguments.replace

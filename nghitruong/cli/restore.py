@@ -6,7 +6,6 @@ import os
 import sys
 from contextlib import contextmanager, suppress
 from functools import partial
-from getpass import getpass
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, NamedTuple
@@ -38,8 +37,16 @@ from nghitruong.cli.copy import is_empty, open_location
 from nghitruong.cli.ownership import preserve_ownership
 from nghitruong.cli.restore_exchange import exchange_warning, has_exchanged
 from nghitruong.cli.storage_errors import not_done, unreadable
-from nghitruong.cli.verify import add_witness, print_results, report_mismatch, witness_of
+from nghitruong.cli.verify import (
+    add_witness,
+    ask_for_code,
+    print_results,
+    report_mismatch,
+    witness_of,
+)
 from office.admin.backups import extras
+from office.admin.backups.damage import verify_for_restore
+from office.admin.backups.erased import undone_erasures
 from office.admin.backups.portable import forget_old_place, stage_settings
 from office.admin.backups.trusted import restore_trusted
 from office.kit.database import backup as office_backup
@@ -65,6 +72,8 @@ class Proof(NamedTuple):
     office: VerifiedOffice | None
     exchanged: bool
     skipped_settings: Sequence[str] = ()
+    damaged: Sequence[str] = ()  # names of the files that are not restored
+    unerased: Sequence[str] = ()  # what was erased after the backup
 
 
 def add_parser(subparsers: Subparsers) -> None:
@@ -87,13 +96,24 @@ def run(arguments: Namespace) -> int:
     copy, key_files = choose_source(arguments, settings)
     if settings.on_province_server and has_links(copy.parent.resolve() / copy.name):
         raise CommandError("cli.restore_links", source=copy)
-    moved = settings.on_province_server or extras.latest_move(copy) is not None
-    bring = partial(bring_extras, copy, skip_damaged=arguments.damaged_office)
+    key = recovery.key_in(key_files) or own_key(settings)
+    lost_extras: list[str] = []
+    opened = as_backup(copy, settings) if is_archive(copy) else unpacked(copy, key, repair=True)
     try:
-        with as_backup(copy, settings) if is_archive(copy) else unpacked(copy) as backup:
-            prepare = partial(
-                stage_all, backup, witness, damaged_office=arguments.damaged_office, moved=moved
+        with opened as backup:
+            source = backup if backups.is_encrypted(copy) else copy
+            moved = settings.on_province_server or extras.latest_move(source) is not None
+            bring = partial(
+                bring_extras, source, lost_extras, skip_missing=arguments.damaged_office
             )
+
+            def prepare(staged: Path) -> Proof:
+                found = stage_all(
+                    backup, witness, staged, damaged_office=arguments.damaged_office, moved=moved
+                )
+                replaced = [settings.data_dir] if arguments.replace else []
+                return found._replace(unerased=undone_erasures(copy, staged, key, replaced))
+
             if settings.database_url:
                 proof, aside = into_database(settings, backup, prepare, bring), None
             else:
@@ -113,7 +133,12 @@ def run(arguments: Namespace) -> int:
         raise unreadable(arguments.data, failure) from failure
     if key_files:
         recovery.install_keys(settings.keys_dir, key_files)
-    more = {"copy": str(copy), "aside": aside and str(aside)}
+    more: dict[str, object] = {"copy": str(copy), "aside": aside and str(aside)}
+    for name, found in (("damaged", [*proof.damaged, *lost_extras]), ("unerased", proof.unerased)):
+        if found:
+            more[name] = found
+            names = "; ".join(found)
+            print(text(terminal_language(), f"cli.restore_{name}", names=names), file=sys.stderr)
     print_results(proof.sessions, proof.office or VerifiedOffice(), as_json=arguments.json, **more)
     if not arguments.json:
         print_result(settings, copy, aside, whole=proof.office is not None)
@@ -144,10 +169,10 @@ def choose_source(arguments: Namespace, settings: Settings) -> tuple[Path, dict[
     return choice.path, choice.key_files
 
 
-def ask_for_code() -> str:
-    """The code is no argument, which would stay in the shell's history."""
-    prompt = text(terminal_language(), "backups.code") + ": "
-    return recovery.parse_code(getpass(prompt) if sys.stdin.isatty() else sys.stdin.readline())
+def own_key(settings: Settings) -> keys.Key | None:
+    with suppress(OSError, keys.BadKey):
+        return keys.read_key(settings.keys_dir)
+    return None
 
 
 def finish(restored: Settings, copy: Path, whole: Path, proof: Proof) -> list[str]:
@@ -180,9 +205,10 @@ def stage_all(
 ) -> Proof:
     """Write sessions and office into an empty folder and prove them there."""
     proven, office = stage(copy, folder), None
+    damaged: list[str] = []
     try:
         office_backup.extract(copy, folder)
-        office = office_backup.verify_extracted(copy, folder)
+        office, damaged = verify_for_restore(copy, folder)
     except VerificationError as misfit:
         what = text(terminal_language(), f"cli.misfit.{misfit.what}", **misfit.values)
         if not damaged_office:
@@ -193,22 +219,24 @@ def stage_all(
                 file.unlink()
     check_witness(proven, set(witness) - set(office.digests if office else ()))
     skipped = forget_old_place(folder) if moved and office else []
-    return Proof(proven, office, has_exchanged(folder), skipped)
+    return Proof(proven, office, has_exchanged(folder), skipped, damaged)
 
 
 @contextmanager
-def bring_extras(copy: Path, settings: Settings, *, skip_damaged: bool) -> Iterator[None]:
-    """Verify a move's recordings before the block, and put them in place after it."""
-    if extras.latest_move(copy) is None:
+def bring_extras(
+    copy: Path, lost: list[str], settings: Settings, *, skip_missing: bool
+) -> Iterator[None]:
+    """Verify recordings before the block and put them in place after it. Add the rest to `lost`."""
+    if extras.find_list(copy) is None:
         yield
         return
     settings.data_dir.mkdir(mode=0o700, parents=True, exist_ok=True)
     with TemporaryDirectory(dir=settings.data_dir, prefix=".restoring-") as folder:
-        if damaged := extras.stage(copy, settings, Path(folder)).damaged:
-            facts = {"count": len(damaged), "first": damaged[0]}
-            if not skip_damaged:
-                raise CommandError("cli.restore_extras_damaged", **facts)
-            print(text(terminal_language(), "backups.extras_damaged", **facts), file=sys.stderr)
+        staged = extras.stage(copy, settings, Path(folder))
+        if not (staged.is_complete or skip_missing):
+            facts = {"count": len(staged.damaged), "first": staged.damaged[0]}
+            raise CommandError("cli.restore_extras_damaged", **facts)
+        lost += staged.damaged
         yield
         with preserve_ownership(settings.recordings_dir):
             extras.install(Path(folder), settings)
@@ -289,6 +317,8 @@ def print_result(settings: Settings, copy: Path, aside: Path | None, *, whole: b
     language = terminal_language()
     restored = "cli.restored" if whole else "cli.restored_sessions"
     print(text(language, "archive.cli_restored" if is_archive(copy) else restored, copy=copy))
+    if not is_archive(copy):
+        print(text(language, "cli.restore_erasures"))
     if aside is not None:
         print(text(language, "cli.restored_aside", aside=aside))
     has_keys = keys.VARIABLE in os.environ or (settings.keys_dir / keys.FILE).exists()

@@ -4,15 +4,19 @@ from __future__ import annotations
 
 import json
 import sys
+from getpass import getpass
 from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import DBAPIError
 
 from db.engine import LIVE_FILE, read_only_engine
 from hub import progress
+from hub.auth import keys, recovery
 from hub.catalogue import text
+from hub.meeting.base import UserError
 from hub.record.backup_writer import BackupWriteError, verify_copy
-from hub.record.backups import is_backup
+from hub.record.backups import is_backup, is_encrypted
+from hub.record.choosing import open_backup
 from hub.record.dump import NoTool
 from hub.record.folder import RecordLocation, verify_sessions
 from hub.record.integrity import NotReadable
@@ -64,11 +68,24 @@ def run(arguments: Namespace) -> int:
 def verify_all(data: Path) -> tuple[dict[int, VerifiedSession], VerifiedOffice]:
     """Prove the sessions, then the office."""
     if is_backup(data):  # it is asked for itself, also where the environment names a database
-        with unpacked(data) as backup:
+        with unpacked(data, ask_for_key(data) if is_encrypted(data) else None) as backup:
             return verify_copy(backup, thorough=True), verify_backup(backup)
     settings = load_settings(data)
     proven = verify_sessions(place_of(data), thorough=True)
     return proven, verify_office(open_store(settings), data, settings.database_url)
+
+
+def ask_for_code() -> str:
+    """The code is no argument, which would stay in the shell's history."""
+    prompt = text(terminal_language(), "backups.code") + ": "
+    return recovery.parse_code(getpass(prompt) if sys.stdin.isatty() else sys.stdin.readline())
+
+
+def ask_for_key(backup: Path) -> keys.Key | None:
+    try:
+        return recovery.key_in(open_backup(backup, ask_for_code()).key_files)
+    except UserError as error:
+        raise CommandError(error.reason, **error.values) from error
 
 
 def place_of(data: Path) -> RecordLocation:

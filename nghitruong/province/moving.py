@@ -35,6 +35,24 @@ if TYPE_CHECKING:
 STAGED = "data-incoming"
 
 
+class Losses(msgspec.Struct, frozen=True):
+    """What `restore --json` warns of. Earlier releases print neither field."""
+
+    damaged: list[str] = []
+    unerased: list[str] = []
+
+    def notices(self, council: Council) -> list[Notice]:
+        found = {
+            "province.restore_damaged": self.damaged,
+            "province.restore_unerased": self.unerased,
+        }
+        return [
+            Notice(key, council=council.record.territory, names="; ".join(names))
+            for key, names in found.items()
+            if names
+        ]
+
+
 def default_folder(council: Council) -> Path:
     return council.settings.folder / "moves" / council.record.name
 
@@ -99,7 +117,7 @@ def _connect_from_outside(council: Council, token: str) -> None:
     write_private(file, format_settings(values))
 
 
-async def move_in(council: Council, source: Path, code: str, *, confirmed: bool) -> Notice:
+async def move_in(council: Council, source: Path, code: str, *, confirmed: bool) -> list[Notice]:
     """Restore a backup beside the council's folder, and serve it once it is verified."""
     backup = (await asyncio.to_thread(_find_moved, council, source, code)).path
     made_at = backups.made_at(backup)
@@ -110,7 +128,7 @@ async def move_in(council: Council, source: Path, code: str, *, confirmed: bool)
     replaces = replaces_work(council)
     if replaces and not confirmed:
         raise UserError("province.confirm_replace", **facts)
-    async with staged(council, backup, code) as prepared, council.stopped():
+    async with staged(council, backup, code) as (prepared, losses), council.stopped():
         await _refuse_if_set_up(council)
         aside = install(council)
         council.set_up_link = ""
@@ -125,7 +143,8 @@ async def move_in(council: Council, source: Path, code: str, *, confirmed: bool)
         )
         with suppress(OSError):  # the next backup reports it
             await asyncio.to_thread(council.free_backup_folder)
-    return Notice("province.restored" if replaces else "province.moved_in", folder=aside, **facts)
+    done = Notice("province.restored" if replaces else "province.moved_in", folder=aside, **facts)
+    return [done, *losses.notices(council)]
 
 
 def _find_moved(council: Council, source: Path, code: str) -> Choice:
@@ -158,12 +177,16 @@ async def _refuse_if_set_up(council: Council) -> None:
 
 
 @asynccontextmanager
-async def staged(council: Council, backup: Path, code: str) -> AsyncIterator[Prepared]:
+async def staged(
+    council: Council, backup: Path, code: str
+) -> AsyncIterator[tuple[Prepared, Losses]]:
     """Restore a backup for `install`. The province's code opens any council's, so check whose."""
     settings, record, folder = council.settings, council.record, council.data.with_name(STAGED)
     try:
         await asyncio.to_thread(shutil.rmtree, folder, ignore_errors=True)
-        await run_command(settings, record, "restore", backup, "--keys", data=folder, secret=code)
+        arguments = ("restore", backup, "--keys", "--json")
+        output = await run_command(settings, record, *arguments, data=folder, secret=code)
+        losses = msgspec.json.decode(output, type=Losses)
         output = await run_command(settings, record, "council", "prepare", data=folder)
         prepared = msgspec.json.decode(output, type=Prepared)
         is_ours = record.is_named(*parse_name(prepared.title)) or _has_same_key(
@@ -175,7 +198,7 @@ async def staged(council: Council, backup: Path, code: str) -> AsyncIterator[Pre
             raise UserError(
                 "province.other_council", council=record.territory, other=prepared.title
             )
-        yield prepared
+        yield prepared, losses
     finally:
         await asyncio.to_thread(shutil.rmtree, folder, ignore_errors=True)
 

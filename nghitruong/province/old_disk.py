@@ -15,6 +15,7 @@ from hub import progress
 from hub.auth import recovery
 from hub.meeting.base import UserError
 from hub.record.backup_writer import BackupWriteError
+from hub.record.choosing import open_backup
 from hub.record.packing import unpacked
 from hub.record.replay import VerificationError
 from nghitruong.province import records
@@ -32,6 +33,7 @@ if TYPE_CHECKING:
 
 log = logging.getLogger(__name__)
 
+FIRST_GUESS = 901  # above all that `add` gives out, so that none was another commune's
 UNREADABLE = (VerificationError, BackupWriteError, SQLAlchemyError, OSError)
 
 
@@ -88,7 +90,7 @@ def rebuild_records(
             organ_id = namesake.organ_id
         else:
             reserved = taken | {one.organ_id for one in added}
-            generated = (f"{settings.organ_id}.{number:03d}" for number in count(1))
+            generated = (f"{settings.organ_id}.{number:03d}" for number in count(FIRST_GUESS))
             organ_id = next(one for one in generated if one not in reserved)
         taken.add(organ_id)
         has_moved = name != own and body is not None and not body.portal
@@ -123,13 +125,17 @@ def _read(folder: Path, code: str) -> Found:
     with suppress(UserError, OSError):
         for backup in newest_backups(folder, code):
             with suppress(*UNREADABLE):
-                return _read_backup(backup)
+                return _read_backup(backup, code)
     log.warning("%s holds no readable backup", folder)
     return Found("", [])
 
 
-def _read_backup(backup: Path) -> Found:
-    with unpacked(backup) as whole, read_only_engine(whole, name=OFFICE_FILE).connect() as office:
+def _read_backup(backup: Path, code: str) -> Found:
+    key = recovery.key_in(open_backup(backup, code).key_files)
+    with (
+        unpacked(backup, key) as whole,
+        read_only_engine(whole, name=OFFICE_FILE).connect() as office,
+    ):
         bodies = office.execute(select(listed.c.code, listed.c.name, listed.c.portal))
         directory = [Listed(*body) for body in bodies]
         return Found(office.scalar(select(looks.c.name)) or "", directory)

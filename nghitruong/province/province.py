@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from nghitruong.province.commune_list import Entry
     from nghitruong.province.settings import ProvinceSettings
 
-    Work = Callable[[Council], Awaitable[Notice | None]]
+    Work = Callable[[Council], Awaitable[Notice | list[Notice] | None]]
 
 log = logging.getLogger(__name__)
 
@@ -187,7 +187,7 @@ class Province:
                 with council.attempt(task):
                     notice = await work(council)
             if notice:
-                self.notices.append(notice)
+                self.notices.extend(notice if isinstance(notice, list) else [notice])
             if task in (failures := council.record.failures):
                 council.note(failures=failures & LASTING_FAILURES)
                 raise UserError(f"province.{task}_failed", council=council.record.territory)

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from nghitruong.province.settings import ProvinceSettings
 
 FOLDER = "nghitruong.province-{}"  # no council's name has a dot
-FILE = "records"
+FILES = ("records", "records.copy")
 PACKAGES = "packages"
 BACKUP_MARGIN = 1800 * SECOND  # a backup that ends this much later began after the delivery
 
@@ -57,10 +57,24 @@ def folder_for(backups_dir: Path, code: str) -> Path:
 
 def read(backups_dir: Path, code: str) -> Saved | None:
     """Return None if there is no intact copy."""
-    with suppress(FileNotFoundError, ValueError):
-        sealed = (folder_for(backups_dir, code) / FILE).read_bytes()
-        return json.decode(recovery.code_key(code).unseal(sealed), type=Saved)
-    return None
+    return next(filter(None, _read_copies(backups_dir, code)), None)
+
+
+def is_damaged(backups_dir: Path, code: str) -> bool:
+    """Return whether the records were saved, but no copy of them can be read."""
+    folder = folder_for(backups_dir, code)
+    return any((folder / name).exists() for name in FILES) and not read(backups_dir, code)
+
+
+def _read_copies(backups_dir: Path, code: str) -> list[Saved | None]:
+    copies: list[Saved | None] = []
+    for name in FILES:
+        try:
+            sealed = (folder_for(backups_dir, code) / name).read_bytes()
+            copies.append(json.decode(recovery.code_key(code).unseal(sealed), type=Saved))
+        except (FileNotFoundError, ValueError):
+            copies.append(None)
+    return copies
 
 
 def read_package(backups_dir: Path, code: str, package: Package) -> bytes:
@@ -85,10 +99,11 @@ def save(settings: ProvinceSettings, councils: list[Record], code: str) -> None:
         packages=[*waiting, *_still_needed(old.packages, waiting, councils)],
         at=old.at,
     )
-    if new == old:
+    if all(copy == new for copy in _read_copies(settings.backups_dir, code)):
         return
     content = json.encode(structs.replace(new, at=machine_time()))
-    write_private(folder / FILE, recovery.code_key(code).seal(content))
+    for name in FILES:
+        write_private(folder / name, recovery.code_key(code).seal(content))
     sync_to_disk([folder])
     needed = {package.id for package in new.packages}
     for file in folder.glob(f"{PACKAGES}/*"):

@@ -80,6 +80,8 @@ def make_plan(folder: Path, disk: Path, code: str, *, confirmed: bool) -> Plan:
     elif present:
         saved = Saved(councils=old_disk.rebuild_records(present, backups_dir, code, added))
         notices = [Notice("province.restore_old_disk")]
+    elif records_backup.is_damaged(backups_dir, code):
+        raise UserError("province.restore_records_damaged")
     else:
         raise UserError("province.restore_needs_init")
     if not (present and present.backups_dir.resolve() == backups_dir):
@@ -98,6 +100,17 @@ def make_plan(folder: Path, disk: Path, code: str, *, confirmed: bool) -> Plan:
     ]
     return Plan(
         values, settings, code, saved, is_continued, [] if is_continued else unknown, notices
+    )
+
+
+def is_done(plan: Plan) -> bool:
+    """Return whether an earlier restore has left nothing to do."""
+    settings = plan.settings
+    return (
+        plan.is_continued
+        and plan.values == province_settings.read_values(settings.folder)
+        and not _missing(settings, plan.saved.councils)
+        and not any(record.must_restore for record in records.read_all(settings.councils_dir))
     )
 
 

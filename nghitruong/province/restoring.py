@@ -28,13 +28,13 @@ MAX_TRIES = 3  # backups of one council, if the newest are damaged
 NO_BACKUP = ("cli.restore_none", "doors.recovery_other_sheet", "doors.recovery_no_keys")
 
 
-async def restore(council: Council) -> Notice | None:
+async def restore(council: Council) -> list[Notice]:
     """Restore the newest sound backup. The council is served as soon as it has its data."""
     record = council.record
     if not await asyncio.to_thread(council.settings.has_backup_disk):
         raise UserError("province.no_backup_disk", folder=str(council.settings.backups_dir))
     try:
-        skipped = await _restore_data(council)
+        notices = await _restore_data(council)
     except UserError as error:
         if error.reason not in NO_BACKUP:
             raise
@@ -44,18 +44,18 @@ async def restore(council: Council) -> Notice | None:
             facts = {"council": record.territory, "folder": str(council.backups)}
             raise UserError("province.restore_no_backup", **facts) from error
         await _begin_anew(council)
-        return None
+        return []
     council.start()
-    return Notice("province.restore_older", council=record.territory) if skipped else None
+    return notices
 
 
-async def _restore_data(council: Council) -> int:
-    """Return how many newer backups could not be restored."""
+async def _restore_data(council: Council) -> list[Notice]:
+    """Return what the technician must know of the backup that was used."""
     code = recovery.read_code(council.settings.keys_dir)
     newest = await asyncio.to_thread(newest_backups, council.backups, code)
     for skipped, backup in enumerate(newest):
         with suppress(CommandFailed):
-            async with moving.staged(council, backup, code) as prepared:
+            async with moving.staged(council, backup, code) as (prepared, losses):
                 moving.install(council)
             made_at = backups.made_at(backup)
             council.update(
@@ -66,7 +66,8 @@ async def _restore_data(council: Council) -> int:
                 state=State.ACTIVE if council.record.state is State.NEW else council.record.state,
                 changed=True,
             )
-            return skipped
+            older = Notice("province.restore_older", council=council.record.territory)
+            return [*([older] if skipped else []), *losses.notices(council)]
     raise CommandFailed("no backup could be restored")
 
 

@@ -41,6 +41,7 @@ class ProvinceSettings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     backups_at: str = "backups"
     releases_at: str = "/opt/nghitruong-releases"
     backups_kept: PositiveInt = 100
+    encrypt_backups: bool = False  # `init` turns it on
     quota_mb: PositiveInt = 5120
     sleep_seconds: PositiveInt = 600
     max_awake: PositiveInt = 40

@@ -4,14 +4,17 @@ import io
 import json
 import sqlite3
 from contextlib import closing
+from random import Random
 
 import pytest
 
-from hub.auth import recovery
+from hub.auth import keys, recovery
+from hub.record import encrypted_backups
 from nghitruong.__main__ import main
 from nghitruong.province import records_backup, settings
 from nghitruong.province.council_tasks import prepare_council
 from nghitruong.province.province import Province
+from tests.nghitruong.cli.test_encrypted_backup import attach, back_up, damaged
 from tests.releases.test_opening import unpack
 
 
@@ -84,6 +87,36 @@ def test_a_disk_without_the_provinces_records_is_restored(tmp_path, monkeypatch,
         ("Hội đồng nhân dân xã Tân Phú", "H99.01.001"),
     ]
     assert journal_of(councils["tan-phu"].data) == journal_of(lost / "councils/tan-phu/data")
+
+
+@pytest.mark.slow
+@pytest.mark.no_cover
+@pytest.mark.timeout(280)
+def test_a_damaged_byte_costs_a_province_one_file_which_it_names(tmp_path, monkeypatch, capsys):
+    lost, new = unpack("f0fb27ca", "province", tmp_path), tmp_path / "new"
+    code = json.loads((lost / "codes.json").read_bytes())["province"]
+    monkeypatch.setenv("NGHITRUONG_LANGUAGE", "en")
+    old, data = settings.load(lost), lost / "councils/tan-phu/data"
+    digest = attach(data, "thumbnail.webp", b"a page")
+    recovery.start_encrypting(data / "keys")
+    monkeypatch.setattr("office.admin.backups.operations.recovery.are_saved", lambda *_: True)
+    newest = back_up(data, lost / "backups/tan-phu")
+    recovery.save_keys(data / "keys", newest.parent, old.keys_dir)
+    records_backup.save(old, [], code)
+    store = encrypted_backups.folder_of(newest, keys.read_key(data / "keys")).files
+
+    def restore():
+        monkeypatch.setattr("sys.stdin", io.StringIO(f"{code}\n"))
+        assert main(["province", "restore", str(lost), "--data", str(new)]) == 0
+        return capsys.readouterr().out
+
+    saved = records_backup.folder_for(lost / "backups", code) / "records"
+    with damaged(store.path(digest), Random(81)), damaged(saved, Random(81)):
+        told = restore()
+    assert f"damaged in its backup: {digest} (thumbnail.webp" in told
+    assert "Councils that are back: 4 of 4" in told
+    assert journal_of(new / "councils/tan-phu/data") == journal_of(data)
+    assert restore() == "Already restored; nothing was changed.\n"
 
 
 def test_the_provinces_own_backup_gives_back_its_settings_councils_and_trays(tmp_path):

@@ -9,6 +9,7 @@ import errno
 import hashlib
 import os
 import shutil
+import time
 from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, NamedTuple
@@ -16,17 +17,24 @@ from typing import TYPE_CHECKING, Annotated, NamedTuple
 from msgspec import DecodeError, Meta, Struct, json
 
 from hub import progress
-from hub.record import backups, installations
+from hub.meeting.media.clips import MADE
+from hub.record import backups, encrypted_backups, installations
 from hub.record.backup_writer import BackupMismatch, BackupWriteError
+from office.kit.files.content import is_intact
 from office.kit.zalo.tokens import PENDING_FILE
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
+    from hub.record.encryption import EncryptedFiles
     from hub.settings import Settings
 
 SHARED = "nghitruong.extras"
 STAGED = "extras"  # in the folder where a restore is prepared
+INCLUDED_FILE = "backup-recordings.on"  # in the data folder
+QUIET_SECONDS = 600  # a recording that changed since may still be growing
+SPARE_BYTES = 1 << 30  # which recordings leave free for the record's own backups
+CHUNK_BYTES = 1 << 20
 RESERVED_BYTES = 1 << 20  # for the sidecar files written after a backup is verified
 
 
@@ -40,6 +48,12 @@ class Extra(Struct, frozen=True):
 class Staged(NamedTuple):
     files: int = 0
     damaged: Sequence[str] = ()
+    is_complete: bool = True  # no file is missing altogether, as from a folder copied in part
+
+
+def are_included(settings: Settings) -> bool:
+    """Return whether every encrypted backup is to hold the recordings."""
+    return (settings.data_dir / INCLUDED_FILE).exists()
 
 
 def latest_move(backup: Path) -> Path | None:
@@ -75,6 +89,67 @@ def back_up(settings: Settings, backup: Path) -> None:
         raise BackupWriteError(backup.parent, error) from error
 
 
+def back_up_encrypted(
+    settings: Settings, plain: Path, store: EncryptedFiles, *, move: bool
+) -> list[Extra]:
+    """Encrypt the files that `store` lacks, and list them beside a backup that is being prepared.
+
+    Except for a move, it skips clips, growing files and what the disk has no room for.
+    """
+    found = _find_files(settings) if move else finished_recordings(settings)
+    known = {} if move else {extra.name: extra for extra in last_included(settings)}
+    extras = []
+    for name in _track({name: _size(file) for name, file in found.items()}):
+        try:
+            extras.append(_encrypt(name, found[name], store, known.get(name), move=move))
+        except OSError as error:
+            if found[name].exists() and (move or error.errno != errno.ENOSPC):
+                raise
+    lines = b",\n".join(map(json.encode, extras))  # so that backups share the list's blocks
+    backups.sibling_path(plain, backups.EXTRAS if move else backups.RECORDINGS).write_bytes(
+        b"[%s]" % lines
+    )
+    with backups.sibling_path(plain, backups.FILES).open("a", encoding="ascii") as listing:
+        listing.writelines(f"\n{extra.digest}" for extra in extras)
+    return extras
+
+
+def finished_recordings(settings: Settings) -> dict[str, Path]:
+    found = {}
+    for name, file in _files_below(settings.recordings_dir).items():
+        with suppress(FileNotFoundError):
+            if MADE not in name.split("/") and time.time() - file.stat().st_mtime > QUIET_SECONDS:
+                found[f"recordings/{name}"] = file
+    return found
+
+
+def last_included(settings: Settings) -> list[Extra]:
+    """Return the recordings of the last backup to the chosen disk."""
+    with suppress(OSError, DecodeError):
+        return json.decode((settings.data_dir / INCLUDED_FILE).read_bytes(), type=list[Extra])
+    return []
+
+
+def _encrypt(
+    name: str, source: Path, store: EncryptedFiles, known: Extra | None, *, move: bool
+) -> Extra:
+    status = source.stat()
+    is_unchanged = known and (known.size, known.modified_ns) == (status.st_size, status.st_mtime_ns)
+    if known and is_unchanged and store.has(known.digest, known.size):
+        return known
+    extra = _describe(name, source)
+    if not is_intact(store, extra.digest):
+        _require_space(
+            store.root.parents[1], extra.size + (RESERVED_BYTES if move else SPARE_BYTES)
+        )
+        with source.open("rb") as stream:  # only as far as it was hashed
+            chunks = iter(lambda: stream.read(min(CHUNK_BYTES, extra.size - stream.tell())), b"")
+            store.write(extra.digest, chunks)
+        if not is_intact(store, extra.digest):
+            raise BackupMismatch(store.root.parents[1])
+    return extra
+
+
 def prune(folder: Path) -> None:
     """Delete the files that no backup lists, unless one is in progress or a list is damaged."""
     with suppress(OSError, DecodeError):
@@ -89,21 +164,26 @@ def prune(folder: Path) -> None:
 
 
 def stage(backup: Path, settings: Settings, folder: Path) -> Staged:
-    """Copy the intact files that this installation lacks into a folder, for `install`."""
-    move = latest_move(backup)
-    if move is None:
+    """Copy the intact files that this installation lacks into a folder, for `install`.
+
+    An encrypted backup is given as `unpacked` yields it.
+    """
+    listing = find_list(backup)
+    if listing is None:
         return Staged()
     try:
-        extras = {extra.name: extra for extra in _read_list(move)}
+        extras = {extra.name: extra for extra in _decode_list(listing)}
     except (OSError, DecodeError):
-        return Staged(0, [_list_path(move).name])
+        return Staged(0, [listing.name], is_complete=False)
     targets = {name: _target(settings, name) for name in extras}
     damaged = [name for name, target in targets.items() if target is None]
+    is_complete = not damaged
+    opened = encrypted_backups.opened(backup)
+    store = opened.files if opened else listing.parent / SHARED
     try:
         missing = (name for name, target in targets.items() if target and not target.exists())
         sizes = {name: extras[name].size for name in missing}
         _require_space(folder, sum(sizes.values()) + (settings.files_spare_mb << 20))
-        store = move.parent / SHARED
         damaged += [
             name
             for name in _track(sizes)
@@ -111,7 +191,17 @@ def stage(backup: Path, settings: Settings, folder: Path) -> Staged:
         ]
     except OSError as error:
         raise BackupWriteError(folder.parent, error) from error
-    return Staged(len(extras) - len(damaged), damaged)
+    is_complete = is_complete and all(_is_stored(extras[name], store) for name in damaged)
+    return Staged(len(extras) - len(damaged), damaged, is_complete)
+
+
+def find_list(backup: Path) -> Path | None:
+    """Return the list of the files that `stage` would bring."""
+    own = backups.sibling_path(backup.resolve(), backups.RECORDINGS)
+    if own.is_file():
+        return own
+    move = latest_move(backup)
+    return move and _list_path(move)
 
 
 def install(folder: Path, settings: Settings) -> None:
@@ -174,8 +264,11 @@ def _is_move(backup: Path) -> bool:
 
 
 def _read_list(backup: Path) -> list[Extra]:
-    text = _list_path(backup).read_text("utf-8", "replace")
-    return json.decode(text, type=list[Extra])
+    return _decode_list(_list_path(backup))
+
+
+def _decode_list(file: Path) -> list[Extra]:
+    return json.decode(file.read_text("utf-8", "replace"), type=list[Extra])
 
 
 def _track(sizes: dict[str, int]) -> Iterator[str]:
@@ -241,13 +334,18 @@ def _has_size(file: Path, size: int) -> bool:
     return file.is_file() and file.stat().st_size == size
 
 
-def _fetch(extra: Extra, store: Path, target: Path) -> bool:
+def _is_stored(extra: Extra, store: Path | EncryptedFiles) -> bool:
+    if isinstance(store, Path):
+        return _has_size(store / extra.digest, extra.size)
+    return store.has(extra.digest, extra.size)
+
+
+def _fetch(extra: Extra, store: Path | EncryptedFiles, target: Path) -> bool:
     """Copy a file and return whether it is intact. Only a lack of space is raised."""
-    source = store / extra.digest
     try:
-        if _has_size(source, extra.size):
+        if _is_stored(extra, store):
             target.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-            shutil.copyfile(source, target)
+            _copy_out(extra, store, target)
             os.utime(target, ns=(extra.modified_ns, extra.modified_ns))
             backups.sync_to_disk([target])
     except OSError as error:
@@ -257,6 +355,14 @@ def _fetch(extra: Extra, store: Path, target: Path) -> bool:
         return True
     backups.remove(target)
     return False
+
+
+def _copy_out(extra: Extra, store: Path | EncryptedFiles, target: Path) -> None:
+    if isinstance(store, Path):
+        shutil.copyfile(store / extra.digest, target)
+        return
+    with target.open("wb") as stream:
+        stream.writelines(store.read(extra.digest))
 
 
 def _move(file: Path, target: Path) -> None:

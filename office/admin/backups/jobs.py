@@ -22,6 +22,12 @@ def move(job: Job) -> Outcome:
     return work.back_up(job, move=True)
 
 
+def remove_unencrypted(job: Job) -> Outcome:
+    from office.admin.backups import work
+
+    return work.back_up(job, remove_unencrypted=True)
+
+
 def try_restore(job: Job) -> Outcome:
     from office.admin.backups import work
 
@@ -31,4 +37,7 @@ def try_restore(job: Job) -> Outcome:
 HOURLY = JobKind("backups.hourly", back_up, every=timedelta(hours=1), timeout=TIMEOUT)
 BACK_UP = JobKind("backups.backing_up", back_up, attempts=2, timeout=TIMEOUT, heavy=True)
 MOVE = JobKind("backups.moving", move, attempts=2, timeout=TIMEOUT, heavy=True)
+REMOVE_UNENCRYPTED = JobKind(
+    "backups.removing_unencrypted", remove_unencrypted, attempts=2, timeout=TIMEOUT, heavy=True
+)
 TRY_RESTORE = JobKind("backups.trying", try_restore, attempts=2, timeout=TIMEOUT, heavy=True)

@@ -5,15 +5,18 @@ from __future__ import annotations
 import errno
 import math
 import os
+from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, NamedTuple
+
+from msgspec import json
 
 from db.engine import read_only_engine
 from hub import progress
-from hub.auth import recovery
-from hub.record import backups, installations
+from hub.auth import keys, recovery
+from hub.record import backups, disks, encrypted_backups, installations
 from hub.record.backup_writer import (
     BackupMismatch,
-    BackupWriteError,
     copy_database,
     copy_file,
     take_backup,
@@ -32,12 +35,11 @@ from office.kit.database.backup import (
     prune_files,
     write_sidecar,
 )
-from office.kit.database.backup_files import FileCopier, TablesOutdated
+from office.kit.database.backup_files import FileCopier, TablesOutdated, write_errors
 from office.kit.database.verify import VerifiedOffice
 
 if TYPE_CHECKING:
     from collections.abc import Callable
-    from pathlib import Path
 
     from hub.record.backup_writer import Heads
     from hub.settings import Settings
@@ -54,7 +56,8 @@ class Tidied(NamedTuple):
 class Copy:
     """One backup of record and office. The sittings are copied whatever state the office is in.
 
-    One for a `move` gets its name only when the keys and the extras are beside it.
+    One for a `move` gets its name only when the keys and the extras are beside it. An encrypted one
+    is written and verified in `TMPDIR`, so that nothing readable ever reaches the backup disk.
     """
 
     def __init__(
@@ -67,9 +70,17 @@ class Copy:
     ) -> None:
         self._move = move
         self._settings = settings
-        self._files = FileCopier(settings, folder, math.inf if move else recheck_seconds)
-        end = backups.DUMP if settings.database_url else ""
+        self._key = None
+        if recovery.encrypts_backups(settings.keys_dir):
+            self._key = keys.load_key(settings.keys_dir)
+        self._encrypted = self._key and encrypted_backups.EncryptedFolder(folder, self._key)
+        seconds = math.inf if move else recheck_seconds
+        self._files = FileCopier(
+            settings, folder, seconds, self._encrypted and self._encrypted.files
+        )
+        end = backups.DUMP if settings.database_url and not self._encrypted else ""
         self.path = folder / (backups.new_name(folder, backups.hour_now()) + end)
+        self._plain = self.path  # where it is written and verified
         self.office = VerifiedOffice()
         self.office_misfit: VerificationError | None = None
         self._installation = installations.Installation()
@@ -84,10 +95,14 @@ class Copy:
         engine = read_only_engine(settings.data_dir, settings.database_url)
         record = RecordLocation(engine, settings.keys_dir)
         backups.clear_abandoned(folder)
-        try:
-            heads = take_backup(
-                record, self.path, self._write, lambda heads: describe(heads, self.office)
+
+        def take_plain() -> Heads:
+            return take_backup(
+                record, self._plain, self._write, lambda heads: describe(heads, self.office)
             )
+
+        try:
+            heads = self._take_encrypted(take_plain) if self._encrypted else take_plain()
         finally:
             self._files.remove_unlisted()
             extras.prune(folder)  # a failed move must not leave the disk full
@@ -100,14 +115,20 @@ class Copy:
         own = installations.backups_of(self._installation, found)
         return [backup for backup in found if backup in own or backup.path == self.path]
 
-    def tidy(self, keep: int | None) -> Tidied:
-        """Pack the earlier backups and, if this one is complete, keep only the newest."""
+    def tidy(self, keep: int | None, *, remove_unencrypted: bool = False) -> Tidied:
+        """Pack the earlier backups and, if this one is complete, keep only the newest.
+
+        Unencrypted ones are removed only once this one is encrypted and complete.
+        """
         folder = self.path.parent
         paths = (backup.path for backup in self.own_backups())
-        spared = [path for path in paths if backup_has_more_changes(path, self.office)]
+        spared = [path for path in paths if self._has_more_changes(path)]
         try:
             (folder / backups.SHARED_FILES).mkdir(mode=0o700, exist_ok=True)
             with lock_backups(folder):
+                if remove_unencrypted and self._encrypted and not self.office_misfit:
+                    self._remove_unencrypted(spared)
+                    keep = keep or len(self.own_backups())
                 return Tidied(
                     spared, self._prune_and_pack(None if self.office_misfit else keep, spared)
                 )
@@ -115,6 +136,56 @@ class Copy:
             return Tidied(spared, [], OSError(errno.EIO, os.strerror(errno.EIO)))
         except OSError as error:
             return Tidied(spared, [], error)
+
+    def _has_more_changes(self, backup: Path) -> bool:
+        if not backups.is_encrypted(backup):
+            return backup_has_more_changes(backup, self.office)
+        source = encrypted_backups.folder_of(backup, self._key)
+        if source is None:  # nobody here can tell what it holds
+            return True
+        manifest = source.manifest(backup)
+        return manifest is not None and manifest.office_head not in ("", *self.office.digests)
+
+    def _remove_unencrypted(self, spared: list[Path]) -> None:
+        for backup in self.own_backups():
+            if not backups.is_encrypted(backup.path) and backup.path not in spared:
+                backups.remove_backup(backup.path)
+
+    def _take_encrypted(self, take_plain: Callable[[], Heads]) -> Heads:
+        folder = self.path.parent
+        part = backups.sibling_path(self.path, backups.PART)
+        with write_errors(folder):
+            (folder / backups.SHARED_FILES).mkdir(mode=0o700, exist_ok=True)  # for the lock
+            part.mkdir(mode=0o700)  # first, so that no other run prunes the files being copied
+        try:
+            with TemporaryDirectory(prefix="nghitruong-") as scratch:
+                end = backups.DUMP if self._settings.database_url else ""
+                self._plain = Path(scratch, self.path.name + end)
+                try:
+                    heads = take_plain()
+                except VerificationError:
+                    unproven = backups.sibling_path(self.path, backups.UNPROVEN)
+                    self._encrypt(Path(scratch, unproven.name), part, unproven)
+                    raise
+                self._encrypt(self._plain, part, self.path)
+                return heads
+        finally:
+            backups.remove(part)
+
+    def _encrypt(self, plain: Path, part: Path, target: Path) -> None:
+        assert self._key is not None
+        folder = target.parent
+        with write_errors(folder), lock_backups(folder):
+            try:
+                encrypted_backups.EncryptedFolder(folder, self._key).write(plain, part)
+            except MissingBlock as error:
+                raise BackupMismatch(folder) from error
+            if target == self.path:
+                if self.office_misfit:
+                    write_sidecar(target, backups.INCOMPLETE, self.office_misfit.what)
+                backups.append_to_index(target)
+            part.rename(target)
+            backups.sync_to_disk([folder])
 
     def _prune_and_pack(self, keep: int | None, spared: list[Path]) -> list[Path]:
         if not self.path.exists():  # pruned by a simultaneous run, whose backup must stay
@@ -127,7 +198,9 @@ class Copy:
         packed = pack_backups(self.path, foreign)
         if keep and not packed.damaged:
             prune_files(self.path.parent, packed.files)
-        return packed.damaged
+        known = self._key.with_fallbacks if self._key else ()
+        stores = [encrypted_backups.EncryptedFolder(self.path.parent, key) for key in known]
+        return [*packed.damaged, *(path for store in stores for path in store.drop_unused())]
 
     def _write(self, part: Path) -> None:
         while True:  # the file copier limits the attempts
@@ -137,32 +210,46 @@ class Copy:
                 backups.remove(part)
 
     def _attempt(self, part: Path) -> None:
-        settings = self._settings
+        settings, folder = self._settings, self.path.parent
         with progress.step("cli.backup_step_tables"):
             if settings.database_url:
                 copy_database(settings.database_url, part)
             else:
                 copy_file(settings.data_dir, part)
-        back_up_trusted(settings, self.path)
-        try:
-            recovery.save_keys(settings.keys_dir, part.parent)
-        except OSError as error:
-            raise BackupWriteError(part.parent, error) from error
+        back_up_trusted(settings, self._plain)
+        with write_errors(folder):
+            recovery.save_keys(settings.keys_dir, folder)
         self._add_office(part)
-        if self._move and self.office_misfit is None:
-            if not recovery.are_saved(settings.keys_dir, part.parent):
-                raise BackupMismatch(part.parent)
-            extras.back_up(settings, self.path)
+        # A province's server adds the keys itself, sealed with its own code.
+        needs_keys = self._move or (self._encrypted and not settings.on_province_server)
+        if needs_keys and not recovery.are_saved(settings.keys_dir, folder):
+            raise BackupMismatch(folder)
         if self.office_misfit is None:  # a first attempt may have left the mark
-            backups.remove(backups.sibling_path(self.path, backups.INCOMPLETE))
+            backups.remove(backups.sibling_path(self._plain, backups.INCOMPLETE))
+            self._add_extras()
         else:
-            write_sidecar(self.path, backups.INCOMPLETE, self.office_misfit.what)
+            write_sidecar(self._plain, backups.INCOMPLETE, self.office_misfit.what)
+
+    def _add_extras(self) -> None:
+        settings, folder = self._settings, self.path.parent
+        chosen = disks.chosen_disk(settings)
+        includes = chosen and chosen.folder == folder and extras.are_included(settings)
+        if self._encrypted and (self._move or includes):
+            with write_errors(folder):
+                store = self._encrypted.files
+                listed = extras.back_up_encrypted(settings, self._plain, store, move=self._move)
+                if includes and extras.are_included(settings):  # unless switched off meanwhile
+                    keys.write_private(
+                        settings.data_dir / extras.INCLUDED_FILE, json.encode(listed)
+                    )
+        elif self._move:
+            extras.back_up(settings, self.path)
 
     def _add_office(self, part: Path) -> None:
         self.office = VerifiedOffice()
         self.office_misfit = None
         try:
-            self.office = add_to_backup(self._settings, part, self.path, self._files)
+            self.office = add_to_backup(self._settings, part, self._plain, self._files)
         except VerificationError as misfit:
             self.office_misfit = misfit
         except NotReadable:

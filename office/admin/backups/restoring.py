@@ -32,9 +32,11 @@ from hub.record.packing import unpacked
 from hub.record.restore import has_links
 from hub.settings import Settings
 from office.admin.backups import extras, meter
+from office.admin.backups.damage import verify_for_restore
+from office.admin.backups.erased import undone_erasures
 from office.admin.backups.portable import forget_old_place, stage_settings
 from office.admin.backups.trusted import restore_trusted
-from office.admin.backups.work import explain_errors, stage_backup
+from office.admin.backups.work import explain_errors, stage_tables
 from office.kit.database.backup import backup_store, copy_files, has_changes, verify_office
 from office.kit.files.store import open_store
 
@@ -149,6 +151,8 @@ class Preparation(Thread):
         self.counts: dict[str, int] = {}
         self.skipped_settings: list[str] = []
         self.extras = extras.Staged()
+        self.damaged: list[str] = []
+        self.unerased: list[str] = []
         self.administrators: dict[str, str] = {}  # names by person
         self.set_up_token = ""
         self.error: UserError | None = None
@@ -159,7 +163,7 @@ class Preparation(Thread):
             with (
                 explain_errors(self._settings, "backups.restore_damaged"),
                 progress.listen(self.meter.follow),
-                unpacked(self.source.path) as backup,
+                unpacked(self.source.path, recovery.key_in(self._key_files), repair=True) as backup,
             ):
                 self.counts = self._prepare(backup)
             return
@@ -194,20 +198,24 @@ class Preparation(Thread):
 
     def _prepare(self, backup: Path) -> dict[str, int]:
         staged = Settings(data_dir=self._folder)
-        counts = stage_backup(self._settings, backup, self._folder)
+        session_count = stage_tables(self._settings, backup, self._folder)
+        office, self.damaged = verify_for_restore(backup, self._folder)
+        key = recovery.key_in(self._key_files)
+        self.unerased = undone_erasures(self.source.path, self._folder, key)
         recovery.install_keys(staged.keys_dir, self._key_files)
         self._check_and_log(keys.load_key(staged.keys_dir, {}))
         copy_files(backup_store(backup), self._settings, self._folder)
         # The disk may have been pulled out while its files were copied.
-        verify_office(open_store(self._settings), self._folder)
+        verify_office(open_store(self._settings), self._folder, skip_marked=True)
         restore_trusted(staged, backup)
         self.skipped_settings = stage_settings(self._settings, backup, self._folder)
-        if extras.latest_move(self.source.path):
+        source = backup if backups.is_encrypted(self.source.path) else self.source.path
+        if extras.latest_move(source):
             self.skipped_settings += forget_old_place(self._folder)
-        self.extras = extras.stage(self.source.path, self._settings, self._folder)
+        self.extras = extras.stage(source, self._settings, self._folder)
         (self._folder / MOUNT_FILE).write_bytes(bytes(self.source.mount))
         backups.sync_to_disk([*self._folder.rglob("*"), self._folder])
-        return counts
+        return {"sessions": session_count, "files": len(office.needed)}
 
     def _check_and_log(self, key: keys.Key) -> None:
         """Refuse keys that do not belong to the record, and note the restore in its audit log."""

@@ -28,6 +28,6 @@ SLICE = Slice(
         Page("/set-up/{token}/restore", ANYBODY, get=restore, post=restore, doors=()),
         Page("/sign-in/reset", ANYBODY, get=reset_views.show, post=reset_views.submit, doors=()),
     ],
-    jobs=[jobs.HOURLY, jobs.BACK_UP, jobs.MOVE, jobs.TRY_RESTORE],
+    jobs=[jobs.HOURLY, jobs.BACK_UP, jobs.MOVE, jobs.REMOVE_UNENCRYPTED, jobs.TRY_RESTORE],
     manual="backup",
 )

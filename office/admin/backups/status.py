@@ -1,11 +1,13 @@
 """The state of the backup disk and the recovery sheet. Reading it changes nothing."""
 
+from contextlib import suppress
+
 from msgspec import Struct
 from sqlalchemy import Engine
 
 from hub.auth import recovery
 from hub.auth.backups import Backups, last_backup
-from hub.record import disks
+from hub.record import backups, disks
 from hub.settings import Settings
 
 BACKUPS_PATH = "/office/admin/backups"
@@ -19,6 +21,8 @@ class BackupStatus(Struct, frozen=True, kw_only=True):
     last: Backups  # on the chosen disk; without one, anywhere
     printed: bool
     keys_saved: bool  # the sheet is printed, and opens the current keys on the plugged-in disk
+    encrypted: bool = False  # new backups are
+    unencrypted: int = 0  # backups on the plugged-in disk
 
 
 def backup_status(settings: Settings, live: Engine) -> BackupStatus:
@@ -26,6 +30,9 @@ def backup_status(settings: Settings, live: Engine) -> BackupStatus:
     plugged = disks.find_plugged(settings, chosen) if chosen else None
     printed = recovery.is_printed(settings.keys_dir)
     saved = bool(chosen and plugged and recovery.are_saved(settings.keys_dir, chosen.folder))
+    on_disk = []
+    with suppress(OSError):
+        on_disk = backups.list_backups(chosen.folder) if chosen and plugged else []
     return BackupStatus(
         disk=chosen,
         plugged=plugged is not None,
@@ -33,4 +40,6 @@ def backup_status(settings: Settings, live: Engine) -> BackupStatus:
         last=last_backup(live, str(chosen.folder) if chosen else ""),
         printed=printed,
         keys_saved=printed and saved,
+        encrypted=recovery.encrypts_backups(settings.keys_dir),
+        unencrypted=sum(not backups.is_encrypted(backup.path) for backup in on_disk),
     )

@@ -6,11 +6,11 @@ from sqlalchemy import func, select
 from starlette.responses import Response
 
 from db.engine import write
-from hub.auth import first_run, recovery
+from hub.auth import first_run, keys, recovery
 from hub.meeting.base import UserError
 from hub.record import disks, installations
 from hub.web.requests import PageRequest
-from office.admin.backups.jobs import BACK_UP, HOURLY, MOVE, TRY_RESTORE
+from office.admin.backups.jobs import BACK_UP, HOURLY, MOVE, REMOVE_UNENCRYPTED, TRY_RESTORE
 from office.admin.backups.status import BACKUPS_PATH, RECOVERY_PATH, backup_status
 from office.admin.log import log_action
 from office.admin.pages import is_open_demonstration, is_sitting, refuse_on_province_server
@@ -37,6 +37,7 @@ def show_backups(request: PageRequest, error: UserError | None = None) -> Respon
         number=number,
         disks=[] if is_open_demonstration(request) else disks.detect_disks(auth.settings),
         jobs=_latest_jobs(request),
+        has_recordings=_includes_recordings(request),
     )
 
 
@@ -59,6 +60,13 @@ def update_backups(request: PageRequest) -> Response:
             return _start_move(request)
         case "try":
             _start(request, TRY_RESTORE)
+        case "encrypt":
+            return _start_encrypting(request)
+        case "remove_unencrypted":
+            _require_encryption(request)
+            _start(request, REMOVE_UNENCRYPTED)
+        case "include_recordings" | "omit_recordings" as act:
+            _choose_recordings(request, include=act == "include_recordings")
         case "forget":
             disks.forget_disk(request.site.auth.settings)
             log_action(request, "backups.forget")
@@ -83,6 +91,41 @@ def _choose_disk(request: PageRequest) -> Response:
     return request.redirect(first_run.guide_or(auth, request.user.roles, BACKUPS_PATH))
 
 
+def _start_encrypting(request: PageRequest) -> Response:
+    settings = request.site.auth.settings
+    if not recovery.is_printed(settings.keys_dir):
+        return show_backups(request, UserError("backups.encrypt_no_sheet"))
+    recovery.start_encrypting(settings.keys_dir)
+    log_action(request, "backups.encrypt")
+    if disks.chosen_disk(settings):
+        _start(request, BACK_UP)
+    return request.redirect(BACKUPS_PATH)
+
+
+def _require_encryption(request: PageRequest) -> None:
+    keys_dir = request.site.auth.settings.keys_dir
+    if not (recovery.encrypts_backups(keys_dir) and recovery.is_printed(keys_dir)):
+        raise UserError("backups.encrypt_no_sheet")
+
+
+def _includes_recordings(request: PageRequest) -> bool:
+    from office.admin.backups import extras  # slow to load
+
+    return extras.are_included(request.site.auth.settings)
+
+
+def _choose_recordings(request: PageRequest, *, include: bool) -> None:
+    from office.admin.backups import extras
+
+    file = request.site.auth.settings.data_dir / extras.INCLUDED_FILE
+    if include:
+        _require_encryption(request)
+        keys.write_private(file, b"[]")
+    else:
+        file.unlink(missing_ok=True)
+    log_action(request, "backups.include_recordings" if include else "backups.omit_recordings")
+
+
 def _start_move(request: PageRequest) -> Response:
     if not recovery.is_printed(request.site.auth.settings.keys_dir):
         return show_backups(request, UserError("backups.move_no_sheet"))
@@ -103,7 +146,7 @@ def _start(request: PageRequest, kind: JobKind) -> None:
 
 
 def _latest_jobs(request: PageRequest) -> list[JobSummary]:
-    own = jobs.c.kind.in_((BACK_UP.name, MOVE.name, TRY_RESTORE.name)) & (
+    own = jobs.c.kind.in_((BACK_UP.name, MOVE.name, REMOVE_UNENCRYPTED.name, TRY_RESTORE.name)) & (
         jobs.c.owner == request.session.person
     )
     # Until a disk was chosen, the hourly job ended well without backing up.
@@ -124,11 +167,16 @@ def make_sheet(request: PageRequest) -> Response:
     if not code or request.form.get("replace") == recovery.sheet_number(code):
         code = recovery.create_code(settings.keys_dir)
         log_action(request, "backups.make_sheet", recovery.sheet_number(code))
+    _save_keys(request)
+    return request.redirect(SHEET_PATH)
+
+
+def _save_keys(request: PageRequest) -> None:
+    settings = request.site.auth.settings
     chosen = disks.chosen_disk(settings)
     if chosen and disks.find_plugged(settings, chosen):
         with suppress(OSError):  # the pages say so, and the next backup tries again
             recovery.save_keys(settings.keys_dir, chosen.folder)
-    return request.redirect(SHEET_PATH)
 
 
 def show_sheet(request: PageRequest) -> Response:
@@ -148,6 +196,7 @@ def confirm_sheet(request: PageRequest) -> Response:
     if not code or request.form.get("number") != recovery.sheet_number(code):
         raise UserError("backups.sheet_replaced")
     recovery.mark_printed(auth.settings.keys_dir)
+    _save_keys(request)
     log_action(request, "backups.confirm_sheet", recovery.sheet_number(code))
     return request.redirect(first_run.guide_or(auth, request.user.roles, BACKUPS_PATH))
 

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from db.engine import live_engine
 from hub import progress
-from hub.auth import recovery
+from hub.auth import keys, recovery
 from hub.auth.backups import record_backup
 from hub.catalogue import LANGUAGES, text
 from hub.clock import Clock
@@ -49,7 +49,7 @@ NO_DAMAGE = {
 _backing_up = Lock()  # the worker's two threads would choose the same name
 
 
-def back_up(job: Job, *, move: bool = False) -> Outcome:
+def back_up(job: Job, *, move: bool = False, remove_unencrypted: bool = False) -> Outcome:
     folder = _plugged_folder(job.settings)
     if not _backing_up.acquire(timeout=WAIT_SECONDS):
         raise Retry("backups.disk_failed")
@@ -58,7 +58,7 @@ def back_up(job: Job, *, move: bool = False) -> Outcome:
             explain_errors(job.settings, "backups.record_damaged"),
             meter.report_progress(job, meter.MOVE if move else meter.BACKUP),
         ):
-            return _back_up(job, folder, move=move)
+            return _back_up(job, folder, move=move, remove_unencrypted=remove_unencrypted)
     except Exception:
         _record(job.settings, folder, proven=False)
         raise
@@ -66,10 +66,10 @@ def back_up(job: Job, *, move: bool = False) -> Outcome:
         _backing_up.release()
 
 
-def _back_up(job: Job, folder: Path, *, move: bool) -> Outcome:
+def _back_up(job: Job, folder: Path, *, move: bool, remove_unencrypted: bool) -> Outcome:
     copy = Copy(job.settings, folder, math.inf if job.owner else RECHECK_SECONDS, move=move)
     copy.take(_format_heads)
-    tidied = copy.tidy(KEEP)
+    tidied = copy.tidy(KEEP, remove_unencrypted=remove_unencrypted)
     if failure := copy.office_misfit or tidied.error:
         raise failure
     _record(job.settings, folder, proven=True)
@@ -91,21 +91,25 @@ def try_restore(job: Job) -> Outcome:
         explain_errors(settings, "backups.trial_damaged"),
         meter.report_progress(job, meter.RESTORE),
         TemporaryDirectory(prefix="nghitruong-") as scratch,
-        unpacked(known[-1].path) as backup,
+        unpacked(known[-1].path, keys.read_key(settings.keys_dir)) as backup,
     ):
-        counts = stage_backup(settings, backup, Path(scratch))
+        sessions = stage_tables(settings, backup, Path(scratch))
+        counts = {
+            "sessions": sessions,
+            "files": len(verify_extracted(backup, Path(scratch)).needed),
+        }
     has_keys = recovery.are_saved(settings.keys_dir, folder)
     return Outcome("backups.tried" if has_keys else "backups.tried_without_keys", {**counts})
 
 
-def stage_backup(settings: Settings, backup: Path, folder: Path) -> dict[str, int]:
-    """Write a backup's tables into an empty folder, verify everything, and count it."""
+def stage_tables(settings: Settings, backup: Path, folder: Path) -> int:
+    """Write a backup's tables into an empty folder, and verify and count its sessions."""
     size = sum(file.stat().st_size for file in (backup, *backup.glob("*")))
     require_disk_space(settings, folder, 2 * size)
     with progress.step("cli.backup_step_tables"):
         sessions = stage(backup, folder)
         extract(backup, folder)
-    return {"sessions": len(sessions), "files": len(verify_extracted(backup, folder).needed)}
+    return len(sessions)
 
 
 @contextmanager

@@ -219,6 +219,10 @@ def check_backup(installation: Installation) -> Iterator[Finding]:
         yield problem("backup_low", BACKUPS_PATH, megabytes=status.free >> 20)
     elif not status.disk and _backs_up_to_own_disk(installation):
         yield warning("backup_same_disk", BACKUPS_PATH, time=_format_time(last.at))
+    elif status.printed and not status.encrypted:
+        yield warning("backup_readable", BACKUPS_PATH)
+    elif status.encrypted and status.unencrypted:
+        yield warning("backup_some_readable", BACKUPS_PATH, count=status.unencrypted)
     else:
         yield ok("backup_ok", time=_format_time(last.at))
 

@@ -6,9 +6,12 @@ import shlex
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from hub.auth import recovery
 from hub.meeting.media.clips import MADE
 from hub.record import disks
-from office.admin.health.findings import Finding, Status, ok
+from office.admin.backups import extras
+from office.admin.backups.status import BACKUPS_PATH
+from office.admin.health.findings import Finding, Status, ok, warning
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -28,6 +31,11 @@ def check_recordings(installation: Installation) -> Iterator[Finding]:
         yield Finding(Status.UNUSED, "trial")
     elif settings.on_province_server:  # the council has no disk to copy them to
         yield Finding(Status.UNUSED, "recordings_province")
+    elif recovery.encrypts_backups(settings.keys_dir):  # a plain copy would undo the encryption
+        waiting = extras.finished_recordings(settings).keys()
+        waiting -= {extra.name for extra in extras.last_included(settings)}
+        is_saved = chosen and extras.are_included(settings) and not waiting
+        yield ok("recordings_included") if is_saved else warning("recordings_omitted", BACKUPS_PATH)
     elif chosen and all(_is_copied(folder, name, Path(chosen.mount)) for name in names):
         yield ok("recordings_copied", disk=chosen.name)
     else:

@@ -16,7 +16,7 @@ from sqlalchemy.exc import DBAPIError
 
 from db.engine import OFFICE_FILE, read_only_engine, write
 from hub import progress
-from hub.record import backups
+from hub.record import backups, encrypted_backups
 from hub.record.backup_writer import BackupMismatch, copy_pages, copy_record
 from hub.record.backups import SHARED_FILES
 from hub.record.dump import ToolFailed
@@ -42,17 +42,25 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Engine
 
+    from hub.record.encryption import EncryptedFiles
     from hub.settings import Settings
     from office.kit.files.store import Store
 
 RECHECK_SECONDS = 120.0  # for reading the files of earlier backups again
 
 
-def verify_office(store: Store, data_dir: Path, database_url: str = "") -> VerifiedOffice:
-    """Verify the office's tables and their files in `store`. Raise Misfit on damage."""
-    verified = _verify_tables(data_dir, database_url)
+def verify_office(
+    store: Store, data_dir: Path, database_url: str = "", *, skip_marked: bool = False
+) -> VerifiedOffice:
+    """Verify the office's tables and their files in `store`. Raise Misfit on damage.
+
+    `skip_marked` excuses the files that the tables mark as damaged.
+    """
+    verified = verify_office_tables(data_dir, database_url)
     digests = progress.track("progress.files", verified.files)
     lost = {digest for digest in digests if not is_intact(store, digest)} & verified.needed
+    if skip_marked:
+        lost -= verified.damaged
     if lost:  # a serving hub may have deleted them meanwhile
         with _open_read_only(data_dir, database_url) as engine:
             assert engine is not None
@@ -71,7 +79,7 @@ def verify_backup(backup: Path) -> VerifiedOffice:
 
 def verify_extracted(backup: Path, folder: Path) -> VerifiedOffice:
     """Verify office data extracted from a backup, and that none of it is missing."""
-    verified = verify_office(backup_store(backup), folder)
+    verified = verify_office(backup_store(backup), folder, skip_marked=True)
     if backup_has_more_changes(backup, verified):
         raise VerificationError(0, "office_lost")
     return verified
@@ -80,11 +88,18 @@ def verify_extracted(backup: Path, folder: Path) -> VerifiedOffice:
 def backup_has_more_changes(backup: Path, office: VerifiedOffice) -> bool:
     """Return whether a backup was made with changes that this office lacks."""
     head = backups.sibling_path(backup.resolve(), backups.OFFICE)
-    return head.is_file() and head.read_text("ascii", "replace").strip() not in office.digests
+    if not head.is_file():
+        return False
+    written = head.read_text("ascii", "replace")
+    last = "".join(office.digests[-1:])
+    is_damaged = len(written) == len(last) and sum(map(str.__ne__, written, last)) == 1
+    return not is_damaged and written.strip() not in office.digests
 
 
-def backup_store(backup: Path) -> FolderStore:
+def backup_store(backup: Path) -> FolderStore | EncryptedFiles:
     """Return the file store of a backup, or of a data folder used as one."""
+    if opened := encrypted_backups.opened(backup):
+        return opened.files
     folder = backup / "files"
     return FolderStore(folder if folder.is_dir() else backup.resolve().parent / SHARED_FILES)
 
@@ -106,10 +121,13 @@ def add_to_backup(
         write_sidecar(backup, backups.FILES, "\n".join(sizes))
         lost = copier.copy(sizes)
         try:
-            verified = _verify_tables(folder)
+            verified = verify_office_tables(folder)
         except VerificationError as error:
-            _verify_tables(settings.data_dir, settings.database_url)  # is the original at fault?
+            verify_office_tables(
+                settings.data_dir, settings.database_url
+            )  # is the original at fault?
             raise BackupMismatch(partial_backup.parent) from error
+    lost -= verified.damaged  # or one lost thumbnail would fail every later backup
     if verified.needed:
         copier.require_current(verified.needed, lost)
     verify_files(verified, lambda digest: digest in sizes and digest not in lost)
@@ -195,7 +213,7 @@ def write_sidecar(backup: Path, suffix: str, content: str) -> None:
             backups.sync_to_disk([backups.sibling_path(backup, suffix)])
 
 
-def _verify_tables(data_dir: Path, database_url: str = "") -> VerifiedOffice:
+def verify_office_tables(data_dir: Path, database_url: str = "") -> VerifiedOffice:
     with _open_read_only(data_dir, database_url) as engine:
         return VerifiedOffice() if engine is None else verify_tables(engine, data_dir)
 

@@ -35,6 +35,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection
 
+    from hub.record.encryption import EncryptedFiles
     from hub.settings import Settings
     from office.kit.files.store import Store
 
@@ -51,10 +52,17 @@ class TablesOutdated(Exception):
 class FileCopier:
     """Copies the files of one backup, over all its attempts."""
 
-    def __init__(self, settings: Settings, folder: Path, recheck_seconds: float) -> None:
+    def __init__(
+        self,
+        settings: Settings,
+        folder: Path,
+        recheck_seconds: float,
+        encrypted: EncryptedFiles | None = None,
+    ) -> None:
         self._settings = settings
         self._folder = folder
-        self._target = FolderStore(folder / backups.SHARED_FILES)
+        self._target = encrypted or FolderStore(folder / backups.SHARED_FILES)
+        self._is_encrypted = encrypted is not None
         self._recheck_seconds = recheck_seconds
         self._attempts = 0
         self._repeated = False
@@ -66,7 +74,7 @@ class FileCopier:
         new = {
             digest: size
             for digest, size in sizes.items()
-            if digest in self._damaged or not self._has_size(digest, size)
+            if digest in self._damaged or not self._target.has(storage_key(digest), size)
         }
         lost = self._copy_all(new)  # first, since a new file is the likeliest to be deleted
         damaged = set(self._find_damaged([*sizes.keys() - new.keys()]))
@@ -95,6 +103,8 @@ class FileCopier:
 
     def remove_unlisted(self) -> None:
         """Delete what only an abandoned attempt needed, which may have been erased since."""
+        if self._is_encrypted:  # `drop_unused` reads the sealed lists
+            return
         with suppress(OSError):
             if not self._repeated or any(self._folder.glob(f"nghitruong-*{backups.PART}")):
                 return
@@ -154,10 +164,11 @@ class FileCopier:
         return {digest for digest in digests if not self._copy_one(source, digest)}
 
     def _copy_one(self, source: Store, digest: str) -> bool:
-        file = self._target.root / storage_key(digest)
+        file = self._target.path(storage_key(digest))
+        scratch = None if self._is_encrypted else self._folder  # a deleted file can be recovered
         with write_errors(self._folder):
             is_new = not file.exists()
-            if not copy_stored_file(source, self._target, digest, self._folder):
+            if not copy_stored_file(source, self._target, digest, scratch):
                 return False
             backups.sync_to_disk([file])
             if not is_intact(self._target, digest):
@@ -178,17 +189,13 @@ class FileCopier:
                 yield digest
 
     def _is_intact_on_disk(self, digest: str) -> bool:
-        with suppress(OSError), (self._target.root / storage_key(digest)).open("rb") as file:
+        with suppress(OSError), self._target.path(storage_key(digest)).open("rb") as file:
             os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
-            return hashlib.file_digest(file, "sha256").hexdigest() == digest
+            return is_intact(self._target, digest)
         return False
 
-    def _has_size(self, digest: str, size: int) -> bool:
-        file = self._target.root / storage_key(digest)
-        return file.is_file() and file.stat().st_size == size
 
-
-def copy_stored_file(source: Store, target: Store, digest: str, scratch: Path) -> bool:
+def copy_stored_file(source: Store, target: Store, digest: str, scratch: Path | None) -> bool:
     """Copy a file and return whether it was intact. Only write errors are raised."""
     with TemporaryFile(dir=scratch) as content:
         content.writelines(_read_until_error(source, digest))

@@ -34,6 +34,11 @@ class VerifiedOffice(NamedTuple):
     needed: frozenset[str] = frozenset()  # files that a row refers to
     names: Mapping[str, str] = {}  # of attached files, with the record that each is attached to
     redacted: tuple[int, ...] = ()  # ids of redacted changes
+    damaged: frozenset[str] = frozenset()  # files that the office already knows to be lost
+
+    def describe(self, digest: str) -> str:
+        """Return a file's digest, with its name if it has one."""
+        return f"{digest} ({self.names[digest]})" if digest in self.names else digest
 
 
 def verify_tables(engine: Engine, data: Path) -> VerifiedOffice:
@@ -53,8 +58,7 @@ def verify_files(verified: VerifiedOffice, is_intact: Callable[[str], bool]) -> 
     digests = progress.track("progress.files", verified.files)
     lost = [digest for digest in digests if not is_intact(digest) and digest in verified.needed]
     if lost:
-        name = verified.names.get(lost[0])
-        first = f"{lost[0]} ({name})" if name else lost[0]
+        first = verified.describe(lost[0])
         raise VerificationError(0, "office_files", count=str(len(lost)), first=first)
 
 
@@ -100,7 +104,9 @@ def _verify(connection: Connection) -> VerifiedOffice:
     needed = needed_files(connection)
     sizes = dict.fromkeys(needed, 0) | file_sizes(connection)
     attached = _attachment_names(connection) if attachments.name in names else {}
-    return VerifiedOffice(digests, sizes, needed, attached, tuple(sorted(redacted)))
+    marked = select(files.c.digest).where(files.c.damaged)
+    damaged = frozenset(connection.scalars(marked) if needed else ())
+    return VerifiedOffice(digests, sizes, needed, attached, tuple(sorted(redacted)), damaged)
 
 
 def _unused_tables(connection: Connection, names: set[str]) -> set[str]:

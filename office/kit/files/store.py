@@ -82,6 +82,13 @@ class FolderStore:
     def __init__(self, root: Path) -> None:
         self.root = root
 
+    def path(self, key: str) -> Path:
+        return self.root / key
+
+    def has(self, key: str, size: int) -> bool:
+        """Return whether a file of this size is stored, without reading it."""
+        return self.path(key).is_file() and self.path(key).stat().st_size == size
+
     def put(self, key: str, content: IO[bytes]) -> None:
         target = self.root / key
         temporary = self.root / PARTS / f"half-{secrets.token_hex(8)}"

@@ -1,0 +1,218 @@
+"""An encrypted backup tells its finder nothing, and one damaged byte costs one file at most."""
+
+import io
+import json
+import os
+import shutil
+from contextlib import contextmanager
+from datetime import date
+from hashlib import sha256
+from random import Random
+
+import pytest
+
+from db.engine import LIVE_FILE, OFFICE_FILE
+from hub import settings
+from hub.auth import keys, recovery
+from hub.record import backups, encrypted_backups
+from hub.record.encryption import CHUNK_BYTES, EncryptedFiles
+from office.kit.changes import change
+from office.kit.files.content import save_file, storage_key
+from office.kit.files.tables import attachments
+from office.submissions.tables import erasure_requests
+from tests.nghitruong.cli.test_office_backup import HOA, SCAN, everything, opened, work
+from tests.nghitruong.cli.test_office_backup import data as data
+from tests.nghitruong.cli.typed import asked, done, stopped
+
+pytestmark = pytest.mark.slow
+
+LETTER = "Kính gửi Hội đồng nhân dân".encode()
+
+
+@pytest.fixture
+def code(data):
+    work(data)
+    attach(data, "don-to-cao.txt", LETTER)
+    made = recovery.create_code(data / "keys")
+    recovery.mark_printed(data / "keys")
+    return made
+
+
+@pytest.fixture
+def restore(monkeypatch, tmp_path):
+    def run(source, code, *options):
+        shutil.rmtree(tmp_path / "new", ignore_errors=True)
+        monkeypatch.setattr("sys.stdin", io.StringIO(f"{code}\n"))
+        return asked("restore", source, "--keys", "--data", tmp_path / "new", *options)
+
+    return run
+
+
+def attach(data, name, content):
+    with opened(data) as office:
+        digest = save_file(office, settings.load(data), io.BytesIO(content), 1)
+        with change(office, HOA, 5) as tx:
+            tx.insert(
+                attachments, table_name="unit", row_id="1", file=digest, name=name, added_at=1
+            )
+    return digest
+
+
+def back_up(data, stick, *options):
+    done(asked("backup", "--data", data, stick, *options))
+    return backups.list_backups(stick)[-1].path
+
+
+def files_in(folder):
+    return sorted(file for file in folder.rglob("*") if file.is_file())
+
+
+def stored(data):
+    return {file.name: file.read_bytes() for file in files_in(data / "files")}
+
+
+@contextmanager
+def damaged(file, random):
+    sound = file.read_bytes()
+    altered = bytearray(sound)
+    altered[random.randrange(len(sound))] ^= random.randrange(1, 256)
+    file.write_bytes(altered)
+    yield
+    file.write_bytes(sound)
+
+
+def readable(stick):
+    """Return which of the things that a finder might look for are in a name or a file."""
+    found = b"".join(bytes(file.relative_to(stick)) + file.read_bytes() for file in files_in(stick))
+    digest = sha256(LETTER).hexdigest().encode()
+    wanted = (
+        LETTER,
+        SCAN[:40],
+        b"don-to-cao",
+        digest,
+        b"SQLite format",
+        b"floor",
+        b"\x1f\x8b\x08\0\0",
+    )
+    return [text for text in wanted if text in found]
+
+
+@pytest.mark.parametrize("size", [0, 1, 4096, CHUNK_BYTES - 1, CHUNK_BYTES, 2 * CHUNK_BYTES + 5])
+def test_a_file_is_read_whole_or_not_at_all(tmp_path, size):
+    store, content = EncryptedFiles(tmp_path, keys.Key(bytes(32))), Random(size).randbytes(size)
+    store.put("a", io.BytesIO(content))
+    assert b"".join(store.read("a")) == content
+    assert store.has("a", size)
+    sealed = store.path("a").read_bytes()
+    store.put("b", io.BytesIO(b"another"))
+    for wrong in (b"", sealed[:24], sealed[:-1], sealed[:-4113], store.path("b").read_bytes()):
+        store.path("a").write_bytes(wrong)
+        with pytest.raises(FileNotFoundError):
+            list(store.read("a"))
+
+
+def test_a_finder_reads_nothing_once_the_unencrypted_backups_are_gone(data, stick, code, restore):
+    plain = back_up(data, stick)
+    assert len(readable(stick)) == 6
+    refusal = asked("backup", "--data", data, stick, "--remove-unencrypted")
+    assert "Nothing was removed" in stopped(refusal)
+    recovery.start_encrypting(data / "keys")
+    back_up(data, stick)
+    done(restore(plain, code))
+    back_up(data, stick, "--remove-unencrypted")
+    assert (readable(stick), len(backups.list_backups(stick))) == ([], 2)
+
+    new = stick.parent / "without-keys"
+    assert "Add --keys" in stopped(asked("restore", stick, "--data", new))
+    assert "erased after the backup" in done(restore(stick, code))
+
+
+def test_backups_share_blocks_and_outlive_their_code_and_key(
+    data, stick, code, restore, tmp_path, monkeypatch
+):
+    recovery.start_encrypting(data / "keys")
+    first, before = back_up(data, stick), everything(data)
+    size = sum(file.stat().st_size for file in files_in(stick))
+    attach(data, "later", b"later")
+    back_up(data, stick)
+    grown = sum(file.stat().st_size for file in files_in(stick)) - size
+    assert grown < (data / OFFICE_FILE).stat().st_size / 10
+
+    keys.write_private(data / "keys" / keys.FILE, bytes(range(32)))
+    back_up(data, stick)
+    newer = recovery.create_code(data / "keys")
+    last = back_up(data, stick)
+    assert backups.is_encrypted(last)
+    done(restore(last, code))  # the new sheet is not on paper yet
+    recovery.mark_printed(data / "keys")
+    back_up(data, stick)
+    done(restore(first, newer))
+    assert everything(tmp_path / "new") == before
+    monkeypatch.setattr("sys.stdin", io.StringIO(newer))
+    assert "Office: 4 changes" in done(asked("verify", "--data", first))
+
+
+@pytest.mark.timeout(280)
+@pytest.mark.parametrize("is_encrypted", [True, False])
+def test_one_damaged_byte_costs_one_file_at_most(
+    data, stick, code, restore, tmp_path, is_encrypted
+):
+    if is_encrypted:
+        recovery.start_encrypting(data / "keys")
+    newest, new = back_up(data, stick), tmp_path / "new"
+    random, originals = Random(os.environ.get("DAMAGE_SEED", "81")), stored(data)
+    losses = []
+    for file in files_in(stick):
+        with damaged(file, random):
+            answer = restore(stick, code, "--json")
+        assert answer.returncode == 0, (file, answer.stderr)
+        told = json.loads(answer.stdout)
+        lost = originals.keys() - stored(new).keys()
+        assert (told["copy"], told["office"]["changes"]) == (str(newest), 4)
+        assert stored(new).items() <= originals.items()
+        assert len(lost) <= 1
+        assert {name.split()[0] for name in told.get("damaged", [])} == lost
+        losses += told.get("damaged", [])
+    assert len(losses) == 2
+    assert any("don-to-cao.txt" in name for name in losses)
+
+
+def test_a_council_that_lost_a_file_goes_on_backing_up(data, stick, code, restore, tmp_path):
+    recovery.start_encrypting(data / "keys")
+    store = encrypted_backups.folder_of(back_up(data, stick), keys.read_key(data / "keys")).files
+    with damaged(store.path(storage_key(sha256(LETTER).hexdigest())), Random(1)):
+        assert "don-to-cao.txt" in restore(stick, code).stderr
+    (other := tmp_path / "other").mkdir()
+    back_up(tmp_path / "new", other, "--move")
+    assert len(backups.complete_backups(other)) == 1
+    assert "don-to-cao.txt" in stopped(asked("verify", "--data", tmp_path / "new"))
+
+
+def test_a_move_brings_its_recordings_also_after_an_hourly_backup(
+    data, stick, code, restore, tmp_path
+):
+    recovery.start_encrypting(data / "keys")
+    (data / "recordings").mkdir()
+    (data / "recordings/floor.opus").write_bytes(b"the floor")
+    back_up(data, stick, "--move")
+    back_up(data, stick)
+    assert readable(stick) == []
+    done(restore(stick, code))
+    assert (tmp_path / "new/recordings/floor.opus").read_bytes() == b"the floor"
+    assert (tmp_path / "new" / LIVE_FILE).exists()
+    assert recovery.encrypts_backups(tmp_path / "new/keys")
+
+
+def test_a_restore_names_the_erasures_that_it_undoes(data, stick, code, restore):
+    recovery.start_encrypting(data / "keys")
+    first = back_up(data, stick)
+    request = {"asked_on": date(2026, 12, 1), "due": date(2026, 12, 21), "in_person": True}
+    with opened(data) as office, change(office, HOA, 6) as tx:
+        tx.insert(erasure_requests, subject="submission:12", state="erased", **request)
+        tx.insert(erasure_requests, subject="submission:13", state="refused", **request)
+    replaced = shutil.copytree(data, data.with_name("replaced"))
+    warning = "must be erased again: submission:12."
+    assert warning in asked("restore", first, "--data", replaced, "--replace").stderr
+    back_up(data, stick)
+    assert warning in restore(first, code).stderr
+    done(restore(stick, code))

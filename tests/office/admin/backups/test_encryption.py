@@ -1,0 +1,71 @@
+"""An administrator turns encryption on, removes what is readable, and includes the recordings."""
+
+import os
+
+import pytest
+
+from hub.auth import links, recovery
+from hub.auth.audit import ActingUser
+from hub.auth.service import Door
+from hub.record import backups, disks
+from hub.settings import Settings
+from office.admin.backups import extras, restoring
+from office.admin.backups.jobs import BACK_UP, REMOVE_UNENCRYPTED, TRY_RESTORE
+from office.admin.backups.status import BACKUPS_PATH
+from office.kit.jobs.tables import jobs
+from office.kit.jobs.worker import Worker
+from tests.hub.auth.hall import ADMIN
+from tests.office.admin.backups.test_move import house as house
+
+pytestmark = pytest.mark.slow
+
+
+def test_a_new_installation_encrypts_once_its_sheet_is_confirmed(hub):
+    keys_dir = hub.doors.settings.keys_dir
+    assert links.first_administrator(hub.doors, "Quản trị", 1)
+    recovery.create_code(keys_dir)
+    assert not recovery.encrypts_backups(keys_dir)
+    recovery.mark_printed(keys_dir)
+    assert recovery.encrypts_backups(keys_dir)
+
+
+def test_an_upgraded_installation_is_offered_it(house, tmp_path, monkeypatch):
+    settings = house.doors.settings
+    monkeypatch.setattr(disks, "detect_disks", lambda _: [disks.Disk(tmp_path / "usb", 1, 1)])
+    monkeypatch.setattr(extras, "SPARE_BYTES", 0)
+    disks.choose_disk(settings, tmp_path / "usb", "council")
+    folder = disks.chosen_disk(settings).folder
+    admin = house.signed_in(ADMIN, Door.DESK)
+
+    def press(act):
+        assert f'value="{act}"' in admin.open(BACKUPS_PATH).text
+        admin.send(BACKUPS_PATH, act=act)
+        Worker(house.office, settings, [BACK_UP, REMOVE_UNENCRYPTED, TRY_RESTORE]).run_due()
+        return [backups.is_encrypted(backup.path) for backup in backups.list_backups(folder)]
+
+    admin.open(BACKUPS_PATH)
+    admin.send(BACKUPS_PATH, act="encrypt")
+    assert not recovery.encrypts_backups(settings.keys_dir)
+    code = recovery.create_code(settings.keys_dir)
+    recovery.mark_printed(settings.keys_dir)
+    assert press("back_up") == [False]
+    assert press("encrypt") == [False, True]
+    settings.recordings_dir.mkdir()
+    for name in ("finished.opus", "growing.opus"):
+        (settings.recordings_dir / name).write_bytes(name.encode())
+    os.utime(settings.recordings_dir / "finished.opus", (1, 1))
+    press("include_recordings")
+    assert press("remove_unencrypted") == [True, True]
+    press("back_up")
+    press("try")
+    assert "remove_unencrypted" not in admin.open(BACKUPS_PATH).text
+    assert set(house.rows(jobs, "state")) == {("done",)}
+
+    new = Settings(data_dir=tmp_path / "new")
+    new.data_dir.mkdir()
+    source, key_files = restoring.unlock(restoring.find_sources(new), code)
+    preparation = restoring.Preparation(new, source, key_files, ActingUser("admin", ""))
+    preparation.run()
+    assert (preparation.error, preparation.extras) == (None, extras.Staged(1, []))
+    staged = new.data_dir / recovery.PREPARING / extras.STAGED / "recordings"
+    assert [file.read_bytes() for file in staged.iterdir()] == [b"finished.opus"]
