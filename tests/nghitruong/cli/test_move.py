@@ -139,11 +139,15 @@ def test_a_bad_disk_leaves_no_backup_that_lacks_recordings(data, stick, monkeypa
     assert list_backups(stick) == list((stick / extras.SHARED).iterdir()) == []
 
 
-def test_a_damaged_recording_stops_the_restore_and_the_next_move_repairs_it(
+def test_a_damaged_recording_is_named_and_the_next_move_repairs_it(
     data, stick, tmp_path, restore
 ):
     done(move(data, stick))
     (stick / extras.SHARED / CLIP).write_bytes(b"clap")
+    told = restore(stick, tmp_path / "other")
+    assert (told.returncode, "speech-1.mp3" in told.stderr) == (0, True)
+    assert len(recordings(tmp_path / "other")) == 2
+    (stick / extras.SHARED / CLIP).unlink()  # as in a folder that was copied in part
     new = tmp_path / "new"
     assert "speech-1.mp3" in stopped(restore(stick, new))
     assert not (new / LIVE_FILE).exists()
