@@ -62,8 +62,8 @@ def rebuild_records(
 ) -> list[Record]:
     """Return a record for each folder. Only its release is left for the caller to set.
 
-    An identifier comes from the provincial council's directory, or else from the councils that the
-    technician has `added`. The directory also shows who has moved out: it has no portal here.
+    An identifier comes from the provincial council's directory, any commune's, or else the councils
+    that the technician has `added`. The first also shows who has moved out: it has no portal here.
     """
     folders = progress.track("province.reading_disk", council_folders(backups_dir, code))
     found = {folder.name: _read(folder, code) for folder in folders}
@@ -73,7 +73,9 @@ def rebuild_records(
     if not (own in found and found[own].title):
         found[own] = Found(settings.name, [])
     directory = found[own].directory
+    communes_directory = [body for backup in found.values() for body in backup.directory]
     taken = {settings.organ_id, *(body.code for body in directory)}
+    first_guess = FIRST_GUESS if len(found) > 2 else 1  # a lone commune has none to swap with
     numbers = count(1)
     councils = []
     for name, backup in found.items():
@@ -82,15 +84,18 @@ def rebuild_records(
         if not place and (namesake := next((one for one in added if one.name == name), None)):
             level, place = namesake.level, namesake.place
         body = _find(directory, settings.origin(name), backup.title)
+        known = _find(communes_directory, settings.origin(name), backup.title)
         if name == own:
             organ_id = settings.organ_id
         elif body:
             organ_id = body.code
+        elif known and known.code not in taken:
+            organ_id = known.code
         elif namesake and namesake.organ_id not in taken:
             organ_id = namesake.organ_id
         else:
             reserved = taken | {one.organ_id for one in added}
-            generated = (f"{settings.organ_id}.{number:03d}" for number in count(FIRST_GUESS))
+            generated = (f"{settings.organ_id}.{number:03d}" for number in count(first_guess))
             organ_id = next(one for one in generated if one not in reserved)
         taken.add(organ_id)
         has_moved = name != own and body is not None and not body.portal
