@@ -46,8 +46,10 @@ def test_only_the_current_code_opens_the_keys_and_never_a_box(tmp_path):
     assert not recovery.is_printed(folder)
     recovery.save_keys(folder, tmp_path)
     assert refusal(recovery.open_keys, tmp_path, first)[0] == "other_sheet"
-    (sealed,) = tmp_path.glob("nghitruong.keys-*")
+    sealed, copy = tmp_path.glob("nghitruong.keys-*")
     sealed.write_bytes(b"damaged")
+    assert recovery.are_saved(folder, tmp_path)
+    copy.write_bytes(b"damaged")
     assert not recovery.are_saved(folder, tmp_path)
     recovery.save_keys(folder, tmp_path)
     assert set(recovery.open_keys(tmp_path, second)) == {

@@ -139,9 +139,7 @@ def test_a_bad_disk_leaves_no_backup_that_lacks_recordings(data, stick, monkeypa
     assert list_backups(stick) == list((stick / extras.SHARED).iterdir()) == []
 
 
-def test_a_damaged_recording_is_named_and_the_next_move_repairs_it(
-    data, stick, tmp_path, restore
-):
+def test_a_damaged_recording_is_named_and_the_next_move_repairs_it(data, stick, tmp_path, restore):
     done(move(data, stick))
     (stick / extras.SHARED / CLIP).write_bytes(b"clap")
     told = restore(stick, tmp_path / "other")

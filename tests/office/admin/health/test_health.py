@@ -298,9 +298,14 @@ def test_all_is_well_until_the_backup_disk_fills_or_leaves(house, monkeypatch):
         last=Backups(at=house.now),
         printed=True,
         keys_saved=True,
+        encrypted=True,
     )
     monkeypatch.setattr(checks, "backup_status", lambda *_: status)
     assert "Mọi thứ đều ổn" in house.signed_in(ADMIN, Door.DESK).open(PATH).text
+    status = structs.replace(status, unencrypted=3)
+    assert result(house, "backup") == "warning backup_some_readable"
+    status = structs.replace(status, encrypted=False)
+    assert result(house, "backup") == "warning backup_readable"
     status = structs.replace(status, free=1 << 20)
     assert result(house, "backup") == "problem backup_low"
     status = structs.replace(status, plugged=False)
