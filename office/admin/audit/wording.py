@@ -49,7 +49,9 @@ class Wording:
         self._language = language
         self._texts = catalogue(language)
         with office.connect() as connection:
-            self._units = {row.id: row.name for row in connection.execute(select(unit))}
+            self._units: dict[int, str] = {
+                row.id: row.name for row in connection.execute(select(unit))
+            }
             self._holders = {row.id: row.person for row in connection.execute(select(post))}
 
     def action(self, name: str) -> str:

@@ -32,7 +32,7 @@ def check_recordings(installation: Installation) -> Iterator[Finding]:
     elif settings.on_province_server:  # the council has no disk to copy them to
         yield Finding(Status.UNUSED, "recordings_province")
     elif recovery.encrypts_backups(settings.keys_dir):  # a plain copy would undo the encryption
-        waiting = extras.finished_recordings(settings).keys()
+        waiting = set(extras.finished_recordings(settings))
         waiting -= {extra.name for extra in extras.last_included(settings)}
         is_saved = chosen and extras.are_included(settings) and not waiting
         yield ok("recordings_included") if is_saved else warning("recordings_omitted", BACKUPS_PATH)
