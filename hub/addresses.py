@@ -217,6 +217,11 @@ def in_networks(address: str, networks: str) -> bool:
     return any(parsed in network for network in _parse_networks(networks))
 
 
+def covers_internet(networks: str) -> bool:
+    """Return whether a list has a network that is wider than any private one, like `0.0.0.0/0`."""
+    return any(network.prefixlen < 7 for network in _parse_networks(networks))
+
+
 @lru_cache(8)
 def _parse_networks(text: str) -> tuple[IPv4Network | IPv6Network, ...]:
     return tuple(ip_network(item, strict=False) for item in text.replace(",", " ").split())

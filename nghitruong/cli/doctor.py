@@ -7,7 +7,7 @@ import os
 from contextlib import closing, nullcontext, suppress
 from typing import TYPE_CHECKING
 
-from msgspec import convert
+from msgspec import convert, to_builtins
 from sqlalchemy import select
 from sqlalchemy.exc import SQLAlchemyError
 
@@ -27,6 +27,7 @@ from nghitruong.province.settings import FILE as PROVINCE_FILE
 from office.admin.health.checks import CHECKS
 from office.admin.health.findings import Finding, Report, Status, flatten, problem, with_status
 from office.admin.health.installation import Installation
+from office.admin.health.measures import LevelReport, assess_level
 from office.admin.health.runner import TIMEOUT, run_checks
 from office.admin.health.support import support_file
 from office.admin.health.tables import health_problem
@@ -34,6 +35,7 @@ from office.admin.health.tables import health_problem
 if TYPE_CHECKING:
     from argparse import Namespace
     from collections.abc import Iterator
+    from contextlib import AbstractContextManager
     from pathlib import Path
 
     from nghitruong.cli import Subparsers
@@ -59,7 +61,9 @@ def run(arguments: Namespace) -> int:
     with progress.step("health.checking"):
         installation, report = examine(arguments.data)
     with closing(installation):
-        print((format_json if arguments.json else format_text)(installation, report))
+        with _as_database_user(installation.settings):
+            level = assess_level(installation, report)
+        print((format_json if arguments.json else format_text)(installation, report, level))
         if arguments.support:
             arguments.support.write_bytes(support_file(installation, report))
     return PROBLEMS_FOUND if with_status(report, Status.PROBLEM) else 0
@@ -87,8 +91,12 @@ def examine(data: Path) -> tuple[Installation, Report]:
     elif "ports" in names:
         observed += [("ports", finding) for finding in _taken_ports(settings)]
     # Root changes its user to connect. Do that once, because the checks' threads share it.
-    with as_peer_user(settings.database_url) if settings.database_url else nullcontext():
+    with _as_database_user(settings):
         return installation, run_checks(installation, names, observed, TIMEOUT + 2 * SCAN_SECONDS)
+
+
+def _as_database_user(settings: Settings) -> AbstractContextManager[None]:
+    return as_peer_user(settings.database_url) if settings.database_url else nullcontext()
 
 
 def _load(data: Path) -> Settings:
@@ -143,7 +151,7 @@ def _why_unusable(host: str, port: int) -> str:
     return ""
 
 
-def format_json(installation: Installation, report: Report) -> str:
+def format_json(installation: Installation, report: Report, level: LevelReport) -> str:
     checks = [
         {
             "check": name,
@@ -157,11 +165,17 @@ def format_json(installation: Installation, report: Report) -> str:
         for name, finding in flatten(report)
     ]
     healthy = not with_status(report, Status.PROBLEM)
-    result = {"ok": healthy, "running": installation.running, "checks": checks}
+    result = {
+        "ok": healthy,
+        "running": installation.running,
+        "checks": checks,
+        "security_level": level.settings.security_level,
+        "measures": to_builtins(level.measures),
+    }
     return json.dumps(result, ensure_ascii=False)
 
 
-def format_text(installation: Installation, report: Report) -> str:
+def format_text(installation: Installation, report: Report, level: LevelReport) -> str:
     language = installation.language
     origin = installation.settings.public_origins[0]
     lines = []
@@ -176,4 +190,18 @@ def format_text(installation: Installation, report: Report) -> str:
     problems = len(with_status(report, Status.PROBLEM))
     warnings = len(with_status(report, Status.WARNING))
     key = "health.summary" if problems or warnings else "health.all_well"
-    return "\n".join([*lines, "", text(language, key, problems=problems, warnings=warnings)])
+    summary = text(language, key, problems=problems, warnings=warnings)
+    return "\n".join([*lines, "", *_level_lines(level, language), summary])
+
+
+def _level_lines(level: LevelReport, language: str) -> Iterator[str]:
+    settings, measures = level
+    if not measures:
+        return
+    yield text(language, "health.level_heading", level=settings.security_level)
+    for measure in measures:
+        verdict = text(language, f"health.verdict_{measure.verdict}")
+        yield f"[{verdict}] {measure.title} ({measure.source}): {measure.description}"
+        if measure.link:
+            yield f"    {settings.public_origins[0]}{measure.link}"
+    yield from (level.summary(language), text(language, "health.no_certification"), "")

@@ -18,6 +18,7 @@ CONNECTIONS_PATH = f"{PATH}/connections"
 HEALTH_PATH = f"{PATH}/health"
 MODELS_PATH = f"{PATH}/models"
 SETTINGS_PATH = f"{PATH}/settings"
+SECURITY_PATH = f"{SETTINGS_PATH}/security"
 LOG_PATH = "/office/audit"
 SERVER_JOBS_PATH = "/office/jobs/server"
 # The catalogue keys of what the search box finds and the health page links to, by path.

@@ -9,6 +9,7 @@ SLICE = Slice(
     # No second factor: a wrong clock or a full disk would make it fail, and they change no setting.
     pages=[
         Page(PATH, ADMINISTRATOR, get=views.show),
+        Page(f"{PATH}/dossier", ADMINISTRATOR, get=views.download_dossier),
         Page(f"{PATH}/support", ADMINISTRATOR, get=views.download_support_file),
     ],
     today=alerts.today,

@@ -1,30 +1,58 @@
-"""The health page and the support file. The checks are imported on first use."""
+"""The health page, the dossier and the support file. The checks are imported on first use."""
 
 from contextlib import closing, suppress
 
 from sqlalchemy.exc import SQLAlchemyError
 from starlette.responses import Response
 
+from hub.meeting.base import UserError
 from hub.web.requests import PageRequest
 from office.admin.health.alerts import clear_alerts, on_other_hubs
 from office.admin.health.findings import Status, with_status
 from office.admin.log import log_action
-from office.kit.download import download
+from office.kit.download import download, make_file
 from office.kit.rendering import render
+from office.official.files import official_docx
 
 
 def show(request: PageRequest) -> Response:
-    from office.admin.health.runner import check_site
+    from office.admin.health.measures import Verdict, assess_level
+    from office.admin.health.runner import check_site, installation_of
 
-    report = check_site(request.site, request.user.language)
+    language = request.user.language
+    report = check_site(request.site, language)
+    with closing(installation_of(request.site, language)) as installation:
+        level = assess_level(installation, report)
     elsewhere = []
     with suppress(SQLAlchemyError):  # the page must still say that the disk is full
         clear_alerts(request.site, report)
         elsewhere = on_other_hubs(request.site)
     groups = {status: with_status(report, status) for status in Status}
     return render(
-        request, "health/index.html", groups=groups, elsewhere=elsewhere, checked_at=request.now
+        request,
+        "health/index.html",
+        groups=groups,
+        elsewhere=elsewhere,
+        checked_at=request.now,
+        measures=sorted(level.measures, key=lambda measure: list(Verdict).index(measure.verdict)),
+        measures_summary=level.summary(language),
     )
+
+
+def download_dossier(request: PageRequest) -> Response:
+    from office.admin.health.dossier import dossier
+    from office.admin.health.measures import CHECKS_USED, assess_level
+    from office.admin.health.runner import check_site, installation_of
+
+    language = request.user.language
+    with closing(installation_of(request.site, language)) as installation:
+        level = assess_level(installation, check_site(request.site, language, CHECKS_USED))
+        if not level.measures:
+            raise UserError("health.level_needed")
+        paper = dossier(request, installation, level)
+    content = make_file(official_docx, paper)
+    log_action(request, "health.dossier_downloaded")
+    return download(request, content, f"thuyet-minh-cap-do-{request.today}.docx")
 
 
 def download_support_file(request: PageRequest) -> Response:

@@ -7,7 +7,7 @@ from contextlib import closing
 import pytest
 from msgspec import structs
 
-from db.engine import LIVE_FILE, OFFICE_FILE
+from db.engine import LIVE_FILE, OFFICE_FILE, write
 from hub.auth.links import first_administrator
 from hub.settings import load
 from nghitruong.__main__ import main
@@ -15,6 +15,7 @@ from nghitruong.app.application import Application
 from office.admin.health.monitor import HealthMonitor
 from office.documents.pipeline import parts
 from office.kit.database.engine import open_office
+from office.kit.stored_settings import store
 from tests.hub.served import closed_port, plan
 from tests.ports import free_port
 
@@ -104,3 +105,19 @@ def test_on_postgres_it_repeats_what_a_running_hub_sees(tmp_path, postgres, doct
         app.portal_blocked.clear()
         monitor.poll()
         assert doctor(tmp_path) == doctor(tmp_path, status="skipped") == []
+
+
+def test_the_stored_levels_measures_are_printed_and_leave_the_status_alone(hub, doctor, capsys):
+    office = open_office(hub.data)
+    with write(office) as connection:
+        store.save(connection, load(hub.data), {"security_level": "2", "dormant_days": 90})
+    office.dispose()
+    assert doctor(hub.data) == []
+    main(["doctor", "--json", "--data", str(hub.data)])
+    result = json.loads(capsys.readouterr().out)
+    measures = {measure["name"]: measure for measure in result["measures"]}
+    assert result["security_level"] == "2"
+    assert (measures["dormancy"]["verdict"], measures["idle"]["verdict"]) == ("not_met", "met")
+    assert main(["doctor", "--data", str(hub.data)]) == 0
+    printed = capsys.readouterr().out
+    assert all(measure["description"] in printed for measure in measures.values())

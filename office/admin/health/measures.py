@@ -1,0 +1,279 @@
+"""Assess each measure of the chosen security level from the real settings and health checks."""
+
+from __future__ import annotations
+
+import sqlite3
+from collections import Counter
+from contextlib import suppress
+from enum import StrEnum, auto
+from typing import TYPE_CHECKING, NamedTuple
+
+from msgspec import Struct, structs
+from sqlalchemy.exc import SQLAlchemyError
+
+from hub.addresses import covers_internet
+from hub.auth import recovery
+from hub.auth.networks import PRIVATE_NETWORKS
+from hub.auth.policy import password_length, policy_of, weaker_than_level
+from hub.catalogue import text
+from office.admin.audit.forwarding import forwarding_state
+from office.admin.backups.status import BACKUPS_PATH
+from office.admin.health.findings import Status
+from office.admin.health.plain_connections import unencrypted_connections
+from office.admin.pages import CONNECTIONS_PATH, SECURITY_PATH, SETTINGS_PATH
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from hub.settings import Settings
+    from office.admin.health.findings import Report
+    from office.admin.health.installation import Installation
+
+CHECKS_USED = ("database", "files", "backup", "certificate")
+SAVED_BACKUPS = ("backup_ok", "backup_readable", "backup_some_readable")
+
+
+class Verdict(StrEnum):
+    """In the order in which the health page lists them."""
+
+    NOT_MET = auto()
+    COUNCIL = auto()  # the software can neither do it nor see that it is done
+    MET = auto()
+
+
+class Measure(Struct, frozen=True, kw_only=True):
+    """An assessed requirement, in the installation's language."""
+
+    name: str
+    title: str
+    source: str  # the standard or law that asks for it
+    verdict: Verdict
+    description: str
+    link: str  # the page that fixes it, if it is not met
+
+
+class LevelReport(NamedTuple):
+    """The settings in force and their level's measures, which are none without a level."""
+
+    settings: Settings
+    measures: list[Measure]
+
+    def summary(self, language: str) -> str:
+        """Return a sentence that counts the measures of each verdict."""
+        counts = Counter(measure.verdict for measure in self.measures)
+        values = {verdict.value: counts[verdict] for verdict in Verdict}
+        return text(language, "health.level_summary", **values)
+
+
+class Assessment(NamedTuple):
+    verdict: Verdict
+    description: str
+    link: str = ""
+
+
+class Facts(NamedTuple):
+    """What an assessment may read."""
+
+    installation: Installation
+    settings: Settings  # with those stored from the administrator's pages
+    report: Report
+
+    def say(self, code: str, **values: str | int) -> str:
+        return text(self.installation.language, f"health.measure_{code}", **values)
+
+    def met(self, code: str, **values: str | int) -> Assessment:
+        return Assessment(Verdict.MET, self.say(code, **values))
+
+    def not_met(self, code: str, link: str = "", **values: str | int) -> Assessment:
+        return Assessment(Verdict.NOT_MET, self.say(code, **values), link)
+
+    def failed_check(self, name: str, *acceptable: str) -> Assessment | None:
+        """Return the first finding of a health check that is neither good nor acceptable."""
+        for finding in self.report[name]:
+            if finding.status is not Status.OK and finding.code not in acceptable:
+                language = self.installation.language
+                description = f"{finding.message(language)} {finding.cure(language)}".strip()
+                return Assessment(Verdict.NOT_MET, description, finding.link)
+        return None
+
+
+class Requirement(NamedTuple):
+    """A measure, with its clause of TCVN 14423:2026 at each level that asks for it."""
+
+    name: str
+    level_2: str
+    level_3: str
+    assess: Callable[[Facts], Assessment] | None = None  # None: always the council's job
+
+
+def _account_rule(code: str, *names: str) -> Callable[[Facts], Assessment]:
+    """Return an assessment that states the values in force, and names those that are too weak."""
+
+    def assess(facts: Facts) -> Assessment:
+        settings = facts.settings
+        values = structs.asdict(policy_of(settings))
+        description = facts.say(code, password_length=password_length(settings), **values)
+        weaker = [name for name in weaker_than_level(settings) if name in names]
+        if not weaker:
+            return Assessment(Verdict.MET, description)
+        labels = "; ".join(
+            text(facts.installation.language, f"admin.name_{name}") for name in weaker
+        )
+        link = f"{SETTINGS_PATH}/sign_in" if weaker == ["password_length"] else SECURITY_PATH
+        return Assessment(
+            Verdict.NOT_MET, f"{description} {facts.say('weaker', names=labels)}", link
+        )
+
+    return assess
+
+
+def _built_in(code: str) -> Callable[[Facts], Assessment]:
+    """Return the assessment of a measure that no setting turns off."""
+    return lambda facts: facts.met(code)
+
+
+def _second_factor(facts: Facts) -> Assessment:
+    if facts.settings.totp_required:
+        return facts.met("second_factor_on")
+    return facts.not_met("second_factor_off")
+
+
+def _outside_devices(facts: Facts) -> Assessment:
+    networks = facts.settings.council_networks or PRIVATE_NETWORKS
+    if covers_internet(networks):
+        return facts.not_met("too_wide", SECURITY_PATH, networks=networks)
+    return facts.met("outside_devices_on", networks=networks)
+
+
+def _admin_networks(facts: Facts) -> Assessment:
+    networks = facts.settings.admin_networks
+    if not networks:
+        return facts.not_met("admin_networks_off", SECURITY_PATH)
+    if covers_internet(networks):
+        return facts.not_met("too_wide", SECURITY_PATH, networks=networks)
+    return facts.met("admin_networks_on", networks=networks)
+
+
+def _collector(facts: Facts) -> Assessment:
+    installation, settings = facts.installation, facts.settings
+    if facts.failed_check("database"):
+        return facts.not_met("unknown")
+    state = forwarding_state(installation.live, installation.office, settings, installation.now)
+    verdict = Verdict.MET if state == "working" else Verdict.NOT_MET
+    description = facts.say(f"collector_{state}", host=settings.syslog_host)
+    return Assessment(verdict, description, f"{CONNECTIONS_PATH}/syslog")
+
+
+def _transport(facts: Facts) -> Assessment:
+    if not facts.settings.secure:
+        return facts.not_met("transport_off")
+    if names := unencrypted_connections(facts.settings):
+        return facts.not_met("transport_partly", names=", ".join(names))
+    not_our_own = ("certificate_unused", "province", "at_first_start")
+    return facts.failed_check("certificate", *not_our_own) or facts.met("transport_on")
+
+
+def _backups(facts: Facts) -> Assessment:
+    return facts.failed_check("backup", *SAVED_BACKUPS) or facts.met("backups_on")
+
+
+def _encrypted_backups(facts: Facts) -> Assessment:
+    settings = facts.settings
+    if not recovery.encrypts_backups(settings.keys_dir):
+        if settings.on_province_server:
+            return facts.not_met("encrypted_backups_province")
+        return facts.not_met("encrypted_backups_off", BACKUPS_PATH)
+    return facts.failed_check("backup") or facts.met("encrypted_backups_on")
+
+
+def _integrity(facts: Facts) -> Assessment:
+    failed = facts.failed_check("database") or facts.failed_check("files")
+    return failed or facts.met("integrity_on")
+
+
+REQUIREMENTS = (
+    Requirement(
+        "password_strength",
+        "4.6.2.2",
+        "5.6.2.2",
+        _account_rule("password_strength_is", "password_length", "password_kinds"),
+    ),
+    Requirement(
+        "password_age",
+        "4.6.2.2",
+        "5.6.2.2",
+        _account_rule(
+            "password_age_is", "password_days", "admin_password_days", "password_history"
+        ),
+    ),
+    Requirement(
+        "lockout",
+        "4.5.2.2",
+        "5.5.2.2",
+        _account_rule("lockout_is", "lockout_tries", "lockout_minutes"),
+    ),
+    Requirement(
+        "idle",
+        "4.5.2.2",
+        "5.5.2.2",
+        _account_rule("idle_is", "idle_minutes", "admin_confirm_minutes"),
+    ),
+    Requirement("dormancy", "4.6.2.3", "5.6.2.3", _account_rule("dormancy_is", "dormant_days")),
+    Requirement("second_factor", "4.6.2.4", "5.6.2.4", _second_factor),
+    Requirement("outside_devices", "4.6.2.4", "5.6.2.4", _outside_devices),
+    Requirement("admin_networks", "4.12.2.4", "5.12.2", _admin_networks),
+    Requirement("roles", "4.6.2.4", "5.6.2.4", _built_in("roles_on")),
+    Requirement("audit_log", "4.8.2.1", "5.8.2.1", _built_in("audit_log_on")),
+    Requirement("collector", "", "5.8.2.1", _collector),
+    Requirement("transport", "4.5.2.1", "5.4.2.4", _transport),
+    Requirement("integrity", "", "5.4.2", _integrity),
+    Requirement("backups", "4.11.2", "5.11.2", _backups),
+    Requirement("encrypted_backups", "", "5.11.2", _encrypted_backups),
+    Requirement("backup_copies", "4.11.2", "5.11.2"),
+    Requirement("disk_encryption", "4.4.2.4", "5.4.2.4"),
+    Requirement("time_server", "4.8.2.1", "5.8.2.1"),
+    Requirement("reviews", "4.6.2.1, 4.8.2.1", "5.6.2.1, 5.8.2.1"),
+    Requirement("vulnerabilities", "4.7", "5.7, 5.17"),
+    Requirement("devices", "4.2, 4.3, 4.5, 4.9, 4.10", "5.2, 5.3, 5.5, 5.9, 5.10"),
+    Requirement("network", "4.12", "5.12"),
+    Requirement("redundancy", "", "5.12.2.2"),
+    Requirement("monitoring", "", "5.13, 5.18"),
+    Requirement("incidents", "4.15", "5.16"),
+    Requirement("policies", "4.1, 4.4, 4.13, 4.14", "5.1, 5.4, 5.14, 5.15"),
+)
+
+
+def assess_level(installation: Installation, report: Report) -> LevelReport:
+    """Assess the chosen level's measures. The report must hold the results of `CHECKS_USED`."""
+    settings = installation.settings
+    if not any(finding.is_bad for finding in report["database"]):  # it might never answer
+        with suppress(SQLAlchemyError, sqlite3.Error):
+            settings = installation.effective_settings()
+    if not settings.has_security_level:
+        return LevelReport(settings, [])
+    facts = Facts(installation, settings, report)
+    measures = []
+    for requirement in REQUIREMENTS:
+        clause = requirement.level_3 if settings.security_level == "3" else requirement.level_2
+        if not clause:
+            continue
+        verdict, description, link = _assess(requirement, facts)
+        measure = Measure(
+            name=requirement.name,
+            title=facts.say(requirement.name),
+            source=facts.say("source", clause=clause),
+            verdict=verdict,
+            description=description,
+            link=link if verdict is Verdict.NOT_MET else "",
+        )
+        measures.append(measure)
+    return LevelReport(settings, measures)
+
+
+def _assess(requirement: Requirement, facts: Facts) -> Assessment:
+    if requirement.assess is None:
+        return Assessment(Verdict.COUNCIL, facts.say(f"{requirement.name}_job"))
+    try:
+        return requirement.assess(facts)
+    except (SQLAlchemyError, sqlite3.Error, OSError):
+        return facts.not_met("unknown")
