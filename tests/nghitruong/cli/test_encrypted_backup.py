@@ -216,3 +216,25 @@ def test_a_restore_names_the_erasures_that_it_undoes(data, stick, code, restore)
     back_up(data, stick)
     assert warning in restore(first, code).stderr
     done(restore(stick, code))
+
+
+def test_a_postgresql_dump_is_encrypted_and_restores_into_both_databases(
+    data, stick, code, restore, postgres, tmp_path, monkeypatch
+):
+    first, second = postgres.new_database("first"), postgres.new_database("second")
+    before = everything(data)
+    done(asked("copy", data, first))
+    cluster = tmp_path / "cluster"
+    shutil.copytree(data / "keys", cluster / "keys")
+    recovery.start_encrypting(cluster / "keys")
+    for _ in range(2):
+        done(asked("backup", "--data", cluster, stick, DATABASE_URL=first))
+    assert readable(stick) == []
+    assert not any(backups.DUMP_BEGINS in file.read_bytes() for file in files_in(stick))
+
+    done(restore(backups.list_backups(stick)[0].path, code))
+    assert everything(tmp_path / "new") == before
+    assert stored(tmp_path / "new") == stored(data)
+    monkeypatch.setattr("sys.stdin", io.StringIO(code))
+    done(asked("restore", stick, "--keys", "--data", tmp_path / "bare", DATABASE_URL=second))
+    assert everything(tmp_path / "bare", second) == before
