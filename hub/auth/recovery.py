@@ -99,7 +99,7 @@ def encrypt_once_printed(keys_dir: Path) -> None:
 
 
 def start_encrypting(keys_dir: Path) -> None:
-    """The caller must know that a code on paper opens these keys."""
+    """Encrypt every later backup. The caller must know that a code on paper opens these keys."""
     keys.write_private(keys_dir / ENCRYPTS_FILE, b"")
     (keys_dir / WILL_ENCRYPT_FILE).unlink(missing_ok=True)
 

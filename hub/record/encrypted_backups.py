@@ -179,7 +179,10 @@ class EncryptedFolder:
         return tree
 
     def _earlier_extras(self, backup: Path) -> dict[str, Tree]:
-        """Hourly backups may follow a move's, and then bring its recordings."""
+        """Return the list of recordings of the last move before this backup.
+
+        Hourly backups may follow a move's, and then bring its recordings.
+        """
         paths = [known.path for known in backups.list_backups(self._folder)]
         for path in reversed(paths[: paths.index(backup)] if backup in paths else []):
             manifest = self.manifest(path)

@@ -98,7 +98,10 @@ class EncryptedFiles:
             file.unlink(missing_ok=True)
 
     def _secret(self, file: Path) -> bytes:
-        """Each file has a key of its own, so that none can stand in for another."""
+        """Return a file's key.
+
+        Each file has a key of its own, so that none can stand in for another.
+        """
         return self._key.digest("file", file.name.encode())
 
 

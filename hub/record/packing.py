@@ -133,7 +133,7 @@ def unpacked(backup: Path, key: Key | None = None, *, repair: bool = False) -> I
 
 
 def _can_repair(backup: Path) -> bool:
-    """One changed page is damage. More may be work that somebody has done in the backup."""
+    """Return whether exactly one page differs. More may be somebody's work, and not damage."""
     manifest = _read_manifest(backup)
     if not manifest:
         return False

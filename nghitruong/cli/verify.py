@@ -76,7 +76,10 @@ def verify_all(data: Path) -> tuple[dict[int, VerifiedSession], VerifiedOffice]:
 
 
 def ask_for_code() -> str:
-    """The code is no argument, which would stay in the shell's history."""
+    """Read the recovery code from the terminal.
+
+    The code is no argument, which would stay in the shell's history.
+    """
     prompt = text(terminal_language(), "backups.code") + ": "
     return recovery.parse_code(getpass(prompt) if sys.stdin.isatty() else sys.stdin.readline())
 

@@ -166,7 +166,10 @@ def _review(
 def _hand_over(
     request: PageRequest, who: str, *, former_roles: frozenset[Role] = frozenset()
 ) -> None:
-    """If the office's database fails, what is left stays on the person's page of holdings."""
+    """Hand over what an account holds.
+
+    If the office's database fails, what is left stays on the person's page of holdings.
+    """
     try:
         with change(request.site.office, request.acting_user, request.now) as tx:
             tx.request = request

@@ -64,7 +64,10 @@ def _copied(connection: Connection, departure: Departure) -> Iterator[Held]:
 
 
 def _mailed(connection: Connection, departure: Departure) -> Iterator[Held]:
-    """An address that is also the body's own stays in use."""
+    """Yield the links that were mailed to the leaver.
+
+    An address that is also the body's own stays in use.
+    """
     address = connection.scalar(select(mailbox.c.address).filter_by(person=departure.person))
     left = {post.unit_name for post in departure.before.posts if post.unit in departure.left_units}
     for links in _kinds().values() if address else ():

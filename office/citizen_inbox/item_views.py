@@ -149,7 +149,10 @@ def _act(request: PageRequest) -> bool:
 
 
 def _may_send(connection: Connection, request: PageRequest, item: Row[Any], form: Form) -> bool:
-    """A denouncer's name is flagged like any other, or the warning would confirm a guess."""
+    """Return whether a reply has nothing flagged, or is confirmed.
+
+    A denouncer's name is flagged like any other, or the warning would confirm a guess.
+    """
     if not isinstance(form, ReplyForm):
         return True
     protected = queries.protected_writer(connection, item)

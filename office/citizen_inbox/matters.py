@@ -117,7 +117,10 @@ def _reporter(connection: Connection, settings: Settings, id: int) -> Reader:
 
 
 def _is_same(one: Writer, other: Writer) -> bool:
-    """A name alone is not enough: anybody can send something under another's name."""
+    """Return whether two writers have the same name and contacts.
+
+    A name alone is not enough: anybody can send something under another's name.
+    """
     return (one.name, one.phone, one.email) == (other.name, other.phone, other.email)
 
 

@@ -153,7 +153,10 @@ def mask_matter(tx: Change, settings: Settings, matter: Matter, mask: Mask) -> N
 
 
 def _rows_ever(connection: Connection, column: Column[Any], ids: Collection[object]) -> list[int]:
-    """An undo deletes a row, but the change log keeps its words."""
+    """Return the ids of the matching rows, deleted ones too.
+
+    An undo deletes a row, but the change log keeps its words.
+    """
     if not ids:
         return []
     found = set(connection.scalars(select(column.table.c.id).where(column.in_(ids))))
@@ -186,7 +189,10 @@ def _sealed(seal: Key, sealed: bytes, mask: Mask) -> bytes:
 
 
 def _mask_notices(connection: Connection, codes: Collection[str], mask: Mask) -> None:
-    """Notices and queued mails quote a text beside the code of what they are about."""
+    """Mask the texts in notices and queued mails about these codes.
+
+    Notices and queued mails quote a text beside the code of what they are about.
+    """
 
     def masked(facts: dict[str, Any]) -> dict[str, Any]:
         return facts | {name: mask(str(facts[name])) for name in _QUOTED_FACTS if name in facts}
@@ -199,7 +205,10 @@ def _mask_notices(connection: Connection, codes: Collection[str], mask: Mask) ->
 
 
 def _is_in_an_answer(connection: Connection, sender: Writer) -> bool:
-    """Only a whole name counts: two syllables may be an ordinary word."""
+    """Return whether any answer names the sender.
+
+    Only a whole name counts: two syllables may be an ordinary word.
+    """
     names = [fold(name) for name in names_of(sender) if name.count(" ") > 1]
     texts = map(fold, connection.scalars(_ANSWERS).all()) if names else ()
     return any(name in text for text in texts for name in names)

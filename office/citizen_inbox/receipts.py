@@ -55,7 +55,10 @@ def checked_status(reader: Reader, status: Status) -> Status:
 
 
 def checked_case(reader: Reader, case: PublicCase) -> PublicCase:
-    """The centre has confirmed the texts of a public case, but not those of a private one."""
+    """Return a case with its texts masked for this reader.
+
+    The centre has confirmed the texts of a public case, but not those of a private one.
+    """
     checked = partial(reader.checked, cleared=case.public)
     given = (replace(it, text=checked(it.text), team=checked(it.team)) for it in case.answers)
     return replace(case, title=checked(case.title), text=checked(case.text), answers=tuple(given))

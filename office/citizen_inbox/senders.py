@@ -80,7 +80,10 @@ def letter_entered(tx: Change, settings: Settings, letter: int) -> None:
 def _mask_denouncers(
     tx: Change, settings: Settings, letter: RowMapping, sent: origins.Origins
 ) -> None:
-    """The petitions that were merged with theirs or repeat it go on, and may name them."""
+    """Mask a letter's senders in the related matters.
+
+    The petitions that were merged with theirs or repeat it go on, and may name them.
+    """
     connection = tx.connection
     matter = matters.around(connection, petitions_behind(connection, letter["id"]), sent.cases)
     theirs = matters.Matter(set(), set(), set(sent.submissions), set())

@@ -12,7 +12,10 @@ from office.kit.holdings import Departure, Held, Holding
 
 
 def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
-    """Whoever gave the disputed answer may not answer again, so the Office names the next one."""
+    """Yield the open cases that the leaver handles.
+
+    Whoever gave the disputed answer may not answer again, so the Office names the next one.
+    """
     query = select(cases).where(cases.c.person == departure.person, cases.c.state.in_(OPEN))
     for row in connection.execute(query.order_by(cases.c.id)).all():
         yield Held(

@@ -23,7 +23,10 @@ if TYPE_CHECKING:
 
 
 def others_of(request: PageRequest, name: str) -> list[Match] | None:
-    """A denunciation is never listed and gets no list, since either would point at its sender."""
+    """Return the sender's other submissions, or None.
+
+    A denunciation is never listed and gets no list, since either would point at its sender.
+    """
     settings = request.site.auth.settings
     with request.site.office.connect() as connection:
         subject = subjects.load(connection, name)
@@ -44,7 +47,10 @@ def _may_be_protected(connection: Connection, subject: Subject) -> bool:
 
 
 def _submitted_as(connection: Connection, subject: Subject) -> list[str]:
-    """Erasing a report's first reporter also erases the submission that it was made from."""
+    """Return the submissions from which a report was made.
+
+    Erasing a report's first reporter also erases the submission that it was made from.
+    """
     if subject.kind == subjects.SUBMISSION:
         return []
     row = cases.read(connection, subject.id, reporters)

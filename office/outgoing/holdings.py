@@ -16,7 +16,10 @@ from office.registers.books import OUT
 
 
 def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
-    """Who keeps some duty may still have to sign, as an outgoing chair signs the last minutes."""
+    """Yield the papers that wait for the leaver's signature.
+
+    Who keeps some duty may still have to sign, as an outgoing chair signs the last minutes.
+    """
     request = departure.request
     unsigned = select(signers.c.outgoing).filter_by(person=departure.person, signed_at=None)
     query = select(outgoing, hidden(request).label("is_hidden")).order_by(outgoing.c.id)

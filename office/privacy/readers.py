@@ -45,7 +45,10 @@ class Reader(Struct, frozen=True):
         return _masked(parts, foreign)
 
     def _is_own_illness(self, parts: Sequence[Segment], at: int) -> bool:
-        """Among several senders, an illness is the reader's only if its sentence names them."""
+        """Return whether a flagged illness is the reader's own.
+
+        Among several senders, an illness is the reader's only if its sentence names them.
+        """
         before = "".join(part.text for part in parts[:at])
         sentence = _SENTENCE_END.split(before)[-1]
         is_alone = bool(self.words) and not self.others

@@ -46,7 +46,10 @@ def _reads(actor: Actor) -> bool:
 def _held(
     departure: Departure, task: RowMapping, able: tuple[str, ...], heir: str, *, lost: bool
 ) -> Held:
-    """Somebody who may not read a task sees only its code, and cannot give it to anybody else."""
+    """Describe a task for the hand-over.
+
+    Somebody who may not read a task sees only its code, and cannot give it to anybody else.
+    """
     id = str(task["id"])
     if not may(actor_of(departure.request), READ, task):
         return Held(

@@ -116,7 +116,10 @@ def _empty(
 
 
 def _send_elsewhere(tx: Change, case: RowMapping, form: forms.ElsewhereForm) -> None:
-    """The reporter reads this unmasked, since it often gives an authority's number or address."""
+    """Reject a report, and say where to turn instead.
+
+    The reporter reads this unmasked, since it often gives an authority's number or address.
+    """
     if not is_confirmed([form.where_to.data], form.ask.form):
         raise UserError("privacy.unconfirmed_answer")
     dispatch.reject(tx, case["id"], form.reason.data, form.where_to.data)

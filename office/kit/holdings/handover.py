@@ -177,7 +177,10 @@ def _can_act(holding: Holding) -> bool:
 
 
 def _is_later(departure: Departure) -> bool:
-    """Somebody whose last day is today hands over now."""
+    """Return whether the hand-over waits for a later day.
+
+    Somebody whose last day is today hands over now.
+    """
     return departure.day > departure.request.today + timedelta(days=1)
 
 

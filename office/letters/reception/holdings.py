@@ -15,7 +15,10 @@ from office.session.membership.queries import council_on
 
 
 def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
-    """Citizens may have booked a day, so it gets another host and is not cancelled."""
+    """Yield the coming reception days that the leaver hosts.
+
+    Citizens may have booked a day, so it gets another host and is not cancelled.
+    """
     query = select(days).filter_by(person=departure.person, cancelled=False)
     query = query.where(days.c.day > departure.request.today, days.c.day >= departure.day)
     rows = connection.execute(query.order_by(days.c.day, days.c.id)).all()
