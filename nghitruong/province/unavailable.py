@@ -51,7 +51,7 @@ def unavailable_application(province: Province) -> Starlette:
             "unavailable.html",
             settings.language,
             503 if council else 404,
-            reason=reason,
+            message=text(settings.language, reason),
             english=text("en", reason),
             title=(council or province.own).record.title,
             portal="" if council is province.own else settings.origin(province.own.record.name),
