@@ -8,6 +8,7 @@ from fontTools.subset import Subsetter
 from fontTools.ttLib import TTFont
 from fpdf.fonts import TTFFont
 from httpx import Client
+from httpx2 import Client as ProductClient
 from openpyxl import Workbook
 from openpyxl.reader.excel import ExcelReader
 from psycopg import Cursor
@@ -25,6 +26,8 @@ SELF_CONTAINED = (
     (Connection, "scalar"),
     (Client, "send"),
     (Client, "build_request"),
+    (ProductClient, "send"),
+    (ProductClient, "build_request"),
     (Workbook, "save"),
     (ExcelReader, "read"),
     (Cursor, "execute"),  # but for a notice, which the product only heeds at COMMIT

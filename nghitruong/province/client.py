@@ -8,7 +8,7 @@ import socket
 import time
 from typing import TYPE_CHECKING
 
-import httpx
+import httpx2
 import msgspec
 
 from hub import progress
@@ -81,18 +81,18 @@ class ProvinceClient:
         return is_bare or is_locked(settings.folder)
 
     def _request(self, method: str, path: str, content: bytes | None = None) -> bytes:
-        transport = httpx.HTTPTransport(uds=str(self._settings.control_socket), verify=False)
+        transport = httpx2.HTTPTransport(uds=str(self._settings.control_socket), verify=False)
         params = {"language": self._language}
         not_running = UserError("province.not_running", folder=str(self._settings.folder))
         if not self._wait_for_start():
             raise not_running
         try:
-            with httpx.Client(transport=transport, timeout=TIMEOUT_SECONDS) as client:
+            with httpx2.Client(transport=transport, timeout=TIMEOUT_SECONDS) as client:
                 url = f"http://province{path}"
                 answer = client.request(method, url, params=params, content=content)
-        except httpx.TransportError as error:
+        except httpx2.TransportError as error:
             raise not_running from error
-        if answer.status_code == httpx.codes.CONFLICT:
+        if answer.status_code == httpx2.codes.CONFLICT:
             raise UserError(answer.text)
         if answer.is_error:
             raise UserError("province.bad_form")

@@ -19,7 +19,7 @@ from office.ml_models.files import MAX_MEGABYTES, Progress, require_space
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    import httpx
+    import httpx2
 
     from hub.settings import Settings
     from office.ml_models.choices import Choice
@@ -100,7 +100,9 @@ def _verify(file: RemoteFile) -> None:
 
 
 @contextmanager
-def _open(method: str, url: str, headers: dict[str, str] | None = None) -> Iterator[httpx.Response]:
+def _open(
+    method: str, url: str, headers: dict[str, str] | None = None
+) -> Iterator[httpx2.Response]:
     """Unlike a service's, these requests hold no secret, so they may follow redirects."""
     try:
         with http.stream(
@@ -113,7 +115,7 @@ def _open(method: str, url: str, headers: dict[str, str] | None = None) -> Itera
         raise (Retry if error.temporary else UserError)(reason, **error.values) from None
 
 
-def _check_status(response: httpx.Response) -> None:
+def _check_status(response: httpx2.Response) -> None:
     status = response.status_code
     if status >= 500 or status in (408, 429):
         raise Retry("connections.unavailable", status=status, answer="")

@@ -10,7 +10,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
     from pathlib import Path
 
-CALLS = re.compile(r"AsyncClient|httpx\.(AsyncClient|Client|get|head|post|put|request|stream)")
+CALLS = re.compile(r"AsyncClient|httpx2?\.(AsyncClient|Client|get|head|post|put|request|stream)")
 
 
 def problems(root: Path, sources: list[str]) -> Iterator[str]:

@@ -13,7 +13,7 @@ from io import BytesIO
 from time import monotonic
 from typing import IO, Any, TypeVar, overload
 
-import httpx
+import httpx2
 import msgspec
 
 from hub.addresses import LOOPBACK
@@ -26,7 +26,7 @@ CONNECT_SECONDS = 10.0
 TIMEOUT = 30.0
 LIMIT = 1 << 20
 
-for _name in ("httpx", "httpcore"):  # they log URLs and headers, which may hold secrets
+for _name in ("httpx2", "httpcore2"):  # they log URLs and headers, which may hold secrets
     logging.getLogger(_name).setLevel(logging.WARNING)
 
 
@@ -34,7 +34,7 @@ class Reply(msgspec.Struct, frozen=True):
     """A complete response of any status but a redirect."""
 
     status: int
-    headers: httpx.Headers
+    headers: httpx2.Headers
     content: bytes  # empty if it was written to `into`
     secrets: tuple[str, ...] = ()
 
@@ -97,7 +97,7 @@ def request(
     into: IO[bytes] | None = None,
     **options: Any,
 ) -> Reply:
-    """Send one request. `options` are httpx's: `params`, `content`, `data`, `json`, `auth` ….
+    """Send one request. `options` are httpx2's: `params`, `content`, `data`, `json`, `auth` ….
 
     `timeout` limits each wait, and ten times as much the whole body. A 2xx body goes to `into`
     if that is given. `secrets` and the Authorization header are kept out of errors.
@@ -119,24 +119,24 @@ def request(
 @contextmanager
 def stream(
     method: str, url: str, *, allow_http: bool = False, timeout: float = TIMEOUT, **options: Any
-) -> Iterator[httpx.Response]:
+) -> Iterator[httpx2.Response]:
     """Yield a response whose body is unread. The caller must limit its size."""
     host = _checked_host(url, allow_http)
     try:
         # A compressed body could exceed the limit before it is counted.
         with (
-            httpx.Client(
+            httpx2.Client(
                 headers={"Accept-Encoding": "identity", "User-Agent": "nghitruong"},
                 verify=_tls_context(),
                 trust_env=host not in LOOPBACK,
-                timeout=httpx.Timeout(timeout, connect=min(timeout, CONNECT_SECONDS)),
+                timeout=httpx2.Timeout(timeout, connect=min(timeout, CONNECT_SECONDS)),
             ) as client,
             client.stream(method, url.strip(), **options) as response,
         ):
             yield response
-    except (httpx.LocalProtocolError, UnicodeError):
+    except (httpx2.LocalProtocolError, UnicodeError):
         raise ServiceError("connections.bad_characters") from None
-    except httpx.HTTPError as error:
+    except httpx2.HTTPError as error:
         raise _explain(error, host) from None
 
 
@@ -147,9 +147,9 @@ def join_url(base: str, path: str) -> str:
 
 def _checked_host(url: str, allow_http: bool) -> str:
     try:
-        parsed = httpx.URL(url.strip())
+        parsed = httpx2.URL(url.strip())
         host = parsed.host
-    except (httpx.InvalidURL, ValueError):
+    except (httpx2.InvalidURL, ValueError):
         raise ServiceError("connections.bad_url") from None
     if parsed.scheme not in ("http", "https") or not host or (parsed.port or 0) > 65_535:
         raise ServiceError("connections.bad_url")
@@ -158,23 +158,23 @@ def _checked_host(url: str, allow_http: bool) -> str:
     return host
 
 
-def _read(response: httpx.Response, limit: int, deadline: float) -> Iterator[bytes]:
+def _read(response: httpx2.Response, limit: int, deadline: float) -> Iterator[bytes]:
     size = 0
     for chunk in response.iter_raw():
         size += len(chunk)
         if size > limit:
             raise ServiceError("connections.too_large", maybe_done=True)
         if monotonic() > deadline:
-            raise httpx.ReadTimeout("the body is too slow")
+            raise httpx2.ReadTimeout("the body is too slow")
         yield chunk
 
 
-def _explain(error: httpx.HTTPError, host: str) -> ServiceError:
-    if isinstance(error, httpx.ConnectError | httpx.ConnectTimeout | httpx.ProxyError):
+def _explain(error: httpx2.HTTPError, host: str) -> ServiceError:
+    if isinstance(error, httpx2.ConnectError | httpx2.ConnectTimeout | httpx2.ProxyError):
         return ServiceError(
             _connect_reason(error), certificate_fault(error), temporary=True, host=host
         )
-    timed_out = isinstance(error, httpx.TimeoutException)
+    timed_out = isinstance(error, httpx2.TimeoutException)
     reason = "connections.timeout" if timed_out else "connections.interrupted"
     return ServiceError(reason, temporary=True, maybe_done=True, host=host)
 

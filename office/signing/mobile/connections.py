@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 
 def open_service(name: str, settings: Settings, user_id: str) -> Service:
-    from office.signing.mobile.mysign import MySign  # httpx is slow to import
+    from office.signing.mobile.mysign import MySign  # httpx2 is slow to import
     from office.signing.mobile.smartca import SmartCA
 
     if not is_set_up(name, settings):

@@ -48,11 +48,11 @@ class SimulatedPlugin:
         socket.send(self.answer(path, str(socket.recv(TIMEOUT))))
 
     def answer(self, path: str, message: str) -> str:
-        import httpx
+        import httpx2
 
         try:
             return json.dumps({"Status": 0, "Message": "", **self._call(path, message)})
-        except (ValueError, KeyError, TypeError, httpx.HTTPError) as error:
+        except (ValueError, KeyError, TypeError, httpx2.HTTPError) as error:
             return json.dumps({"Status": 1, "Message": str(error)})
 
     def sign_file(self, pdf: bytes, number: str = "", day: str = "") -> bytes:
@@ -121,11 +121,11 @@ class SimulatedPlugin:
 
 
 def _http(method: str, url: str, **options: Any) -> bytes:
-    import httpx
+    import httpx2
 
     if not re.match(f"{LOCAL}/", url):
         raise ValueError("not an absolute URL on this machine")
-    response = httpx.request(method, url, timeout=TIMEOUT, trust_env=False, **options)
+    response = httpx2.request(method, url, timeout=TIMEOUT, trust_env=False, **options)
     return response.raise_for_status().content
 
 
