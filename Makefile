@@ -1,5 +1,5 @@
 # `make demo` needs Python 3.11 or newer with pip and venv, git and make; everything else it brings.
-.PHONY: demo province cluster package test test-all check soak docs pictures lock fix clean
+.PHONY: demo province cluster package test test-all check soak docs pictures lock audit fix clean
 SHELL = /bin/sh
 
 demo: ## serve a demonstration council on this machine; ARGS="--host 0.0.0.0 --port 8000" changes the address
@@ -50,6 +50,10 @@ pictures: ## the manual's pictures, taken anew of the real screens; ARGS="desk-b
 lock: ## resolve all dependencies again and rewrite the lock files
 	@scripts/install dev
 	@scripts/lock
+
+audit: ## check the lock files against the databases of known vulnerabilities
+	@scripts/install dev
+	@.venv/bin/python -m scripts.audit $(ARGS)
 
 fix: ## format the code, apply the linters' fixes and rewrite the generated files
 	@scripts/install dev

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import json
 import os
 import platform
 import shutil
@@ -16,9 +17,12 @@ from string import Template
 from packaging.requirements import Requirement
 from packaging.utils import parse_wheel_filename
 
+from scripts.components import bill_of_materials, locked
+
 ROOT = Path(__file__).resolve().parents[1]
 DEBIAN = ROOT / "deploy/debian"
 LIBRARY = "usr/lib/nghitruong"
+COMPONENTS = "usr/share/doc/nghitruong/nghitruong.cdx.json"
 PYTHONS = (11, 12, 13, 14)  # Debian 12, Ubuntu 24.04, Debian 13, Ubuntu 26.04
 GLIBC = 36  # of Debian 12, the oldest of them
 SECONDS = 1800
@@ -47,17 +51,6 @@ def run(*command: str | Path) -> str:
 
 def pip(*arguments: str | Path) -> None:
     run(sys.executable, "-m", "pip", "--disable-pip-version-check", "--quiet", *arguments)
-
-
-def read_lock(name: str) -> list[str]:
-    """Return the entries of a lock file, each on one line."""
-    return (ROOT / "requirements" / name).read_text("utf-8").replace("\\\n", "").splitlines()
-
-
-def locked() -> list[str]:
-    """Return what the package installs. It brings pip, which a desktop's Python lacks."""
-    installer = [entry for entry in read_lock("dev.txt") if entry.startswith("pip==")]
-    return read_lock("token.txt") + installer
 
 
 def entries_for(minor: int, lock: list[str], wheels: list[str]) -> list[str]:
@@ -116,6 +109,12 @@ def add_program(tree: Path) -> str:
     return str(parse_wheel_filename(wheel.name)[1])
 
 
+def add_components(tree: Path, version: str) -> None:
+    """Add the CycloneDX list of components."""
+    (tree / COMPONENTS).parent.mkdir(parents=True, exist_ok=True)
+    (tree / COMPONENTS).write_text(json.dumps(bill_of_materials(version), indent=1), "utf-8")
+
+
 def add_files(tree: Path) -> None:
     """Add units and scripts. Only tracked files go in: `deploy/.env` holds secrets."""
     tracked = run("git", "ls-files", "deploy", ":!deploy/debian").splitlines()
@@ -149,6 +148,7 @@ def build(folder: Path) -> Path:
     with tempfile.TemporaryDirectory() as scratch:
         tree = Path(scratch)
         version = f"{add_program(tree)}+{commit}"
+        add_components(tree, version)
         add_files(tree)
         control = Template((DEBIAN / "control").read_text("utf-8")).substitute(
             version=version,

@@ -177,6 +177,7 @@ LEFT_OUT = {
         "make test": "what every change is tried with",
         "make test-all": "what every change is tried with",
         "make soak": "is what runs this",
+        "make audit": "asks databases on the Internet; tests/scripts/test_audit.py plays them",
         "make lock": "resolves all dependencies anew: what comes of it depends on the day",
     },
     "docs/contribute/reliability.md": {
