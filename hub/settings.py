@@ -245,6 +245,7 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     wrong_per_account_hour: PositiveInt = 30
     asks_per_address_minute: PositiveInt = 240
     codes_per_desk_minute: PositiveInt = 10
+    transports: Literal["aiofastnet", "standard"] = "aiofastnet"
     body_limit: Bytes = 64 * 1024
     upload_limit: Bytes = 32 * 1024 * 1024
 
@@ -294,6 +295,12 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     def has_security_level(self) -> bool:
         """Whether a security level is chosen."""
         return self.security_level != "none"
+
+    @property
+    def redis_is_private(self) -> bool:
+        """Whether nothing for Redis crosses a network unencrypted."""
+        address = urlsplit(self.redis_url)
+        return address.scheme != "redis" or address.hostname in LOOPBACK
 
     @property
     def feeds(self) -> bool:

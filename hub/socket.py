@@ -74,7 +74,7 @@ class LiveProtocol(WebSocketsSansIOProtocol):
         super().connection_made(transport)
         self.transport.set_write_buffer_limits(high=HIGH_WATER)
         # We write only bytes, on the loop. Checking that shows with a thousand screens.
-        self.pipe = SimpleNamespace(write=cast("Any", transport).write_nocheck)
+        self.pipe = SimpleNamespace(write=getattr(transport, "write_nocheck", self.transport.write))
         sock = cast("sockets.socket | None", transport.get_extra_info("socket"))
         if sock is not None:
             sock.setsockopt(sockets.SOL_SOCKET, sockets.SO_SNDBUF, KERNEL_BUFFER)

@@ -2,6 +2,7 @@
 
 Those call OpenSSL directly, and Python's SNI callback would crash in their handshake. So the
 listener reads the server name beforehand, and picks the TLS context for it.
+The setting `transports` returns to the event loop's own, and then aiofastnet is not loaded.
 """
 
 from __future__ import annotations
@@ -10,9 +11,8 @@ import asyncio
 import logging
 import socket
 import ssl
+from functools import partial
 from typing import TYPE_CHECKING, Any
-
-import aiofastnet
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
@@ -36,12 +36,19 @@ class Listener:
         backlog: int,
         create_protocol: Callable[[], asyncio.BaseProtocol],
         choose_context: ChooseContext | None = None,
+        *,
+        standard: bool = False,
     ) -> None:
         self.connecting: set[asyncio.Task[None]] = set()
         self._socket = sock
         self._create_protocol = create_protocol
         self._choose_context = choose_context
         self._loop = asyncio.get_running_loop()
+        self._attach = (
+            self._loop.connect_accepted_socket
+            if standard
+            else _fast(self._loop, bool(choose_context))
+        )
         self._closed = False
         self._loop.set_exception_handler(_report_error)
         sock.setblocking(False)
@@ -79,14 +86,11 @@ class Listener:
     async def _connect(self, sock: socket.socket) -> None:
         try:
             context = await self._prepare(sock)
-            await aiofastnet.connect_accepted_socket(
-                self._loop,
+            await self._attach(
                 self._create_protocol,
                 sock,
                 ssl=context,
                 ssl_handshake_timeout=HANDSHAKE_SECONDS if context else None,
-                ssl_incoming_bio_size=RECORD_BYTES if context else None,
-                ssl_outgoing_bio_size=RECORD_BYTES if context else None,
             )
         except OSError as error:  # the client has left, or does not trust the certificate
             log.debug("a handshake failed: %s", type(error).__name__)
@@ -100,6 +104,19 @@ class Listener:
         except BaseException:
             sock.close()  # no transport owns it yet
             raise
+
+
+def _fast(loop: asyncio.AbstractEventLoop, tls: bool) -> Callable[..., Awaitable[object]]:
+    """Return aiofastnet's counterpart of the loop's `connect_accepted_socket`."""
+    import aiofastnet
+
+    size = RECORD_BYTES if tls else None
+    return partial(
+        aiofastnet.connect_accepted_socket,
+        loop,
+        ssl_incoming_bio_size=size,
+        ssl_outgoing_bio_size=size,
+    )
 
 
 def _report_error(loop: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:

@@ -72,8 +72,10 @@ class Server(uvicorn.Server):
         reachable: AddressMonitor,
         ready: Callable[[], None],
         moved: Callable[[], None],
+        transports: str = "aiofastnet",
     ) -> None:
         super().__init__(config)
+        self._standard = transports == "standard"
         self._reachable = reachable
         self._ready = ready
         self._moved = moved
@@ -89,7 +91,10 @@ class Server(uvicorn.Server):
             sockets = sockets or bind_sockets(config.host, config.port)
             await super().startup(sockets=[])
             self._listeners = [
-                Listener(sock, config.backlog, self._create_protocol, choose) for sock in sockets
+                Listener(
+                    sock, config.backlog, self._create_protocol, choose, standard=self._standard
+                )
+                for sock in sockets
             ]
         except OSError as error:
             log.error("nobody can be served there: %s", error.strerror)
@@ -161,7 +166,13 @@ def create_server(
     reachable = AddressMonitor(application.settings, authority, recorded)
     files = tls_options(reachable)
     options = listen_options(application.settings, application.figures.refused)
-    instance = Server(uvicorn.Config(app, **options, **OPTIONS, **files), reachable, ready, moved)
+    instance = Server(
+        uvicorn.Config(app, **options, **OPTIONS, **files),
+        reachable,
+        ready,
+        moved,
+        application.settings.transports,
+    )
     instance.load_pages = app.pages_loaded
     application.office_importable.clear()
     return instance

@@ -71,7 +71,9 @@ def portal_server(
     options = OPTIONS | listen_options(settings, Counter(), BODY_SECONDS) | tls_options(reachable)
     options |= {"port": settings.portal_port, "ws": "none", "lifespan": "off"}
     informed = WaitForBulletin(app, take)
-    server = Server(uvicorn.Config(informed, **options), reachable, ready, do_nothing)
+    server = Server(
+        uvicorn.Config(informed, **options), reachable, ready, do_nothing, settings.transports
+    )
     hear = (
         partial(receive_from_redis, settings)
         if settings.feeds

@@ -29,5 +29,11 @@ def edge_server(edge: EdgeApplication) -> Server:
         log.info("the edge is open", extra={"hub": edge.settings.hub})
 
     reachable = AddressMonitor(edge.settings)
-    server = Server(uvicorn.Config(app, **way, **OPTIONS), reachable, ready, do_nothing)
+    server = Server(
+        uvicorn.Config(app, **way, **OPTIONS),
+        reachable,
+        ready,
+        do_nothing,
+        edge.settings.transports,
+    )
     return server

@@ -121,6 +121,23 @@ async def read_all(sock, tls=None, send=b""):
 
 
 @pytest.mark.parametrize("tls", [None, CLIENT], ids=["plain", "tls"])
+async def test_the_fast_transports_still_write_without_checks(bound, choose, tls):
+    """aiofastnet does not promise `write_nocheck`. Without it the hub slows down unnoticed."""
+
+    class Greeter(asyncio.Protocol):
+        def connection_made(self, transport):
+            try:
+                transport.write_nocheck(b"one")
+                transport.write(b" two")
+                transport.write_nocheck(b" three")
+            finally:
+                asyncio.get_running_loop().call_soon(transport.close)
+
+    with closing(Listener(bound, 8, Greeter, tls and choose)):
+        assert await read_all(bound, tls) == b"one two three"
+
+
+@pytest.mark.parametrize("tls", [None, CLIENT], ids=["plain", "tls"])
 async def test_a_writer_is_paused_at_its_limit_and_loses_nothing(bound, choose, tls):
     flood = Flood()
     with closing(Listener(bound, 8, lambda: flood, tls and choose)):

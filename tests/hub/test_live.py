@@ -34,6 +34,18 @@ def hub(tmp_path: Path) -> Iterator[Hub]:
         yield made.start()
 
 
+@pytest.mark.slow
+async def test_the_standard_transports_need_no_aiofastnet(tmp_path: Path) -> None:
+    (tmp_path / "aiofastnet.py").write_text("raise ImportError")
+    own = {"NGHITRUONG_TRANSPORTS": "standard", "PYTHONPATH": str(tmp_path)}
+    with a_hub(tmp_path / "data", None, **own) as hub:
+        hub.prepare()
+        await test_one_command_reaches_every_display(hub.start())
+    with a_hub(tmp_path / "tls", None, NGHITRUONG_TLS="true", **own) as hub:
+        hub.prepare()
+        hub.start()  # it waits for a page over HTTPS
+
+
 async def test_one_command_reaches_every_display(hub: Hub) -> None:
     async with hub.screen(CHAIR, "desk") as desk, hub.screen("W1", "hall") as wall:
         await wall.until(lambda parts: parts["session"]["stage"] == "planned")

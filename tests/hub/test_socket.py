@@ -24,8 +24,6 @@ class Transport(asyncio.Transport):
     def write(self, data):
         self.written += data
 
-    write_nocheck = write
-
     def close(self):
         self.closed = True
 
