@@ -60,6 +60,7 @@ def type_the_page(pcs: dict[str, PC]) -> None:
     """Set both up, lose the one and then the other, and leave out no command."""
     a, b = pcs.values()
     set_up(pcs)
+    prepare_again(a, b)
     lose_the_standby(a, b)
     lose_the_primary(a, b)
     assert [one for one in commands(ON_TWO_PCS) if one.command not in a.typed + b.typed] == []
@@ -76,6 +77,22 @@ def set_up(pcs: dict[str, PC]) -> None:
         wait_until(lambda pc=pc: ready(pc), READY_SECONDS)  # type: ignore[misc]
     said = a.done("deploy/upgrade")
     assert said == "the hub on port 8101 is back\nthe hub on port 8102 is back\n"
+
+
+def prepare_again(a: PC, b: PC) -> None:
+    """Follow the steps by which an older pair gets new passwords and TLS for Redis."""
+    before = a.done("grep DATABASE_URL /etc/nghitruong/cluster.env")
+    a.done("sed -i /^HUBS_PASSWORD/d /etc/nghitruong/standby.env")
+    a.done("deploy/standby/prepare 192.168.10.2 192.168.10.3; cp /etc/nghitruong/*.env /media/usb/")
+    b.done("install -m 600 /media/usb/*.env /etc/nghitruong/; rm /media/usb/*.env")
+    assert b.done("grep DATABASE_URL /etc/nghitruong/cluster.env") != before
+    for pc in (a, b):
+        pc.done("systemctl restart nghitruong@8101 nghitruong@8102")
+    for pc in (a, b):
+        wait_until(lambda pc=pc: ready(pc), READY_SECONDS)  # type: ignore[misc]
+    cli = "redis-cli --tls --cacert /etc/redis/nghitruong.crt -h 192.168.10.2"
+    clients = f". /etc/nghitruong/standby.env; {cli} -a $REDIS_PASSWORD client list type pubsub"
+    wait_until(lambda: " addr=192.168.10.3:" in a.done(clients), READY_SECONDS)
 
 
 def lose_the_standby(a: PC, b: PC) -> None:
