@@ -122,6 +122,10 @@ NEEDS = {
         "user namespaces",
         _succeeds("unshare --mount --user --map-root-user mount -t tmpfs tmpfs ."),
     ),
+    "tracing": Need(
+        "strace, and the right to trace in a network namespace",
+        _succeeds("unshare --net --mount-proc --pid --fork strace -f -o trace ip link set lo up"),
+    ),
     "bubblewrap": Need(
         "user namespaces and bubblewrap",
         _succeeds("bwrap --unshare-all --unshare-user --ro-bind / / --proc /proc --dev /dev true"),
