@@ -21,6 +21,7 @@ from office.kit.confirm import confirm_dependents
 from office.kit.council.modules import routes_off
 from office.kit.council.profile import call_with_profile
 from office.kit.council.store import last_profile, load_profile
+from office.kit.files import viruses
 from office.kit.formats import parse_id
 from office.kit.forms.safety import handle_safely
 from office.kit.meeting_pages import for_meeting
@@ -102,7 +103,8 @@ def _route(page: Page) -> Route:
         get = partial(explain_lost_page, page.get)
         endpoints["GET"] = endpoints["HEAD"] = get_endpoint(partial(_serve, page, get))
     if page.post:
-        safe_post = partial(handle_safely, partial(confirm_dependents, page.post))
+        post = partial(_scan_first, page, partial(confirm_dependents, page.post))
+        safe_post = partial(handle_safely, post)
         handler = partial(_serve, page, safe_post)
         # Two fields more, for the kit's own.
         endpoints["POST"] = post_endpoint(handler, page.fields + 2, file=page.file)
@@ -119,6 +121,18 @@ def _route(page: Page) -> Route:
         return await endpoints[request.method](request)
 
     return Route(page.path, dispatch, methods=["GET", "POST", *page.raw])
+
+
+def _scan_first(page: Page, handler: Handler, request: PageRequest) -> Response:
+    """Run a form's handler once the virus scanner has passed its files."""
+    settings = request.site.auth.settings
+    try:
+        viruses.scan_uploads(settings, request.uploads, citizen=page.citizen_files)
+    except UserError as error:
+        if page.refusing:
+            return page.refusing(request, error)
+        raise
+    return handler(request)
 
 
 def _serve(page: Page, handler: Handler, request: PageRequest) -> Response:

@@ -40,6 +40,7 @@ pytest_plugins = [
     "tests.no_cover",
     "tests.page_loading",
     "tests.parallel",
+    "tests.scanner",
     "tests.selection",
     "tests.suites",
     "tests.summary",

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import os
 from functools import partial
 from typing import TYPE_CHECKING, Annotated, Literal
 
@@ -10,8 +11,11 @@ from msgspec import Meta, Struct
 
 from hub.auth import recovery
 from hub.meeting.base import UserError
+from hub.settings import Settings
+from hub.web.requests import Upload
 from nghitruong.province import commune_list, maintenance, moving, releases, restore_plan
 from nghitruong.province.records import State
+from office.kit.files import viruses
 from office.kit.tables.isolation import read_in_child
 from office.kit.tables.messages import format_problem
 from office.kit.tables.problems import Unreadable
@@ -171,6 +175,9 @@ def _release(province: Province, wanted: str) -> releases.Release:
 async def _read_entries(province: Province, action: Action) -> list[commune_list.Entry]:
     entries = commune_list.read_lines(action.lines)
     if action.file_name:
+        uploads = [Upload(action.file_name, action.file)]
+        scanning = Settings(clamd_socket=os.environ.get("NGHITRUONG_CLAMD_SOCKET", ""))
+        await asyncio.to_thread(viruses.scan_uploads, scanning, uploads)
         read = partial(read_in_child, commune_list.read_file, action.file, action.file_name)
         try:
             entries += await asyncio.to_thread(read)

@@ -21,6 +21,7 @@ from office.incoming.tables import incoming
 from office.kit.acts import run_idempotent
 from office.kit.confirm import confirm_action, read_remark
 from office.kit.download import download, make_file
+from office.kit.files import viruses
 from office.kit.files.content import read_stored_file, send_file
 from office.kit.formats import parse_id
 from office.kit.rendering import render
@@ -156,6 +157,8 @@ def raw(request: PageRequest) -> Response:
     package = _read(request)
     if not package.raw or package.state == State.UNREAD:  # nobody knows yet whether it is secret
         raise UserError("doors.no_page")
+    if package.fault and package.fault["key"] == viruses.INFECTED:
+        raise UserError(viruses.INFECTED, **package.fault["facts"])
     return send_file(request, package.raw, f"{package.id}.edxml")
 
 

@@ -8,6 +8,7 @@ from msgspec import to_builtins
 from sqlalchemy import select
 
 from db.engine import write
+from hub.meeting.base import UserError
 from office.documents.pipeline.erasure import HUB
 from office.exchange import inbox as exchange_inbox
 from office.exchange.edxml.faults import SECRET, BadPackage
@@ -20,9 +21,11 @@ from office.exchange.signature import signature_of
 from office.exchange.tables import State, inbox
 from office.incoming.signatures import report_on
 from office.kit.changes import change
+from office.kit.files import viruses
 from office.kit.files.content import save_file, storage_key
 from office.kit.files.file_types import detect_type, with_extension
 from office.kit.files.store import open_store, store_errors
+from office.kit.jobs import Retry
 from office.registers.secrecy import is_stamped
 
 if TYPE_CHECKING:
@@ -50,6 +53,11 @@ def unpack_all(job: Job) -> None:
                 _unpack(job, package, folder)
         except BadPackage as bad:
             _give_up(job, package, bad)
+        except Retry as error:
+            if error.reason != viruses.SCANNER_AWAY:
+                raise
+            with write(job.office) as connection:  # it waits for the next round, and says why
+                mark(connection, id, readings=package.readings - 1, fault=fault_of(error))
 
 
 def copy_kept(settings: Settings, digest: str, folder: Path) -> Path:
@@ -66,14 +74,16 @@ def _unpack(job: Job, package: Row[Any], folder: Path) -> None:
     with (copy := copy_kept(job.settings, package.raw, folder)).open("rb") as raw:
         message = read(raw, folder, limit=job.settings.exchange_limit)
     signature = to_builtins(signature_of(copy, job.settings)) if message.signed else None
+    attached = message.attachments if isinstance(message, Document) else ()
+    for attachment in attached:
+        _scan(job, attachment)
     if isinstance(message, Document) and _take_data(job, package, message):
         return
-    attached = message.attachments if isinstance(message, Document) else ()
     secret = any(_is_stamped(job, attachment) for attachment in attached)
     files = [] if secret else [_store_attachment(job, attachment) for attachment in attached]
     with change(job.office, HUB, job.now) as tx:
         job.require_lease(tx.connection)
-        mark(tx.connection, package.id, signature=signature, warnings=message.warnings)
+        mark(tx.connection, package.id, signature=signature, warnings=message.warnings, fault=None)
         arrival = exchange_inbox.Arrival(
             tx, package.id, message.sender, job.settings.exchange_organ_id
         )
@@ -94,6 +104,16 @@ def _take_data(job: Job, package: Row[Any], document: Document) -> bool:
         own_id = job.settings.exchange_organ_id
         arrival = exchange_inbox.Arrival(tx, package.id, document.sender, own_id)
         return arrival.take_data(document, data)
+
+
+def _scan(job: Job, attachment: Attachment) -> None:
+    try:
+        with attachment.open() as content:
+            viruses.scan(job.settings, content)
+    except UserError as error:
+        if error.reason == viruses.INFECTED:
+            raise BadPackage(error.reason, **error.values) from None
+        raise
 
 
 def _is_stamped(job: Job, attachment: Attachment) -> bool:

@@ -34,8 +34,12 @@ def json_errors(handler: Handler) -> Handler:
         try:
             return handler(request)
         except UserError as error:
-            status = 503 if isinstance(error, Retry) else error_status(error)
-            message = error_message(request.user.language, error)
-            return json_response({"refused": message}, status)
+            return json_error(request, error)
 
     return wrapper
+
+
+def json_error(request: PageRequest, error: UserError) -> Response:
+    """Return an error as JSON, with the status that `json_errors` describes."""
+    status = 503 if isinstance(error, Retry) else error_status(error)
+    return json_response({"refused": error_message(request.user.language, error)}, status)

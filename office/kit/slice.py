@@ -14,6 +14,7 @@ from starlette.responses import Response
 from starlette.websockets import WebSocket
 
 from hub.auth.service import Door
+from hub.meeting.base import UserError
 from hub.meeting.state.host_state import Body
 from hub.meeting.state.meeting import Meeting
 from hub.settings import Settings
@@ -87,6 +88,9 @@ class Page(Struct, frozen=True):
     doors: tuple[Door, ...] = STAFF_DOOR
     raw: Mapping[str, Endpoint] = {}  # endpoints by HTTP method; guarded, but no form is parsed
     socket: Callable[[WebSocket], Awaitable[None]] | None = None  # see `office/kit/live/`
+    # For a script's form: how to answer when the virus scan refuses its file.
+    refusing: Callable[[PageRequest, UserError], Response] | None = None
+    citizen_files: bool = False  # taken while the scanner is down; see `viruses.scan_uploads`
 
 
 class Entry(Struct, frozen=True):

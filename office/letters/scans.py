@@ -14,6 +14,7 @@ from hub.web.download import safe_name
 from office.kit.changes import change
 from office.kit.download import download
 from office.kit.files import content as kept
+from office.kit.files import viruses
 from office.kit.files.attachments import MAX_ATTACHMENTS, AttachmentPanel
 from office.kit.files.encryption import decrypt_file
 from office.kit.files.file_types import detect_type, with_extension
@@ -196,11 +197,13 @@ def one(request: PageRequest, holder: Holder = LETTER) -> Response:
 
 
 def _send(request: PageRequest, key: Key, scan: Row[Any], name: str) -> Response:
+    settings = request.site.auth.settings
     try:
         with store_errors():  # the first piece now, while a page can still say what is wrong
-            pieces = decrypt_file(
-                key, open_store(request.site.auth.settings).read(kept.storage_key(scan.file))
-            )
+            pieces = decrypt_file(key, open_store(settings).read(kept.storage_key(scan.file)))
+            if scan.type in ("pdf", "jpg") and viruses.scanner_socket(settings):
+                # It may be a citizen's own file, taken over from the portal.
+                return download(request, viruses.scan_on_opening(settings, b"".join(pieces)), name)
             return download(request, chain([next(pieces)], pieces), name)
     except ValueError:
         raise UserError("letters.other_key") from None

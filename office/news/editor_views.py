@@ -67,7 +67,7 @@ def edit(request: PageRequest) -> Response:
 def paste(request: PageRequest) -> Response:
     source = request.form.get("html", "")
     if len(source) > LONGEST_SOURCE:
-        return _refusal(request, UserError("news.too_long"))
+        return refuse_as_json(request, UserError("news.too_long"))
     html, messages = markup.clean(source), []
     if dropped := markup.foreign_pictures(source):
         messages.append(text(request.user.language, "news.pictures_dropped", count=dropped))
@@ -81,7 +81,7 @@ def add_photo(request: PageRequest) -> Response:
         resized = apart(Resized, resize, request.upload.content if request.upload else b"")
         file = save_photo(request.site.office, request.site.auth.settings, resized, request.now)
     except UserError as error:
-        return _refusal(request, error)
+        return refuse_as_json(request, error)
     return JSONResponse({"result": f"{markup.PHOTOS}/{file}.jpg", "message": ""})
 
 
@@ -92,6 +92,7 @@ def photo(request: PageRequest) -> Response:
     return send_file(request, file, "photo.jpg", inline=True)
 
 
-def _refusal(request: PageRequest, error: UserError) -> Response:
+def refuse_as_json(request: PageRequest, error: UserError) -> Response:
+    """Return an error in the form that the editor's script shows."""
     message = text(request.user.language, error.reason, **error.values)
     return JSONResponse({"result": None, "message": message}, 400)

@@ -9,6 +9,7 @@ from sqlalchemy import select
 
 from hub.meeting.base import UserError
 from office.kit.download import download
+from office.kit.files import viruses
 from office.kit.files.content import read_stored_file, save_file
 from office.kit.files.encryption import decrypt_file, encrypt_file
 from office.kit.files.file_types import detect_type
@@ -57,7 +58,8 @@ def send_sealed(request: PageRequest, submission: int, file: int) -> Response:
     query = select(submission_files).filter_by(id=file, submission=submission)
     with request.site.office.connect() as connection:
         row = or_404(connection.execute(query).first())
-    content = read_sealed(request.site.auth.settings, row.file)
+    settings = request.site.auth.settings
+    content = viruses.scan_on_opening(settings, read_sealed(settings, row.file))
     name = f"tep-{row.id}.{row.type or 'bin'}"
     response = download(request, content, name, inline=row.type == "jpg")
     response.headers["cache-control"] = "no-store"

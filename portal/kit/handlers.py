@@ -21,6 +21,7 @@ from hub.web.requests import parse_form
 from hub.web.security import limit_body
 from hub.web.typed_text import normalized, with_unsent
 from office.kit.council.profile import call_with_profile
+from office.kit.files import viruses
 from portal.kit.modules import link_on
 from portal.kit.page import MAX_PHOTO_FORM_BYTES
 from portal.kit.rendering import error_response
@@ -176,6 +177,7 @@ def _respond(handler: Handler, request: PortalRequest) -> Response:
     if not link_on(request.url):
         return error_response(request, UserError("doors.no_page"))
     try:
+        viruses.scan_uploads(request.settings, request.uploads, citizen=True)
         return handler(request)
     except UserError as error:
         return error_response(request, error)

@@ -35,7 +35,8 @@ def receive_upload(keep: Callable[[Job, UploadRow, Piece], None], job: Job[Uploa
     if upload is None:
         raise UserError("files.upload_gone")
     if upload.name:  # else an earlier attempt has taken all of it
-        with open_upload(job, upload) as content:
+        # Each file is scanned when it is read, so that one virus does not refuse a whole archive.
+        with open_upload(job, upload, scan=False) as content:
             keep(job, upload, Piece(upload.id, upload.name, upload.size, content))
         with write(job.office) as connection:
             connection.execute(uploads.update().filter_by(id=upload.id).values(name=""))

@@ -15,7 +15,7 @@ from hub.auth.keys import load_key
 from hub.meeting.base import UserError
 from office.documents.content import Remark
 from office.documents.page_tiles import replace_tiles
-from office.documents.pipeline import parts, results, sanitizer, viruses, workspace
+from office.documents.pipeline import parts, results, sanitizer, workspace
 from office.documents.pipeline.converter import Bench, convert
 from office.documents.pipeline.erasure import discard, erase
 from office.documents.pipeline.parallel import render_pages
@@ -23,6 +23,7 @@ from office.documents.pipeline.queue import fail, reopen
 from office.documents.pipeline.tables import unfinished
 from office.documents.rendering.messages import RenderedPage, Survey
 from office.documents.tables import pages, renditions
+from office.kit.files import viruses
 from office.kit.jobs import Retry
 from office.kit.jobs.kinds import Interrupted
 from office.kit.jobs.queue import give_way
@@ -68,7 +69,7 @@ def _bench(job: Job) -> AbstractContextManager[Bench]:
 
 
 def _refuse(job: Job, work: Row[Any], error: UserError) -> None:
-    infected = error.reason == "pipeline.virus"
+    infected = error.reason == viruses.INFECTED
     with write(job.office) as connection:
         job.require_lease(connection)
         fail(connection, work.rendition, Remark(error.reason, error.values))
@@ -131,7 +132,8 @@ class Making:
 
     def _convert(self) -> Survey:
         type = self._fetch(self._work.source)
-        scanned = viruses.check(self._job.settings, self._bench.source)
+        is_scanned = viruses.scan(self._job.settings, self._bench.source)
+        scanned = [] if is_scanned else [Remark("pipeline.not_scanned")]
         is_source, survey, remarks = convert(self._bench, type, self._password())
         self._is_source = is_source
         result = [] if is_source else [self._save(self._bench.made)]

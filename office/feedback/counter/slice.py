@@ -5,13 +5,24 @@ from office.feedback.counter.views import COUNTER
 from office.feedback.permissions import TAKE_DOWN
 from office.feedback.store import PATH
 from office.kit.navigation import is_outside
+from office.kit.responses import json_error
 from office.kit.slice import Area, Entry, Page, Slice
 from office.petitions.meetings.entry_views import worker
 
 SLICE = Slice(
     pages=[
-        Page(COUNTER, TAKE_DOWN, views.page, views.save_without_script, file=True),
-        Page(f"{COUNTER}/lines", TAKE_DOWN, views.greet, views.save, file=True),
+        Page(
+            COUNTER, TAKE_DOWN, views.page, views.save_without_script, file=True, citizen_files=True
+        ),
+        Page(
+            f"{COUNTER}/lines",
+            TAKE_DOWN,
+            views.greet,
+            views.save,
+            file=True,
+            refusing=json_error,
+            citizen_files=True,
+        ),
         Page(f"{COUNTER}/block", TAKE_DOWN, post=views.block),
         Page(f"{COUNTER}/hint", TAKE_DOWN, post=views.hint),
         Page(f"{COUNTER}/slip", TAKE_DOWN, return_views.page, return_views.page),

@@ -15,6 +15,7 @@ from office.feedback.photos.storage import is_unjudged, photos_of
 from office.feedback.previews import preview_url
 from office.feedback.rules import format_code
 from office.feedback.tables import photos
+from office.kit.files import viruses
 from office.kit.files.content import read_stored_file, save_file, send_file
 from office.kit.formats import parse_id
 from office.kit.processes import apart
@@ -25,6 +26,7 @@ if TYPE_CHECKING:
     from sqlalchemy import RowMapping
     from starlette.responses import Response
 
+    from hub.settings import Settings
     from hub.web.requests import PageRequest
 
 
@@ -73,8 +75,12 @@ def judge(request: PageRequest) -> Response:
 
 def _drawn(request: PageRequest, photo: RowMapping, boxes: list[Box]) -> str:
     settings = request.site.auth.settings
-    content = apart(bytes, cover_regions, read_stored_file(settings, photo["file"]), boxes)
+    content = apart(bytes, cover_regions, _scanned_original(settings, photo), boxes)
     return save_file(request.site.office, settings, io.BytesIO(content), request.now)
+
+
+def _scanned_original(settings: Settings, photo: RowMapping) -> bytes:
+    return viruses.scan_on_opening(settings, read_stored_file(settings, photo["file"]))
 
 
 def picture(request: PageRequest) -> Response:
@@ -88,4 +94,6 @@ def picture(request: PageRequest) -> Response:
     digest = photo["file"] if whole and "public" not in request.query else photo["covered"]
     if not digest or not (leads or may(actor, READ, case)):
         raise UserError("doors.no_page")
+    if digest == photo["file"] and photo["answer"] is None:
+        _scanned_original(request.site.auth.settings, photo)
     return send_file(request, digest, f"{case['code']}-{photo['id']}.jpg", inline=True)

@@ -15,6 +15,7 @@ from hub.auth.audit import ActingUser
 from hub.meeting.base import UserError
 from hub.web.download import safe_name
 from office.kit.changes import Change, change
+from office.kit.files import viruses
 from office.kit.files.content import save_file
 from office.kit.files.encryption import SEALED, encrypt_file, key_for
 from office.kit.files.file_types import detect_type, with_extension
@@ -105,8 +106,11 @@ def _decrypt_part(job: Job, upload: UploadRow, part: Iterator[bytes]) -> Iterato
 
 
 @contextmanager
-def open_upload(job: Job, upload: UploadRow) -> Iterator[IO[bytes]]:
-    """Yield an upload's parts joined in an anonymous temporary file."""
+def open_upload(job: Job, upload: UploadRow, *, scan: bool = True) -> Iterator[IO[bytes]]:
+    """Yield an upload's parts joined in an anonymous temporary file, after the virus scan.
+
+    `scan=False` is for a caller that unpacks the upload and has each of its files scanned.
+    """
     store = open_store(job.settings)
     scratch = job.settings.data_dir  # /tmp may be in memory
     require_disk_space(job.settings, scratch, 2 * upload.size)
@@ -116,4 +120,15 @@ def open_upload(job: Job, upload: UploadRow) -> Iterator[IO[bytes]]:
             content.writelines(_decrypt_part(job, upload, store.read(part_key(upload.id, part))))
         if content.tell() != upload.size:
             raise UserError("files.upload_gone")
+        if scan:
+            _scan(job, upload, content)
         yield content
+
+
+def _scan(job: Job, upload: UploadRow, content: IO[bytes]) -> None:
+    try:
+        viruses.scan(job.settings, content)
+    except UserError as error:
+        if error.reason == viruses.INFECTED:
+            delete_parts(job, upload)
+        raise

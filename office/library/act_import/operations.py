@@ -10,9 +10,9 @@ from sqlalchemy import select
 
 from hub.clock import machine_time
 from hub.meeting.base import UserError
-from office.documents.pipeline import viruses
 from office.documents.pipeline.erasure import discard
 from office.kit.changes import change
+from office.kit.files import viruses
 from office.kit.files.content import inspect_file, save_file
 from office.kit.files.quota import require_quota
 from office.kit.files.store import require_disk_space
@@ -48,7 +48,7 @@ def import_file(
             return entered_key(id), False
     require_quota(settings, info.size)
     require_disk_space(settings, settings.data_dir, 2 * info.size)
-    viruses.check(settings, file)
+    viruses.scan(settings, file)
     parsed = _parse(extract(settings, file, name, info.type, on_page), name)
     digest = save_file(office, settings, file, machine_time())
     with change(office, user, machine_time()) as tx:

@@ -14,11 +14,12 @@ from starlette.responses import JSONResponse, Response
 from hub.meeting.base import UserError
 from hub.meeting.sitting.names import fold
 from hub.web.rendering import error_message
-from hub.web.requests import MAX_FIELDS, PageRequest, build_request
+from hub.web.requests import MAX_FIELDS, PageRequest, Upload, build_request
 from hub.web.users import user_of_session
 from office.kit.connections import record_error, record_success
 from office.kit.council.profile import call_with_profile
 from office.kit.council.store import load_profile
+from office.kit.files import viruses
 from office.kit.files.content import send_file
 from office.kit.processes import apart
 from office.outgoing.operations import State, check_signing
@@ -125,6 +126,7 @@ def _receive(request: PageRequest, transfer: Transfer, pdf: bytes) -> None:
 
 def _accept(request: PageRequest, transfer: Transfer, pdf: bytes) -> None:
     signing = signing_of(request)
+    viruses.scan_uploads(signing.settings, [Upload(FILE_NAME, pdf)])
     task = transfer.task
     original = signing.read(task.pdf)
     occasion = Occasion(transfer.holder, request.now, signing.settings)

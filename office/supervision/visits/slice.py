@@ -8,6 +8,7 @@ from sqlalchemy import ColumnElement, Row, select
 from hub.catalogue import LANGUAGES
 from hub.web.access import DEPUTIES, OWN_DOOR, WithPin
 from hub.web.requests import PageRequest
+from office.kit.responses import json_error
 from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.slice import Page, Slice
 from office.kit.text import gist
@@ -40,7 +41,7 @@ def _inside(request: PageRequest) -> ColumnElement[bool]:
 
 _THEIRS = (
     Page(MINE, GOING, phone.page, phone.save_without_script, file=True),
-    Page(f"{MINE}/lines", GOING, phone.every, phone.save, file=True),
+    Page(f"{MINE}/lines", GOING, phone.every, phone.save, file=True, refusing=json_error),
     Page(f"{MINE}/device", GOING, post=phone.device),
     Page(f"{MINE}/photos/{{file}}", GOING, phone.photo),
     Page(f"{MINE}/papers/{{file}}", GOING, phone.programme),

@@ -6,10 +6,13 @@ import unicodedata
 import pytest
 from openpyxl import Workbook
 
+from hub.meeting.base import UserError
+from nghitruong.province.actions import Action, _read_entries
 from nghitruong.province.commune_list import read_file, read_lines
 from nghitruong.province.records import host_name
 from office.kit.council.profile import CouncilLevel
 from office.kit.tables.problems import Unreadable
+from tests.scanner import MARK, imitation
 
 COMMUNE, WARD, ZONE = CouncilLevel.COMMUNE, CouncilLevel.WARD, CouncilLevel.ZONE
 
@@ -91,3 +94,11 @@ def test_another_table_is_refused():
 )
 def test_no_host_name_is_another_councils_or_the_servers_own(place, taken, name):
     assert host_name(COMMUNE, place, taken) == name
+
+
+async def test_an_infected_list_is_not_read(monkeypatch):
+    action = Action(action="add", file=b"a,b\n" + MARK, file_name="xa.csv")
+    with imitation() as address:
+        monkeypatch.setenv("NGHITRUONG_CLAMD_SOCKET", address)
+        with pytest.raises(UserError, match=r"files\.infected"):
+            await _read_entries(None, action)

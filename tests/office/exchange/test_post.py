@@ -35,6 +35,7 @@ from tests.office.registers.desk import IN, OUT, attach, fill, pdf_of, read
 from tests.office.signing.government import saved_again
 from tests.office.signing.papers import CHAIR, unsigned
 from tests.office.signing.test_verification import add_page, updated
+from tests.scanner import MARK, VIRUS, imitation
 
 LETTER = Document(
     sender=Organ("H2.01", "Hai"),
@@ -303,3 +304,20 @@ def test_a_pdf_that_was_changed_after_signing_turns_the_gold_key_to_refusal(both
     assert text("vi", "doors.no_page") in them.clerk.open(f"{whole}/files/2").text
     them.accept("nguyên")
     assert CHAIR.name in read(them.clerk, f"{IN}/1")
+
+
+def test_packages_wait_for_the_virus_scanner_and_an_infected_one_is_not_taken(both, tmp_path):
+    one, two = both
+    infected = replace(LETTER, id="letter-8", attachments=(Attachment("b.bin", OPAQUE + MARK),))
+    post(two, LETTER, infected)
+    one.set(clamd_socket=str(tmp_path / "none"))
+    rounds(*[one] * 4)  # more than a package's readings
+    assert one.rows(inbox, "state") == [("unread",)] * 2
+    assert "ClamAV" in one.clerk.open(f"{PATH}/in/1").text
+    with imitation() as address:
+        one.set(clamd_socket=address)
+        rounds(one)
+    ids = {state: (id, fault) for id, state, fault in one.rows(inbox, "id", "state", "fault")}
+    assert ids["waiting"][1] is None
+    for page in ("", "/raw"):
+        assert VIRUS in one.clerk.open(f"{PATH}/in/{ids['unreadable'][0]}{page}").text

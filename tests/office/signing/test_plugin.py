@@ -24,6 +24,7 @@ from tests.office.signing import government
 from tests.office.signing.bureau import CHAIR, ISSUE, SECRETARY, SIGN
 from tests.office.signing.papers import by_person, unsigned
 from tests.office.signing.plugin import Attempt, assert_valid, plugin_of, sign_digests
+from tests.scanner import MARK, VIRUS, imitation, use_scanner
 
 on_sqlite = pytest.mark.parametrize("office_url", [""])
 EXPIRED = text("vi", "signing.plugin_expired")
@@ -238,3 +239,13 @@ def test_the_address_is_on_the_signers_pc():
     for url in ("wss://example.test:8987", "wss://127.0.0.1:1; script-src *"):
         with pytest.raises(ValueError, match="signing_plugin_url"):
             clean("signing_plugin_url", url)
+
+
+@pytest.mark.slow
+def test_an_infected_upload_signs_nothing(bureau, chair):
+    bureau.submit(CHAIR)
+    attempt = Attempt(bureau, bureau.chair, SIGN)
+    with imitation() as address:
+        use_scanner(bureau.house, address)
+        assert VIRUS in attempt.upload(attempt.signed(chair) + MARK)
+        assert attempt.upload(attempt.signed(chair)) == ""

@@ -125,7 +125,7 @@ def test_files_wait_for_the_virus_scanner(backoffice, monkeypatch):
         raise Retry("pipeline.scanner_away")
 
     with monkeypatch.context() as patched:
-        patched.setattr(operations.viruses, "check", silent)
+        patched.setattr(operations.viruses, "scan", silent)
         assert "ClamAV" in imported(backoffice, THREE)
     backoffice.now += LEASE
     backoffice.work()
