@@ -40,9 +40,13 @@ def python_findings(osv_url: str | None) -> Iterator[str]:
             wanted.write_text("".join(f"{name}=={version}\n" for name, version in batch), "utf-8")
             arguments = [f"--cache-dir={folder}/cache", f"--requirement={wanted}"]
             for package in _report([*command, *arguments], "dependencies"):
-                for flaw in package["vulns"]:
-                    fixed = ", ".join(flaw["fix_versions"]) or "no version"
-                    yield f"{package['name']} {package['version']}: {flaw['id']}, fixed in {fixed}"
+                yield from _describe(package)
+
+
+def _describe(package: dict[str, Any]) -> Iterator[str]:
+    for flaw in package["vulns"]:
+        fixed = ", ".join(flaw["fix_versions"]) or "no version"
+        yield f"{package['name']} {package['version']}: {flaw['id']}, fixed in {fixed}"
 
 
 def npm_findings() -> Iterator[str]:
