@@ -43,8 +43,8 @@ def tour(data: Path) -> None:
         for role in ("chair", "clerk"):
             browser.post(f"{links['url']}/demo/roles/{role}", data=form).raise_for_status()
         browser.get(links["portal"]).raise_for_status()
-        wait_until(lambda: not _has_jobs(office), SECONDS)
-        if installed_folder(settings, "speech"):
+        if installed_folder(settings, "speech"):  # this takes minutes
+            wait_until(lambda: not _has_jobs(office), SECONDS)
             _transcribe(settings, office)
             wait_until(lambda: not count_unencoded(office, settings), SECONDS)
             with office.connect() as connection:
