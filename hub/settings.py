@@ -297,12 +297,6 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
         return self.security_level != "none"
 
     @property
-    def redis_is_private(self) -> bool:
-        """Whether nothing for Redis crosses a network unencrypted."""
-        address = urlsplit(self.redis_url)
-        return address.scheme != "redis" or address.hostname in LOOPBACK
-
-    @property
     def feeds(self) -> bool:
         """Whether the public feed goes over Redis: to edges, or to a portal that runs apart."""
         return bool(self.redis_url) and (self.edges or self.portal == "apart")

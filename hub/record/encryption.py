@@ -65,11 +65,7 @@ class EncryptedFiles:
         target.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
         try:
             with part.open("xb") as stream:
-                for sealed in _encrypt(self._secret(target), chunks):
-                    stream.write(sealed)
-                    if len(sealed) > CHUNK_BYTES:  # a vote's fsync may wait for unwritten data
-                        stream.flush()
-                        os.fsync(stream.fileno())
+                _write_steadily(stream, _encrypt(self._secret(target), chunks))
             sync_to_disk([part])
             part.replace(target)
         finally:
@@ -103,6 +99,15 @@ class EncryptedFiles:
         Each file has a key of its own, so that none can stand in for another.
         """
         return self._key.digest("file", file.name.encode())
+
+
+def _write_steadily(stream: IO[bytes], chunks: Iterable[bytes]) -> None:
+    """Write chunks and sync each full one, because a vote's fsync may wait for unwritten data."""
+    for chunk in chunks:
+        stream.write(chunk)
+        if len(chunk) > CHUNK_BYTES:
+            stream.flush()
+            os.fsync(stream.fileno())
 
 
 def _encrypt(secret: bytes, chunks: Iterable[bytes]) -> Iterator[bytes]:

@@ -133,21 +133,22 @@ def unpacked(backup: Path, key: Key | None = None, *, repair: bool = False) -> I
 
 
 def _can_repair(backup: Path) -> bool:
-    """Return whether exactly one page differs. More may be somebody's work, and not damage."""
+    """Return whether exactly one page differs. More may be work that was done in it."""
     manifest = _read_manifest(backup)
     if not manifest:
         return False
     store = BlockStore(backup.resolve().parent / SHARED_FILES)
-    changed = 0
+    files = {name: file for name, file in _parts(backup).items() if name in manifest}
     with suppress(MissingBlock, OSError):
-        for name, file in _parts(backup).items():
-            if name in manifest:
-                with file.open("rb") as stream:
-                    blocks = store.read(manifest[name])
-                    changed += sum(block != stream.read(len(block)) for block in blocks)
-                    changed += 2 * len(stream.read(1))
-        return changed == 1
+        return sum(_count_changes(files[name], store.read(manifest[name])) for name in files) == 1
     return False
+
+
+def _count_changes(file: Path, blocks: Iterator[bytes]) -> int:
+    """Count the blocks in which a file differs. A longer file counts as more than one."""
+    with file.open("rb") as stream:
+        changed = sum(block != stream.read(len(block)) for block in blocks)
+        return changed + 2 * len(stream.read(1))
 
 
 def unpack_record(store: BlockStore, backup: Path, scratch: Path) -> Path:

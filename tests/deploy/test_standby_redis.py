@@ -10,7 +10,6 @@ from redis import Redis, RedisError
 
 from hub.bus import Topic
 from hub.redis_bus import RedisBus
-from hub.settings import Settings
 from tests.machine import needs
 from tests.pace import PATIENCE
 from tests.ports import free_port
@@ -82,17 +81,3 @@ async def test_hubs_hear_each_other(address):
         for task in running:
             task.cancel()
         await asyncio.gather(*running, return_exceptions=True)
-
-
-@pytest.mark.parametrize(
-    ("url", "private"),
-    [
-        ("", True),
-        ("unix:///run/redis.sock", True),
-        ("redis://127.0.0.1:6379", True),
-        ("rediss://:a@192.168.10.2:6379", True),
-        ("redis://:a@192.168.10.2:6379", False),
-    ],
-)
-def test_the_settings_tell_whether_redis_is_private(url, private):
-    assert Settings(redis_url=url).redis_is_private is private

@@ -40,6 +40,7 @@ from office.kit.connections.tables import connection_status
 from office.kit.council.profile import call_with_profile
 from office.kit.council.store import load_profile
 from office.kit.database.migrate import applied_migrations, find_migrations
+from office.kit.files import viruses
 from office.kit.files.availability import is_available, is_writable, nearest_existing
 from office.kit.files.maintenance import is_needed
 from office.kit.files.quota import used_mb
@@ -423,6 +424,17 @@ def check_files(installation: Installation) -> Iterator[Finding]:
     yield ok("files_ok")
 
 
+def check_scanner(installation: Installation) -> Iterator[Finding]:
+    if not viruses.scanner_socket(installation.settings):
+        yield Finding(Status.UNUSED, "scanner_unused")
+    elif viruses.scanner_works(installation.settings):
+        yield ok("scanner_ok")
+    else:
+        yield Finding(
+            Status.PROBLEM, "scanner_away", command="sudo systemctl restart clamav-daemon"
+        )
+
+
 def check_certificate(installation: Installation) -> Iterator[Finding]:
     settings = installation.settings
     if installation.is_trial():
@@ -503,6 +515,7 @@ CHECKS: dict[str, Callable[[Installation], Iterator[Finding]]] = {
     "mail": check_mail,
     "connections": check_connections,
     "files": check_files,
+    "scanner": check_scanner,
     "certificate": check_certificate,
     "ports": check_ports,
 }

@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from office.admin.health.findings import Report
     from office.admin.health.installation import Installation
 
-CHECKS_USED = ("database", "files", "backup", "certificate")
+CHECKS_USED = ("database", "files", "backup", "certificate", "scanner")
 SAVED_BACKUPS = ("backup_ok", "backup_readable", "backup_some_readable")
 
 
@@ -191,6 +191,10 @@ def _integrity(facts: Facts) -> Assessment:
     return failed or facts.met("integrity_on")
 
 
+def _virus_scan(facts: Facts) -> Assessment:
+    return facts.failed_check("scanner") or facts.met("virus_scan_on")
+
+
 REQUIREMENTS = (
     Requirement(
         "password_strength",
@@ -226,6 +230,7 @@ REQUIREMENTS = (
     Requirement("audit_log", "4.8.2.1", "5.8.2.1", _built_in("audit_log_on")),
     Requirement("collector", "", "5.8.2.1", _collector),
     Requirement("transport", "4.5.2.1", "5.4.2.4", _transport),
+    Requirement("virus_scan", "4.10", "5.10", _virus_scan),
     Requirement("integrity", "", "5.4.2", _integrity),
     Requirement("backups", "4.11.2", "5.11.2", _backups),
     Requirement("encrypted_backups", "", "5.11.2", _encrypted_backups),

@@ -36,6 +36,7 @@ from tests.hub.auth.hall import ADMIN, PEOPLE
 from tests.office.backoffice import BackOffice
 from tests.office.kit.notices.test_mail import ADDRESS, MailServer
 from tests.pace import PATIENCE
+from tests.scanner import imitation
 
 pytestmark = pytest.mark.slow
 DAY = 86_400
@@ -81,6 +82,14 @@ def test_a_new_offline_installation_gets_advice_but_no_alert(house):
     house.later(4 * DAY)
     assert result(house, "backup") == "problem backup_none"
     assert result(house, "keys") == "problem keys_unprinted"
+
+
+def test_a_scanner_that_is_installed_must_answer(house):
+    assert result(house, "scanner") == "unused scanner_unused"
+    with imitation() as address:
+        configure(house, clamd_socket=address)
+        assert result(house, "scanner") == "ok scanner_ok"
+    assert result(house, "scanner") == "problem scanner_away"
 
 
 def test_a_lasting_problem_is_announced_once_by_notice_mail_and_today(house):

@@ -13,7 +13,7 @@ from hub.auth.service import Door
 from hub.catalogue import text
 from hub.settings import Settings
 from office.admin.health import checks
-from office.admin.health.findings import PATH, SKIPPED, ok, problem, warning
+from office.admin.health.findings import PATH, SKIPPED, Finding, Status, ok, problem, warning
 from office.admin.health.measures import CHECKS_USED, REQUIREMENTS, assess_level
 from office.admin.health.plain_connections import unencrypted_connections
 from office.admin.health.runner import installation_of
@@ -94,6 +94,7 @@ def test_measures_follow_the_health_checks(backoffice):
     assert failing(backup=[warning("backup_some_readable", count=2)]) == {"encrypted_backups"}
     assert failing(backup=[problem("backup_failed")]) == {"backups", "encrypted_backups"}
     assert failing(certificate=[problem("certificate_invalid")]) == {"transport"}
+    assert failing(scanner=[Finding(Status.UNUSED, "scanner_unused")]) == {"virus_scan"}
     assert failing(files=[SKIPPED]) == failing(database=[problem("no_answer")]) == {"integrity"}
 
 
