@@ -53,6 +53,7 @@ device = Table(
     Column("address", Text, nullable=False),
     Column("seen_at", BigInteger, nullable=False),
     Column("desk", Boolean, nullable=False, server_default="0"),  # a PIN opens the desk here
+    Column("enrolled", Boolean, nullable=False, server_default="0"),  # bound, but asks for the PIN
 )
 
 link = Table(

@@ -20,9 +20,11 @@ export function DevicesPanel({ desk }: { desk: Desk }): JSX.Element {
   const troubled = list.filter(({ state }) => state !== "live").length;
   const trouble = recordingTrouble(desk.live.media.link.value);
   const trip = desk.live.trip.value;
+  const { enrols, served } = document.body.dataset;
   return (
     <Side desk={desk} title={say("desk.devices")} note={f.connectionsUnknown ? say("desk.connections_unknown") : say("desk.devices_count", { count: list.length, troubled })}>
       <ol class="rows" tabIndex={0}>{list.map((line) => <DeviceRow key={line.key} f={f} line={line} />)}</ol>
+      {enrols && <p class="foot"><a class="key" href={`/desk/enrol?session=${served}`} target="_blank" rel="noopener">{say("desk.enrol_device")}</a></p>}
       {f.connectionsUnknown && <p class="foot note">{say("desk.connections_unknown_why")}</p>}
       {trouble && <p class="foot note loss">{say(trouble.why)}</p>}
       {oneCopy(f) && <p class="foot note">{oneCopy(f)}</p>}

@@ -24,6 +24,7 @@ class AuditAction(StrEnum):
     DEVICE_LOCKED = "device_locked"
     DEVICE_UNLOCKED = "device_unlocked"
     DEVICE_BOUND = "device_bound"
+    DEVICE_ENROLLED = "device_enrolled"
     DESK_MADE = "desk_made"
     DESK_ENDED = "desk_ended"
     ACCOUNT_MADE = "account_made"

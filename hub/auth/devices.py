@@ -33,6 +33,7 @@ class Device(Struct, frozen=True, kw_only=True):
     address: str
     seen_at: int
     desk: bool = False
+    enrolled: bool = False
     people: tuple[str, ...] = ()
 
 
@@ -60,12 +61,34 @@ def count_attempt(
         locked = row["locked_until"] > now
         if not locked:
             _store_attempts(connection, auth.settings, client.device, row["wrong"] + 1, now)
-        familiar = row["bound_to"] == person or _used_by(connection, client.device, person)
+        is_own = row["bound_to"] == person
+        familiar = (is_own and not row["enrolled"]) or _used_by(connection, client.device, person)
     if locked:
-        raise UserError("doors.device_locked", minutes=_minutes(row["locked_until"] - now))
-    if not familiar and not auth.accounts.take(limit_key or person, now):
+        error = UserError("doors.device_locked", minutes=_minutes(row["locked_until"] - now))
+        raise record_refusal(auth, person, client, error, now)
+    # Nobody else can use up an enrolled device's tries, yet whoever enrols it cannot guess freely.
+    key = limit_key or person
+    if not familiar and not auth.accounts.take(f"Enrolled:{key}" if is_own else key, now):
         _restore_attempts(auth, client.device, row)
-        raise UserError("doors.account_guarded")
+        raise record_refusal(auth, person, client, UserError("doors.account_guarded"), now)
+
+
+def record_refusal(
+    auth: AuthService, person: str, client: ClientInfo, error: UserError, now: int
+) -> UserError:
+    """Audit a sign-in that is refused for another reason than a wrong secret. Return `error`."""
+    with write(auth.engine) as connection:
+        # An unknown name may be a password that was typed into the wrong field.
+        known = connection.scalar(select(account.c.person).filter_by(person=person)) or ""
+        _audit_refusal(connection, known, client, error.reason, now)
+    return error
+
+
+def _audit_refusal(
+    connection: Connection, person: str, client: ClientInfo, reason: str, now: int
+) -> None:
+    stranger, mark = ActingUser("", client.address), short_id(client.device)
+    record_audit(connection, AuditAction.REFUSED, stranger, person, now, reason=reason, device=mark)
 
 
 def record_success(
@@ -85,15 +108,7 @@ def record_failure(
     until, attempts = connection.execute(
         select(device.c.locked_until, device.c.wrong).where(device.c.id == client.device)
     ).one()
-    record_audit(
-        connection,
-        AuditAction.REFUSED,
-        acting_user,
-        person,
-        now,
-        reason=reason,
-        device=short_id(client.device),
-    )
+    _audit_refusal(connection, person, client, reason, now)
     if until <= now:
         return UserError(reason)
     record_audit(
@@ -116,24 +131,43 @@ def unlock(auth: AuthService, id: str, acting_user: ActingUser, now: int) -> Non
         record_audit(connection, AuditAction.DEVICE_UNLOCKED, acting_user, short_id(id), now)
 
 
-def bind(auth: AuthService, id: str, person: str | None, acting_user: ActingUser, now: int) -> None:
-    """Bind a tablet to a delegate's seat, or unbind it."""
+def bind(
+    auth: AuthService,
+    id: str,
+    person: str | None,
+    acting_user: ActingUser,
+    now: int,
+    *,
+    enrolled: bool = False,
+) -> None:
+    """Bind a tablet to a delegate's seat, or unbind it. An `enrolled` one always needs the PIN."""
     with write(auth.engine) as connection:
         if person is not None:
             lookup = select(account.c.person).where(account.c.person == person)
             if connection.execute(lookup).first() is None:
                 raise UserError("doors.nobody")
-        query = update(device).where(device.c.id == id).values(bound_to=person)
-        if not connection.execute(query).rowcount:
+        before = connection.execute(select(device).where(device.c.id == id)).first()
+        if before is None:
             raise UserError("doors.no_device")
+        if before.bound_to == person:  # saving a row again must not change its kind
+            return
+        values = {"bound_to": person, "enrolled": enrolled}
+        connection.execute(update(device).where(device.c.id == id).values(values))
         record_audit(
             connection,
-            AuditAction.DEVICE_BOUND,
+            AuditAction.DEVICE_ENROLLED if enrolled else AuditAction.DEVICE_BOUND,
             acting_user,
             short_id(id),
             now,
-            person=person or "",
+            before=before.bound_to or "",
+            after=person or "",
         )
+
+
+def is_enrolled(auth: AuthService, id: str) -> bool:
+    """Return whether a device was enrolled by its mark, and so stands on no seat."""
+    with auth.engine.connect() as connection:
+        return bool(connection.scalar(select(device.c.enrolled).where(device.c.id == id)))
 
 
 def tablets_of(auth: AuthService, person: str) -> list[str]:

@@ -43,11 +43,12 @@ def check_device(auth: AuthService, person: str, client: ClientInfo, now: int) -
     if not auth.addresses.take(address_key(client.address), now):
         raise UserError("doors.too_many")
     devices.record_seen(auth, client, now)  # so that the Office finds its mark
-    raise UserError("doors.not_enrolled", mark=devices.short_id(client.device))
+    error = UserError("doors.not_enrolled", mark=devices.short_id(client.device))
+    raise devices.record_refusal(auth, person, client, error, now)
 
 
 def _is_hall(auth: AuthService, address: str, now: int) -> bool:
-    """Return whether a display or the council's desk signed in from this address.
+    """Return whether a display or a meeting's desk signed in from this address.
 
     A hall that reaches its hub over the Internet must vote even if its address has changed.
     """

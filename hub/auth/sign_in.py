@@ -52,7 +52,11 @@ def by_pin(
 
 def needs_pin(auth: AuthService, client: ClientInfo, now: int) -> bool:
     """Return whether even a bound tablet must ask for the PIN."""
-    return auth.settings.pin_on_bound_tablets or networks.needs_enrolment(auth, client.address, now)
+    return (
+        auth.settings.pin_on_bound_tablets
+        or devices.is_enrolled(auth, client.device)
+        or networks.needs_enrolment(auth, client.address, now)
+    )
 
 
 def by_seat(auth: AuthService, person: str, client: ClientInfo, now: int) -> NewSession:
@@ -86,7 +90,10 @@ def by_password(
     stored = None if row is None or row["closed"] or lock is Lock.WRONG_TRIES else row["password"]
     if not hashers.verify_password(stored, password) or row is None:
         raise _refuse_password(auth, row, client, now)
-    require_enrolment(auth, row)
+    try:
+        require_enrolment(auth, row)
+    except UserError as error:
+        raise devices.record_refusal(auth, person, client, error, now) from None
     if row["totp"] is not None and not consume_code(auth, row, code, now):
         raise _refuse_password(auth, row, client, now)
     if lock:

@@ -104,6 +104,7 @@ PAGES: dict[str, tuple[Allowed, tuple[Door, ...]]] = {
     "/help/{page}": (ANYBODY, ()),
     # the live screens
     "/desk": (InAnySession(SCREENS["desk"]), STAFF_DOOR),
+    "/desk/enrol": (InAnySession(SCREENS["desk"]), OWN_DOOR),
     "/card": (InAnySession(CARD_READERS), STAFF_DOOR),
     "/tablet": (InAnySession(TABLET), SEAT_DOOR),
     "/meetings": (InAnySession(SCREENS["desk"] | TABLET), OWN_DOOR),

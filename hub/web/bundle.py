@@ -99,7 +99,7 @@ def screen_page(
     """Return a live screen's page. It contains no data of the sitting.
 
     `session` is the requested session. `data` may hold the `room`, the session `served` (for links
-    to the office) and the `origin` at which phones reach the hub.
+    to the office), the `origin` at which phones reach the hub, and whether the desk `enrols`.
     """
     bundle = bundle or load_bundle(screen)
     page = PAGE.format(

@@ -13,11 +13,11 @@ from hub.auth.devices import new_cookie
 from hub.auth.keys import token_digest
 from hub.auth.policy import policy_of
 from hub.auth.posts import DELEGATION_POSTS, POST_HOLDERS, Post, PostRole
-from hub.auth.service import DAY, AuthService, ClientInfo, Door
+from hub.auth.service import DAY, HOUR, AuthService, ClientInfo, Door
 from hub.auth.sessions import NewSession, Session
 from hub.catalogue import LANGUAGES
 from hub.meeting.base import SECOND, UserError
-from hub.meeting.kinds import Mark
+from hub.meeting.kinds import Mark, Stage
 from hub.meeting.people import Role
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.schedule import DUTIES, Schedule
@@ -48,6 +48,8 @@ NEXT_PATH_SECONDS = 15 * 60
 # Here an administrator stays one on any network, so that they can sign in and out.
 OWN_ACCOUNT_PATHS = re.compile(r"/|/set-up|/sign-out|/(sign-in|account)(/.*)?")
 ACTIVITY_HEADER = "x-user-active"
+UNATTENDED_PATHS = (*SITTING_PATHS, "/watch")  # watched for hours without a click
+LONGEST_BREAK = 12 * HOUR
 OPEN_SECONDS = 10.0  # for a session that is not in memory
 SEAT_FIRST = (Door.SEAT, Door.DESK)
 SCREEN_DOORS = {
@@ -279,7 +281,7 @@ def _stays_signed_in(site: Site, connection: HTTPConnection, user: User, session
     ):
         idle.end(auth, session, user.address, now)
         return False
-    if user.path.startswith(SITTING_PATHS):
+    if user.path.startswith(UNATTENDED_PATHS):
         idle.record_screen(auth, session)  # at any level, as one may be chosen during a sitting
     if minutes:
         idle.record_request(auth, session, now, by_user=_is_by_user(connection))
@@ -289,7 +291,8 @@ def _stays_signed_in(site: Site, connection: HTTPConnection, user: User, session
 def _is_by_user(connection: HTTPConnection) -> bool:
     """Tell a user's action from a page that polls or reloads by itself."""
     headers = connection.headers
-    if ACTIVITY_HEADER in headers or "sec-fetch-user" in headers:
+    is_upload = connection.scope.get("method") == "PATCH"
+    if is_upload or ACTIVITY_HEADER in headers or "sec-fetch-user" in headers:
         return True
     # Over plain HTTP a browser does not say who asked.
     return "sec-fetch-mode" not in headers and "text/html" in headers.get("accept", "")
@@ -307,8 +310,17 @@ def is_needed_today(site: Site, person: str, *, on_screen: bool = False) -> bool
             person, number, standing if on_screen or number not in schedule.private else frozenset()
         )
         for number in schedule.outlines
-        if schedule.is_today(number)
+        if is_held_today(schedule, number, site.now())
     )
+
+
+def is_held_today(schedule: Schedule, number: int, now: int) -> bool:
+    """Return whether a meeting is running, due today, or in a break whatever its dates say."""
+    outline = schedule.outlines.get(number)
+    if outline is None or outline.session.stage is Stage.CLOSED:
+        return False
+    last_closed = max((sitting.closed_at or 0 for sitting in outline.timetable), default=0)
+    return schedule.is_today(number) or now - last_closed < LONGEST_BREAK
 
 
 def user_of_session(site: Site, anonymous: User, person: str, session_id: str) -> User | None:

@@ -122,7 +122,7 @@ def enrol(request: PageRequest) -> Response:
         person = _whose(request, request.form.get("owner", "").strip())
     except UserError as error:
         return index(request, error)
-    devices.bind(auth, id, person, request.acting_user, request.now)
+    devices.bind(auth, id, person, request.acting_user, request.now, enrolled=True)
     return request.redirect(f"{PATH}#tablets")
 
 

@@ -93,9 +93,10 @@ def _ask(request: PageRequest, pending: PendingForm, error: UserError | None = N
 
 
 def _key(request: PageRequest) -> Key:
-    return request.site.auth.key.derive(
-        PENDING, f"{request.session.id} {request.user.path}".encode()
-    )
+    """Return the key of one person, browser and page. It outlasts a sign-in that went idle."""
+    session = request.session
+    scope = f"{session.person} {session.device} {request.user.path}"
+    return request.site.auth.key.derive(PENDING, scope.encode())
 
 
 def _url(request: PageRequest) -> str:

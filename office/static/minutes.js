@@ -11,7 +11,7 @@ const desk = document.querySelector(".minutes");
 const part = (id) => document.getElementById(id);
 const lines = () => [...part("draft").querySelectorAll("[data-line]")];
 const lineOf = (key) => lines().find((line) => line.dataset.line === key);
-const sound = new Audio();
+const sound = document.body.appendChild(new Audio()); // in the page, so that playing counts as activity
 let typed = "typed" in part("side").dataset;
 let chosen = part("side").dataset.line;
 let choices = 0;

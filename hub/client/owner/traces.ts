@@ -14,6 +14,7 @@ const PAGE_COPIES = "nghitruong.";
 /** Password managers and phones need these hints, and browsers restore no password. */
 const KEPT_HINTS = /password|username|one-time-code/u;
 const edited = new Set<Element>();
+let hasWritten = false;
 
 /** Stops the browser from refilling fields after Back or a restart, and from suggesting what was typed before. */
 export function forbidRefilling(): void {
@@ -53,6 +54,11 @@ export function hasUnsentWork(): boolean {
   );
 }
 
+/** Whether typed text may be on the page although no form has it: in an editor, or in a step after a sent form. */
+export function mayHoldText(): boolean {
+  return hasWritten || document.querySelector("script[data-posted]") !== null;
+}
+
 /** Tells the other tabs whether this one has unsent work. */
 export function markTab(isUnsent: boolean): void {
   lasting.set(THIS_TAB, isUnsent ? "yes" : undefined);
@@ -64,6 +70,8 @@ export function watchEdits(): void {
     ({ target }) => {
       const isControl = isField(target) || target instanceof HTMLSelectElement;
       if (isControl && target.form?.getAttribute("method") === "post") edited.add(target);
+      hasWritten ||=
+        target instanceof HTMLTextAreaElement || (target instanceof HTMLElement && target.isContentEditable);
     },
     true,
   );

@@ -5,7 +5,7 @@ import { cover, holdsWork, leave, uncover } from "./cover.ts";
 import { isCovered, uncovered } from "./covered.ts";
 import { say } from "./panel.ts";
 import { door, owner, signInPath } from "./tag.ts";
-import { countStored } from "./traces.ts";
+import { countStored, mayHoldText } from "./traces.ts";
 
 const HEADER = "x-page-owner";
 export const OTHER_PERSON = 409;
@@ -71,7 +71,7 @@ async function followSignIn(): Promise<void> {
   } else if (answer.status === OTHER_PERSON) {
     cover(answer.text);
   } else if (answer.status === 204) {
-    if (isStored || holdsWork()) cover(say("owner.signed_out"));
+    if (isStored || holdsWork() || mayHoldText()) cover(say("owner.signed_out"));
     else leave(signInPath);
   }
 }
@@ -95,7 +95,7 @@ export function nameOwnerInRequests(): void {
   };
 }
 
-/** Tells the hub that staff are at work, which typing and reading alone would not. Its idle limit ignores polling. */
+/** Tells the hub that staff are at work, which typing, reading and listening would not. Its idle limit ignores polling. */
 export function reportActivity(): void {
   if (door !== "desk") return;
   let reportedAt = -Infinity;
@@ -103,10 +103,20 @@ export function reportActivity(): void {
     if (!isTrusted || isCovered() || timeStamp - reportedAt < REPORT_ACTIVITY_EVERY_MS) return;
     reportedAt = timeStamp;
     const headers = { [HEADER]: owner, "x-user-active": "1" };
-    send(`/signed-in?door=${door}`, { headers, keepalive: true }).catch(() => {
-      reportedAt = -Infinity;
-    });
+    void send(`/signed-in?door=${door}`, { headers, keepalive: true }).then(
+      // Nobody should go on typing into a page whose sign-in has ended.
+      ({ status }) => (status === 204 && window.top === window ? followSignIn() : undefined),
+      () => {
+        reportedAt = -Infinity;
+      },
+    );
   };
+  const reportPlaying = (event: Event): void => {
+    const player = event.target;
+    // A live stream never ends, so it would keep an empty room signed in.
+    if (player instanceof HTMLMediaElement && player.srcObject === null && !player.paused) report(event);
+  };
+  addEventListener("timeupdate", reportPlaying, true);
   for (const type of ["pointerdown", "keydown", "input", "wheel"])
     addEventListener(type, report, { capture: true, passive: true });
 }

@@ -29,6 +29,7 @@ _CATEGORIES = {
         AuditAction.REFUSED,
         AuditAction.NOT_ALLOWED,
         AuditAction.DEVICE_LOCKED,
+        AuditAction.ACCOUNT_LOCKED,
         AuditAction.BACKUP_FAILED,
     ),
     Category.CONFIGURATION: (
@@ -44,6 +45,11 @@ _CATEGORIES = {
         AuditAction.BACKED_UP,
         AuditAction.KEY_ADDED,
     ),
+}
+_CHANGED_FIELDS = {
+    AuditAction.ROLES_CHANGED: "roles",
+    AuditAction.DEVICE_BOUND: "person",
+    AuditAction.DEVICE_ENROLLED: "person",
 }
 # Every action: those of the audit table, and the names of the tracked tables.
 ACTIONS: dict[str, Category] = (
@@ -110,7 +116,7 @@ def from_audit_row(row: RowMapping) -> LogEntry:
     details = json.loads(row["detail"])
     changed = []
     if "after" in details:
-        field = "roles" if row["act"] == AuditAction.ROLES_CHANGED else "value"
+        field = _CHANGED_FIELDS.get(row["act"], "value")
         changed.append(FieldChange(field, details.pop("before", None), details.pop("after")))
     return LogEntry(
         place=Position(row["at"], row["number"], AUDIT_ROW),

@@ -7,6 +7,7 @@ from msgspec import Struct
 from sqlalchemy import Engine, literal, select, tuple_
 
 from db.audit import audit
+from hub.auth.audit import AuditAction
 from office.admin.audit.entries import (
     AUDIT_ROW,
     AUDIT_ROWS,
@@ -55,7 +56,12 @@ def find_position(live: Engine, office: Engine, entry_id: str) -> Position | Non
 def _audit_entries(live: Engine, wanted: LogFilter) -> Iterator[LogEntry]:
     query = AUDIT_ROWS.where(*wanted.period.conditions(audit.c.at))
     if wanted.person:
-        query = query.where((audit.c.actor == wanted.person) | (audit.c.subject == wanted.person))
+        named = audit.c.detail.contains(f':"{wanted.person}"', autoescape=True)
+        query = query.where(
+            (audit.c.actor == wanted.person)
+            | (audit.c.subject == wanted.person)
+            | (audit.c.act.in_((AuditAction.DEVICE_BOUND, AuditAction.DEVICE_ENROLLED)) & named)
+        )
     if wanted.actions is not None:
         query = query.where(audit.c.act.in_(wanted.actions))
     query = query.order_by(audit.c.at.desc(), audit.c.number.desc()).limit(BATCH_SIZE)

@@ -16,6 +16,7 @@ from office.kit.rights.tables import post, unit
 
 _PEOPLE = ("person", "owner", "granted_by", "secretary")
 _UNITS = ("unit", "heir")
+_PLACEHOLDER = re.compile(r"\{[^}]*\}")
 _ISO_DAY = re.compile(r"(\d{4})-(\d\d)-(\d\d)")
 
 
@@ -93,6 +94,8 @@ class Wording:
     def _detail(self, entry: LogEntry, name: str, value: Value) -> str:
         if entry.operation:
             return f"{self._label(name)}: {self._value(name, value)}"
+        if name == "reason":  # a refusal's values are not logged
+            value = _PLACEHOLDER.sub("…", self._texts.get(str(value), str(value)))
         return format_audit_detail(self._language, name, value)
 
     def _change(self, entry: LogEntry, change: FieldChange) -> str:

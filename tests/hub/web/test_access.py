@@ -48,6 +48,7 @@ REACHES = {
     role: OWN
     | paths
     | (MEETINGS if paths & {"/desk", "/tablet"} else set())
+    | ({"/desk/enrol"} if "/desk" in paths else set())
     | set(map(with_x, access.reached_by(role)))
     for role, paths in OF_THE_HUB.items()
 }
