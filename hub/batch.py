@@ -25,6 +25,7 @@ from hub.meeting.base import (
 from hub.meeting.registry import decode_event, encode_event
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import apply_ballots, apply_event, check_permission, decide
+from hub.role_changes import RoleChange, role_changes
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -134,6 +135,7 @@ class Batch:
         self.events: list[Event] = list(events)
         self.ballots: list[SealedBallot] = []
         self.outcomes: list[Outcome] = []
+        self.role_changes: list[tuple[CommandContext, RoleChange]] = []
         self.reloaded = False  # the journal diverged and was replayed from the start
         self._receipts = receipts
 
@@ -229,6 +231,7 @@ class Batch:
             log.exception("%s could not be decided", type(pending.command).__name__)
             return UserError("fault")
         self.events.extend(events)
+        self.role_changes += ((pending.context, it) for it in role_changes(before, self.meeting))
         if sealed := pending.command.sealed_ballot():
             self.ballots.append(sealed)
         return journal.Receipt(before.number + 1, at)

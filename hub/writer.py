@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Concatenate
 from db import journal
 from db.box_proofs import ProofChecker
 from db.journal_connection import JournalConnection
+from hub.auth.audit import ActingUser, record_roles
 from hub.batch import (
     EMPTY_CHECKPOINT,
     Batch,
@@ -34,6 +35,14 @@ if TYPE_CHECKING:
     Check = Callable[[Meeting, Command], None]
     StoreBallots = Callable[Concatenate[Connection, int, ...], None]
     Publish = Callable[[int, Sequence[journal.Row]], None]
+
+
+def append_batch(connection: Connection, number: int, batch: Batch) -> None:
+    """Append a batch's rows to a meeting's journal, and audit the roles that they change."""
+    journal.append(connection, number, batch.chain.rows)
+    for context, (person, before, after) in batch.role_changes:
+        user = ActingUser(context.actor, context.address)
+        record_roles(connection, user, person, context.now, before, after, meeting=number)
 
 
 class JournalWriter:
@@ -65,7 +74,7 @@ class JournalWriter:
             for burst in split_bursts(commands):
                 batch.add_burst(burst, partial(self._accept, connection, batch.meeting))
             self._store_ballots(connection, self._number, *batch.ballots)
-            journal.append(connection, self._number, batch.chain.rows)
+            append_batch(connection, self._number, batch)
         batch.began = began
         batch.committed = perf_counter()
         if batch.chain.rows:

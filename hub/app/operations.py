@@ -11,6 +11,7 @@ from db.engine import locked, write
 from hub.auth import accounts
 from hub.auth.accounts import NewAccount
 from hub.auth.audit import ActingUser
+from hub.writer import append_batch
 from hub.batch import EMPTY_CHECKPOINT, Batch, Checkpoint, PendingCommand
 from hub.meeting.base import HUB_ACTOR, Command, CommandContext, UserError
 from hub.meeting.people import Role
@@ -62,7 +63,7 @@ def create_session(
             return _decide(batch, context, command, first.pop() if first else "")
 
         script(submit)
-        journal.append(connection, number, batch.chain.rows)
+        append_batch(connection, number, batch)
     return StoredSession(number, batch.meeting)
 
 
@@ -75,7 +76,7 @@ def change_session(
             raise UserError("changed_meanwhile")
         batch = Batch(seen, {})
         _decide(batch, context, command)
-        journal.append(connection, number, batch.chain.rows)
+        append_batch(connection, number, batch)
     return StoredSession(number, batch.meeting)
 
 

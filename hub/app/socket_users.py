@@ -37,12 +37,13 @@ class SocketUser:
         self.through = rights.permitted_roles(session)
         self.standing = frozenset({Role.DISPLAY}) if session.is_display else roles
         self.private = private
+        self.address = ""
         self.signed_in = True
         self.latest = latest
 
     def command_context(self, now: int) -> CommandContext:
         """Return a command context with the roles that this sign-in method permits."""
-        return CommandContext(self.person, now, self.through, self.standing, self.private)
+        return CommandContext(self.person, now, self.through, self.standing, self.private, address=self.address)
 
 
 class GuestUser:

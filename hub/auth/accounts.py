@@ -179,7 +179,8 @@ def make_secrets(
     auth: AuthService, person: str, password: str, enrolment: Enrolment | None
 ) -> Secrets:
     """Validate and hash new credentials. This is slow, so never call it in a transaction."""
-    passwords.check_strength(auth.settings, password)
+    with auth.engine.connect() as connection:
+        passwords.check_strength(auth.settings, get_row(connection, person), password)
     if enrolment is None and auth.settings.totp_required:
         raise UserError("doors.totp_not_set")
     return Secrets(

@@ -46,6 +46,7 @@ class AuditAction(StrEnum):
     NOT_ALLOWED = "not_allowed"
     EXPORTED = "exported"
     SETTINGS_CHANGED = "settings_changed"
+    SETTINGS_FILE_CHANGED = "settings_file_changed"
     SETTINGS_REVIEWED = "settings_reviewed"
     GUIDE_STARTED = "guide_started"
     GUIDE_SKIPPED = "guide_skipped"
@@ -119,8 +120,9 @@ def entries(auth: AuthService, count: int = 100) -> list[AuditEntry]:
 
 
 def entries_about(auth: AuthService, action: AuditAction, subject: str) -> list[AuditEntry]:
-    """Return the rows of one action on a subject."""
-    return _read(auth, select(audit).filter_by(act=action, subject=subject))
+    """Return the rows of one action on a subject, oldest first."""
+    query = select(audit).filter_by(act=action, subject=subject)
+    return _read(auth, query.order_by(audit.c.number))
 
 
 def _read(auth: AuthService, query: Executable) -> list[AuditEntry]:

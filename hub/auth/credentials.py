@@ -22,14 +22,14 @@ def change_password(
     auth: AuthService, session: Session, proof: Proof, password: str, address: str, now: int
 ) -> None:
     """Give the session's account a new password. Its phone stays."""
-    passwords.check_strength(auth.settings, password)
+    with auth.engine.connect() as connection:
+        row = accounts.get_row(connection, session.person)
+    passwords.check_strength(auth.settings, row, password)
     if password == proof.password:
         raise UserError("doors.password_same")
     _verify(auth, session, proof, address, now)
     # Only after the proof, or an open browser would tell anybody the former passwords.
     stored = accounts.hash_new_password(auth, session.person, password)
-    with auth.engine.connect() as connection:
-        row = accounts.get_row(connection, session.person)
     columns = passwords.columns_for(auth.settings, row, stored, now)
     _store(auth, session, AuditAction.PASSWORD_CHANGED, address, now, **columns)
 

@@ -5,6 +5,7 @@ import unicodedata
 from sqlalchemy import RowMapping
 
 from hub.auth import hashers
+from hub.auth.common_passwords import is_guessable
 from hub.auth.policy import password_length, policy_of
 from hub.auth.service import DAY
 from hub.meeting.base import UserError
@@ -14,20 +15,22 @@ from hub.settings import Settings
 _KINDS = {"Ll": "lower", "Lu": "upper", "Nd": "digit"}  # by Unicode category
 
 
-def weakness(settings: Settings, password: str) -> UserError | None:
-    """Return why a password is too weak, if it is."""
+def weakness(settings: Settings, row: RowMapping, password: str) -> UserError | None:
+    """Return why a password is too weak for an account, if it is."""
     length, kinds = password_length(settings), policy_of(settings).password_kinds
     if len(password) < length:
         return UserError("doors.password_short", length=length)
     composed = unicodedata.normalize("NFC", password)  # an accent is no symbol
     if len({_KINDS.get(unicodedata.category(letter), "other") for letter in composed}) < kinds:
         return UserError("doors.password_kinds", kinds=kinds)
+    if settings.has_security_level and is_guessable(password, (row["login"], row["name"])):
+        return UserError("doors.password_common")
     return None
 
 
-def check_strength(settings: Settings, password: str) -> None:
+def check_strength(settings: Settings, row: RowMapping, password: str) -> None:
     """Raise UserError if a new password is too weak."""
-    if error := weakness(settings, password):
+    if error := weakness(settings, row, password):
         raise error
 
 

@@ -145,6 +145,14 @@ def renew_session(
     return token if connection.execute(renewal).rowcount else None
 
 
+def replace_token(auth: AuthService, id: str) -> str:
+    """Give a session a new token and return it. The old one ends; open sockets go on."""
+    token = new_token()
+    with write(auth.engine) as connection:
+        connection.execute(update(session).filter_by(id=id).values(token=token_digest(token)))
+    return token
+
+
 def find(auth: AuthService, token: str, now: int) -> Session | None:
     """Return a token's active session, if any, and update `seen_at` at most once a minute.
 

@@ -99,7 +99,7 @@ def by_password(
     if lock:
         raise record_failure(auth, person, client, "doors.lock_dormant", now)
     # Only now can a password from before the level be judged. A weak one counts as expired.
-    is_weak = auth.settings.has_security_level and passwords.weakness(auth.settings, password)
+    is_weak = auth.settings.has_security_level and passwords.weakness(auth.settings, row, password)
     with write(auth.engine) as connection:
         expiry = {"password_set_at": 0} if is_weak else {}
         accounts.update_row(connection, person, wrong=0, locked_at=0, **expiry)

@@ -44,6 +44,7 @@ class CommandContext(Struct, frozen=True, gc=False):
     standing: frozenset[Role] = frozenset()
     private: bool = True
     lost: frozenset[str] | None = frozenset()
+    address: str = ""  # for the audit log; no rule reads it
 
     def roles(self, meeting: Meeting, room: str = HALL) -> frozenset[Role]:
         """Return the actor's current roles, limited by their kind of sign-in."""

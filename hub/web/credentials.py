@@ -9,6 +9,7 @@ from hub.auth.credentials import Proof
 from hub.meeting.base import UserError
 from hub.web.links import enrolment_context, password_context, read_new_password, read_new_secret
 from hub.web.requests import PageRequest, get_endpoint, post_endpoint
+from hub.web.users import replace_session_cookie
 
 
 def password_form(request: PageRequest) -> Response:
@@ -28,7 +29,7 @@ def change_password(request: PageRequest) -> Response:
         )
     except UserError as error:
         return _render(request, account, error=error)
-    return request.redirect("/account?door=desk&changed=password")
+    return _changed(request, "password")
 
 
 def phone_form(request: PageRequest) -> Response:
@@ -49,7 +50,12 @@ def change_phone(request: PageRequest) -> Response:
         )
     except UserError as error:
         return _render(request, account, secret, error)
-    return request.redirect("/account?door=desk&changed=phone")
+    return _changed(request, "phone")
+
+
+def _changed(request: PageRequest, what: str) -> Response:
+    replace_session_cookie(request.site, request.user, request.session)
+    return request.redirect(f"/account?door=desk&changed={what}")
 
 
 def _own_account(request: PageRequest) -> Account:

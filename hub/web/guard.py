@@ -36,6 +36,7 @@ from hub.web.access import (
     AccessRule,
     session_number,
 )
+from hub.web.denials import audit_denial
 from hub.web.own_pages import find_own_page
 from hub.web.rendering import error_message, render_page, with_cookies
 from hub.web.security import BodyLimitMiddleware, SecurityHeadersMiddleware, TrustedOriginMiddleware
@@ -202,7 +203,7 @@ class GuardMiddleware:
             return user, with_cookies(self._site, user, RedirectResponse(target, 303))
         if user.session is None:
             return user, self._redirect_to_sign_in(rule, user, connection)
-        self._audit_denial(user)
+        audit_denial(self._site, user)
         has_no_rights = rights.grants_posts(user.session) and not user.may(ACCOUNT_HOLDERS)
         error = UserError("doors.no_rights" if has_no_rights else "doors.not_allowed")
         if not user.roles and has_handed_over(self._site.council_session(), user.session.person):
@@ -274,15 +275,6 @@ class GuardMiddleware:
         if connection.scope["method"] == "GET":
             remember_next_path(self._site, user)
         return with_cookies(self._site, user, RedirectResponse(_SIGN_IN_PATHS[door], 303))
-
-    def _audit_denial(self, user: User) -> None:
-        auth = self._site.auth
-        now = self._site.now()
-        if user.session is None or not auth.addresses.take(address_key(user.address), now):
-            return
-        with write(auth.engine) as connection:
-            acting_user = ActingUser(user.session.person, user.address)
-            record_audit(connection, AuditAction.NOT_ALLOWED, acting_user, user.path[:200], now)
 
 
 def _bearer_token(scope: Scope) -> str | None:

@@ -14,6 +14,7 @@ from hub.auth.audit import ActingUser
 from hub.auth.sessions import Session
 from hub.clock import localtime
 from hub.meeting.base import UserError
+from hub.web.denials import audit_denial
 from hub.web.page_owner import check_form_token
 from hub.web.rendering import render_page, with_cookies
 from hub.web.sessions import SessionLoading
@@ -78,10 +79,12 @@ class PageRequest(Struct, frozen=True, kw_only=True):
         return localtime(self.now).date()
 
     def render(self, template: str, status: int = 200, **values: object) -> Response:
-        """Render one of the hub's own templates. A rate-limit error sets the status to 429."""
+        """Render one of the hub's own templates. A rate limit gives 429; a denial is audited."""
         error = values.get("refusal")
         if isinstance(error, UserError) and error.reason in RATE_LIMIT_REASONS:
             status = 429
+        if isinstance(error, UserError) and error.reason == "doors.not_allowed":
+            audit_denial(self.site, self.user)
         return render_page(self.site, self.user, template, status, **values)
 
     def redirect(self, path: str) -> Response:

@@ -425,6 +425,13 @@ def set_session_cookie(site: Site, user: User, new_session: NewSession) -> None:
         set_copies_cookie(site, user, "")
 
 
+def replace_session_cookie(site: Site, user: User, session: Session) -> None:
+    """Give the browser a new token, so that a copied cookie gains nothing from a confirmation."""
+    token = sessions.replace_token(site.auth, session.id)
+    seconds = (session.expires_at - site.now()) // SECOND
+    user.cookies.append(Cookie(name=cookie_name(site, session.door), value=token, seconds=seconds))
+
+
 def clear_session_cookie(site: Site, user: User, door: Door) -> None:
     """Delete a session's cookie and the key to offline copies."""
     user.cookies.append(Cookie(name=cookie_name(site, door), value="", seconds=0))

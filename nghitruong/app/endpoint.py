@@ -158,11 +158,13 @@ class LiveEndpoint:
             return None
         async with asyncio.timeout(FIND_SECONDS):
             visitor = await self._app.visitors.admit(token)
-        address = websocket.client.host if websocket.client else ""
-        if visitor and not may_administer(site.auth.settings, address):
+        if visitor is None:
+            return None
+        visitor.address = websocket.client.host if websocket.client else ""
+        if not may_administer(site.auth.settings, visitor.address):
             visitor.through -= {Role.ADMINISTRATOR}
         tag = websocket.query_params.get(page_owner.PARAMETER, "")
-        return visitor if visitor and page_owner.is_owner(site, visitor.person, tag) else None
+        return visitor if page_owner.is_owner(site, visitor.person, tag) else None
 
     def _screen(
         self, websocket: WebSocket, live: LiveMeeting, visitor: SocketUser | GuestUser

@@ -18,6 +18,7 @@ from db.shares import network_share_type
 from hub import logs
 from hub.addresses import is_missing_address
 from hub.auth import accounts, links, recovery
+from office.admin.audit.settings_file import log_hub_settings
 from hub.auth.key_history import register_key
 from hub.auth.keys import FILE, is_lost, is_missing, read_spares, restrict_permissions
 from hub.catalogue import text
@@ -105,6 +106,7 @@ def open_application(settings: Settings) -> Application:
     for fingerprint in register_key(app.doors, app.clock.now()):
         message = text(terminal_language(), "cli.key_absent", fingerprint=fingerprint, keys=keys)
         print(message, file=sys.stderr)
+    log_hub_settings(app.doors, app.clock.now())
     app.load()
     gc.freeze()
     gc.enable()

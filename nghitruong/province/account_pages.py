@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from starlette.concurrency import run_in_threadpool
 from starlette.responses import RedirectResponse, Response
 
-from hub.auth import credentials, devices, forms, links, sign_in, totp
+from hub.auth import credentials, devices, forms, links, sessions, sign_in, totp
 from hub.auth.service import DAY, ClientInfo
 from hub.meeting.base import SECOND, UserError
 from hub.web.links import SECRET, enrolment_context, password_context, read_new_password
@@ -72,7 +72,7 @@ class AccountPages:
             )
         except UserError as error:
             return self.password_form(request, token, error)
-        return RedirectResponse("/", 303)
+        return self._enter(await run_in_threadpool(sessions.replace_token, auth, session.id))
 
     async def _on_device(
         self, request: Request, handler: Callable[[Request, Form, ClientInfo], Response]

@@ -11,6 +11,8 @@ from hub.auth.keys import Key
 from hub.auth.policy import policy_of
 from hub.meeting.base import UserError
 from hub.web.requests import RATE_LIMIT_REASONS, PageRequest, Upload
+from hub.web.rendering import with_cookies
+from hub.web.users import replace_session_cookie
 from office.kit.rendering import render
 from office.kit.slice import Handler
 
@@ -58,14 +60,19 @@ def _resume(request: PageRequest, handler: Handler) -> Response:
     except ValueError:
         raise UserError("doors.form_expired") from None
     pending = msgpack.decode(content, type=PendingForm)
-    if not is_confirmed(request):
-        answer = request.form.get("answer", "")
-        try:
-            reauthentication.verify(
-                request.site.auth, request.session, answer, request.user.address, request.now
-            )
-        except UserError as error:
-            return _ask(request, pending, error)
+    if is_confirmed(request):
+        return _continue(request, handler, pending)
+    site, user, answer = request.site, request.user, request.form.get("answer", "")
+    try:
+        reauthentication.verify(site.auth, request.session, answer, user.address, request.now)
+    except UserError as error:
+        return _ask(request, pending, error)
+    replace_session_cookie(site, user, request.session)
+    response = _continue(request, handler, pending)
+    return response if "set-cookie" in response.headers else with_cookies(site, user, response)
+
+
+def _continue(request: PageRequest, handler: Handler, pending: PendingForm) -> Response:
     if not pending.fields:
         return request.redirect(_url(request))
     form = {name: values[-1] for name, values in pending.fields.items()}

@@ -12,6 +12,7 @@ from hub.catalogue import text
 from hub.meeting.base import UserError
 from hub.settings import AXIS_URLS, NETWORK_LISTS, is_unencrypted
 from hub.web.requests import PageRequest
+from office.kit.stored_settings.allowed import without_credentials
 from office.admin.log import log_action
 from office.admin.pages import is_open_demonstration
 from office.kit.connections.tables import connection_status
@@ -221,10 +222,7 @@ def _format(value: object) -> str:
 
 
 def _without_credentials(name: str, value: object) -> str:
-    """Format a value. Some gateways take their key in the URL."""
-    if name in SERVICE_URLS:
-        return re.sub(r"(?<=//)[^/]*(?=@)|(?<=\?).+", "…", str(value))
-    return _format(value)
+    return without_credentials(str(value)) if name in SERVICE_URLS else _format(value)
 
 
 def _for_log(name: str, value: object) -> str:

@@ -29,6 +29,8 @@ from office.kit.changes import change
 from office.kit.council.profile import module_on
 from office.kit.files.attachments import AttachmentPanel
 from office.kit.formats import parse_id
+from office.kit.hooks import Slot
+from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.letters.identity import Identities, mask_writer
@@ -215,6 +217,7 @@ def _render(
         "can_reopen": item.state in CAN_REOPEN and item.content is not None,
         "handler": item.handled_by and accounts.names(request.site.auth).get(item.handled_by),
         "size": AttachmentPanel.size,
+        "sections": load_sections(request, Slot.SUBMISSION, f"submission:{item.id}"),
     }
     values |= {"ways": ways, "way": way, "form": form, "refusal": error}
     return render(request, "citizen_inbox/item.html", **values)

@@ -10,7 +10,8 @@ from copy import deepcopy
 from difflib import get_close_matches
 from itertools import accumulate
 from typing import TYPE_CHECKING, Any
-from zipfile import ZipFile
+from zipfile import BadZipFile, ZipFile
+from office.kit.tables.limits import PARTS_LIMIT
 
 import docx
 from docx.enum.section import WD_SECTION_START
@@ -148,7 +149,10 @@ def _end_section(section: Element) -> None:
 def _opened(template: bytes) -> Document:
     try:
         with ZipFile(io.BytesIO(template)) as package:
-            if sum(part.file_size for part in package.infolist()) <= UNPACKED_LIMIT:
+            parts = package.infolist()
+            if len(parts) > PARTS_LIMIT:
+                raise BadZipFile
+            if sum(part.file_size for part in parts) <= UNPACKED_LIMIT:
                 return _without_hidden_text(docx.Document(io.BytesIO(template)), package)
     except Exception as broken:  # the readers raise all sorts; a file with macros is refused too
         raise UserError("convening.template_unreadable") from broken

@@ -6,7 +6,8 @@ from typing import Any
 from sqlalchemy import ColumnElement, Row
 from starlette.responses import Response
 
-from hub.auth.audit import ActingUser
+from db.engine import write
+from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.meeting.agenda.agenda_tree import with_parts
 from hub.meeting.base import UserError
 from hub.meeting.conditions import has_begun
@@ -134,6 +135,10 @@ def _manage_link(request: PageRequest, row: Row[Any], action: str, address: str)
     settings = request.site.auth.settings
     if action == "mail" and not address:
         raise UserError("members.no_address")
+    with write(request.site.auth.engine) as connection:  # the table of keys is not logged
+        done = AuditAction.LINK_ENDED if action == "revoke" else AuditAction.LINK_ISSUED
+        user, about = request.acting_user, {"purpose": "invitation", "meeting": row.session}
+        record_audit(connection, done, user, row.person, request.now, **about)
     with change(request.site.office, request.acting_user, request.now) as tx:
         if action == "copy":
             return mail.KEYS.url(settings, mail.new_key(tx.connection, row, request.now))

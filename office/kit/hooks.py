@@ -34,6 +34,7 @@ class Slot(Enum):
     INVITATION = auto()  # session:3; on a member's or guest's own page of such a meeting
     MEETINGS = auto()  # no subject; above the list of the bodies' meetings
     PETITION = auto()  # petition:12
+    SUBMISSION = auto()  # submission:12, in the citizens' inbox
     LETTER = auto()  # letter:12
     CASE = auto()  # case:12, a report of the on-site feedback
     ERASURE = auto()  # submission:12 or reporter:12; on a waiting request to erase it

@@ -8,9 +8,10 @@ from urllib.parse import urlsplit
 from msgspec import Struct
 from sqlalchemy import BigInteger, Column, Connection, Row, Table, Text, select
 
+from db.engine import write
 from db.tables import office
 from hub.auth import accounts
-from hub.auth.audit import AuditAction, entries_about
+from hub.auth.audit import AuditAction, entries_about, record_audit
 from hub.auth.keys import new_token, token_digest
 from hub.catalogue import text
 from hub.web.links import qr_data_uri
@@ -56,12 +57,13 @@ class Subscriptions(Struct, frozen=True):
         person = request.session.person
 
         def work(tx: Change) -> bool:
-            tx.connection.execute(self.table.delete().filter_by(person=person))
+            self._revoke(request, tx, person)
             if "revoke" not in request.form:
                 seed = new_token()
                 digest = token_digest(self._key(request, seed)).hex()
                 row = {"person": person, "seed": seed, "digest": digest, "made_at": request.now}
                 tx.connection.execute(self.table.insert().values(row))
+                self._audit(request, tx, AuditAction.LINK_ISSUED, person)
             return True
 
         run_idempotent(request, work)
@@ -83,12 +85,20 @@ class Subscriptions(Struct, frozen=True):
                 yield Held(id="feed", title=title, lost=departure.keeps_nothing, otherwise="end")
 
         def end(tx: Change, departure: Departure, _: str) -> None:
-            tx.connection.execute(self.table.delete().filter_by(person=departure.person))
+            self._revoke(departure.request, tx, departure.person)
 
         columns = [self.table.c.person]
         return Holding(
             label=label, find=find, columns=columns, end=end, is_access=True, on_devices=True
         )
+
+    def _revoke(self, request: PageRequest, tx: Change, person: str) -> None:
+        if tx.connection.execute(self.table.delete().filter_by(person=person)).rowcount:
+            self._audit(request, tx, AuditAction.LINK_ENDED, person)
+
+    def _audit(self, request: PageRequest, tx: Change, action: AuditAction, person: str) -> None:
+        with write(request.site.auth.engine) as connection:
+            record_audit(connection, action, tx.by, person, tx.now, purpose=self.table.name)
 
     def _find(self, request: PageRequest, **values: str) -> Row[Any] | None:
         """Reopening an account does not bring back an address made before it was closed."""

@@ -49,8 +49,9 @@ def command_context(request: PageRequest) -> CommandContext:
     """Return the user's command context: roles their sign-in allows, and account-wide roles."""
     person = request.session.person
     account_roles = accounts.standing_roles(request.site.auth, person)
+    permitted = rights.permitted_roles(request.session)
     return CommandContext(
-        person, request.now, rights.permitted_roles(request.session), account_roles
+        person, request.now, permitted, account_roles, address=request.user.address
     )
 
 
@@ -136,24 +137,6 @@ def run_commands(
         (command_id(request, step), command) for step, command in enumerate(commands, first)
     ]
     request.site.sessions.ask(session.number, command_context(request), numbered)
-    _log_roles(request, session, commands)
-
-
-def _log_roles(request: PageRequest, session: SessionContext, commands: Iterable[Command]) -> None:
-    """Audit the roles that accepted commands gave or took."""
-    people = [
-        command.person for command in commands if isinstance(command, AddPerson | ChangePerson)
-    ]
-    known = session.meeting.people
-    before = {person.id: known[person.id].roles if person.id in known else () for person in people}
-    changed = [person for person in people if person.roles != before[person.id]]
-    if not changed:
-        return
-    user, now, number = request.acting_user, request.now, session.number
-    with write(request.site.auth.engine) as connection:
-        for person in changed:
-            roles = before[person.id], person.roles
-            record_roles(connection, user, person.id, now, *roles, meeting=number)
 
 
 def command_id(request: PageRequest, step: int = 0) -> str:

@@ -65,6 +65,11 @@ def link(request: PageRequest) -> Response:
 
 def unlink(request: PageRequest) -> Response:
     _require_staff(request)
+    must_confirm = request.site.auth.settings.has_security_level
+    return reauthenticated(_unlink)(request) if must_confirm else _unlink(request)
+
+
+def _unlink(request: PageRequest) -> Response:
     identities.unlink(request.site.auth, request.session.person, request.acting_user, request.now)
     return request.redirect("/sign-in/staff" if request.session.by_sso else "/account")
 

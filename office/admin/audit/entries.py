@@ -5,7 +5,7 @@ from enum import IntEnum
 from typing import NamedTuple
 
 from msgspec import Struct
-from sqlalchemy import RowMapping, select
+from sqlalchemy import RowMapping, or_, select
 
 from db.audit import audit
 from hub.auth.audit import AuditAction
@@ -16,7 +16,16 @@ Value = str | int | bool | None
 AUDIT_ROW = -1  # the `position` of an entry that comes from the audit table
 AUDIT_ROWS = select(audit)
 CHANGED_ROWS = select(changed_rows, changes.c.at, changes.c.actor, changes.c.address)
-CHANGED_ROWS = CHANGED_ROWS.join_from(changed_rows, changes)
+CHANGED_ROWS = CHANGED_ROWS.join_from(changed_rows, changes).where(
+    *(
+        or_(
+            changed_rows.c.table_name != name,
+            *(side.contains(f'"{table.only_if}":true') for side in changed_rows.c["before", "after"]),
+        )
+        for name, table in TRACKED.items()
+        if table.only_if
+    )
+)
 _CATEGORIES = {
     Category.ACCESS: (
         AuditAction.SIGNED_IN,
@@ -35,6 +44,7 @@ _CATEGORIES = {
     Category.CONFIGURATION: (
         AuditAction.ADMINISTERED,
         AuditAction.SETTINGS_CHANGED,
+        AuditAction.SETTINGS_FILE_CHANGED,
         AuditAction.SETTINGS_REVIEWED,
         AuditAction.GUIDE_STARTED,
         AuditAction.GUIDE_SKIPPED,

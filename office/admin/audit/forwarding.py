@@ -31,6 +31,7 @@ BATCH_SIZE = 2000  # audit rows, and changes
 MAX_BATCHES = 20  # in one run, so that a long history leaves the worker to other jobs
 RETRY_WHEN_ASLEEP = 15 * MINUTE
 MAX_DELAY = 15 * MINUTE
+LONGEST_COMMIT = MINUTE
 
 
 class Cursor(Struct, frozen=True):
@@ -52,7 +53,7 @@ def forwarding_state(live: Engine, office: Engine, settings: Settings, now: int)
         if _last_failure(connection) is not None:
             return "failing"
     cursor = _load_cursor(live, office, settings)
-    while (batch := _next_batch(live, office, cursor))[1] != cursor:
+    while (batch := _next_batch(live, office, cursor, now))[1] != cursor:
         entries, cursor = batch
         if entries:
             return "behind" if now - entries[0].place.at > MAX_DELAY else "working"
@@ -76,7 +77,7 @@ def _send_batches(job: Job, live: Engine) -> None:
     cursor = _load_cursor(live, job.office, settings)
     for done in range(MAX_BATCHES):
         job.progress(done, MAX_BATCHES)
-        entries, following = _next_batch(live, job.office, cursor)
+        entries, following = _next_batch(live, job.office, cursor, job.now)
         if following == cursor:
             return
         if entries:
@@ -92,12 +93,12 @@ def _send_batches(job: Job, live: Engine) -> None:
         _save_cursor(job, cursor)
 
 
-def _next_batch(live: Engine, office: Engine, cursor: Cursor) -> tuple[list[LogEntry], Cursor]:
+def _next_batch(live: Engine, office: Engine, cursor: Cursor, now: int) -> tuple[list[LogEntry], Cursor]:
     """Return the entries after a cursor, oldest first, and the cursor after them."""
     query = AUDIT_ROWS.where(audit.c.number > cursor.audit_number).order_by(audit.c.number)
     with live.connect() as connection:
         rows = connection.execute(query.limit(BATCH_SIZE)).mappings()
-        entries = [from_audit_row(row) for row in rows]
+        entries = _until_fresh_gap([from_audit_row(row) for row in rows], cursor.audit_number, now)
     if entries:
         last = entries[-1].place
         cursor = structs.replace(cursor, audit_number=last.number, audit_at=last.at)
@@ -109,6 +110,19 @@ def _next_batch(live: Engine, office: Engine, cursor: Cursor) -> tuple[list[LogE
         )
         entries += filter(None, map(from_changed_row, connection.execute(tracked).mappings()))
     return sorted(entries, key=lambda entry: entry.place), structs.replace(cursor, change=end)
+
+
+def _until_fresh_gap(entries: list[LogEntry], last_sent: int, now: int) -> list[LogEntry]:
+    """Return the entries before the first missing number that may still come.
+
+    On PostgreSQL a meeting's writer has its own lock, so a lower number can commit later.
+    """
+    previous = last_sent
+    for count, entry in enumerate(entries):
+        if entry.place.number != previous + 1 and abs(now - entry.place.at) < LONGEST_COMMIT:
+            return entries[:count]
+        previous = entry.place.number
+    return entries
 
 
 def _load_cursor(live: Engine, office: Engine, settings: Settings) -> Cursor:

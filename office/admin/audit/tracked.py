@@ -31,6 +31,7 @@ class TrackedTable(Struct, frozen=True):
     subject: str  # the column that says whom or what a row is about, or ""
     columns: tuple[str, ...]
     context: tuple[str, ...] = ()  # shown even when they have not changed
+    only_if: str = ""  # a Boolean column; other rows are left out
 
     def values(self, row: Mapping[str, Any]) -> dict[str, Any]:
         """Return what the audit log may show of a row."""
@@ -64,6 +65,13 @@ TRACKED = {
     "task_link": _right("", "task", "owner", "person", *_LINK, context=("task", "body")),
     "petition_link": _right("", "paper", *_LINK, context=("paper", "body")),
     "feedback_link": _right("", "feedback", *_LINK, context=("feedback", "body")),
+    "meeting_invitation": TrackedTable(
+        Category.ACCOUNT,
+        "person",
+        ("session", "by_link", "address", "withdrawn"),
+        context=("session",),
+        only_if="by_link",
+    ),
     "wall_display": _right("display", "display"),
     "code_reissue": _right("subject", "identity_check"),
     "portal_look": _setting(

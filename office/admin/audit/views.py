@@ -26,7 +26,7 @@ GROUPS = {category.value: (category,) for category in Category} | {
     ALL_CHANGES: (Category.ACCOUNT, Category.CONFIGURATION)
 }
 HEADINGS = (
-    *("audit.number", "doors.when", "doors.who", "doors.what", "audit.object", "audit.changes"),
+    *("audit.number", "audit.when_zone", "doors.who", "doors.what", "audit.object", "audit.changes"),
     *("doors.detail", "doors.address", "audit.category", "audit.severity"),
 )
 

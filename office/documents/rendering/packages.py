@@ -18,6 +18,7 @@ from office.documents.rendering.cleaning.word_fields import freeze_doc_fields, f
 
 UNPACKED = 1024 << 20
 UNPACKED_XML = 150 << 20  # a tree takes ten times the memory of its text
+MAX_PARTS = 20_000
 LONGEST_TEXT = 10 << 20
 _FILE_PASS = 0x2F
 _HIDDEN_TEXT = {"doc": rb"\x3c\x08[\x01\x81]", "rtf": rb"\\v1?\b"}  # sprmCFVanish, and \v
@@ -85,6 +86,8 @@ def _clean_package(file: IO[bytes], type: str) -> set[str]:
 def _check_package(file: IO[bytes]) -> bool:
     with ZipFile(file) as package:
         parts = package.infolist()
+        if len(parts) > MAX_PARTS:
+            raise UserError("pipeline.too_many_parts", limit=MAX_PARTS)
         texts = [part for part in parts if part.filename.endswith((".xml", ".rels"))]
         for counted, limit in ((texts, UNPACKED_XML), (parts, UNPACKED)):
             if sum(part.file_size for part in counted) > limit:

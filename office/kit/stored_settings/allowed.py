@@ -188,6 +188,11 @@ def fixed_names(settings: Settings) -> set[str]:
     return fixed
 
 
+def without_credentials(url: str) -> str:
+    """Return a URL without its user, password and query. Some gateways take their key there."""
+    return re.sub(r"(?<=//)[^/]*(?=@)|(?<=\?).+", "…", url)
+
+
 def _is_valid_text(name: str, value: str) -> bool:
     if len(value) > MAX_LENGTH or not value.isprintable():
         return False

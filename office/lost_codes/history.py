@@ -1,0 +1,33 @@
+"""Lists the reissues of a code on the page of its submission, letter or report."""
+
+from typing import NamedTuple
+
+from sqlalchemy import select
+
+from hub.auth import accounts
+from hub.web.requests import PageRequest
+from office.feedback.tables import reporters
+from office.privacy.tables import reissues
+from office.submissions import subjects
+
+
+class Reissue(NamedTuple):
+    at: int
+    clerk: str
+    identity_check: str
+
+
+def reissues_of(request: PageRequest, subject: str) -> list[Reissue] | None:
+    """Return the reissues, oldest first. A report has those of all its reporters."""
+    kind, _, id = subject.partition(":")
+    with request.site.office.connect() as connection:
+        wanted = [subject]
+        if kind == "case":
+            ids = connection.scalars(select(reporters.c.id).filter_by(feedback=int(id)))
+            wanted = [subjects.name_of(subjects.REPORTER, reporter) for reporter in ids]
+        query = select(reissues).where(reissues.c.subject.in_(wanted)).order_by(reissues.c.id)
+        rows = connection.execute(query).all()
+    if not rows:
+        return None
+    names = accounts.names(request.site.auth)
+    return [Reissue(row.at, names.get(row.person, row.person), row.identity_check) for row in rows]
