@@ -43,7 +43,9 @@ class SocketUser:
 
     def command_context(self, now: int) -> CommandContext:
         """Return a command context with the roles that this sign-in method permits."""
-        return CommandContext(self.person, now, self.through, self.standing, self.private, address=self.address)
+        return CommandContext(
+            self.person, now, self.through, self.standing, self.private, address=self.address
+        )
 
 
 class GuestUser:

@@ -105,7 +105,9 @@ def _chosen_command(request: PageRequest, person: str) -> Command | None:
 
 def _send(request: PageRequest, sender: Session, command: Command) -> UserError | None:
     """Return a refusal instead of raising it, because the sign-in stands all the same."""
-    context = CommandContext(sender.person, request.now, rights.permitted_roles(sender), address=request.user.address)
+    context = CommandContext(
+        sender.person, request.now, rights.permitted_roles(sender), address=request.user.address
+    )
     try:
         request.site.sessions.ask(_number(request), context, [(secrets.token_hex(16), command)])
     except UserError as error:

@@ -16,10 +16,7 @@ from starlette.status import WS_1008_POLICY_VIOLATION
 from starlette.types import ASGIApp, Receive, Scope, Send
 from starlette.websockets import WebSocketClose
 
-from db.engine import write
 from hub.auth import accounts, desks, networks, rights
-from hub.auth.audit import ActingUser, AuditAction, record_audit
-from hub.auth.limits import address_key
 from hub.auth.policy import policy_of
 from hub.auth.service import Door
 from hub.meeting.base import UserError

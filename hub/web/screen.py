@@ -84,7 +84,9 @@ def screen_endpoint(
             served=served,
             room=room(request),
             origin=request.origin,
-            enrols="yes" if kind == "desk" and request.site.auth.settings.has_security_level else "",
+            enrols="yes"
+            if kind == "desk" and request.site.auth.settings.has_security_level
+            else "",
         )
         return with_cookies(request.site, request.user, page)
 

@@ -18,7 +18,6 @@ from db.shares import network_share_type
 from hub import logs
 from hub.addresses import is_missing_address
 from hub.auth import accounts, links, recovery
-from office.admin.audit.settings_file import log_hub_settings
 from hub.auth.key_history import register_key
 from hub.auth.keys import FILE, is_lost, is_missing, read_spares, restrict_permissions
 from hub.catalogue import text
@@ -40,6 +39,7 @@ from nghitruong.cli.folder_check import folder_problem
 from nghitruong.cli.run_server import run_server
 from nghitruong.cli.serve_command import settings_of
 from nghitruong.demo.office import install_demo_hooks
+from office.admin.audit.settings_file import log_hub_settings
 
 if TYPE_CHECKING:
     from argparse import Namespace

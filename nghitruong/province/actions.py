@@ -71,8 +71,8 @@ class Action(Struct, frozen=True, kw_only=True):
     replace: bool = False  # a backup may take the place of the data in use
 
 
-async def perform(province: Province, action: Action) -> None:
-    """Queue the tasks. What is refused, now or later, goes to `province.refusals`."""
+async def perform(province: Province, action: Action) -> UserError | None:
+    """Queue the tasks, or return the refusal. That and later ones go to `province.refusals`."""
     if not province.pending:
         province.refusals.clear()
         province.notices.clear()
@@ -91,9 +91,13 @@ async def perform(province: Province, action: Action) -> None:
             for council in _chosen(province, action):
                 await _perform_on(province, council, action)
     except UserError as error:
-        province.refusals.append(error)
+        refusal = error
     except OSError as error:
-        province.refusals.append(UserError("province.not_saved", cause=str(error)))
+        refusal = UserError("province.not_saved", cause=str(error))
+    else:
+        return None
+    province.refusals.append(refusal)
+    return refusal
 
 
 def may(council: Council, action: str) -> bool:

@@ -15,9 +15,11 @@ from starlette.responses import PlainTextResponse, Response
 from starlette.routing import Route
 
 from hub.meeting.base import UserError
-from nghitruong.province.actions import Action, perform
+from nghitruong.province.actions import Action
+from nghitruong.province.audit_log import AuditLog
 from nghitruong.province.settings import PAGE_HOST
 from nghitruong.province.status import province_status
+from nghitruong.province.technicians import SHELL
 from nghitruong.province.watch import save_records
 
 if TYPE_CHECKING:
@@ -31,7 +33,8 @@ if TYPE_CHECKING:
 def control_application(province: Province, sign_in: SignIn, technicians: Technicians) -> Starlette:
     async def status(request: Request) -> Response:
         if request.method == "POST":
-            await perform(province, msgspec.json.decode(await request.body(), type=Action))
+            action = msgspec.json.decode(await request.body(), type=Action)
+            await AuditLog(technicians).perform(province, action, SHELL)
         if not province.pending:  # so that a command ends with its changes backed up
             await save_records(province)
         language = request.query_params.get("language", province.settings.language)

@@ -18,20 +18,24 @@ from starlette.responses import PlainTextResponse, RedirectResponse, Response
 from starlette.routing import Mount, Route
 
 from hub.auth import accounts, sessions
-from hub.auth.audit import ActingUser
+from hub.auth.audit import ActingUser, AuditAction
 from hub.auth.keys import token_digest
 from hub.auth.networks import may_administer
 from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import UserError
 from hub.record.question_tables import as_csv
+from hub.web.download import file_response
 from hub.web.routes import BaseStaticFiles
 from hub.web.security import BodyLimitMiddleware, SecurityHeadersMiddleware, TrustedOriginMiddleware
 from nghitruong.province import actions, moving, releases
 from nghitruong.province.account_pages import AccountPages, client_address
+from nghitruong.province.audit_log import AuditLog
 from nghitruong.province.commands import log_file
 from nghitruong.province.rendering import render
 from nghitruong.province.status import province_status
 from nghitruong.province.technicians import Technicians
+from office.admin.audit.report import HEADINGS, LogReport
+from office.kit.log_export import csv_chunks
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
@@ -46,6 +50,8 @@ if TYPE_CHECKING:
 
 LANGUAGE_COOKIE = "nt-language"
 PASSWORD_PATH = "/password"
+LOG_PATH = "/log"
+LINK_USER = "sign-in link"  # whoever came without an account
 
 
 def signed_in(handler: Handler) -> Handler:
@@ -88,6 +94,7 @@ class TechnicianPage:
         self.sign_in = sign_in
         self._secure = province.settings.scheme == "https"
         self.technicians = Technicians(province.settings)
+        self.audit_log = AuditLog(self.technicians)
         self._accounts = AccountPages(self.technicians, self.language)
 
     def application(self) -> Starlette:
@@ -98,6 +105,8 @@ class TechnicianPage:
                 Route("/act", self.act, methods=["POST"]),
                 Route("/progress", self.progress),
                 Route("/links.csv", self.links),
+                Route(LOG_PATH, self.show_log),
+                Route(f"{LOG_PATH}/export", self.export_log),
                 Route("/out", self.leave, methods=["POST"]),
                 Route("/in/{link}", self.enter, methods=["GET", "POST"]),
                 Route("/sign-in", self._accounts.sign_in, methods=["POST"]),
@@ -133,6 +142,10 @@ class TechnicianPage:
             return self.message(request, "province.sign_in_first", 403)
         return None
 
+    def acting_user(self, request: Request) -> ActingUser:
+        session = request.state.session
+        return ActingUser(session.person if session else LINK_USER, client_address(request))
+
     def form_token(self, request: Request) -> str:
         return token_digest(f"form {self.session(request)}").hex()
 
@@ -151,6 +164,8 @@ class TechnicianPage:
         if request.method != "POST":
             return self.message(request, "", 200)
         self.sign_in.links.end(link)
+        user = ActingUser(LINK_USER, client_address(request))
+        await run_in_threadpool(self.audit_log.record, AuditAction.SIGNED_IN, user, "", way="link")
         response = RedirectResponse("/", 303)
         self._accounts.set_session_cookie(response, self.sign_in.sessions.issue())
         return response
@@ -160,7 +175,7 @@ class TechnicianPage:
         self.sign_in.sessions.end(self.session(request))
         if session := request.state.session:
             auth, now = self.technicians.auth, self.technicians.now()
-            user = ActingUser(session.person, client_address(request))
+            user = self.acting_user(request)
             await run_in_threadpool(sessions.revoke, auth, session.id, user, now)
         return RedirectResponse("/", 303)
 
@@ -208,7 +223,7 @@ class TechnicianPage:
         except msgspec.ValidationError:
             self.province.refusals.append(UserError("province.bad_form"))
         else:
-            await actions.perform(self.province, action)
+            await self.audit_log.perform(self.province, action, self.acting_user(request))
         return RedirectResponse("/", 303)
 
     @signed_in
@@ -226,6 +241,32 @@ class TechnicianPage:
             for council in province_status(self.province, language).councils
             if council.set_up_link
         ]
+        await self._log_export(request, "links.csv")
         content = as_csv([[text(language, key) for key in keys], *rows])
         headers = {"content-disposition": 'attachment; filename="links.csv"'}
         return Response(content, media_type="text/csv", headers=headers)
+
+    @signed_in
+    async def show_log(self, request: Request) -> Response:
+        values = await run_in_threadpool(lambda: self._report(request).page_values(LOG_PATH))
+        failure = self.audit_log.failure
+        return render("log.html", self.language(request), failure=failure, **values)
+
+    @signed_in
+    async def export_log(self, request: Request) -> Response:
+        language = self.language(request)
+        try:
+            rows = await run_in_threadpool(lambda: self._report(request).rows())
+        except UserError:  # the page says what is wrong with the filter
+            return RedirectResponse(f"{LOG_PATH}?{request.url.query}", 303)
+        await self._log_export(request, "doors.audit")
+        content = csv_chunks([text(language, key) for key in HEADINGS], rows)
+        return file_response(content, f"{text(language, 'doors.audit')}.csv")
+
+    def _report(self, request: Request) -> LogReport:
+        live = self.technicians.auth.engine
+        return LogReport(live, None, self.language(request), request.query_params)
+
+    async def _log_export(self, request: Request, file: str) -> None:
+        user = self.acting_user(request)
+        await run_in_threadpool(self.audit_log.record, AuditAction.EXPORTED, user, "", file=file)

@@ -2,7 +2,7 @@
 
 from functools import cache, partial
 
-from jinja2 import ChoiceLoader, Environment, PackageLoader
+from jinja2 import ChoiceLoader, Environment, PackageLoader, PrefixLoader
 from starlette.responses import HTMLResponse, Response
 
 from hub.catalogue import text
@@ -12,7 +12,8 @@ from hub.web.rendering import create_environment, error_message, format_timestam
 @cache
 def templates() -> Environment:
     loaders = [PackageLoader("nghitruong.province"), PackageLoader("hub.web")]
-    return create_environment(ChoiceLoader(loaders))
+    audit = PrefixLoader({"audit": PackageLoader("office.admin.audit")})
+    return create_environment(ChoiceLoader([*loaders, audit]))
 
 
 def render(template: str, language: str, status: int = 200, /, **values: object) -> Response:

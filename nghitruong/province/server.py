@@ -130,6 +130,7 @@ async def _serve_sockets(
                 tasks.create_task(province.follow_releases()),
                 tasks.create_task(keep_records_saved(province)),
                 tasks.create_task(mail_failures(province)),
+                tasks.create_task(page.audit_log.run(settings)),
             ]
             ready()
             await stopping.wait()

@@ -12,7 +12,7 @@ from msgspec import Meta, Struct
 from hub.addresses import is_network_list, strip_default_port
 from hub.auth.keys import write_private
 from hub.meeting.base import UserError
-from hub.settings import Port, PositiveInt, SecurityLevel
+from hub.settings import Host, Port, PositiveInt, SecurityLevel
 from hub.settings_file import format_settings, read_settings_file
 
 FILE = "province.toml"
@@ -51,6 +51,9 @@ class ProvinceSettings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     technician_email: Address = ""
     security_level: SecurityLevel = "none"  # of the page and of every council
     admin_networks: str = ""  # from which the page opens; empty: any
+    syslog_host: Host = ""  # the collector of the page's audit log
+    syslog_port: Port = 6514
+    syslog_client_certificate: str = ""
 
     def __post_init__(self) -> None:
         if not is_network_list(self.admin_networks):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from functools import cached_property
+from threading import Lock
 from typing import TYPE_CHECKING
 
 from db.engine import LIVE_FILE, live_engine
@@ -29,7 +29,7 @@ IDLE_MINUTES = 5
 
 
 class Technicians:
-    """The accounts of the province's page. The database is made with the first one."""
+    """The accounts of the province's page. Their database also holds its audit log."""
 
     def __init__(self, province: ProvinceSettings, now: Callable[[], int] = machine_time) -> None:
         self.now = now
@@ -39,11 +39,22 @@ class Technicians:
             language=province.language,
             security_level=province.security_level,
             admin_networks=province.admin_networks,
+            syslog_host=province.syslog_host,
+            syslog_port=province.syslog_port,
+            syslog_client_certificate=province.syslog_client_certificate,
             idle_minutes=0 if province.security_level == "none" else IDLE_MINUTES,
         )
+        self._opening = Lock()
+        self._auth: AuthService | None = None
 
-    @cached_property
+    @property
     def auth(self) -> AuthService:
+        """The sign-in service. Its database is made or migrated once, by whichever thread asks."""
+        with self._opening:
+            self._auth = self._auth or self._open()
+            return self._auth
+
+    def _open(self) -> AuthService:
         self.settings.data_dir.mkdir(mode=0o700, exist_ok=True)
         engine = live_engine(self.settings.data_dir)
         upgrade(engine)
@@ -52,8 +63,8 @@ class Technicians:
         return auth
 
     def close(self) -> None:
-        if "auth" in vars(self):
-            self.auth.engine.dispose()
+        if self._auth:
+            self._auth.engine.dispose()
 
     def exist(self) -> bool:
         return (self.settings.data_dir / LIVE_FILE).exists()

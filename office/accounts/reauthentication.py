@@ -10,8 +10,8 @@ from hub.auth import reauthentication
 from hub.auth.keys import Key
 from hub.auth.policy import policy_of
 from hub.meeting.base import UserError
-from hub.web.requests import RATE_LIMIT_REASONS, PageRequest, Upload
 from hub.web.rendering import with_cookies
+from hub.web.requests import RATE_LIMIT_REASONS, PageRequest, Upload
 from hub.web.users import replace_session_cookie
 from office.kit.rendering import render
 from office.kit.slice import Handler

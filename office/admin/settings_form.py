@@ -12,7 +12,6 @@ from hub.catalogue import text
 from hub.meeting.base import UserError
 from hub.settings import AXIS_URLS, NETWORK_LISTS, is_unencrypted
 from hub.web.requests import PageRequest
-from office.kit.stored_settings.allowed import without_credentials
 from office.admin.log import log_action
 from office.admin.pages import is_open_demonstration
 from office.kit.connections.tables import connection_status
@@ -27,6 +26,7 @@ from office.kit.stored_settings.allowed import (
     choices,
     clean,
     fixed_names,
+    without_credentials,
 )
 from office.kit.tables.cells import tidy
 

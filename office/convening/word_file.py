@@ -11,7 +11,6 @@ from difflib import get_close_matches
 from itertools import accumulate
 from typing import TYPE_CHECKING, Any
 from zipfile import BadZipFile, ZipFile
-from office.kit.tables.limits import PARTS_LIMIT
 
 import docx
 from docx.enum.section import WD_SECTION_START
@@ -31,6 +30,7 @@ from office.convening.placeholders import (
 from office.documents.rendering.cleaning.archive import Archive
 from office.documents.rendering.cleaning.docx import HiddenStyles, remove_hidden
 from office.kit.fonts import clean_for_print
+from office.kit.tables.limits import PARTS_LIMIT
 from office.kit.tables.words import normalize_text
 from office.official.document import DOTS
 from office.official.placeholders import BRACKETS

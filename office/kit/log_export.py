@@ -24,11 +24,12 @@ def export_log(
     with write(request.site.auth.engine) as connection:
         action = AuditAction.EXPORTED
         record_audit(connection, action, request.acting_user, "", request.now, file=title)
-    content = _chunks([text(language, key) for key in headings], iter(rows))
+    content = csv_chunks([text(language, key) for key in headings], iter(rows))
     return download(request, content, f"{text(language, title)} {request.today:%d-%m-%Y}.csv")
 
 
-def _chunks(headings: list[str], rows: Iterator[list[str]]) -> Iterator[bytes]:
+def csv_chunks(headings: list[str], rows: Iterator[list[str]]) -> Iterator[bytes]:
+    """Yield a CSV file in pieces."""
     yield as_csv([headings])
     while batch := list(islice(rows, BATCH_SIZE)):
         yield as_csv(batch).removeprefix(BOM_UTF8)

@@ -8,12 +8,9 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
-from db.engine import write
 from hub.auth import accounts, rights
-from hub.auth.audit import record_roles
 from hub.meeting.base import CommandContext, UserError
 from hub.meeting.people import Role
-from hub.meeting.sitting.membership import AddPerson, ChangePerson
 from hub.meeting.state.meeting import Meeting
 from hub.web.access import Everyone
 from office.kit.fingerprints import fingerprint_of
@@ -21,7 +18,7 @@ from office.kit.formats import parse_id
 from office.kit.sessions import next_session
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Mapping
 
     from hub.meeting.base import Command
     from hub.meeting.sitting.outline import Outline

@@ -20,7 +20,10 @@ CHANGED_ROWS = CHANGED_ROWS.join_from(changed_rows, changes).where(
     *(
         or_(
             changed_rows.c.table_name != name,
-            *(side.contains(f'"{table.only_if}":true') for side in changed_rows.c["before", "after"]),
+            *(
+                side.contains(f'"{table.only_if}":true')
+                for side in changed_rows.c["before", "after"]
+            ),
         )
         for name, table in TRACKED.items()
         if table.only_if

@@ -27,6 +27,7 @@ from office.kit.database.tables import changed_rows, changes
 from office.kit.jobs import Job, JobKind
 
 NAME = "syslog"
+EVERY = timedelta(seconds=30)
 BATCH_SIZE = 2000  # audit rows, and changes
 MAX_BATCHES = 20  # in one run, so that a long history leaves the worker to other jobs
 RETRY_WHEN_ASLEEP = 15 * MINUTE
@@ -81,24 +82,34 @@ def _send_batches(job: Job, live: Engine) -> None:
         if following == cursor:
             return
         if entries:
-            host, names = syslog.sender_name(settings), account_names(live)
-            messages = [
-                message
-                for entry in entries
-                for message in syslog.format_messages(entry, host, names)
-            ]
             with recording(job.office, NAME, job.now):
-                syslog.deliver(settings, messages)
+                send_entries(settings, live, entries)
         cursor = following
         _save_cursor(job, cursor)
 
 
-def _next_batch(live: Engine, office: Engine, cursor: Cursor, now: int) -> tuple[list[LogEntry], Cursor]:
-    """Return the entries after a cursor, oldest first, and the cursor after them."""
-    query = AUDIT_ROWS.where(audit.c.number > cursor.audit_number).order_by(audit.c.number)
+def send_entries(settings: Settings, live: Engine, entries: list[LogEntry]) -> None:
+    """Deliver entries to the collector, or raise `ServiceError`."""
+    host, names = syslog.sender_name(settings), account_names(live)
+    messages = [
+        message for entry in entries for message in syslog.format_messages(entry, host, names)
+    ]
+    syslog.deliver(settings, messages)
+
+
+def audit_entries_after(live: Engine, number: int, now: int) -> list[LogEntry]:
+    """Return the next batch of the audit table that is ready to be sent."""
+    query = AUDIT_ROWS.where(audit.c.number > number).order_by(audit.c.number)
     with live.connect() as connection:
         rows = connection.execute(query.limit(BATCH_SIZE)).mappings()
-        entries = _until_fresh_gap([from_audit_row(row) for row in rows], cursor.audit_number, now)
+        return _until_fresh_gap([from_audit_row(row) for row in rows], number, now)
+
+
+def _next_batch(
+    live: Engine, office: Engine, cursor: Cursor, now: int
+) -> tuple[list[LogEntry], Cursor]:
+    """Return the entries after a cursor, oldest first, and the cursor after them."""
+    entries = audit_entries_after(live, cursor.audit_number, now)
     if entries:
         last = entries[-1].place
         cursor = structs.replace(cursor, audit_number=last.number, audit_at=last.at)
@@ -128,7 +139,7 @@ def _until_fresh_gap(entries: list[LogEntry], last_sent: int, now: int) -> list[
 def _load_cursor(live: Engine, office: Engine, settings: Settings) -> Cursor:
     query = select(*syslog_cursor.c[Cursor.__struct_fields__])
     with office.connect() as connection:
-        row = connection.execute(query.filter_by(collector=_collector(settings))).first()
+        row = connection.execute(query.filter_by(collector=syslog.collector_name(settings))).first()
     cursor = Cursor(*row) if row else Cursor()
     with live.connect() as connection:
         at = connection.scalar(select(audit.c.at).filter_by(number=cursor.audit_number))
@@ -137,16 +148,12 @@ def _load_cursor(live: Engine, office: Engine, settings: Settings) -> Cursor:
 
 
 def _save_cursor(job: Job, cursor: Cursor) -> None:
-    collector = _collector(job.settings)
+    collector = syslog.collector_name(job.settings)
     with write(job.office) as connection:
         connection.execute(syslog_cursor.delete().filter_by(collector=collector))
         connection.execute(
             syslog_cursor.insert().values(collector=collector, **structs.asdict(cursor))
         )
-
-
-def _collector(settings: Settings) -> str:
-    return f"{settings.syslog_host}:{settings.syslog_port}"
 
 
 def _last_failure(connection: Connection) -> int | None:
@@ -161,7 +168,7 @@ def _next_run(connection: Connection, settings: Settings, _now: int) -> int | No
     return None if failed_at is None else failed_at + RETRY_WHEN_ASLEEP
 
 
-FORWARD = JobKind("audit.forwarding", _forward, every=timedelta(seconds=30), next_run=_next_run)
+FORWARD = JobKind("audit.forwarding", _forward, every=EVERY, next_run=_next_run)
 CONNECTION = ServiceConnection(
     name=NAME,
     title="audit.connection",

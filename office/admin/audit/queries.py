@@ -32,13 +32,13 @@ class LogFilter(Struct, frozen=True, kw_only=True):
     before: Position | None = None
 
 
-def read_log(live: Engine, office: Engine, wanted: LogFilter) -> Iterator[LogEntry]:
+def read_log(live: Engine, office: Engine | None, wanted: LogFilter) -> Iterator[LogEntry]:
     """Yield the matching entries. No connection stays open between batches."""
-    sources = _audit_entries(live, wanted), _office_entries(office, wanted)
+    sources = _audit_entries(live, wanted), _office_entries(office, wanted) if office else ()
     return merge(*sources, key=lambda entry: entry.place, reverse=True)
 
 
-def find_position(live: Engine, office: Engine, entry_id: str) -> Position | None:
+def find_position(live: Engine, office: Engine | None, entry_id: str) -> Position | None:
     """Return the place of the entry with this id, or None if there is none."""
     raw_number, is_change, raw_position = entry_id.partition(".")
     if not (number := parse_id(raw_number)):
@@ -48,6 +48,8 @@ def find_position(live: Engine, office: Engine, entry_id: str) -> Position | Non
         if is_change
         else (live, select(audit.c.at).filter_by(number=number), AUDIT_ROW)
     )
+    if engine is None:
+        return None
     with engine.connect() as connection:
         at = connection.scalar(query)
     return None if at is None else Position(at, number, position)

@@ -22,6 +22,7 @@ log = logging.getLogger(__name__)
 def log_hub_settings(auth: AuthService, now: int) -> None:
     """Log a hub's changed settings from the file, the environment and the command line."""
     settings, defaults = auth.settings, default_values()
+    del defaults["data_dir"]
     given = {name: getattr(settings, name) for name in defaults.keys() - settings.stored}
     hub = settings.hub if settings.database_url else ""  # each hub of a cluster has its own file
     log_settings(auth, defaults | given, defaults, now, hub)

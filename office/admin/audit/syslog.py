@@ -30,6 +30,11 @@ def sender_name(settings: Settings) -> str:
     return host if host.isascii() and 0 < len(host) <= 255 else "-"
 
 
+def collector_name(settings: Settings) -> str:
+    """Return the name under which the place in the log is kept for this collector."""
+    return f"{settings.syslog_host}:{settings.syslog_port}"
+
+
 def format_messages(entry: LogEntry, host: str, names: Mapping[str, str]) -> Iterator[bytes]:
     """Yield an entry's message, or several with the same id if its changes do not fit into one."""
     part: list[FieldChange] = []

@@ -45,10 +45,14 @@ def account_names(live: Engine) -> dict[str, str]:
 class Wording:
     """Names people and units as they are called today."""
 
-    def __init__(self, live: Engine, office: Engine, language: str) -> None:
+    def __init__(self, live: Engine, office: Engine | None, language: str) -> None:
         self.people = account_names(live)
         self._language = language
         self._texts = catalogue(language)
+        self._units: dict[int, str] = {}
+        self._holders: dict[int, str] = {}
+        if office is None:
+            return
         with office.connect() as connection:
             self._units: dict[int, str] = {
                 row.id: row.name for row in connection.execute(select(unit))

@@ -5,7 +5,7 @@ from sqlalchemy import text
 
 from db.engine import live_engine, write
 from db.migrate import upgrade
-from hub.auth import accounts, devices, links, lockout, sign_in
+from hub.auth import accounts, devices, links, lockout, passwords, sign_in
 from hub.auth.audit import AuditAction
 from hub.auth.policy import policy_of, weaker_than_level
 from hub.auth.service import Door
@@ -68,6 +68,47 @@ def test_a_password_needs_four_kinds_and_is_none_of_the_last_ones(hall):
     assert refused(lambda: set_password(hall, CLERK, STRONG)) == "doors.password_used"
     set_password(hall, CLERK, f"{STRONG}?")
     set_password(hall, CLERK, STRONG)
+
+
+def test_a_level_refuses_common_passwords_and_words_of_the_council_or_the_user(hall):
+    easy = (
+        *("Password@12345", "P@ssw0rd123456", "Sunshine#20270101", "HĐND-ViệtNam-2027"),
+        *("Hoidongnhandan@1", "Lê Thị Thu 1975!", "Thuky@1234567", "Admin.Dragon.2027"),
+    )
+
+    def weakness(password):
+        with hall.engine.connect() as connection:
+            row = accounts.get_row(connection, CLERK)
+        error = passwords.weakness(hall.doors.settings, row, password)
+        return error and error.reason
+
+    assert set(map(weakness, easy)) == {None}
+    hall.set(security_level="2")
+    assert set(map(weakness, easy)) == {"doors.password_common"}
+    assert refused(lambda: set_password(hall, CLERK, easy[0])) == "doors.password_common"
+    assert set(map(weakness, (STRONG, "Hội đồng họp bên 3 cây bàng", "kT9#vw2Lq!xz"))) == {None}
+
+
+def test_an_enrolled_device_always_needs_the_pin_and_has_tries_of_its_own(hall):
+    pin, phone = hall.pin_of(HA), at("abcdef01")
+    hall.set(security_level="2", pin_on_bound_tablets=False, wrong_per_account_hour=2)
+    guesses = [hall.knock(HA, "wrong", f"stranger {number}") for number in range(3)]
+    assert guesses[-1] == hall.knock(HA, pin, phone.device) == "doors.account_guarded"
+    devices.bind(hall.doors, phone.device, HA, THE_HUB, hall.now, enrolled=True)
+    assert refused(lambda: sign_in.by_seat(hall.doors, HA, phone, hall.now)) == "doors.pin_needed"
+    assert hall.enter(HA, pin, phone.device).session.person == HA
+    devices.bind(hall.doors, "stranger 0", HA, THE_HUB, hall.now, enrolled=True)
+    assert "doors.account_guarded" in [hall.knock(HA, "wrong", "stranger 0") for _ in range(3)]
+
+
+def test_a_guarded_sign_in_is_logged_without_an_unknown_name(hall):
+    hall.set(wrong_per_account_hour=1)
+    for device in "ab":
+        refused(lambda device=device: log_in(hall, "typed my password", device=device))
+    assert [(it.subject, it.detail["reason"]) for it in hall.audited(AuditAction.REFUSED)] == [
+        ("", "doors.account_guarded"),
+        ("", "doors.wrong_password"),
+    ]
 
 
 def test_passwords_expire_an_administrators_sooner_and_a_weak_one_at_sign_in(hall):

@@ -31,7 +31,9 @@ def test_a_new_password_keeps_the_phone_and_ends_other_staff_sign_ins_but_no_tab
     chair = house.signed_in(HA, Door.DESK)
     tablet = house.enter(HA, house.pin_of(HA), "tablet").session
     assert len(sessions.of_person(house.doors, HA, house.now)) == 3
+    old_token = chair.cookie("nt-desk")
     chair.open(where(change(house, chair)))
+    assert sessions.find(house.doors, old_token, house.now) is None
     assert text("vi", "doors.changed_password") in chair.text()
     left = [session.id for session in sessions.of_person(house.doors, HA, house.now)]
     assert len(left) == 2

@@ -2,19 +2,26 @@
 
 import re
 from contextlib import ExitStack
+from typing import get_args
 
 import pyotp
 import pytest
 from starlette.testclient import TestClient
 
+from hub.auth import audit
+from hub.catalogue import catalogue
 from hub.meeting.base import SECOND, UserError
 from nghitruong.province import settings as province_settings
+from nghitruong.province.actions import Name
 from nghitruong.province.commands import environment
 from nghitruong.province.control import control_application
 from nghitruong.province.page import TechnicianPage
 from nghitruong.province.province import Province
 from nghitruong.province.sign_in import SignIn
 from tests.hub.auth.hall import START
+from tests.machine import needs
+from tests.office.admin.audit.collector import Collector
+from tests.office.admin.audit.reading import csv_rows
 
 ORIGIN = "https://quan-tri.hdnd.example"
 PASSWORD = "Mật khẩu số 1 dài"
@@ -116,3 +123,63 @@ def test_the_page_opens_only_from_the_named_networks(serve, tmp_path):
     assert server.status(link, **{"x-forwarded-for": "198.51.100.4"}) == 200
     with pytest.raises(UserError):
         province_settings.parse(tmp_path, VALUES | {"admin_networks": "office"})
+
+
+def test_the_log_names_who_did_what_and_can_be_filtered_and_exported(serve):
+    server = serve()
+    server.set_up()
+    own = server.page.province.own.record.name
+    token = field(server.browser.get("/").text, "token")
+    for fields in ({"action": "quota", "quota_mb": "900"}, {"action": "move_in", "code": "zq-zq"}):
+        headers = {"x-forwarded-for": "198.51.100.4"}
+        server.browser.post(
+            "/act", data={"token": token, "council": own, **fields}, headers=headers
+        )
+    server.shell.post("/", json={"action": "quota", "council": own, "quota_mb": 800})
+    server.browser.get("/links.csv")
+
+    def rows(query: str) -> list[list[str]]:
+        return csv_rows(server.browser.get(f"/log/export?language=en&{query}"))
+
+    assert [[*row[2:6], row[7]] for row in rows("action=administered")] == [
+        ["shell", "Save the quota", own, "value: 900 → 800", ""],
+        ["nam (nam)", "Save the quota", own, "value: 5120 → 900", "198.51.100.4"],
+    ]
+    [refused] = rows("action=refused&person=nam")
+    assert "Move in" in refused[6]
+    assert "zq" not in str(rows("")).lower()
+    assert len(rows("object=links.csv")) == 1
+    page = server.browser.get("/log?person=nam&action=administered").text
+    assert ("5120 → 900" in page, "900 → 800" in page) == (True, False)
+    assert server.status("/log/export?from=never") == 303
+    server.browser.post("/out", data={"token": token})
+    assert (server.status("/log"), server.status("/log/export")) == (403, 403)
+
+
+def test_every_action_has_words_for_the_log():
+    assert {f"province.do_{name}" for name in get_args(Name)} <= catalogue("vi").keys()
+
+
+@pytest.mark.slow
+@needs("rsyslogd")
+def test_the_log_reaches_a_collector_that_was_down(serve, tmp_path_factory, monkeypatch):
+    collector = Collector(tmp_path_factory.mktemp("syslog") / "collector")
+    monkeypatch.setenv("SSL_CERT_FILE", str(collector.certificate))
+    server = serve(syslog_host="127.0.0.1", syslog_port=collector.port)
+    server.set_up()
+    log = server.page.audit_log
+    log.log_settings(server.page.province.settings)
+    log.forward()
+    assert "does not take the log" in server.browser.get("/log?language=en").text
+    collector.start()
+    try:
+        log.forward()
+        server.shell.request("DELETE", "/account", content="nam")
+        log.forward()
+        count = len(audit.entries(server.page.technicians.auth))
+        bodies = [body for _, body in collector.received(count)]
+    finally:
+        collector.stop()
+    assert [body["id"] for body in bodies] == [str(number + 1) for number in range(count)]
+    assert {"setting": "syslog_host"} in [body["details"] for body in bodies]
+    assert log.failure is None

@@ -4,9 +4,10 @@ import json
 from types import SimpleNamespace
 
 import pytest
-from msgspec.structs import replace
+from msgspec.structs import force_setattr, replace
 
-from hub.auth import devices, sessions
+from hub.auth import devices, identities, sessions
+from hub.auth.identities import Identity
 from hub.auth.service import Door
 from hub.catalogue import text
 from hub.clock import localtime
@@ -16,9 +17,10 @@ from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.schedule import Schedule
 from hub.meeting.state.meeting import Session, Sitting
 from hub.web.sessions import NoSessions
+from hub.web.users import is_needed_today
 from nghitruong.cli import reset
 from office.kit.stored_settings import store
-from tests.hub.auth.hall import ADMIN, CLERK, HA, PASSWORD, at
+from tests.hub.auth.hall import ADMIN, CLERK, HA, PASSWORD, SON, THE_HUB, at
 from tests.hub.web.guests import where
 
 FORM = "/office/admin/settings/security"
@@ -29,14 +31,14 @@ DAY = 86_400
 
 @pytest.fixture
 def open_sitting(backoffice, monkeypatch):
-    def begin():
+    def begin(*later, **changes):
         sitting = Sitting(
             id="1", title="", starts="", ends="", stage=Stage.OPEN, opened_at=backoffice.now
         )
         outline = Outline(
             session=replace(Session(), name="Kỳ họp", stage=Stage.OPEN),
-            roles={HA: frozenset({Role.DELEGATE, Role.PRESIDING})},
-            timetable=(sitting,),
+            roles={HA: frozenset({Role.DELEGATE, Role.PRESIDING}), SON: frozenset({Role.DELEGATE})},
+            timetable=(replace(sitting, **changes), *later),
         )
         now = localtime(backoffice.now).replace(tzinfo=None)
         monkeypatch.setattr(NoSessions, "schedule", lambda _: Schedule({1: outline}, now))
@@ -87,6 +89,85 @@ def test_during_a_sitting_a_desk_is_neither_idle_nor_locked_nor_asked_for_a_pass
     chair = sign_in(backoffice, HA)
     answer = chair.browser.head("/office", headers={"x-form-check": "1"})
     assert answer.status_code == 204
+
+
+def test_a_break_counts_as_the_sitting_even_if_the_next_one_is_dated_later(
+    backoffice, open_sitting
+):
+    desk = backoffice.signed_in(HA, Door.DESK)
+    desk.browser.get("/meetings")
+    backoffice.rebuilt(security_level="3")
+    afternoon = Sitting(id="2", title="", starts="2030-01-01T14:00", ends="2030-01-01T17:00")
+    open_sitting(afternoon, stage=Stage.CLOSED, closed_at=backoffice.now)
+    site = backoffice.app.state.site
+    backoffice.later(3 * 3600)
+    assert is_signed_in(desk)
+    backoffice.later(9 * 3600)
+    assert not is_needed_today(site, HA)
+
+
+def test_the_desk_enrols_only_todays_participants_and_only_at_a_level(backoffice, open_sitting):
+    path = "/desk/enrol?session=1"
+    devices.record_seen(backoffice.doors, at("abcdef01"), backoffice.now)
+    chair, delegate = backoffice.signed_in(HA, Door.DESK), backoffice.signed_in(SON, Door.SEAT)
+    open_sitting()
+    assert chair.open(path).status_code == 400
+    backoffice.rebuilt(security_level="2", pin_on_bound_tablets=False)
+    assert delegate.open(path).status_code == 403
+    chair.open(path)
+    assert chair.send(path, device_mark="ABCDEF", owner=ADMIN).status_code == 400
+    assert chair.send(path, device_mark="ABCDEF", owner="2").status_code == 200
+    assert devices.bound_to(backoffice.doors, "abcdef01") == SON
+    assert devices.is_enrolled(backoffice.doors, "abcdef01")
+    open_sitting(stage=Stage.PLANNED, opened_at=None, starts="2030-01-01T08:00")
+    assert text("vi", "doors.enrol_in_office") in chair.open(path).text
+
+
+def test_an_upload_is_activity(backoffice):
+    clerk = backoffice.signed_in(CLERK, Door.DESK)
+    backoffice.rebuilt(security_level="2")
+    assert is_signed_in(clerk)
+    backoffice.later(14 * 60)
+    clerk.browser.patch("/office/uploads/1", headers=POLL)
+    backoffice.later(14 * 60)
+    assert is_signed_in(clerk)
+
+
+def test_a_confirmation_ends_the_old_cookie_and_its_form_outlasts_the_idle_limit(backoffice):
+    backoffice.staff(ADMIN)
+    admin, copy = backoffice.signed_in(ADMIN, Door.DESK), backoffice.guest()
+    force_setattr(backoffice.doors.settings, "idle_minutes", 20)
+    admin.open(FORM)
+    backoffice.later(16 * 60)
+    admin.fill_in(FORM, dormant_days="50")
+    copy.browser.cookies.set("nt-desk", admin.cookie("nt-desk"))
+    assert is_signed_in(copy)
+    admin.fill_in(FORM, answer=backoffice.code())
+    assert (is_signed_in(admin), is_signed_in(copy)) == (True, False)
+
+    admin.open(FORM)
+    backoffice.later(16 * 60)
+    waiting = admin.fill_in(FORM, dormant_days="60").text
+    backoffice.later(21 * 60)
+    assert not is_signed_in(admin)
+    admin.open("/sign-in/staff")
+    admin.send("/sign-in/staff", login=ADMIN, password=PASSWORD, code=backoffice.code())
+    admin.page = waiting
+    admin.fill_in(FORM, token=admin.browser.get("/signed-in").text)
+    assert backoffice.doors.settings.dormant_days == 60
+
+
+def test_at_a_level_unlinking_single_sign_on_needs_a_code(backoffice):
+    backoffice.staff(CLERK)
+    identities.link(backoffice.doors, CLERK, Identity("issuer", "1"), THE_HUB, backoffice.now)
+    clerk, path = backoffice.signed_in(CLERK, Door.DESK), "/account/sso/unlink"
+    force_setattr(backoffice.doors.settings, "security_level", "2")
+    clerk.open("/account")
+    backoffice.later(6 * 60)
+    clerk.send(path)
+    assert identities.find(backoffice.doors, CLERK)
+    clerk.send(path, answer=backoffice.code())
+    assert identities.find(backoffice.doors, CLERK) is None
 
 
 def test_an_administrator_unlocks_and_a_weak_password_must_then_be_changed(backoffice):

@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 import vobject
 
-from hub.auth import accounts
+from hub.auth import accounts, audit
 from hub.auth.audit import ActingUser
 from hub.auth.service import Door
 from hub.meeting.rules.day_count import HALL_ZONE
@@ -99,6 +99,10 @@ def test_a_subscription_lasts_until_it_is_revoked_or_the_account_closed(council:
     address = subscribe()
     assert phone.get(address).status_code == 200
     hub = council.hub
+    logged = [it for it in audit.entries(hub.doors) if it.detail == {"purpose": "calendar_feed"}]
+    assert [(it.actor, it.act) for it in logged] == [
+        ("A12", f"link_{act}") for act in ("issued", "ended", "issued")
+    ]
     for closed in (True, False):
         accounts.set_closed(hub.doors, "A12", closed, ActingUser(ADMIN, ""), hub.clock.now())
         assert phone.get(address).status_code == unknown

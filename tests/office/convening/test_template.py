@@ -14,6 +14,7 @@ from hub.web.rendering import error_message
 from office.convening.paper import usual_template
 from office.convening.placeholders import placeholders_by_label
 from office.convening.word_file import UNPACKED_LIMIT, checked, filled
+from office.kit.tables.limits import PARTS_LIMIT
 from tests.office.convening.notices import saved, template
 from tests.office.members.council import words_of
 
@@ -105,3 +106,13 @@ def test_the_files_properties_are_filled():
     properties = docx.Document(io.BytesIO(made)).core_properties
     assert properties.author == "HĐND"
     assert "[" not in properties.title
+
+
+def test_a_template_of_too_many_parts_is_refused():
+    file = io.BytesIO()
+    docx.Document().save(file)
+    with zipfile.ZipFile(file, "a") as package:
+        for number in range(PARTS_LIMIT):
+            package.writestr(f"filler/{number}", b"")
+    with pytest.raises(UserError, match="template_unreadable"):
+        checked(file.getvalue(), "vi")

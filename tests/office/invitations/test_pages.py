@@ -14,6 +14,7 @@ from hub.clock import localtime
 from hub.meeting.people import Role
 from hub.settings import Settings
 from nghitruong.demo.zalo import Zalo, serving
+from office.admin.audit.queries import LogFilter, read_log
 from office.documents.operations import Facts, add_document, address, issue
 from office.documents.tables import renditions
 from office.invitations.mail import OUTBOX
@@ -261,6 +262,14 @@ def test_guest_reads_only_what_is_shared(office: Secretariat) -> None:
     assert guest.browser.get(re.findall(r'/join/[^"]+', guest.page)[0]).status_code == 200
     head.fill_in(f"{page}?link", link="revoke")
     assert is_refused(guest, link)
+    with office.tables() as engine:
+        wanted = LogFilter(actions=("meeting_invitation", "link_issued", "link_ended"))
+        logged = list(read_log(office.hub.engine, engine, wanted))
+    assert {entry.subject for entry in logged} == {page.rpartition("/")[2]}
+    assert sorted(entry.operation or entry.action for entry in logged) == [
+        *("added", "changed", "link_ended", "link_issued")
+    ]
+    assert link.rpartition("/")[2] not in str(logged)
 
 
 def test_clashes_name_only_known_meetings(office: Secretariat) -> None:

@@ -49,6 +49,7 @@ def test_a_reissued_code_is_logged_and_ends_the_old_one(citizen, house):
     again = citizen.post("petition", **sent).text
     assert (new in again, "đã được cấp mã mới" in again) == (False, True)
     assert "Đã xem thẻ căn cước" in clerk.open(PATH).text
+    assert "Lê Thị Thu · Đã xem thẻ căn cước" in clerk.open("/office/inbox/1").text
 
 
 @pytest.mark.slow
@@ -57,6 +58,7 @@ def test_a_report_gets_a_new_link(citizen, house, street):
     case = street.reported(key=KEY, contact=Contact(phone=SENDER["phone"]))
     reissue(house.clerk, "reporter:1")
     path, link = f"/feedback/{street.case(case)['code']}", receipt_code(house.clerk)
+    assert "Mã đã được cấp lại" in house.clerk.open(f"/office/feedback/{case}").text
     pages = [citizen.guest.browser.post(path, data={"key": key}) for key in (KEY, link)]
     assert ['action="/privacy"' in page.text for page in pages] == [False, True]
     assert house.rows(report_looks, "person") == [(CLERK,)]

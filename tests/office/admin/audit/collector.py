@@ -45,7 +45,7 @@ class Collector:
         file = self.folder / "rsyslog.conf"
         file.write_text(CONFIGURATION.format(auth=auth, **vars(self)))
         self._process = subprocess.Popen(["rsyslogd", "-n", "-f", file, "-i", self.folder / "pid"])
-        _wait_until(self._listens)
+        wait_until(self._listens)
 
     def stop(self) -> None:
         if self._process:
@@ -54,7 +54,7 @@ class Collector:
 
     def received(self, at_least: int) -> list[tuple[list[str], dict]]:
         """Return each message's header, as rsyslog has parsed it, and its body."""
-        _wait_until(lambda: len(self._lines()) >= at_least)
+        wait_until(lambda: len(self._lines()) >= at_least)
         parts = (line.split(" \ufeff") for line in self._lines())
         return [(header.split(), json.loads(body)) for header, body in parts]
 
@@ -71,7 +71,7 @@ class Collector:
         return False
 
 
-def _wait_until(condition: Callable[[], bool]) -> None:
+def wait_until(condition: Callable[[], bool]) -> None:
     deadline = time.monotonic() + PATIENCE
     while not condition():
         assert time.monotonic() < deadline

@@ -155,3 +155,23 @@ def test_the_page_names_no_collector_on_the_server_itself(backoffice):
     admin.open(path)
     assert admin.fill_in(path, syslog_host="127.0.0.1").status_code == 400
     assert admin.fill_in(path, syslog_host="siem.example.test").status_code == 303
+
+
+def test_an_entry_waits_for_a_lower_number_that_may_still_commit(backoffice):
+    live, now = backoffice.doors.engine, backoffice.now
+    last = len(logged_ids(backoffice))
+
+    def commit(number: int) -> None:
+        row = {"actor": "", "act": "signed_in", "subject": "", "address": "", "detail": "{}"}
+        with write(live) as connection:
+            connection.execute(audit.insert().values(number=number, at=now, **row))
+
+    def ready(at: int) -> list[int]:
+        return [it.place.number - last for it in forwarding.audit_entries_after(live, last, at)]
+
+    commit(last + 2)
+    commit(last + 4)
+    assert ready(now) == []
+    commit(last + 1)
+    assert ready(now) == [1, 2]
+    assert ready(now + forwarding.LONGEST_COMMIT) == [1, 2, 4]  # the third was rolled back

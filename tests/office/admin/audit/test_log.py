@@ -6,13 +6,16 @@ import pytest
 from lxml import html
 
 from db.engine import write
-from hub.auth import accounts
-from hub.auth.audit import AuditAction, record_audit
+from hub.auth import accounts, sessions
+from hub.auth.audit import AuditAction, entries, record_audit
 from hub.auth.service import DAY, Door
 from hub.catalogue import catalogue, text
 from hub.meeting.base import SECOND
 from hub.meeting.people import Role
-from office.admin.audit import queries, views
+from hub.meeting.sitting.rooms import HandOverPresiding
+from hub.web.denials import audit_denial
+from hub.web.users import User
+from office.admin.audit import queries, report
 from office.admin.audit.tracked import RULES, TRACKED
 from office.kit.changes import change
 from office.kit.database.migrate import load_metadata
@@ -34,7 +37,9 @@ def admin(backoffice):
 def test_tracked_columns_exist_and_have_words():
     tables = load_metadata().tables
     for name, table in TRACKED.items():
-        assert {*table.columns, table.subject} - {""} <= set(tables[name].c.keys()), name
+        assert {*table.columns, table.subject, table.only_if} - {""} <= set(
+            tables[name].c.keys()
+        ), name
         assert set(table.context) <= set(table.columns), name
         keys = {
             f"audit.table_{name}",
@@ -138,7 +143,7 @@ def test_days_are_whole_days_in_vietnam(backoffice, admin):
 
 @pytest.mark.both_databases
 def test_pages_and_export_hold_each_entry_once(backoffice, admin, monkeypatch):
-    monkeypatch.setattr(views, "PAGE_SIZE", 4)
+    monkeypatch.setattr(report, "PAGE_SIZE", 4)
     monkeypatch.setattr(queries, "BATCH_SIZE", 3)
     for number in range(7):
         now = backoffice.now + number // 3  # many at the same instant, in both databases
@@ -157,3 +162,35 @@ def test_pages_and_export_hold_each_entry_once(backoffice, admin, monkeypatch):
     ]
     assert [row[4] for row in exported(admin, object="=x")] == [f"'{it}" for it in subjects]
     assert len(shown(admin, action="exported")) == 1
+
+
+@pytest.mark.slow
+async def test_roles_that_change_at_the_desk_are_logged_once_with_the_address(office):
+    hub = office.opens().hub
+    async with hub.screen("A1", "desk") as desk:
+        await desk.ask(HandOverPresiding(to="A2"))
+    changes = [
+        (it.actor, it.address, it.subject, it.detail["before"], it.detail["after"])
+        for it in reversed(entries(hub.doors, 1000))
+        if it.act == AuditAction.ROLES_CHANGED and "meeting" in it.detail
+    ]
+    member, chair = "delegate presidium", "delegate presiding presidium"
+    assert changes[-2:] == [
+        ("A1", "127.0.0.1", "A1", chair, member),
+        ("A1", "127.0.0.1", "A2", member, chair),
+    ]
+    planned = {subject: after for actor, _, subject, _, after in changes if actor == "hub"}
+    assert (planned["A1"], planned["C1"], "A50" in planned) == (chair, "clerk", False)
+
+
+def test_a_refusal_by_a_handler_is_logged_and_a_key_in_its_path_is_not(backoffice, admin):
+    chair = backoffice.signed_in(HA, Door.DESK)
+    chair.open("/desk/enrol?session=7")
+    site = backoffice.app.state.site
+    session = sessions.of_person(backoffice.doors, HA, backoffice.now)[0]
+    browser = {"device": "", "address": "", "agent": "", "language": "vi", "theme": ""}
+    audit_denial(site, User(path="/calendar/zq/tasks.ics", session=session, **browser))
+    assert [row[1] for row in shown(admin, action="not_allowed")] == [
+        "/calendar/{key}/tasks.ics",
+        "/desk/enrol",
+    ]

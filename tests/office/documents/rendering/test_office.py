@@ -72,6 +72,9 @@ def test_what_unpacks_to_too_much_is_refused(monkeypatch):
     monkeypatch.setattr(packages, "UNPACKED_XML", 1000)
     with pytest.raises(UserError, match="inflated"):
         packages.prepare(file, "docx")
+    monkeypatch.setattr(packages, "MAX_PARTS", 2)
+    with pytest.raises(UserError, match="too_many_parts"):
+        packages.prepare(file, "docx")
 
 
 @pytest.mark.parametrize("text", ["Hội đồng nhân dân", "H?i ??ng nh?n d?n"])
