@@ -1,12 +1,14 @@
 """The audit log of sign-ins, refusals, revocations, exports and settings. It holds no secrets."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager, nullcontext
 from enum import StrEnum
 
 import msgspec
 from msgspec import Struct
 from sqlalchemy import Connection, Executable, insert, select
 
+from db import replication
 from db.audit import audit
 from hub.auth.service import AuthService
 
@@ -112,6 +114,17 @@ def record_roles(
     if old != new:
         action = AuditAction.ROLES_CHANGED
         record_audit(connection, action, acting_user, person, now, before=old, after=new, **detail)
+
+
+@contextmanager
+def start_up_transaction(auth: AuthService) -> Iterator[Connection]:
+    """Open a transaction for a starting hub's entries. It does not wait long for a standby."""
+    with (
+        auth.engine.connect() as connection,
+        replication.standby_timeout(connection) if auth.settings.database_url else nullcontext(),
+        connection.begin(),
+    ):
+        yield connection
 
 
 def entries(auth: AuthService, count: int = 100) -> list[AuditEntry]:

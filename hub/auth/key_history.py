@@ -1,13 +1,12 @@
 """Record which installation keys a database was used with, so that a missing one is noticed."""
 
-from contextlib import nullcontext, suppress
+from contextlib import suppress
 
 from sqlalchemy import select
 from sqlalchemy.exc import SQLAlchemyError
 
-from db import replication
 from db.audit import audit
-from hub.auth.audit import ActingUser, AuditAction, record_audit
+from hub.auth.audit import ActingUser, AuditAction, record_audit, start_up_transaction
 from hub.auth.service import AuthService
 from hub.meeting.base import HUB_ACTOR
 
@@ -17,9 +16,7 @@ def register_key(auth: AuthService, now: int) -> list[str]:
     used: set[str] = set()
     with (
         suppress(SQLAlchemyError),  # a hub must start on a full disk too; the next start records it
-        auth.engine.connect() as connection,
-        replication.standby_timeout(connection) if auth.settings.database_url else nullcontext(),
-        connection.begin(),
+        start_up_transaction(auth) as connection,
     ):
         used.update(
             connection.scalars(select(audit.c.subject).filter_by(act=AuditAction.KEY_ADDED))

@@ -98,7 +98,7 @@ class Subscriptions(Struct, frozen=True):
 
     def _audit(self, request: PageRequest, tx: Change, action: AuditAction, person: str) -> None:
         with write(request.site.auth.engine) as connection:
-            record_audit(connection, action, tx.by, person, tx.now, purpose=self.table.name)
+            record_audit(connection, action, tx.by, person, tx.now, purpose=str(self.table.name))
 
     def _find(self, request: PageRequest, **values: str) -> Row[Any] | None:
         """Reopening an account does not bring back an address made before it was closed."""

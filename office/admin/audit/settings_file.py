@@ -7,8 +7,13 @@ from collections.abc import Mapping
 
 from sqlalchemy.exc import SQLAlchemyError
 
-from db.engine import write
-from hub.auth.audit import ActingUser, AuditAction, entries_about, record_audit
+from hub.auth.audit import (
+    ActingUser,
+    AuditAction,
+    entries_about,
+    record_audit,
+    start_up_transaction,
+)
 from hub.auth.service import AuthService
 from hub.meeting.base import HUB_ACTOR
 from hub.settings import default_values
@@ -42,7 +47,7 @@ def log_settings(
     action, user = AuditAction.SETTINGS_FILE_CHANGED, ActingUser(HUB_ACTOR, "")
     try:
         if changes := _changes(auth, values, defaults, subject):
-            with write(auth.engine) as connection:
+            with start_up_transaction(auth) as connection:
                 for detail in changes:
                     record_audit(connection, action, user, subject, now, **detail)
     except SQLAlchemyError as error:

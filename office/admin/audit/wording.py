@@ -54,9 +54,7 @@ class Wording:
         if office is None:
             return
         with office.connect() as connection:
-            self._units: dict[int, str] = {
-                row.id: row.name for row in connection.execute(select(unit))
-            }
+            self._units = {row.id: row.name for row in connection.execute(select(unit))}
             self._holders = {row.id: row.person for row in connection.execute(select(post))}
 
     def action(self, name: str) -> str:

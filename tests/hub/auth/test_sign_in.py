@@ -122,7 +122,8 @@ def test_many_tries_at_once_gain_nothing(hall: Hall) -> None:
     hall.pin_of(HA)
     with ThreadPoolExecutor(8) as pool:
         reasons = list(pool.map(lambda _: hall.knock(HA, "wrong", "t1"), range(16)))
-    assert len(hall.audited(AuditAction.REFUSED)) == 5
+    logged = [entry.detail["reason"] for entry in hall.audited(AuditAction.REFUSED)]
+    assert (logged.count("doors.wrong_pin"), logged.count("doors.device_locked")) == (5, 11)
     assert reasons.count("doors.device_locked") >= 11
 
 

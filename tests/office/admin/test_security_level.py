@@ -143,7 +143,7 @@ def test_a_confirmation_ends_the_old_cookie_and_its_form_outlasts_the_idle_limit
     copy.browser.cookies.set("nt-desk", admin.cookie("nt-desk"))
     assert is_signed_in(copy)
     admin.fill_in(FORM, answer=backoffice.code())
-    assert (is_signed_in(admin), is_signed_in(copy)) == (True, False)
+    assert (is_signed_in(admin, headers=ACTIVE), is_signed_in(copy)) == (True, False)
 
     admin.open(FORM)
     backoffice.later(16 * 60)
