@@ -46,10 +46,10 @@ def log_settings(
     """
     action, user = AuditAction.SETTINGS_FILE_CHANGED, ActingUser(HUB_ACTOR, "")
     try:
-        if changes := _changes(auth, values, defaults, subject):
-            with start_up_transaction(auth) as connection:
-                for detail in changes:
-                    record_audit(connection, action, user, subject, now, **detail)
+        changes = _changes(auth, values, defaults, subject)
+        with start_up_transaction(auth) as connection:
+            for detail in changes:
+                record_audit(connection, action, user, subject, now, **detail)
     except SQLAlchemyError as error:
         log.warning("the changed settings were not logged: %s", type(error).__name__)
 
