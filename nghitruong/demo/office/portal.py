@@ -18,6 +18,8 @@ LOOK = {
     "address": "Văn phòng Đoàn ĐBQH và HĐND tỉnh Hương Giang, số 1 đường Bến Sông",
     "phone": "1022",
     "email": "vanphong@huonggiang.example",
+    "responsible": "Bà Trần Thị Minh Thu, Chánh Văn phòng",
+    "data_protection": "Phòng Hành chính, Tổ chức, Quản trị; dulieu@huonggiang.example",
     "lacks": "Phụ đề trực tiếp sai nhiều với tiếng địa phương. Bản đã sửa có sau phiên họp.",
     "help": "Gọi 1022 hoặc đến quầy một cửa của xã, phường. Trả lời trong 5 ngày làm việc.",
 }

@@ -21,5 +21,7 @@ looks = Table(
     *(Column(name, Text) for name in ("level", "place", "venue")),
     Column("modules_off", Text),  # names, separated by spaces
     Column("modules_chosen", Boolean),  # by hand, so a change of level leaves them alone
+    Column("responsible", Text, nullable=False, server_default=""),  # for the portal
+    Column("data_protection", Text, nullable=False, server_default=""),
     sqlite_autoincrement=True,
 )

@@ -21,6 +21,8 @@ class LookForm(Form):
     address = TextField("look.address", width=6)
     phone = DialField("look.phone")
     email = EmailField("look.email")
+    responsible = TextField("look.responsible", width=6)
+    data_protection = TextField("look.data_protection", width=6)
     size = ChoiceField("look.size", SIZES, default="province", width=6)
 
 

@@ -26,6 +26,8 @@ class Look(Struct, frozen=True, kw_only=True):
     address: str = ""
     phone: str = ""
     email: str = ""
+    responsible: str = ""  # the person who answers for the portal
+    data_protection: str = ""  # the person or unit for personal data, and how to reach them
     small: bool = False  # a commune's council, which has half of the menus
     emblem: str | None = None  # the digest of a PNG
     works: str = ""  # this and the rest are the statement of accessibility, a point a line

@@ -67,6 +67,9 @@ def _form(kind: type[Form], request: PageRequest, connection: Connection) -> For
     form = kind(request.user.language, request.form or None, _stored(look_of(connection)))
     if issubclass(kind, LookForm) and current_profile().level:
         del form["name"], form["size"]
+    for name in ("responsible", "data_protection"):  # older forms lack them
+        if request.form and name in form and name not in request.form:
+            del form[name]
     return form
 
 

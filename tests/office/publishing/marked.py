@@ -12,7 +12,7 @@ from tests.office.publishing.plants import PLANTS
 MARKED = {
     "edition": "kind key state title digest content",
     "portal_look": "name title name_en title_en address phone email works lacks help tested_by "
-    "level place modules_off",
+    "level place modules_off responsible data_protection",
     "edition_annulled_vote": "vote",
     "document_paper_item": "item",
     "resolution": "item",

@@ -31,6 +31,7 @@ def test_an_article_is_listed_found_fed_and_previewed(backoffice, public):
     tags = {tag.get("property"): tag.get("content") for tag in page.xpath("//meta[@property]")}
     assert (tags["og:title"], tags["og:url"]) == (title, public.origin + path)
     assert tags["og:description"] == "Đường ống mới. Khai mạc"
+    assert page.xpath("//meta[@name='DC.Description']/@content") == [tags["og:description"]]
     assert tags["og:image"].startswith(public.origin)
     assert citizen.browser.get(tags["og:image"]).headers["content-type"] == "image/jpeg"
     for listing in ("/", "/search?q=duong+ong", "/sitemap.xml"):

@@ -33,6 +33,24 @@ def test_names_address_and_statement_are_shown_as_typed(public, backoffice) -> N
     assert found(citizen, "/", "//a[@class='brand']//b/text()") == ["Our council"]
 
 
+def test_the_portal_names_who_is_responsible_and_carries_dublin_core(public, backoffice) -> None:
+    clerk, citizen = backoffice.clerk, public.guest()
+    save(clerk, PATH, name='HĐND "xã"', responsible="Bà <Thu>", data_protection="Phòng Hành chính")
+    clerk.open(PATH)
+    older_form = {"responsible": None, "data_protection": None}
+    clerk.follow(clerk.fill_in(PATH, phone="1022", **older_form))
+    assert "Bà <Thu>" in found(citizen, "/", "//footer//span/text()")
+    assert "Phòng Hành chính" in found(citizen, "/privacy", "//main//span/text()")
+    tags = found(citizen, "/resolutions", "//meta[starts-with(@name, 'DC.')]")
+    described = {tag.get("name"): tag.get("content") for tag in tags}
+    assert described.pop("DC.Identifier").endswith("/resolutions")
+    assert described == {
+        "DC.Title": "Nghị quyết",
+        "DC.Date": "2026-11-30",
+        **dict.fromkeys(("DC.Creator", "DC.Publisher", "DC.Description"), 'HĐND "xã"'),
+    }
+
+
 def hand_in(clerk, file: bytes, to: str = PATH, **fields: str):
     clerk.open(PATH)
     sent = {"data": filled(clerk.page, PATH) | fields, "files": {"file": ("quốc huy.JPG", file)}}

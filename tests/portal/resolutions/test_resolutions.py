@@ -45,6 +45,7 @@ def test_it_is_public_from_publication_to_annulment_and_never_if_closed(public, 
     lists = ("/", "/resolutions", "/search?q=mua+lu")
     assert all("Về <i>đê điều" in read(guest, it) for it in (PAGE, *lists))
     assert guest.browser.get(f"{PAGE}/pdf").content == PDF
+    assert 'name="DC.Description" content="Về &lt;i&gt;đê điều"' in guest.open(PAGE).text
     with street.change() as tx:
         annul(tx, paper, "Sai số")
     for path in (PAGE, f"{PAGE}?version=1", f"{PAGE}/pdf", "/resolutions/%00"):
