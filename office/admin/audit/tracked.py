@@ -77,7 +77,7 @@ TRACKED = {
     "portal_look": _setting(
         "",
         *("name", "title", "name_en", "title_en", "address", "phone", "email", "small"),
-        *("emblem", "level", "place", "venue", "modules_off"),
+        *("emblem", "level", "place", "venue", "modules_off", "responsible", "data_protection"),
     ),
     "rule_set": _setting("body", RULES),
     "body_rules": _setting(
@@ -95,6 +95,9 @@ TRACKED = {
     "petition_reminder_days": _setting("", "before", "after"),
     "task_reminder_days": _setting("", "unit", "before", "after", context=("unit",)),
     "minutes_customs": _setting("", "days", "recipients"),
+    "recording_period": _setting("", "days"),
+    "recording_choice": _setting("", "session", "keep", context=("session",)),
+    "recording_deletion": _setting("", "session", "sitting"),
     "outgoing_code": _setting("id", "code"),
     "outgoing_start": _setting("series", "year", "last", context=("year",)),
     "centre_plan": _setting("", "month", "quarter", "year", "addresses", "owner"),

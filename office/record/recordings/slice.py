@@ -1,8 +1,12 @@
-"""Registers the recordings."""
+"""Registers the recordings and their retention."""
 
-from office.kit.roles import RECORD_KEEPERS, RECORD_READERS
+from office.kit.council.profile import PROFILE_PAGE
+from office.kit.roles import ADMINISTRATOR, ORGANIZERS, RECORD_KEEPERS, RECORD_READERS
+from office.kit.shortcuts import redirect_to
 from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
-from office.record.recordings import views
+from office.record.recordings import retention_views, views
+from office.record.recordings.retention import EXPIRE
+from office.record.recordings.retention_views import PATH, PERIOD_PATH
 
 SLICE = Slice(
     pages=[
@@ -11,6 +15,8 @@ SLICE = Slice(
         Page(f"{SESSION}/recordings/{{sitting}}/progress", RECORD_READERS, get=views.how_far),
         Page(f"{SESSION}/recordings/{{sitting}}/make", RECORD_KEEPERS, post=views.make),
         Page(f"{SESSION}/recordings/{{sitting}}/{{file}}", RECORD_READERS, get=views.file),
+        Page(PATH, ORGANIZERS, retention_views.page, retention_views.choose),
+        Page(PERIOD_PATH, ADMINISTRATOR, redirect_to(PATH), retention_views.save_period),
     ],
     entries=[
         Entry(
@@ -22,7 +28,17 @@ SLICE = Slice(
             order=18,
             pages=[f"{SESSION}/replay", f"{SESSION}/transcripts/{{speech}}"],
             keywords="transcripts.keywords",
-        )
+        ),
+        Entry(
+            Area.SETTINGS,
+            "recordings.retention",
+            PATH,
+            parent=PROFILE_PAGE,
+            action=True,
+            keywords="recordings.keywords",
+        ),
     ],
+    jobs=[EXPIRE],
+    today=retention_views.today,
     manual="looking-back",
 )

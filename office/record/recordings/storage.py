@@ -54,6 +54,12 @@ class Shelf(Struct, frozen=True):
         """Whether somebody has asked for it to be made, and it has not begun."""
         return (self.folder / MADE / ASKED).exists()
 
+    @property
+    def is_being_cut(self) -> bool:
+        """Whether its clips have been asked for, or are half made."""
+        progress = self.progress()
+        return self.asked or (progress is not None and not progress.over)
+
     def plan(self) -> Plan | None:
         """Return what is made of it, once that has begun."""
         plan = read(self.folder / MADE / PLAN, Plan)

@@ -17,8 +17,10 @@ from office.kit.download import download
 from office.kit.rendering import render
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.shortcuts import or_404
+from office.kit.tables.cells import format_value
 from office.kit.text import format_timestamp
 from office.record.recordings.context import SittingContext
+from office.record.recordings.queries import deleted_on
 from office.record.recordings.rules import by_item, clock, file_name, film_of
 from office.record.recordings.secrecy import open_shelf
 from office.record.recordings.storage import Shelf
@@ -27,6 +29,8 @@ from office.record.transcripts.views import TranscriptOverview, load_overview
 from office.session.access import SessionContext, get_session
 
 if TYPE_CHECKING:
+    from datetime import date
+
     from hub.meeting.media.clips import Film, Plan, Progress
     from hub.web.requests import PageRequest
     from office.record.transcripts.speeches import Speech
@@ -88,6 +92,7 @@ def index(request: PageRequest) -> Response:
         held=context.held,
         found=context,
         plan=plan,
+        deleted_on=_deleted_on(request, context),
         progress=progress,
         said=_describe_progress(request, progress),
         groups=by_item(_rows(context, lines, texts)),
@@ -200,6 +205,8 @@ def file(request: PageRequest) -> Response:
     context = _get_sitting(request)
     name = request.path["file"]
     lies, plan = context.shelf.file(name), context.shelf.plan()
+    if day := _deleted_on(request, context):
+        raise UserError("recordings.deleted", day=format_value(day))
     if lies is None or plan is None:
         raise UserError("doors.no_page")
     kept = None
@@ -217,6 +224,14 @@ def file(request: PageRequest) -> Response:
             )
     media_type = TYPES[name.rpartition(".")[2]]
     return download(request, lies, kept or name, inline=kept is None, media_type=media_type)
+
+
+def _deleted_on(request: PageRequest, context: SittingContext) -> date | None:
+    """Return the day on which a sitting's recording was deleted, unless it has been restored."""
+    if context.shelf.is_there:
+        return None
+    with request.site.office.connect() as connection:
+        return deleted_on(connection, context.held.number, context.sitting.id)
 
 
 def _kept_as(plan: Plan, name: str) -> str:

@@ -15,6 +15,7 @@ from office.kit.jobs.tables import State, jobs
 from office.kit.rendering import render
 from office.kit.roles import RECORD_KEEPERS
 from office.record.loader import account_for
+from office.record.recordings.queries import deleted_on
 from office.record.recordings.rules import clock
 from office.record.transcripts import operations, storage
 from office.record.transcripts.jobs import WRITE_DOWN, unwritten
@@ -120,6 +121,7 @@ def _speech_page(
         row = storage.row_of(connection, context.number, speech.id)
         text, rows = storage.passages_of(connection, row), _texts(connection, context)
         machine = _machine(connection, request, context)
+        deleted = deleted_on(connection, context.number, speech.sitting)
         untouched = row is not None and operations.is_untouched(connection, row)
     at = _start_second(request, text)
     begun = [id for id, words in text.items() if words[0].start <= at]
@@ -133,6 +135,7 @@ def _speech_page(
         422 if error else 200,
         refusal=error,
         account=account,
+        deleted_on=deleted,
         speech=speech,
         row=row,
         confirmed=confirmed,

@@ -1,0 +1,12 @@
+"""The made-up council's retention period for recordings."""
+
+from hub.auth.audit import ActingUser
+from hub.meeting.base import HUB_ACTOR
+from hub.web.users import Site
+from office.kit.changes import change
+from office.record.recordings.tables import periods
+
+
+def set_demo_period(site: Site) -> None:
+    with change(site.office, ActingUser(HUB_ACTOR, ""), site.now()) as tx:
+        tx.insert(periods, days=5 * 365)
