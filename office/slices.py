@@ -89,6 +89,7 @@ SLICES = (
     "office.letters.reception",
     "office.citizen_inbox",
     "office.lost_codes",
+    "office.sender_data",
     "office.delegate_messages",
     "office.voter_questions",
     "office.tasks",

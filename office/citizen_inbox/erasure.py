@@ -18,7 +18,7 @@ from office.kit.changes import history, version
 from office.letters.earlier_petitions import has_words
 from office.letters.personal_data import erase_files, erase_unfiled
 from office.letters.tables import letters
-from office.submissions import erasure, subjects
+from office.submissions import data_requests, subjects
 from office.submissions.retention import erase_content
 from office.submissions.tables import erasure_requests
 from office.voter_questions import operations as voter_questions
@@ -71,7 +71,7 @@ def erase_again(tx: Change, settings: Settings, letter: int, own: Origins) -> No
     first = select(reporters.c.id).where(reporters.c.decides, reporters.c.feedback.in_(own.cases))
     names = [subjects.name_of(subjects.SUBMISSION, id) for id in own.submissions]
     names += [subjects.name_of(subjects.REPORTER, id) for id in connection.scalars(first)]
-    granted = select(erasure_requests.c.id).filter_by(state=erasure.State.ERASED)
+    granted = select(erasure_requests.c.id).filter_by(state=data_requests.State.ERASED)
     for request in connection.scalars(granted.where(erasure_requests.c.subject.in_(names))).all():
         entered = history(connection, letters, letter)[0].change
         if version(connection, erasure_requests, request) > entered:

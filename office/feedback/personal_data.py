@@ -18,7 +18,7 @@ from office.letters.earlier_petitions import has_words
 from office.letters.personal_data import erase_statement
 
 if TYPE_CHECKING:
-    from sqlalchemy import RowMapping
+    from sqlalchemy import ColumnElement, RowMapping
 
     from office.kit.changes import Change
 
@@ -46,13 +46,20 @@ def erase_reporter(tx: Change, reporter_id: int) -> list[str]:
     return [*kept, *erase_statement(tx, reporter_id)]
 
 
-def _erase_photos(tx: Change, reporter: RowMapping) -> None:
-    """A photo names no reporter: it came with one, or later from the one who decides."""
+def own_photos(reporter: RowMapping) -> ColumnElement[bool]:
+    """Return the condition for a reporter's photos.
+
+    A photo names no reporter: it came with one, or later from the one who decides.
+    """
     case = reporter["feedback"]
     theirs = photos.c.at == reporter["at"]
     if reporter["decides"]:
         theirs |= photos.c.at.not_in(select(reporters.c.at).filter_by(feedback=case))
-    taken = photos.delete().filter_by(feedback=case, answer=None).where(theirs)
+    return (photos.c.feedback == case) & photos.c.answer.is_(None) & theirs
+
+
+def _erase_photos(tx: Change, reporter: RowMapping) -> None:
+    taken = photos.delete().where(own_photos(reporter))
     rows = tx.connection.execute(taken.returning(photos.c.file, photos.c.covered))
     files = {digest for row in rows for digest in row if digest}
     enqueue(tx.connection, FINISH, FilesArgs(tuple(sorted(files))))

@@ -37,7 +37,7 @@ class Slot(Enum):
     SUBMISSION = auto()  # submission:12, in the citizens' inbox
     LETTER = auto()  # letter:12
     CASE = auto()  # case:12, a report of the on-site feedback
-    ERASURE = auto()  # submission:12 or reporter:12; on a waiting request to erase it
+    ERASURE = auto()  # submission:12 or reporter:12; on a waiting request about its personal data
     VERSION = auto()  # version:12; above the pages of a session's document
     RESOLUTION = auto()  # resolution:SESSION:ITEM
     ACT = auto()  # act:n12; above the text of an issued act in the library

@@ -14,7 +14,7 @@ from office.citizen_inbox import queries
 from office.feedback import identity
 from office.feedback import store as cases
 from office.feedback.links import link_url
-from office.feedback.messages.jobs import post_reissue
+from office.feedback.messages.jobs import post_message
 from office.feedback.tables import reporters
 from office.letters.identity import Identities
 from office.privacy.reissues import IdentityCheck, record_reissue
@@ -53,7 +53,7 @@ def reissue(tx: Change, settings: Settings, match: Match, check: IdentityCheck) 
     record_reissue(tx, subject.name, check)
     if subject.kind == subjects.REPORTER:
         _replace_key(tx, id=subject.id)
-        post_reissue(tx.connection, settings, subject.id, tx.now)
+        post_message(tx.connection, settings, subject.id, "reissued", tx.now)
         return
     item = queries.find(tx.connection, subject.id)
     if item and item.reporter_key:  # the old receipt also opened the report

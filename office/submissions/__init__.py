@@ -1,1 +1,1 @@
-"""What citizens send through the portal: stored sealed, tracked by a code, erased on request."""
+"""What citizens send through the portal, sealed and tracked by a code, and requests about it."""

@@ -1,4 +1,4 @@
-"""Registers the erasure requests, and the jobs that mail and erase."""
+"""Registers the requests about personal data, and the jobs that mail and erase."""
 
 from office.kit.roles import ORGANIZERS
 from office.kit.slice import Area, Entry, Page, Slice
@@ -13,6 +13,8 @@ SLICE = Slice(
         Page(f"{PATH}/{{id}}", ORGANIZERS, views.detail),
         Page(f"{PATH}/{{id}}/erase", ORGANIZERS, views.erase, views.erase),
         Page(f"{PATH}/{{id}}/refuse", ORGANIZERS, views.refuse, views.refuse),
+        Page(f"{PATH}/{{id}}/reply", ORGANIZERS, post=views.reply),
+        Page(f"{PATH}/{{id}}/extend", ORGANIZERS, views.extend, views.extend),
     ],
     entries=[
         Entry(
@@ -22,6 +24,7 @@ SLICE = Slice(
             count=today.count_waiting,
             last=True,
             parent="/office/inbox",
+            keywords="submissions.keywords",
         )
     ],
     jobs=[OUTBOX.job, MAIL_AGAIN, FINISH, EXPIRE],

@@ -68,7 +68,7 @@ def add(connection: Connection, seal: Key, new: NewSubmission) -> int:
     added = submissions.insert().values(
         track=new.track,
         key=_digest(new.key),
-        content=_sealed(seal, new.content),
+        content=seal_content(seal, new.content),
         language=new.language,
         at=new.at,
     )
@@ -125,10 +125,22 @@ def share_contact(connection: Connection, settings: Settings, row: Row[Any], wri
     content = content_of(connection, settings, row)
     contact = Writer(**{name: getattr(content, name) for name in CONTACT})
     if contact != Writer() and Identities(connection, settings).absorb(writer, contact):
-        rest = _sealed(key_of(settings), structs.replace(content, **dict.fromkeys(CONTACT, "")))
+        rest = seal_content(
+            key_of(settings), structs.replace(content, **dict.fromkeys(CONTACT, ""))
+        )
         shared = submissions.update().filter_by(id=row.id)
         connection.execute(shared.values(content=rest, sender=writer))
         release_writers(connection, [row.sender])
+
+
+def replace_content(
+    connection: Connection, settings: Settings, submission: int, **changes: object
+) -> None:
+    """Replace fields of what a submission itself stores, unless it is erased."""
+    row, seal = get(connection, submission), key_of(settings)
+    if row and row.content:
+        content = seal_content(seal, structs.replace(unseal(seal, row.content), **changes))
+        connection.execute(submissions.update().filter_by(id=submission).values(content=content))
 
 
 def set_track(connection: Connection, submission: int, track: str) -> None:
@@ -148,7 +160,7 @@ def reopen(connection: Connection, submission: int) -> None:
     connection.execute(intact.values(closed_at=None))
 
 
-def _sealed(seal: Key, content: Content) -> bytes:
+def seal_content(seal: Key, content: Content) -> bytes:
     line = json.encode(content)
     return seal.seal(line + b" " * (-len(line) % BLOCK))
 

@@ -1,4 +1,4 @@
-"""What an erasure request is about: a submission, or one person's share of a report."""
+"""What a request about personal data concerns: a submission, or one person's share of a report."""
 
 from __future__ import annotations
 

@@ -47,7 +47,7 @@ submission_files = Table(
 
 submission_mails = mail_table("submission_mail", submissions)
 
-# Logged, as proof that a request was handled. It holds nothing that a citizen typed.
+# Every kind of request about personal data. Logged, so it holds nothing that a citizen typed.
 erasure_requests = Table(
     "erasure_request",
     office,
@@ -58,7 +58,20 @@ erasure_requests = Table(
     Column("in_person", Boolean, nullable=False),
     Column("state", Text, nullable=False, index=True),
     Column("decided_on", Date),
-    Column("reason", Text, nullable=False, default=""),  # the clerk's, for a refusal
-    Column("kept", JSON, nullable=False, default=[]),  # catalogue keys: what had to stay
+    Column("reason", Text, nullable=False, default=""),  # the clerk's answer
+    Column("kept", JSON, nullable=False, default=[]),  # catalogue keys: what stayed or was done
+    Column("kind", Text, nullable=False, server_default="erasure"),
+    Column("reply_due", Date),  # none if it was asked in person, or under an earlier release
+    Column("replied_on", Date),
+    Column("extended_on", Date),
+    Column("extension_reason", Text, nullable=False, server_default=""),
     sqlite_autoincrement=True,
+)
+
+# What the citizen wrote with a request. Not logged, and deleted when the request ends.
+request_notes = Table(
+    "data_request_note",
+    office,
+    Column("id", ForeignKey(erasure_requests.c.id), primary_key=True, autoincrement=False),
+    Column("sealed", LargeBinary, nullable=False),
 )

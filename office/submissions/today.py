@@ -1,4 +1,4 @@
-"""The erasure requests that wait, on today's page and in the navigation."""
+"""The requests about personal data that wait, on today's page and in the navigation."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from sqlalchemy import func, select
 
 from hub.catalogue import text
 from office.kit.today import Todo
-from office.submissions.erasure import State
+from office.submissions.data_requests import State
 from office.submissions.tables import erasure_requests
 from office.submissions.views import PATH
 
@@ -17,9 +17,14 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
 
-_WAITING = select(
-    func.count(), func.min(erasure_requests.c.due), func.min(erasure_requests.c.id)
-).where(erasure_requests.c.state == State.WAITING)
+_COLUMNS = erasure_requests.c
+_WAITING = select(func.count(), func.min(_COLUMNS.id)).where(_COLUMNS.state == State.WAITING)
+_TODOS = {
+    "submissions.todo_reply": _WAITING.add_columns(func.min(_COLUMNS.reply_due)).where(
+        _COLUMNS.reply_due.is_not(None), _COLUMNS.replied_on.is_(None)
+    ),
+    "submissions.todo": _WAITING.add_columns(func.min(_COLUMNS.due)),
+}
 
 
 def count_waiting(request: PageRequest) -> int:
@@ -29,11 +34,12 @@ def count_waiting(request: PageRequest) -> int:
 
 def today(request: PageRequest) -> Iterator[Todo]:
     with request.site.office.connect() as connection:
-        count, due, first = connection.execute(_WAITING).one()
-    if count:
-        yield Todo(
-            title=text(request.user.language, "submissions.todo", count=count),
-            path=f"{PATH}/{first}" if count == 1 else PATH,
-            act=text(request.user.language, "submissions.open"),
-            due=due,
-        )
+        found = {key: connection.execute(query).one() for key, query in _TODOS.items()}
+    for key, (count, first, due) in found.items():
+        if count:
+            yield Todo(
+                title=text(request.user.language, key, count=count),
+                path=PATH if count > 1 and key == "submissions.todo" else f"{PATH}/{first}",
+                act=text(request.user.language, "submissions.open"),
+                due=due,
+            )

@@ -1,4 +1,4 @@
-"""The clerk's pages for erasure requests. They show nothing that a citizen typed."""
+"""The clerk's pages for requests about personal data. They show nothing that a citizen typed."""
 
 from __future__ import annotations
 
@@ -15,14 +15,16 @@ from office.kit.hooks import Slot
 from office.kit.paging import paginate
 from office.kit.registry import load_sections
 from office.kit.rendering import render
-from office.submissions import erasure, subjects
-from office.submissions.erasure import State
+from office.kit.tables.cells import format_value
+from office.submissions import data_requests, erasure, subjects
+from office.submissions.data_requests import Kind, State
 from office.submissions.tables import erasure_requests
 
 if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
+    from office.submissions.data_requests import DataRequest
 
 PATH = "/office/erasure"
 
@@ -40,9 +42,10 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
     return render(
         request,
         "submissions/list.html",
-        listed=[(row, found.get(row.subject)) for row in rows],
+        listed=[(data_requests.from_row(row), found.get(row.subject)) for row in rows],
+        kinds=list(Kind),
         paginator=paginator,
-        typed=request.form.get("code", ""),
+        typed=request.form,
         this_day=request.today,
         refusal=error,
     )
@@ -53,7 +56,8 @@ def enter(request: PageRequest) -> Response:
     try:
         with change(request.site.office, request.acting_user, request.now) as tx:
             subject = subjects.find(tx.connection, settings, typed, in_person=True)
-            id = erasure.ask(tx, subject, in_person=True)
+            kind = data_requests.parse_kind(request.form.get("kind", ""))
+            id = data_requests.ask(tx, subject, kind, in_person=True)
     except UserError as error:
         return index(request, error)
     return request.redirect(f"{PATH}/{id}")
@@ -61,13 +65,13 @@ def enter(request: PageRequest) -> Response:
 
 def detail(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
-        row = erasure.get(connection, parse_id(request.path["id"]))
+        row = data_requests.get(connection, parse_id(request.path["id"]))
         subject = subjects.load(connection, row.subject)
     kept, obstacle, sections = row.kept, None, []
     if subject and row.state == State.WAITING:
         sections = load_sections(request, Slot.ERASURE, subject.name)
         try:
-            kept = erasure.preview(request, subject)
+            kept = erasure.preview(request, subject) if row.kind is Kind.ERASURE else []
         except UserError as error:
             obstacle = error
     return render(
@@ -84,26 +88,55 @@ def detail(request: PageRequest) -> Response:
 
 
 def erase(request: PageRequest) -> Response:
-    id, settings = _request_id(request), request.site.auth.settings
+    asked, settings = get_request(request), request.site.auth.settings
+    if asked.kind is not Kind.ERASURE:
+        raise UserError("doors.no_page")
     return confirm_action(
         request,
         "submissions.erase",
-        text(request.user.language, "submissions.request", number=id),
-        lambda tx, _: erasure.carry_out(tx, settings, id),
+        _title(request, asked),
+        lambda tx, _: erasure.carry_out(tx, settings, asked.id),
         needs_reason=False,
     )
 
 
 def refuse(request: PageRequest) -> Response:
-    id, settings = _request_id(request), request.site.auth.settings
+    asked, settings = get_request(request), request.site.auth.settings
     return confirm_action(
         request,
         "submissions.refuse",
-        text(request.user.language, "submissions.request", number=id),
-        lambda tx, reason: erasure.refuse(tx, settings, id, reason),
+        _title(request, asked),
+        lambda tx, why: data_requests.decide(tx, settings, asked.id, State.REFUSED, reason=why),
     )
 
 
-def _request_id(request: PageRequest) -> int:
+def reply(request: PageRequest) -> Response:
+    asked = get_request(request)
+    with change(request.site.office, request.acting_user, request.now) as tx:
+        data_requests.reply(tx, request.site.auth.settings, asked.id)
+    return request.redirect(f"{PATH}/{asked.id}")
+
+
+def extend(request: PageRequest) -> Response:
+    asked, settings = get_request(request), request.site.auth.settings
     with request.site.office.connect() as connection:
-        return int(erasure.get(connection, parse_id(request.path["id"])).id)
+        due = format_value(data_requests.extended_due(connection, asked))
+    about = _title(request, asked)
+    if asked.can_extend(request.today):
+        about = text(request.user.language, "submissions.extend_to", request=about, day=due)
+    return confirm_action(
+        request,
+        "submissions.extend",
+        about,
+        lambda tx, reason: data_requests.extend(tx, settings, asked.id, reason),
+    )
+
+
+def get_request(request: PageRequest) -> DataRequest:
+    """Return the request that the page's path names."""
+    with request.site.office.connect() as connection:
+        return data_requests.get(connection, parse_id(request.path["id"]))
+
+
+def _title(request: PageRequest, asked: DataRequest) -> str:
+    return text(request.user.language, f"submissions.request_{asked.kind}", number=asked.id)

@@ -6,5 +6,5 @@ from portal.receipts import answer_views, cookies, privacy_views, sent_views
 ROUTES = [
     Page(cookies.PATH, sent_views.page, sent_views.change_list, cookies=cookies.PREFIX),
     Page("/sent/answer", post=answer_views.act),
-    Page("/privacy", privacy_views.page, privacy_views.ask_for_erasure, cache=60),
+    Page("/privacy", privacy_views.page, privacy_views.manage_requests, cache=60),
 ]

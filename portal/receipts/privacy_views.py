@@ -1,25 +1,31 @@
-"""What the portal stores about citizens, and their request to erase it."""
+"""What the portal stores about citizens, and their requests about it."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
 from hub.meeting.base import UserError
+from hub.web.download import file_response
 from office.deadlines.calculator import Deadlines
 from office.feedback.intake import CITIZEN
 from office.kit.changes import change
-from office.submissions import erasure, subjects
+from office.sender_data.queries import copy_of, copy_open_until, find_sender
+from office.submissions import data_requests, subjects
+from office.submissions.data_requests import LIMITS, REPLY_LIMIT, Kind, State
 from office.submissions.tracks import tracks
 from portal.council.layout import render_page
+from portal.kit.forms import FieldError, clean_text
 from portal.kit.modules import link_on
 from portal.kit.rendering import status_of
 
 if TYPE_CHECKING:
     from starlette.responses import Response
 
+    from office.submissions.subjects import Subject
     from portal.kit.requests import PortalRequest
 
 REQUESTS_AN_HOUR = 60  # from one address
+MAX_NOTE = 1000
 # The forms that have no track. Their other words are named as a track's are.
 OTHER_FORMS = {"/feedback": "submissions.report_kept", "/subscribe": "subscribe.privacy_kept"}
 
@@ -32,25 +38,84 @@ def page(request: PortalRequest, error: UserError | None = None) -> Response:
         if link_on(path):
             kept[key.removesuffix("_kept")] = request.t(key)
     with request.office.connect() as connection:
-        rule = Deadlines(connection).due(erasure.DEADLINE, request.today).rule
+        deadlines = Deadlines(connection)
+    codes = {"receipts.first_reply": REPLY_LIMIT}
+    codes |= {f"submissions.kind_{kind}": code for kind, code in LIMITS.items()}
+    rules = {label: deadlines.due(code, request.today).rule for label, code in codes.items()}
     status = status_of(error) if error else 200
     return render_page(
-        request, "receipts/privacy.html", status, kept=kept, rule=rule, refusal=error
+        request, "receipts/privacy.html", status, kept=kept, rules=rules, refusal=error
     )
 
 
-def ask_for_erasure(request: PortalRequest) -> Response:
-    """Show what erasure means, or what became of a request. With `confirmed`, make one."""
-    typed = request.form.get("code", "")[:500]
+def manage_requests(request: PortalRequest) -> Response:
+    """Show the requests that a code has made, after making or withdrawing one if the form says so.
+
+    With `copy`, answer with the released copy of the sender's data instead.
+    """
+    typed, error = request.form.get("code", "")[:500], None
     try:
         request.limit("erasure", REQUESTS_AN_HOUR)
         with request.office.connect() as connection:
             subject = subjects.find(connection, request.settings, typed, in_person=False)
-    except UserError as error:
-        return page(request, error)
-    if request.form.get("confirmed"):
-        with change(request.office, CITIZEN, request.now) as tx:
-            erasure.ask(tx, subject, in_person=False)
+    except UserError as refusal:
+        return page(request, refusal)
+    try:
+        if "copy" in request.form:
+            return _send_copy(request, subject, typed)
+        _save(request, subject)
+    except UserError as refusal:
+        error = refusal
     with request.office.connect() as connection:
-        asked = erasure.latest(connection, subject.name)
-    return render_page(request, "receipts/erasure.html", subject=subject, asked=asked, code=typed)
+        latest = data_requests.latest_by_kind(connection, subject.name)
+        sender = find_sender(connection, request.settings, subject)
+    return render_page(
+        request,
+        "receipts/requests.html",
+        status_of(error) if error else 200,
+        subject=subject,
+        latest=latest,
+        kinds=[kind for kind in Kind if kind not in latest or latest[kind].state != State.WAITING],
+        is_erased=any(asked.state is State.ERASED for asked in latest.values()),
+        is_confidential=sender.is_confidential,
+        open_until=copy_open_until,
+        longest=MAX_NOTE,
+        code=typed,
+        refusal=error,
+    )
+
+
+def _save(request: PortalRequest, subject: Subject) -> None:
+    if withdrawn := request.form.get("withdraw"):
+        with change(request.office, CITIZEN, request.now) as tx:
+            data_requests.withdraw(tx, subject, data_requests.parse_kind(withdrawn))
+    elif request.form.get("confirmed"):
+        kind = data_requests.parse_kind(request.form.get("kind", ""))
+        note = _read_note(request) if kind in (Kind.CORRECTION, Kind.OBJECTION) else ""
+        with change(request.office, CITIZEN, request.now) as tx:
+            id = data_requests.ask(tx, subject, kind, in_person=False)
+            if note:
+                data_requests.save_note(tx.connection, request.settings, id, note)
+
+
+def _read_note(request: PortalRequest) -> str:
+    note = clean_text(request.form.get("words", ""))
+    if not note:
+        raise FieldError("words", "receipts.need_note")
+    if len(note) > MAX_NOTE:
+        raise FieldError("words", "kit.text_too_long", count=MAX_NOTE, over=len(note) - MAX_NOTE)
+    return note
+
+
+def _send_copy(request: PortalRequest, subject: Subject, code: str) -> Response:
+    """Answer with the released copy, or with the file of it that `copy` names."""
+    with request.office.connect() as connection:
+        asked = data_requests.latest_by_kind(connection, subject.name).get(Kind.COPY)
+        last_day = copy_open_until(asked) if asked else None
+        sender = find_sender(connection, request.settings, subject)
+        if not last_day or last_day < request.today or sender.is_confidential:
+            raise UserError("receipts.no_copy")
+        copy = copy_of(connection, request.settings, sender)
+    if (name := request.form["copy"]) != "page":
+        return file_response(copy.file(name).read(request.settings), name)
+    return render_page(request, "receipts/copy.html", subject=subject, copy=copy, code=code)

@@ -19,8 +19,9 @@ from office.feedback.public import ViewerKind, public_head
 from office.feedback.rules import code_in, format_code
 from office.kit.text import format_timestamp, gist
 from office.privacy.reissues import reissue_times
-from office.submissions import erasure, store, subjects
+from office.submissions import data_requests, store, subjects
 from office.submissions.codes import current_code, submission_in
+from office.submissions.data_requests import DataRequest, Kind
 from office.submissions.tracks import tracks
 from portal.council.layout import render_page
 from portal.kit.modules import link_on
@@ -43,7 +44,7 @@ class Entry(Struct, frozen=True, kw_only=True):
     title: str
     code: str
     state: str
-    asked: object  # the latest request for erasure, if any
+    latest: dict[Kind, DataRequest]  # its requests about personal data
 
     @property
     def sent_at(self) -> str:
@@ -153,7 +154,9 @@ def _submission(connection: Connection, request: PortalRequest, item: Remembered
         title=": ".join(filter(None, (request.t(f"{track.words}_title"), gist(status.subject)))),
         code=current_code(connection, request.settings, row.id),
         state=status.headline,
-        asked=erasure.latest(connection, subjects.name_of(subjects.SUBMISSION, row.id)),
+        latest=data_requests.latest_by_kind(
+            connection, subjects.name_of(subjects.SUBMISSION, row.id)
+        ),
     )
 
 
@@ -177,5 +180,7 @@ def _report(connection: Connection, request: PortalRequest, item: Remembered) ->
         title=f"{request.t('submissions.report_title')}: {what}",
         code=format_code(case.code),
         state=moved.headline if moved else request.t(f"feedback.mark_{case.mark}"),
-        asked=erasure.latest(connection, subjects.name_of(subjects.REPORTER, reporter["id"])),
+        latest=data_requests.latest_by_kind(
+            connection, subjects.name_of(subjects.REPORTER, reporter["id"])
+        ),
     )

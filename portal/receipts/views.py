@@ -12,7 +12,7 @@ from office.citizen_inbox.receipts import status_of
 from office.kit.shortcuts import or_404
 from office.kit.text import format_timestamp
 from office.privacy.reissues import reissue_times
-from office.submissions import erasure, store, subjects
+from office.submissions import data_requests, store, subjects
 from office.submissions.codes import current_code
 from office.submissions.tracks import tracks
 from portal.council.layout import render_page
@@ -37,7 +37,8 @@ def status_page(request: PortalRequest, submission: int, *, just_sent: bool = Fa
         track = or_404(tracks().get(row.track))
         status = status_of(connection, request.settings, row, request.language, request.now)
         name = subjects.name_of(subjects.SUBMISSION, submission)
-        asked, reissued = erasure.latest(connection, name), reissue_times(connection, name)
+        latest = data_requests.latest_by_kind(connection, name)
+        reissued = reissue_times(connection, name)
         code = current_code(connection, request.settings, submission)
     if just_sent and reissued:  # a lost phone can send the same form again
         raise UserError("receipts.code_replaced")
@@ -52,7 +53,7 @@ def status_page(request: PortalRequest, submission: int, *, just_sent: bool = Fa
         progress=status,
         sent_at=format_timestamp(row.at),
         erased_on=localtime(row.erased_at).date() if row.erased_at else None,
-        asked=asked,
+        latest=latest,
         just_sent=just_sent,
     )
     if size:

@@ -63,6 +63,7 @@ WORK = (
     Work("a petition's answer", _PETITIONS, _in_state("petition", "answered"), "/evaluation"),
     Work("a letter", "/office/letters", _in_state("letter", "received", "answered")),
     Work("an answer to a citizen", "/office/feedback", _in_state("feedback_case", "reviewing")),
+    Work("a request about data", "/office/erasure", _in_state("erasure_request", "waiting")),
     Work("an incoming document", "/office/incoming", _in_state("incoming_paper", "new")),
 )
 

@@ -12,7 +12,8 @@ from sqlalchemy import Engine, text
 MARK = re.compile("zz(?:ten|loi)[a-z]{4}")
 STAFF_ONLY = re.compile(r"/office/|/my/")
 # A denunciation stays in its register, for those with a permit, and in papers that were issued.
-REGISTER = re.compile(r"/office/(letters|reception|outgoing|signing)")
+REGISTER = re.compile(r"/office/(letters|reception|outgoing|signing|erasure/\d+/(data|grant))")
+OWN_COPY = "Bản sao dữ liệu của ông/bà"  # the heading of the one portal page with a sender's name
 # A sender's name is stored for at least this long, in microseconds. Later nothing can find it.
 KNOWN_FOR = 89 * 24 * 3600 * 10**6
 NOWHERE = re.compile(r"(?!)")
@@ -121,6 +122,8 @@ class Secrets:
     def leaked(self, words: str, path: str) -> list[tuple[str, str]]:
         """Return each mark that this page must not show, with the reason."""
         found = ((mark, self.hidden.get(mark)) for mark in sorted(marks_in(words)))
+        if path == "/privacy" and OWN_COPY in words:
+            found = ((mark, it) for mark, it in list(found) if it != A_NAME)
         # Its writer reads a quoted name, and a clerk may publish it. `mentions.py` checks receipts.
         unquoted = ((mark, it) for mark, it in found if it != A_NAME or mark not in self.quoted)
         return [(mark, it.reason) for mark, it in unquoted if it and not it.pages.match(path)]

@@ -139,7 +139,14 @@ LIMITS = (
     Limit("voter_message", 15, changed_in="settings"),
     Limit("voter_question", 20, changed_in="form"),
     Limit("consultation", 10, unverified=True, changed_in="form"),
-    Limit("erasure_request", 20, laws.PERSONAL_DATA, "5", unverified=True),
+    # Citizens' requests about their personal data
+    Limit("data_request_reply", 2, laws.PERSONAL_DATA, "5", working=True),
+    Limit("access_request", 10, laws.PERSONAL_DATA, "5(3)"),
+    Limit("access_request_extension", 10, laws.PERSONAL_DATA, "5(3)"),
+    Limit("objection_request", 15, laws.PERSONAL_DATA, "5(2), 5(5)"),
+    Limit("objection_request_extension", 15, laws.PERSONAL_DATA, "5(2), 5(5)"),
+    Limit("erasure_request", 20, laws.PERSONAL_DATA, "5(4)"),
+    Limit("erasure_request_extension", 20, laws.PERSONAL_DATA, "5(4)"),
 )
 BY_CODE = {limit.code: limit for limit in LIMITS}
 

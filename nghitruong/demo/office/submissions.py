@@ -1,4 +1,4 @@
-"""A made-up request to erase a reporter's personal data."""
+"""Made-up requests of reporters about their personal data."""
 
 from sqlalchemy import select
 
@@ -7,12 +7,24 @@ from office.feedback.intake import CITIZEN
 from office.feedback.rules import State
 from office.feedback.tables import cases, reporters
 from office.kit.changes import change
-from office.submissions import erasure, subjects
+from office.submissions import data_requests, subjects
+from office.submissions.data_requests import Kind
+
+NOTES = {
+    Kind.ERASURE: "",
+    Kind.COPY: "",
+    Kind.OBJECTION: "Việc đã xong, đề nghị gỡ ảnh chụp trước nhà tôi khỏi cổng và ngừng nhắn tin.",
+}
 
 
 def add_demo_data(site: Site) -> None:
     answered = select(reporters.c.id).join(cases).where(cases.c.state == State.ANSWERED)
+    first = answered.where(reporters.c.decides).order_by(reporters.c.id).limit(len(NOTES))
     with change(site.office, CITIZEN, site.now()) as tx:
-        reporter = tx.connection.scalar(answered.order_by(reporters.c.id).limit(1)) or 0
-        if subject := subjects.load(tx.connection, subjects.name_of(subjects.REPORTER, reporter)):
-            erasure.ask(tx, subject, in_person=False)
+        names = [subjects.name_of(subjects.REPORTER, id) for id in tx.connection.scalars(first)]
+        for subject, kind in zip(
+            subjects.load_all(tx.connection, names).values(), NOTES, strict=False
+        ):
+            id = data_requests.ask(tx, subject, kind, in_person=False)
+            if NOTES[kind]:
+                data_requests.save_note(tx.connection, site.auth.settings, id, NOTES[kind])

@@ -94,10 +94,12 @@ def _post_receipt(
             connection.execute(table.insert().values(**row, at=now, next_at=0))
 
 
-def post_reissue(connection: Connection, settings: Settings, reporter: int, now: int) -> None:
-    """Tell a reporter that their link was replaced, in case somebody else has asked for that."""
+def post_message(
+    connection: Connection, settings: Settings, reporter: int, key: str, now: int
+) -> None:
+    """Queue a mail and a text to a reporter about something other than a step of their case."""
     for table, receiver in _ways(connection, settings, store.read(connection, reporter, reporters)):
-        row = {"link": reporter, "key": "reissued", "facts": {}, "receiver": receiver}
+        row = {"link": reporter, "key": key, "facts": {}, "receiver": receiver}
         connection.execute(table.insert().values(**row, at=now, next_at=0))
 
 

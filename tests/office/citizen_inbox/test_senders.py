@@ -31,7 +31,7 @@ from office.outgoing.tables import outgoing
 from office.petitions import store as petitions
 from office.petitions.likeness import lineage
 from office.petitions.rules import State
-from office.submissions import erasure, subjects
+from office.submissions import data_requests, subjects
 from office.submissions.retention import erase_content
 from office.submissions.tables import erasure_requests, submissions
 from tests.office.citizen_inbox.test_views import KEY, erase
@@ -179,23 +179,23 @@ def test_an_upgrade_seals_what_was_moved_before(citizen, house, street):
 
 @pytest.mark.slow
 def test_an_upgrade_finishes_only_an_erasure_granted_after_the_letter(citizen, house, street):
-    def decide(submission: int, state: erasure.State) -> None:
+    def decide(submission: int, state: data_requests.State) -> None:
         """Like an earlier release, this does not reach the letter."""
         with street.change() as tx:
             subject = subjects.load(tx.connection, f"submission:{submission}")
-            request = erasure.ask(tx, subject, in_person=True)
+            request = data_requests.ask(tx, subject, in_person=True)
             tx.update(erasure_requests, request, state=state, decided_on=street.today)
-            if state == erasure.State.ERASED:
+            if state == data_requests.State.ERASED:
                 erase_content(tx.connection, [submission], tx.now)
 
     clerk, ids = house.clerk, (1, 2, 3)
     for _ in ids:
         took(clerk, citizen.send("petition", text=SAID, **SENDER), "petition")
-    decide(1, erasure.State.ERASED)  # this sender then gives their name again
+    decide(1, data_requests.State.ERASED)  # this sender then gives their name again
     for id in ids:
         clerk.follow(fill(clerk, f"/office/petitions/{id}/letter", kind="complaint", **SENDER))
-    decide(2, erasure.State.ERASED)
-    decide(3, erasure.State.REFUSED)
+    decide(2, data_requests.State.ERASED)
+    decide(3, data_requests.State.REFUSED)
     with write(house.office) as db:
         db.execute(to_seal.insert(), [{"id": id, "upgraded": True} for id in ids])
 

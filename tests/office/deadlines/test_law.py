@@ -54,6 +54,13 @@ petition_local 30 04/11 72/2025/NQLT, Art. 50(1)
 petition_report -30 19/10 72/2025/NQLT, Art. 50(2)
 petition_publication 15w 26/10 72/2025/NQLT, Art. 51(1)
 complaint_handling 7w 14/10 136/2025/QH15, Art. 2(15)(b)
+data_request_reply 2w 07/10 356/2025/NĐ-CP, Art. 5
+access_request 10 15/10 356/2025/NĐ-CP, Art. 5(3)
+access_request_extension 10 15/10 356/2025/NĐ-CP, Art. 5(3)
+objection_request 15 20/10 356/2025/NĐ-CP, Art. 5(2)
+objection_request_extension 15 20/10 356/2025/NĐ-CP, Art. 5(2)
+erasure_request 20 26/10 356/2025/NĐ-CP, Art. 5(4)
+erasure_request_extension 20 26/10 356/2025/NĐ-CP, Art. 5(4)
 """.strip().splitlines()
 # No text was available for these, so they only pin the released values.
 UNVERIFIED = """
@@ -62,7 +69,6 @@ denunciation_handling 5w 12/10 25/2018/QH14
 denunciation_answer 20 26/10 25/2018/QH14
 feedback_handling 10w 19/10 42/2013/QH13
 result_to_citizen 5w 12/10 42/2013/QH13
-erasure_request 20 26/10 356/2025/NĐ-CP
 """.strip().splitlines()
 
 

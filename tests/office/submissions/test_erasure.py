@@ -51,7 +51,7 @@ def test_a_submission_is_erased_on_request_and_the_log_still_verifies(notes, str
 
     clerk = house.clerk
     clerk.open("/office")
-    assert "1 yêu cầu xóa dữ liệu" in clerk.text()
+    assert "1 yêu cầu về dữ liệu cá nhân chờ xử lý" in clerk.text()
     clerk.open(ONE)
     assert "Mã không mở được thông tin đó" in clerk.text()  # what the track says must stay
     assert "Hoa" not in clerk.page

@@ -45,7 +45,7 @@ def check_office(phone, house) -> None:
         page = context.new_page()
         for name, path in (("requests", "/office/erasure"), ("request", "/office/erasure/1")):
             page.goto(house.origin + path)
-            expect(page.locator("h1")).to_contain_text("Yêu cầu xóa")
+            expect(page.locator("h1")).to_contain_text("Yêu cầu")
             check(page, name)
 
 
@@ -84,9 +84,10 @@ def test_from_the_form_to_the_erasure(notes, street, phone):
     check(phone, "privacy")
     phone.goto(f"{notes.origin}/sent")
     press(phone, "Xem", "Đã nhận")
-    press(phone, "Yêu cầu xóa dữ liệu", "Yêu cầu xóa dữ liệu")
+    press(phone, "Yêu cầu về dữ liệu cá nhân", "Yêu cầu về dữ liệu cá nhân")
+    phone.get_by_role("radio", name="Xóa dữ liệu").check()
     check(phone, "erasure")
-    press(phone, "Gửi yêu cầu xóa", "Yêu cầu xóa của ông/bà")
+    press(phone, "Gửi yêu cầu", "Yêu cầu xóa của ông/bà")
     check_office(phone, street.house)
     clerk.open("/office/erasure/1/erase")
     clerk.follow(clerk.fill_in("/office/erasure/1/erase"))

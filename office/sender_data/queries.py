@@ -1,0 +1,149 @@
+"""Collects what is stored about one sender, and nothing about the others of their matter."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import TYPE_CHECKING, NamedTuple
+
+from msgspec import Struct
+from sqlalchemy import RowMapping, select
+
+from office.citizen_inbox import queries as inbox
+from office.citizen_inbox.tables import items
+from office.citizen_inbox.trail import Trail, follow_case, follow_submission
+from office.feedback import identity
+from office.feedback import store as cases
+from office.feedback.personal_data import own_photos
+from office.feedback.tables import TYPED, photos, reporters
+from office.kit.files.content import read_stored_file
+from office.kit.shortcuts import or_404
+from office.letters.identity import Identities, Writer
+from office.submissions import store
+from office.submissions.data_requests import Kind, State
+from office.submissions.files import files_of, read_sealed
+from office.submissions.subjects import SUBMISSION
+from office.submissions.tracks import tracks
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+    from datetime import date
+
+    from sqlalchemy import Connection
+
+    from hub.settings import Settings
+    from office.submissions.data_requests import DataRequest
+    from office.submissions.subjects import Subject
+
+COPY_DAYS = 30  # for which a receipt's code opens a released copy
+
+
+class Sender(Struct, frozen=True, kw_only=True):
+    """Where one sender's data lies. A submission that became a report has both rows."""
+
+    submission: int | None
+    reporter: RowMapping | None
+    writer: int | None  # holds the contact, once another register shares it
+    protected_writers: tuple[int, ...]  # whose protection covers this sender
+    is_set_aside: bool  # as a possible denunciation, which has no writer yet
+    is_confidential: bool  # a complaint as well as a denunciation, so that it tells neither
+
+
+class SentFile(NamedTuple):
+    name: str
+    digest: str
+    is_sealed: bool
+
+    def read(self, settings: Settings) -> bytes:
+        return (read_sealed if self.is_sealed else read_stored_file)(settings, self.digest)
+
+
+class Copy(Struct, frozen=True):
+    """A sender's own data. Each of `facts` is a catalogue key and its value."""
+
+    contact: Writer
+    facts: list[tuple[str, str]]
+    files: list[SentFile]
+
+    def file(self, name: str) -> SentFile:
+        return or_404(next((file for file in self.files if file.name == name), None))
+
+
+def find_sender(connection: Connection, settings: Settings, subject: Subject) -> Sender:
+    submission, reporter = _rows_of(connection, subject)
+    row = store.get(connection, submission) if submission else None
+    trail = follow_submission(connection, submission) if submission else Trail()
+    if reporter and not submission:
+        trail = follow_case(connection, reporter["feedback"])
+    writer = (row.sender if row else None) or (reporter["sender"] if reporter else None)
+    item = inbox.find(connection, submission) if submission else None
+    related = [writer, item.writer if item else None, *(it["writer"] for it in trail.letters)]
+    views = Identities(connection, settings).shown(filter(None, related)).values()
+    protected = tuple(view.id for view in views if view.protected)
+    is_protected = bool(protected or (submission and inbox.is_protected(connection, submission)))
+    track = tracks().get(row.track) if row else None
+    return Sender(
+        submission=submission,
+        reporter=reporter,
+        writer=writer,
+        protected_writers=protected,
+        is_set_aside=is_protected and not protected,
+        is_confidential=bool(is_protected or trail.letters or (track and track.confidential)),
+    )
+
+
+def _rows_of(connection: Connection, subject: Subject) -> tuple[int | None, RowMapping | None]:
+    """Return the submission and the reporter that are this subject's sender."""
+    if subject.kind == SUBMISSION:
+        case = select(items.c.feedback).filter_by(id=subject.id).scalar_subquery()
+        first = select(reporters).where(reporters.c.feedback == case, reporters.c.decides)
+        return subject.id, connection.execute(first.order_by(reporters.c.id)).mappings().first()
+    reporter = cases.read(connection, subject.id, reporters)
+    made_from = select(items.c.id).filter_by(feedback=reporter["feedback"])
+    return connection.scalar(made_from) if reporter["decides"] else None, reporter
+
+
+def contact_of(connection: Connection, settings: Settings, sender: Sender) -> Writer:
+    """Return a sender's contact details. The caller must guard a protected sender's."""
+    if sender.writer:
+        return Identities(connection, settings).contact(sender.writer)
+    if sender.submission:
+        row = or_404(store.get(connection, sender.submission))
+        sent = store.content_of(connection, settings, row)
+        return Writer(**{name: getattr(sent, name) for name in store.CONTACT})
+    given = identity.contact_of(connection, settings, or_404(sender.reporter))
+    return Writer(name=given.name, phone=given.phone, email=given.email)
+
+
+def copy_of(connection: Connection, settings: Settings, sender: Sender) -> Copy:
+    """Return a sender's data. The caller must guard a protected sender's."""
+    contact = contact_of(connection, settings, sender)
+    facts = [
+        (f"sender_data.{name}", getattr(contact, name)) for name in (*store.CONTACT, "id_number")
+    ]
+    files: list[SentFile] = []
+    if sender.submission:
+        row = or_404(store.get(connection, sender.submission))
+        sent = store.content_of(connection, settings, row)
+        facts += ("sender_data.text", sent.text), ("sender_data.place", sent.details.get("place"))
+        own = files_of(connection, sender.submission)
+        files += (SentFile(f"tep-{it.id}.{it.type or 'bin'}", it.file, True) for it in own)
+    if sender.reporter:
+        facts += _reported(connection, sender.reporter)
+        taken = select(photos).where(own_photos(sender.reporter)).order_by(photos.c.id)
+        files += (SentFile(f"anh-{it.id}.jpg", it.file, False) for it in connection.execute(taken))
+    return Copy(contact, [fact for fact in dict.fromkeys(facts) if fact[1]], files)
+
+
+def _reported(connection: Connection, reporter: RowMapping) -> Iterator[tuple[str, str]]:
+    """Yield a reporter's words. A case's position is that of its first reporter alone."""
+    labels = {"said": "text", "landmark": "place"}
+    yield from ((f"sender_data.{labels.get(name, name)}", reporter[name]) for name in TYPED)
+    case = cases.read(connection, reporter["feedback"])
+    if reporter["decides"] and case["lat"] is not None:
+        yield "sender_data.position", f"{case['lat']:.6f}, {case['lon']:.6f}"
+
+
+def copy_open_until(asked: DataRequest) -> date | None:
+    """Return the last day on which a released copy opens online, or None for other requests."""
+    is_released = asked.kind is Kind.COPY and asked.state is State.GRANTED
+    return asked.decided_on + timedelta(COPY_DAYS) if is_released and asked.decided_on else None

@@ -1,0 +1,126 @@
+"""The page on which a clerk reads a sender's data and grants their request.
+
+It answers only a POST, because opening it can be a logged look.
+"""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING
+
+from msgspec import structs
+
+from hub.catalogue import text
+from hub.meeting.base import UserError
+from office.kit.changes import change
+from office.kit.download import download
+from office.kit.formats import parse_id
+from office.kit.forms import with_ticks
+from office.kit.forms.views import save_form
+from office.kit.rendering import render
+from office.kit.shortcuts import or_404
+from office.letters.identity import mask_writer
+from office.sender_data import operations, queries
+from office.sender_data.forms import GrantForm
+from office.submissions import data_requests, store, subjects
+from office.submissions.data_requests import Kind, State
+from office.submissions.views import PATH, get_request
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+    from starlette.responses import Response
+
+    from hub.web.requests import PageRequest
+    from office.kit.changes import Change
+    from office.sender_data.queries import Sender
+    from office.submissions.data_requests import DataRequest
+
+FIELDS = {Kind.COPY: (), Kind.CORRECTION: store.CONTACT, Kind.OBJECTION: ("measures",)}
+STOPS = {"messages": operations.stop_messages, "publishing": operations.stop_publishing}
+
+
+def back_to_request(request: PageRequest) -> Response:
+    return request.redirect(f"{PATH}/{get_request(request).id}")
+
+
+def data(request: PageRequest) -> Response:
+    """Show the sender's data, or send the `file` that the form names."""
+    return _show(request, is_sent=False)
+
+
+def grant(request: PageRequest) -> Response:
+    try:
+        if save_form(request, partial(_form, request, is_sent=True), partial(_grant, request)):
+            return back_to_request(request)
+    except UserError as error:
+        return _show(request, is_sent=True, error=error)
+    return _show(request, is_sent=True)
+
+
+def _load(request: PageRequest, connection: Connection) -> tuple[DataRequest, Sender]:
+    """Return a waiting request with its sender. No other request opens their data."""
+    asked = data_requests.get_waiting(connection, parse_id(request.path["id"]))
+    subject = or_404(subjects.load(connection, asked.subject) if asked.kind in FIELDS else None)
+    return asked, queries.find_sender(connection, request.site.auth.settings, subject)
+
+
+def _form(request: PageRequest, connection: Connection, *, is_sent: bool) -> GrantForm:
+    asked, sender = _load(request, connection)
+    contact = queries.contact_of(connection, request.site.auth.settings, sender)
+    sent = with_ticks(request, "measures") if is_sent else None
+    form = GrantForm(request.user.language, sent, structs.asdict(contact))
+    form.measures.choices = {
+        name: text(form.language, f"sender_data.stop_{name}") for name in STOPS
+    }
+    shown = {*FIELDS[asked.kind], "answer"}
+    if not (sender.writer or sender.submission):
+        shown.discard("address")  # a report has none
+    for name in form.fields.keys() - shown:
+        del form[name]
+    return form
+
+
+def _show(request: PageRequest, *, is_sent: bool, error: UserError | None = None) -> Response:
+    settings = request.site.auth.settings
+    with change(request.site.office, request.acting_user, request.now) as tx:
+        asked, sender = _load(request, tx.connection)
+        operations.log_look(tx, settings, sender)
+    with request.site.office.connect() as connection:
+        copy = queries.copy_of(connection, settings, sender)
+        note = data_requests.read_note(connection, settings, asked.id)
+        form = _form(request, connection, is_sent=is_sent)
+        subject = subjects.load(connection, asked.subject)
+    if name := request.form.get("file"):
+        response = download(request, copy.file(name).read(settings), name)
+    else:
+        if is_sent:
+            form.accepted()
+        status = 400 if (error or form.errors) and "check" not in request.form else 200
+        values = {"row": asked, "subject": subject, "sender": sender, "copy": copy, "said": note}
+        response = render(
+            request, "sender_data/page.html", status, form=form, refusal=error, **values
+        )
+    response.headers["cache-control"] = "no-store"
+    return response
+
+
+def _grant(request: PageRequest, tx: Change, form: GrantForm) -> int:
+    settings = request.site.auth.settings
+    asked, sender = _load(request, tx.connection)
+    operations.log_look(tx, settings, sender)
+    before = queries.contact_of(tx.connection, settings, sender)
+    typed = {name: form.data[name] for name in store.CONTACT if name in form}
+    changes = {name: value for name, value in typed.items() if value != getattr(before, name)}
+    done = [f"sender_data.corrected_{name}" for name in changes]
+    if changes:
+        operations.correct(tx, settings, sender, changes)
+    for name in form.data.get("measures", ()):
+        STOPS[name](tx, settings, sender)
+        done.append(f"sender_data.stopped_{name}")
+    answer = form.data["answer"]
+    if asked.kind is not Kind.COPY and not (done or answer):
+        raise UserError("sender_data.nothing_done")
+    for writer in (before, structs.replace(before, **changes)):  # the log keeps the answer for good
+        answer = mask_writer(writer, answer, protected=bool(sender.protected_writers))
+    data_requests.decide(tx, settings, asked.id, State.GRANTED, reason=answer, kept=done)
+    return asked.id

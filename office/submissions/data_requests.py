@@ -1,0 +1,197 @@
+"""The register of citizens' requests about their personal data (Decree 356/2025, Article 5)."""
+
+from __future__ import annotations
+
+from datetime import date
+from enum import StrEnum, auto
+from typing import TYPE_CHECKING
+
+from msgspec import Struct, convert
+from sqlalchemy import select
+
+from hub.clock import localtime
+from hub.meeting.base import UserError
+from office.deadlines.calculator import Deadlines
+from office.feedback.messages.jobs import post_message
+from office.kit.shortcuts import or_404
+from office.submissions import store, subjects
+from office.submissions.mail import tell_sender
+from office.submissions.tables import erasure_requests, request_notes
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
+    from hub.settings import Settings
+    from office.kit.changes import Change
+    from office.submissions.subjects import Subject
+
+
+class Kind(StrEnum):
+    COPY = auto()
+    CORRECTION = auto()
+    OBJECTION = auto()  # also restriction, withdrawal of consent and protective measures
+    ERASURE = auto()
+
+
+class State(StrEnum):
+    WAITING = auto()
+    ERASED = auto()
+    GRANTED = auto()  # any other kind than an erasure
+    REFUSED = auto()
+    WITHDRAWN = auto()
+
+
+REPLY_LIMIT = "data_request_reply"
+# The code of each kind's time limit. That of its extension ends in `_extension`.
+LIMITS = {
+    Kind.COPY: "access_request",
+    Kind.CORRECTION: "access_request",
+    Kind.OBJECTION: "objection_request",
+    Kind.ERASURE: "erasure_request",
+}
+
+
+class DataRequest(Struct, frozen=True, kw_only=True):
+    """A row of `erasure_requests`."""
+
+    id: int
+    kind: Kind
+    subject: str
+    state: State
+    in_person: bool
+    asked_on: date
+    reply_due: date | None
+    replied_on: date | None
+    due: date
+    extended_on: date | None
+    extension_reason: str
+    decided_on: date | None
+    reason: str
+    kept: list[str]
+
+    @property
+    def awaits_reply(self) -> bool:
+        return self.state is State.WAITING and bool(self.reply_due) and not self.replied_on
+
+    @property
+    def next_due(self) -> date:
+        """The deadline for the reply until that is given, and then for the decision."""
+        return self.reply_due if self.reply_due and self.awaits_reply else self.due
+
+    def can_extend(self, today: date) -> bool:
+        return self.state is State.WAITING and not self.extended_on and today <= self.due
+
+
+def from_row(row: object) -> DataRequest:
+    return convert(row, DataRequest, from_attributes=True)
+
+
+def get(connection: Connection, id: int) -> DataRequest:
+    return from_row(or_404(connection.execute(select(erasure_requests).filter_by(id=id)).first()))
+
+
+def get_waiting(connection: Connection, id: int) -> DataRequest:
+    """Return a request, or refuse if it has ended."""
+    asked = get(connection, id)
+    if asked.state is not State.WAITING:
+        raise UserError("submissions.decided")
+    return asked
+
+
+def latest_by_kind(connection: Connection, subject: str) -> dict[Kind, DataRequest]:
+    """Return a subject's latest request of each kind, the newest first."""
+    query = select(erasure_requests).filter_by(subject=subject)
+    latest: dict[Kind, DataRequest] = {}
+    for asked in map(from_row, connection.execute(query.order_by(erasure_requests.c.id.desc()))):
+        latest.setdefault(asked.kind, asked)
+    return latest
+
+
+def count_overdue(connection: Connection, today: date) -> int:
+    """Return how many waiting requests have missed the deadline for their reply or decision."""
+    waiting = connection.execute(select(erasure_requests).filter_by(state=State.WAITING))
+    return sum(from_row(row).next_due < today for row in waiting)
+
+
+def parse_kind(typed: str) -> Kind:
+    """Return a form's kind of request. The forms of earlier releases send none."""
+    try:
+        return Kind(typed or Kind.ERASURE)
+    except ValueError:
+        raise UserError("submissions.unknown_kind") from None
+
+
+def ask(tx: Change, subject: Subject, kind: Kind = Kind.ERASURE, *, in_person: bool) -> int:
+    """Return the id of a new request, or of the one of this kind that is already waiting."""
+    earlier = latest_by_kind(tx.connection, subject.name).get(kind)
+    if earlier and earlier.state is State.WAITING:
+        return earlier.id
+    today, deadlines = localtime(tx.now).date(), Deadlines(tx.connection)
+    days = {"asked_on": today, "due": deadlines.due(LIMITS[kind], today).day}
+    if in_person:
+        days["replied_on"] = today
+    else:
+        days["reply_due"] = deadlines.due(REPLY_LIMIT, today).day
+    values = {"subject": subject.name, "kind": kind, "in_person": in_person, "state": State.WAITING}
+    return int(tx.insert(erasure_requests, **values, **days))
+
+
+def save_note(connection: Connection, settings: Settings, id: int, note: str) -> None:
+    """Seal what the citizen wrote with a request, in place of any earlier note."""
+    sealed = store.seal_content(store.key_of(settings), store.Content(text=note))
+    connection.execute(request_notes.delete().filter_by(id=id))
+    connection.execute(request_notes.insert().values(id=id, sealed=sealed))
+
+
+def read_note(connection: Connection, settings: Settings, id: int) -> str:
+    """Return what the citizen wrote with a request. The caller must guard a protected sender's."""
+    sealed = connection.scalar(select(request_notes.c.sealed).filter_by(id=id))
+    return store.unseal(store.key_of(settings), sealed).text
+
+
+def reply(tx: Change, settings: Settings, id: int) -> None:
+    """Confirm to the citizen that the office has taken up their request."""
+    asked = get_waiting(tx.connection, id)
+    if asked.awaits_reply:
+        _answer(tx, settings, asked)
+
+
+def extended_due(connection: Connection, asked: DataRequest) -> date:
+    """Return the deadline that an extension would set."""
+    return Deadlines(connection).due(f"{LIMITS[asked.kind]}_extension", asked.due).day
+
+
+def extend(tx: Change, settings: Settings, id: int, reason: str) -> None:
+    """Move the deadline once, before it has passed, and tell the citizen why."""
+    asked, today = get_waiting(tx.connection, id), localtime(tx.now).date()
+    if not asked.can_extend(today):
+        raise UserError("submissions.cannot_extend")
+    due = extended_due(tx.connection, asked)
+    _answer(tx, settings, asked, due=due, extended_on=today, extension_reason=reason)
+
+
+def decide(tx: Change, settings: Settings, id: int, state: State, **outcome: object) -> None:
+    """End a waiting request with its `reason` or `kept`, and tell the citizen."""
+    asked, today = get_waiting(tx.connection, id), localtime(tx.now).date()
+    tx.connection.execute(request_notes.delete().filter_by(id=id))
+    _answer(tx, settings, asked, state=state, decided_on=today, **outcome)
+
+
+def withdraw(tx: Change, subject: Subject, kind: Kind) -> None:
+    """End a subject's waiting request of this kind, if there is one, at the citizen's wish."""
+    asked = latest_by_kind(tx.connection, subject.name).get(kind)
+    if asked and asked.state is State.WAITING:
+        tx.connection.execute(request_notes.delete().filter_by(id=asked.id))
+        today = localtime(tx.now).date()
+        tx.update(erasure_requests, asked.id, state=State.WITHDRAWN, decided_on=today)
+
+
+def _answer(tx: Change, settings: Settings, asked: DataRequest, **values: object) -> None:
+    """Save a step of the office, which also counts as its reply, and announce it to the sender."""
+    replied_on = asked.replied_on or localtime(tx.now).date()
+    tx.update(erasure_requests, asked.id, replied_on=replied_on, **values)
+    subject = subjects.load(tx.connection, asked.subject)
+    if subject and subject.kind == subjects.SUBMISSION:
+        tell_sender(tx.connection, settings, subject.id, tx.now)
+    elif subject:
+        post_message(tx.connection, settings, subject.id, "data_request", tx.now)
