@@ -16,20 +16,29 @@ from hub.auth import recovery
 from hub.auth.networks import PRIVATE_NETWORKS
 from hub.auth.policy import password_length, policy_of, weaker_than_level
 from hub.catalogue import text
+from hub.clock import localtime
 from office.admin.audit.forwarding import forwarding_state
 from office.admin.backups.status import BACKUPS_PATH
 from office.admin.health.findings import Status
 from office.admin.health.plain_connections import unencrypted_connections
 from office.admin.pages import CONNECTIONS_PATH, SECURITY_PATH, SETTINGS_PATH
+from office.publishing.look.public import look_of
+from office.record.recordings.queries import retention_days
+from office.submissions.data_requests import count_overdue
 
 if TYPE_CHECKING:
     from collections.abc import Callable
+
+    from sqlalchemy import Connection
 
     from hub.settings import Settings
     from office.admin.health.findings import Report
     from office.admin.health.installation import Installation
 
 CHECKS_USED = ("database", "files", "backup", "certificate", "scanner")
+LOOK_PATH = "/office/portal-look"
+RECORDINGS_PATH = "/office/recordings"
+REQUESTS_PATH = "/office/erasure"
 SAVED_BACKUPS = ("backup_ok", "backup_readable", "backup_some_readable")
 
 
@@ -49,7 +58,7 @@ class Measure(Struct, frozen=True, kw_only=True):
     source: str  # the standard or law that asks for it
     verdict: Verdict
     description: str
-    link: str  # the page that fixes it, if it is not met
+    link: str  # the page on which to meet it
 
 
 class LevelReport(NamedTuple):
@@ -87,6 +96,12 @@ class Facts(NamedTuple):
     def not_met(self, code: str, link: str = "", **values: str | int) -> Assessment:
         return Assessment(Verdict.NOT_MET, self.say(code, **values), link)
 
+    def office(self) -> Connection:
+        """Connect to the office's database, unless its check has failed: it might never answer."""
+        if self.failed_check("database"):
+            raise SQLAlchemyError
+        return self.installation.office.connect()
+
     def failed_check(self, name: str, *acceptable: str) -> Assessment | None:
         """Return the first finding of a health check that is neither good nor acceptable."""
         for finding in self.report[name]:
@@ -98,12 +113,13 @@ class Facts(NamedTuple):
 
 
 class Requirement(NamedTuple):
-    """A measure, with its clause of TCVN 14423:2026 at each level that asks for it."""
+    """A measure, with the clause of its source at each level that asks for it."""
 
     name: str
     level_2: str
     level_3: str
     assess: Callable[[Facts], Assessment] | None = None  # None: always the council's job
+    source: str = "standard"
 
 
 def _account_rule(code: str, *names: str) -> Callable[[Facts], Assessment]:
@@ -195,6 +211,30 @@ def _virus_scan(facts: Facts) -> Assessment:
     return facts.failed_check("scanner") or facts.met("virus_scan_on")
 
 
+def _data_protection(facts: Facts) -> Assessment:
+    with facts.office() as connection:
+        name = look_of(connection).data_protection
+    if name:
+        return facts.met("data_protection_on", name=name)
+    return facts.not_met("data_protection_off", LOOK_PATH)
+
+
+def _data_requests(facts: Facts) -> Assessment:
+    with facts.office() as connection:
+        overdue = count_overdue(connection, localtime(facts.installation.now).date())
+    if overdue:
+        return facts.not_met("data_requests_late", REQUESTS_PATH, count=overdue)
+    return facts.met("data_requests_on")
+
+
+def _retention(facts: Facts) -> Assessment:
+    with facts.office() as connection:
+        days = retention_days(connection)
+    if days is None:
+        return Assessment(Verdict.COUNCIL, facts.say("retention_job"), RECORDINGS_PATH)
+    return facts.met("retention_on", days=days)
+
+
 REQUIREMENTS = (
     Requirement(
         "password_strength",
@@ -245,6 +285,9 @@ REQUIREMENTS = (
     Requirement("monitoring", "", "5.13, 5.18"),
     Requirement("incidents", "4.15", "5.16"),
     Requirement("policies", "4.1, 4.4, 4.13, 4.14", "5.1, 5.4, 5.14, 5.15"),
+    Requirement("data_protection", "33", "33", _data_protection, "data_law"),
+    Requirement("data_requests", "5", "5", _data_requests, "data_decree"),
+    Requirement("retention", "32", "32", _retention, "data_law"),
 )
 
 
@@ -266,10 +309,10 @@ def assess_level(installation: Installation, report: Report) -> LevelReport:
         measure = Measure(
             name=requirement.name,
             title=facts.say(requirement.name),
-            source=facts.say("source", clause=clause),
+            source=facts.say(f"source_{requirement.source}", clause=clause),
             verdict=verdict,
             description=description,
-            link=link if verdict is Verdict.NOT_MET else "",
+            link="" if verdict is Verdict.MET else link,
         )
         measures.append(measure)
     return LevelReport(settings, measures)

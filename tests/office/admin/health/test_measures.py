@@ -2,6 +2,7 @@
 
 import io
 import re
+from datetime import date
 
 import docx
 import pytest
@@ -9,6 +10,7 @@ from msgspec import structs
 
 from db.engine import write
 from hub.auth import recovery
+from hub.auth.audit import ActingUser
 from hub.auth.service import Door
 from hub.catalogue import text
 from hub.settings import Settings
@@ -17,13 +19,19 @@ from office.admin.health.findings import PATH, SKIPPED, Finding, Status, ok, pro
 from office.admin.health.measures import CHECKS_USED, REQUIREMENTS, assess_level
 from office.admin.health.plain_connections import unencrypted_connections
 from office.admin.health.runner import installation_of
+from office.kit.changes import change
+from office.kit.council.tables import looks
 from office.kit.database.engine import open_office
 from office.kit.stored_settings import store
+from office.publishing.look.public import Look
+from office.record.recordings.tables import periods
+from office.submissions.tables import erasure_requests
 from tests.hub.auth.hall import ADMIN
 from tests.office.backoffice import BackOffice
 
 DOSSIER = f"{PATH}/dossier"
 FORM = "/office/admin/settings/security"
+PERSONAL_DATA = {"data_protection", "data_requests", "retention"}
 SOUND = {name: [ok(f"{name}_ok")] for name in CHECKS_USED}
 
 
@@ -46,7 +54,8 @@ def assess(house, report=SOUND, language="en", **values):
 def not_met(house, report=SOUND, **values):
     secure = {"origins": ("https://hdnd.example.vn",), "admin_networks": "10.0.0.0/8"}
     measures = assess(house, report, **({"security_level": "2"} | secure | values))
-    return {name for name, measure in measures.items() if measure.verdict == "not_met"}
+    failing = {name for name, measure in measures.items() if measure.verdict == "not_met"}
+    return failing - PERSONAL_DATA
 
 
 def test_each_level_has_its_own_measures_in_both_languages(backoffice):
@@ -98,6 +107,21 @@ def test_measures_follow_the_health_checks(backoffice):
     assert failing(files=[SKIPPED]) == failing(database=[problem("no_answer")]) == {"integrity"}
 
 
+def test_the_measures_for_personal_data_follow_the_office(backoffice):
+    def verdicts():
+        measures = assess(backoffice, security_level="2")
+        return [measures[name].verdict for name in sorted(PERSONAL_DATA)]
+
+    backoffice.office.connect().close()
+    assert verdicts() == ["not_met", "met", "council"]
+    late = {"asked_on": date(2026, 1, 5), "due": date(2026, 1, 25), "in_person": True}
+    with change(backoffice.office, ActingUser(ADMIN, ""), backoffice.now) as tx:
+        tx.insert(looks, **structs.asdict(Look(data_protection="Phòng Tổng hợp")))
+        tx.insert(erasure_requests, subject="submission:1", state="waiting", **late)
+        tx.insert(periods, days=365)
+    assert verdicts() == ["met", "not_met", "met"]
+
+
 @pytest.mark.parametrize(
     ("name", "plain", "safe"),
     [
@@ -137,7 +161,7 @@ def test_the_page_and_the_dossier_follow_the_saved_level(backoffice, monkeypatch
 
     file = docx.Document(io.BytesIO(admin.open(DOSSIER).content))
     rows = [[cell.text for cell in row.cells] for table in file.tables for row in table.rows]
-    written = {row[1].partition(" (TCVN")[0]: row[2] for row in rows if len(row) == 4}
+    written = {row[1].rpartition(" (")[0]: row[2] for row in rows if len(row) == 4}
     for name, verdict in verdicts.items():
         title = text("vi", f"health.measure_{name}")
         assert written[title] == text("vi", f"health.verdict_{verdict}")
