@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import and_, select
 
 from office.feedback import identity, store
 from office.feedback.messages.tables import mails, texts, zalo_news
@@ -52,10 +52,10 @@ def own_photos(reporter: RowMapping) -> ColumnElement[bool]:
     A photo names no reporter: it came with one, or later from the one who decides.
     """
     case = reporter["feedback"]
-    theirs = photos.c.at == reporter["at"]
+    theirs: ColumnElement[bool] = photos.c.at == reporter["at"]
     if reporter["decides"]:
         theirs |= photos.c.at.not_in(select(reporters.c.at).filter_by(feedback=case))
-    return (photos.c.feedback == case) & photos.c.answer.is_(None) & theirs
+    return and_(photos.c.feedback == case, photos.c.answer.is_(None), theirs)
 
 
 def _erase_photos(tx: Change, reporter: RowMapping) -> None:

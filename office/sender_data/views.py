@@ -14,6 +14,7 @@ from hub.catalogue import text
 from hub.meeting.base import UserError
 from office.kit.changes import change
 from office.kit.download import download
+from office.kit.files import viruses
 from office.kit.formats import parse_id
 from office.kit.forms import with_ticks
 from office.kit.forms.views import save_form
@@ -91,7 +92,8 @@ def _show(request: PageRequest, *, is_sent: bool, error: UserError | None = None
         form = _form(request, connection, is_sent=is_sent)
         subject = subjects.load(connection, asked.subject)
     if name := request.form.get("file"):
-        response = download(request, copy.file(name).read(settings), name)
+        content = viruses.scan_on_opening(settings, copy.file(name).read(settings))
+        response = download(request, content, name)
     else:
         if is_sent:
             form.accepted()

@@ -71,12 +71,13 @@ class Copy:
         self._move = move
         self._settings = settings
         self._key = None
+        self._encrypted = None
         if recovery.encrypts_backups(settings.keys_dir):
             self._key = keys.load_key(settings.keys_dir)
-        self._encrypted = self._key and encrypted_backups.EncryptedFolder(folder, self._key)
+            self._encrypted = encrypted_backups.EncryptedFolder(folder, self._key)
         seconds = math.inf if move else recheck_seconds
         self._files = FileCopier(
-            settings, folder, seconds, self._encrypted and self._encrypted.files
+            settings, folder, seconds, self._encrypted.files if self._encrypted else None
         )
         end = backups.DUMP if settings.database_url and not self._encrypted else ""
         self.path = folder / (backups.new_name(folder, backups.hour_now()) + end)

@@ -23,6 +23,7 @@ from tests.office.letters.counter import permit
 from tests.office.letters.test_identity import written
 from tests.office.registers.desk import fill, read
 from tests.portal.contact.citizen import PDF, SENDER, WRITER, took
+from tests.scanner import MARK, VIRUS, imitation, use_scanner
 
 ONE = "/office/erasure/1"
 KEY, OTHER_KEY = "a" * 32, "b" * 32
@@ -79,6 +80,17 @@ def test_a_released_copy_opens_with_the_code_for_thirty_days(citizen, house):
     assert post(citizen, copy="page").status_code == 200
     house.now += DAY
     assert post(citizen, copy="page").status_code == 400
+
+
+def test_a_clerk_opens_a_senders_file_only_after_the_virus_scan(citizen, house):
+    citizen.send("petition", [("a.pdf", PDF), ("b.pdf", PDF + MARK)], text="Đường", **SENDER)
+    ask(citizen, "copy")
+    with imitation() as scanner:
+        use_scanner(house, scanner)
+        press(house.clerk, "data")
+        assert VIRUS in house.clerk.send(f"{ONE}/data", file="tep-2.pdf").text
+        press(house.clerk, "data")
+        assert house.clerk.send(f"{ONE}/data", file="tep-1.pdf").content == PDF
 
 
 @pytest.mark.slow
