@@ -124,7 +124,7 @@ def unpacked(backup: Path, key: Key | None = None, *, repair: bool = False) -> I
             elif source := encrypted_backups.folder_of(backup, key):
                 copy = stack.enter_context(source.decrypted(backup.resolve(), scratch))
             else:
-                raise VerificationError(0, "encrypted")
+                raise VerificationError(0, "encrypted_backup")
         except MissingBlock as error:
             raise VerificationError(0, "blocks") from error
         except OSError as error:

@@ -45,6 +45,7 @@ MEANT = (
     "exchange.topic_",
     "files.over_quota",
     "health.backup_pending",
+    "health.measure_encrypted_backups_province",
     "health.province",
     "health.quota_",
     "health.tell_province",
