@@ -15,9 +15,19 @@ from db.accounts import account
 from hub.catalogue import text
 from hub.clock import localtime
 from office.admin.connections import declared_connections
+from office.admin.health.measures import Verdict
 from office.kit.council.profile import module_on
 from office.kit.stored_settings.allowed import GROUPS
-from office.official.document import DOTS, Paragraph, Printout, Style, Table, fact_lines
+from office.official.document import (
+    DOTS,
+    Paragraph,
+    Printout,
+    Style,
+    Table,
+    fact_lines,
+    hand_signers,
+)
+from office.official.texts import dated, place_of
 from office.registers.books import paper_mark
 
 if TYPE_CHECKING:
@@ -40,11 +50,11 @@ def dossier(request: PageRequest, installation: Installation, level: LevelReport
     """Return the paper, with blanks for what only the council knows."""
     language = installation.language
     t = partial(text, language)
-    settings = level.settings
+    settings, council = level.settings, request.site.council()
     blocks = (
         Paragraph(t("health.no_certification"), Style.BASIS),
         Paragraph(t("health.dossier_about"), Style.BASIS),
-        *_overview(t, request.site.council(), installation, settings),
+        *_overview(t, council, installation, settings),
         *_level(t, settings),
         Paragraph(t("health.dossier_measures"), Style.PART),
         Paragraph(level.summary(language)),
@@ -55,8 +65,9 @@ def dossier(request: PageRequest, installation: Installation, level: LevelReport
     return Printout(
         kind=t("health.dossier_kind"),
         title=t("health.dossier_title", level=settings.security_level),
-        council=request.site.council(),
-        dateline=t("health.dossier_as_of", time=f"{localtime(request.now):%H:%M %d/%m/%Y}"),
+        council=council,
+        dateline=f"{place_of(council) or DOTS}, {dated(request.today, language)}",
+        signers=hand_signers(t("health.dossier_signer")),
         blocks=blocks,
         mark=paper_mark(request),
         made_at=request.now,
@@ -79,6 +90,7 @@ def _overview(
             (t("health.dossier_system"), _operating_system()),
             (t("health.dossier_users"), t("health.dossier_users_are", staff=staff, seats=seats)),
             (t("health.dossier_equipment"), DOTS),
+            (t("health.dossier_as_of"), f"{localtime(installation.now):%H:%M %d/%m/%Y}"),
         ]
     )
     yield Paragraph(t("health.dossier_services"), Style.HEADING)
@@ -146,12 +158,13 @@ def _level(t: Translate, settings: Settings) -> Iterator[Block]:
 
 def _measures_table(t: Translate, measures: list[Measure]) -> Table:
     heads = ("number", "requirement", "verdict", "how")
+    blank = f" {t('health.dossier_done')} {DOTS}"
     rows = tuple(
         (
             str(number),
             f"{measure.title} ({measure.source})",
             t(f"health.verdict_{measure.verdict}"),
-            measure.description,
+            measure.description + (blank if measure.verdict is Verdict.COUNCIL else ""),
         )
         for number, measure in enumerate(measures, 1)
     )

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from msgspec import Struct, structs
 from sqlalchemy.exc import SQLAlchemyError
 
-from hub.addresses import covers_internet
+from hub.addresses import LOOPBACK, covers_internet
 from hub.auth import recovery
 from hub.auth.networks import PRIVATE_NETWORKS
 from hub.auth.policy import password_length, policy_of, weaker_than_level
@@ -175,6 +175,8 @@ def _collector(facts: Facts) -> Assessment:
     if facts.failed_check("database"):
         return facts.not_met("unknown")
     state = forwarding_state(installation.live, installation.office, settings, installation.now)
+    if state == "working" and settings.syslog_host in LOOPBACK:
+        return Assessment(Verdict.COUNCIL, facts.say("collector_local"))
     verdict = Verdict.MET if state == "working" else Verdict.NOT_MET
     description = facts.say(f"collector_{state}", host=settings.syslog_host)
     return Assessment(verdict, description, f"{CONNECTIONS_PATH}/syslog")
@@ -214,7 +216,7 @@ def _virus_scan(facts: Facts) -> Assessment:
 def _data_protection(facts: Facts) -> Assessment:
     with facts.office() as connection:
         name = look_of(connection).data_protection
-    if name:
+    if any(map(str.isalpha, name)):
         return facts.met("data_protection_on", name=name)
     return facts.not_met("data_protection_off", LOOK_PATH)
 
