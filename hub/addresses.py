@@ -224,4 +224,5 @@ def covers_internet(networks: str) -> bool:
 
 @lru_cache(8)
 def _parse_networks(text: str) -> tuple[IPv4Network | IPv6Network, ...]:
-    return tuple(ip_network(item, strict=False) for item in text.replace(",", " ").split())
+    items = text.replace(",", " ").replace(";", " ").split()
+    return tuple(ip_network(item, strict=False) for item in items)

@@ -87,8 +87,9 @@ def allow_any_network(auth: AuthService, acting_user: ActingUser) -> None:
             connection,
             action,
             acting_user,
-            "admin_networks",
+            "",
             Clock().now(),
+            setting="admin_networks",
             before=before,
             after="",
         )

@@ -1,6 +1,7 @@
 """One form of entry for the audit table's rows and for the office's tracked changes."""
 
 import json
+import re
 from enum import IntEnum
 from typing import NamedTuple
 
@@ -126,20 +127,30 @@ class LogEntry(Struct, frozen=True, kw_only=True):
 
 def from_audit_row(row: RowMapping) -> LogEntry:
     """Convert a row of `AUDIT_ROWS`."""
-    details = json.loads(row["detail"])
+    action, details = row["act"], json.loads(row["detail"])
+    if action == AuditAction.ADMINISTERED and details.get("what") == "admin.setting_changed":
+        action = AuditAction.SETTINGS_CHANGED
+        details = {
+            name: _without_prefix(value) for name, value in details.items() if name != "what"
+        }
     changed = []
     if "after" in details:
-        field = _CHANGED_FIELDS.get(row["act"], "value")
+        field = _CHANGED_FIELDS.get(action, "value")
         changed.append(FieldChange(field, details.pop("before", None), details.pop("after")))
     return LogEntry(
         place=Position(row["at"], row["number"], AUDIT_ROW),
         actor=row["actor"],
         address=row["address"],
-        action=row["act"],
+        action=action,
         subject=row["subject"],
         details=details,
         changes=changed,
     )
+
+
+def _without_prefix(value: Value) -> Value:
+    """Return the setting or choice for which the settings' form has logged a catalogue key."""
+    return re.sub(r"^admin\.(name|level|choice)_", "", value) if isinstance(value, str) else value
 
 
 def from_changed_row(row: RowMapping) -> LogEntry | None:

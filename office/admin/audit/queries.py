@@ -65,7 +65,8 @@ def _audit_entries(live: Engine, wanted: LogFilter) -> Iterator[LogEntry]:
             | (audit.c.act.in_((AuditAction.DEVICE_BOUND, AuditAction.DEVICE_ENROLLED)) & named)
         )
     if wanted.actions is not None:
-        query = query.where(audit.c.act.in_(wanted.actions))
+        # The settings' form stores its changes as this action.
+        query = query.where(audit.c.act.in_([*wanted.actions, AuditAction.ADMINISTERED]))
     query = query.order_by(audit.c.at.desc(), audit.c.number.desc()).limit(BATCH_SIZE)
     before = wanted.before
     while True:
@@ -75,7 +76,7 @@ def _audit_entries(live: Engine, wanted: LogFilter) -> Iterator[LogEntry]:
             batch = query.where(audit.c.at <= before.at, place < tuple(before))
         with live.connect() as connection:
             entries = [from_audit_row(row) for row in connection.execute(batch).mappings()]
-        yield from entries
+        yield from (it for it in entries if wanted.actions is None or it.action in wanted.actions)
         if len(entries) < BATCH_SIZE:
             return
         before = entries[-1].place

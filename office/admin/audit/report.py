@@ -63,10 +63,13 @@ class LogReport:
         }
 
     def rows(self) -> Iterator[list[str]]:
-        """Return the export's rows, or raise `UserError` for a day that can't be read."""
+        """Return the export's rows, or raise `UserError` for a day that can't be read.
+
+        An id begins with `#`, or a spreadsheet would show 7 and 7.0 alike.
+        """
         return (
             [
-                *(line.id, line.when, line.who, line.what, line.subject),
+                *(f"#{line.id}", line.when, line.who, line.what, line.subject),
                 *("\n".join(line.changes), "\n".join(line.details)),
                 *(line.address, line.category, line.severity),
             ]

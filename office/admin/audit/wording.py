@@ -68,14 +68,15 @@ class Wording:
             what = f"{what}: {self._texts[f'audit.{entry.operation}']}"
         elif entry.action == AuditAction.ADMINISTERED and "what" in details:
             what = self._label(str(details.pop("what")))
-        subject = [self._name(entry.subject), self._label(str(details.pop("setting", "")))]
+        setting = str(details.pop("setting", ""))
+        subject = [self._name(entry.subject), self._setting(setting)]
         return Line(
             id=entry.place.id,
             when=format_timestamp(entry.place.at),
             who=self._name(entry.actor),
             what=what,
             subject=" · ".join(filter(None, subject)),
-            changes=[self._change(entry, change) for change in entry.changes],
+            changes=[self._change(setting, change) for change in entry.changes],
             details=[self._detail(entry, name, value) for name, value in details.items()],
             address=entry.address,
             category=self._texts[f"audit.category_{entry.category}"],
@@ -84,6 +85,11 @@ class Wording:
 
     def _name(self, person: str) -> str:
         return self._texts["audit.hub"] if person == HUB_ACTOR else self.people.get(person, person)
+
+    def _setting(self, name: str) -> str:
+        """Return a setting's label, and for one of the server's also its name in the file."""
+        label = self._texts.get(f"admin.name_{name}")
+        return f"{label} ({name})" if label else self._label(name)
 
     def _label(self, name: str) -> str:
         """Translate a catalogue key, or the name of a column, setting, rule or citation."""
@@ -100,12 +106,13 @@ class Wording:
             value = _PLACEHOLDER.sub("…", self._texts.get(str(value), str(value)))
         return format_audit_detail(self._language, name, value)
 
-    def _change(self, entry: LogEntry, change: FieldChange) -> str:
+    def _change(self, setting: str, change: FieldChange) -> str:
         before, after = (
             self._value(change.field, value) for value in (change.before, change.after)
         )
-        if entry.action == AuditAction.ADMINISTERED:  # a choice is logged by its catalogue key
-            before, after = (self._texts.get(value, value) for value in (before, after))
+        if f"admin.name_{setting}" in self._texts:
+            kind = "level" if setting == "security_level" else "choice"
+            before, after = (self._texts.get(f"admin.{kind}_{it}", it) for it in (before, after))
         field = self._label(change.field)
         return text(self._language, "audit.change", field=field, before=before, after=after)
 
@@ -118,9 +125,12 @@ class Wording:
             return self._number(field, value)
         if field == "roles":
             return ", ".join(self._texts.get(f"doors.role_{role}", role) for role in value.split())
+        if field == "modules_off":
+            return ", ".join(self._texts.get(f"profile.module_{it}", it) for it in value.split())
         if field in _PEOPLE:
             return self._name(value)
         choices = {
+            "level": f"profile.level_{value}",
             "rank": f"units.rank_{value}",
             "kind": f"units.kind_{value}",
             "purpose": f"api_keys.purpose_{value}",

@@ -22,6 +22,7 @@ from nghitruong.cli import reset
 from office.kit.stored_settings import store
 from tests.hub.auth.hall import ADMIN, CLERK, HA, PASSWORD, SON, THE_HUB, at
 from tests.hub.web.guests import where
+from tests.office.admin.audit.reading import shown
 
 FORM = "/office/admin/settings/security"
 POLL = {"sec-fetch-mode": "cors"}
@@ -204,7 +205,7 @@ def test_administration_is_limited_to_networks_and_the_shell_undoes_it(backoffic
     admin.open(FORM)
     for mistake in ("văn phòng", "198.51.100.0/24"):
         assert admin.fill_in(FORM, admin_networks=mistake).status_code == 400
-    admin.fill_in(FORM, admin_networks="127.0.0.1, 198.51.100.0/24", security_level="3")
+    admin.fill_in(FORM, admin_networks="127.0.0.1; 198.51.100.0/24", security_level="3")
     assert settings.security_level == "3"
 
     def status(path, address):  # the test's server trusts this machine, as a hub trusts its nginx
@@ -219,3 +220,8 @@ def test_administration_is_limited_to_networks_and_the_shell_undoes_it(backoffic
     assert json.loads(capsys.readouterr().out) == {"admin_networks": ""}
     store.refresh(settings, backoffice.office)
     assert (status(FORM, "203.0.113.9"), settings.security_level) == (200, "3")
+    for name in ("admin_networks", text("vi", "admin.name_admin_networks")):
+        history = shown(admin, action="settings_changed", object=name)
+        assert sorted(row[2].endswith("–") for row in history) == [False, True]
+    assert text("vi", "admin.level_3") in shown(admin, object="security_level")[0][2]
+    assert shown(admin, action="administered") == []

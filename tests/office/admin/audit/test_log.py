@@ -102,7 +102,8 @@ def test_a_setting_is_found_by_its_name(admin):
     admin.open(path)
     admin.fill_in(path, offline_hours="48")
     name = text("vi", "admin.name_offline_hours")
-    assert [row[1:] for row in shown(admin, object=name)] == [[name, "giá trị: 72 → 48"]]
+    changed = [[f"{name} (offline_hours)", "giá trị: 72 → 48"]]
+    assert [row[1:] for row in shown(admin, object=name)] == changed
 
 
 @pytest.mark.slow

@@ -18,7 +18,10 @@ def test_each_start_logs_what_changed_and_never_a_secret(backoffice):
         backoffice.set(**values)
         log_hub_settings(backoffice.doors, backoffice.later(1))
         rows = exported(admin, action=ACTION)
-        return sorted((row[4], row[5].partition(": ")[2]) for row in rows[: len(rows) - known])
+        return sorted(
+            (row[4].split()[-1].strip("()"), row[5].partition(": ")[2])
+            for row in rows[: len(rows) - known]
+        )
 
     start()
     assert start() == []
