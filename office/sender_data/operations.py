@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from msgspec import structs
+from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import UserError
@@ -21,6 +22,8 @@ from office.sender_data.queries import contact_of
 from office.submissions import store
 
 if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
     from hub.settings import Settings
     from office.kit.changes import Change
     from office.sender_data.queries import Sender
@@ -70,6 +73,14 @@ def stop_messages(tx: Change, settings: Settings, sender: Sender) -> None:
         correct(tx, settings, sender, {"phone": "", "email": ""})
     if sender.reporter:
         stop(tx.connection, [identity.zalo_recipient(sender.reporter["id"])])
+
+
+def can_stop_publishing(connection: Connection, sender: Sender) -> bool:
+    """Return whether the sender has a report or a comment of their own."""
+    if sender.reporter and sender.reporter["decides"]:
+        return True
+    own = select(comments.c.submission).filter_by(submission=sender.submission)
+    return bool(sender.submission and connection.scalar(own.limit(1)))
 
 
 def stop_publishing(tx: Change, settings: Settings, sender: Sender) -> None:

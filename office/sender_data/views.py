@@ -70,8 +70,9 @@ def _form(request: PageRequest, connection: Connection, *, is_sent: bool) -> Gra
     contact = queries.contact_of(connection, request.site.auth.settings, sender)
     sent = with_ticks(request, "measures") if is_sent else None
     form = GrantForm(request.user.language, sent, structs.asdict(contact))
+    stops = STOPS if operations.can_stop_publishing(connection, sender) else ["messages"]
     form.measures.choices = {
-        name: text(form.language, f"sender_data.stop_{name}") for name in STOPS
+        name: text(form.language, f"sender_data.stop_{name}") for name in stops
     }
     shown = {*FIELDS[asked.kind], "answer"}
     if not (sender.writer or sender.submission):

@@ -180,6 +180,14 @@ def test_an_objection_takes_a_report_off_the_portal_and_ends_its_messages(citize
     assert (SENDER["name"] in copy, SENDER["phone"] in copy) == (True, False)
 
 
+def test_an_objection_to_a_petition_offers_no_stop_that_would_do_nothing(citizen, house):
+    citizen.send("petition", text="Đường nhà hoẵng", **SENDER)
+    ask(citizen, "objection", "Đừng đăng lên mạng")
+    page = press(house.clerk, "data").text
+    assert ('value="messages"' in page, 'value="publishing"' in page) == (True, False)
+    assert "không ngừng được việc công khai" in page
+
+
 @pytest.mark.slow
 def test_somebody_who_joined_a_report_gets_nothing_of_its_first_reporter(citizen, house, street):
     report(citizen, street)
@@ -195,7 +203,7 @@ def test_somebody_who_joined_a_report_gets_nothing_of_its_first_reporter(citizen
     assert not any(words in copy for words in ("hoẵng", "Xuyến", "Tọa độ", "anh-1"))
     assert post(citizen, copy="anh-1.jpg").status_code == 404
     ask(citizen, "objection", "Gỡ đi")
-    house.clerk.follow(grant(house.clerk, "/office/erasure/2", measures=["publishing"]))
+    assert grant(house.clerk, "/office/erasure/2", measures=["publishing"]).status_code == 400
     assert house.rows(cases, "public") == [(True,)]
 
 
