@@ -191,17 +191,18 @@ def format_text(installation: Installation, report: Report, level: LevelReport) 
     warnings = len(with_status(report, Status.WARNING))
     key = "health.summary" if problems or warnings else "health.all_well"
     summary = text(language, key, problems=problems, warnings=warnings)
-    return "\n".join([*lines, "", *_level_lines(level, language), summary])
+    return "\n".join([*lines, "", summary, *_level_lines(level, language)])
 
 
 def _level_lines(level: LevelReport, language: str) -> Iterator[str]:
     settings, measures = level
     if not measures:
         return
+    yield ""
     yield text(language, "health.level_heading", level=settings.security_level)
     for measure in measures:
         verdict = text(language, f"health.verdict_{measure.verdict}")
         yield f"[{verdict}] {measure.title} ({measure.source}): {measure.description}"
         if measure.link:
             yield f"    {settings.public_origins[0]}{measure.link}"
-    yield from (level.summary(language), text(language, "health.no_certification"), "")
+    yield from (level.summary(language), text(language, "health.no_certification"))

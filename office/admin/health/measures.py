@@ -105,6 +105,8 @@ class Facts(NamedTuple):
     def failed_check(self, name: str, *acceptable: str) -> Assessment | None:
         """Return the first finding of a health check that is neither good nor acceptable."""
         for finding in self.report[name]:
+            if finding.code == "trial":
+                return self.not_met("trial")
             if finding.status is not Status.OK and finding.code not in acceptable:
                 language = self.installation.language
                 description = f"{finding.message(language)} {finding.cure(language)}".strip()

@@ -103,6 +103,7 @@ def test_measures_follow_the_health_checks(backoffice):
     assert failing(backup=[warning("backup_some_readable", count=2)]) == {"encrypted_backups"}
     assert failing(backup=[problem("backup_failed")]) == {"backups", "encrypted_backups"}
     assert failing(certificate=[problem("certificate_invalid")]) == {"transport"}
+    assert failing(backup=[checks.TRIAL]) == {"backups", "encrypted_backups"}
     assert failing(scanner=[Finding(Status.UNUSED, "scanner_unused")]) == {"virus_scan"}
     assert failing(files=[SKIPPED]) == failing(database=[problem("no_answer")]) == {"integrity"}
 
