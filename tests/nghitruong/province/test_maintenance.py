@@ -94,7 +94,7 @@ def test_a_council_moves_to_its_own_pc_and_back_with_all_it_has(provinces, tmp_p
         assert str(stick) in province.client.status().notices[0]
         assert "moved to its own server" in province.http("tan-phu").get("/").text
 
-        monkeypatch.setattr("nghitruong.cli.restore.getpass", lambda _: code)
+        monkeypatch.setattr("nghitruong.cli.verify.getpass", lambda _: code)
         monkeypatch.setattr(sys.stdin, "isatty", lambda: True)
         assert main(["restore", str(stick), "--keys", "--data", str(pc)]) == 0
         assert events_in(pc) == events

@@ -121,7 +121,7 @@ def test_reports_in_the_browsers_storage_are_listed_and_forgotten(public, street
     assert json.loads(phone.evaluate("localStorage.getItem('nt-reports')")) == stored[1:]
     expect(phone.locator("[data-report]")).to_have_count(1)
     phone.get_by_role("button", name="Xem").click()
-    press(phone, "Yêu cầu xóa dữ liệu, hoặc xem kết quả", "Yêu cầu xóa dữ liệu")
+    press(phone, "Yêu cầu về dữ liệu cá nhân", "Yêu cầu về dữ liệu cá nhân")
 
 
 def test_a_report_that_became_a_letter_leaves_the_reporting_pages_list(public, street, phone):
