@@ -114,5 +114,6 @@ def test_the_past_is_drawn_stepped_through_and_touches_nothing(
     shows(page, "mức hỗ trợ sau bão")
     look_at(page, "replay-desk")
     kept = page.evaluate("Object.keys({...localStorage, ...sessionStorage})")
-    assert set(kept) <= {f"nt-counts {SECRETARY}"}  # the navigation's, as on every page
+    on_every_page = {f"nt-counts {SECRETARY}", "nghitruong.owner", "nghitruong.last-page"}
+    assert set(kept) <= on_every_page
     assert (sockets, office.meeting().number) == ([], last)
