@@ -4,6 +4,7 @@ from msgspec import Struct, structs
 
 from hub.settings import Settings
 
+SHORTEST_LENGTH = 8
 LENGTH_WITHOUT_PHONE = 14
 
 
@@ -54,7 +55,7 @@ def password_length(settings: Settings) -> int:
 
 
 def weaker_than_level(settings: Settings) -> list[str]:
-    """Return the names of the settings that ask for less than the chosen level does."""
+    """Return the names of the account rules that ask for less than the chosen level does."""
     if not settings.has_security_level:
         return []
     level, actual = LEVELS[settings.security_level], policy_of(settings)
@@ -63,9 +64,5 @@ def weaker_than_level(settings: Settings) -> list[str]:
         asked, value = getattr(level, name), getattr(actual, name)
         return bool(value < asked if name in _MINIMUMS else value > asked)
 
-    others = {
-        "password_length": password_length(settings) < 8,
-        "totp_required": not settings.totp_required,
-        "admin_networks": not settings.admin_networks,
-    }
-    return [*filter(is_weaker, RULES), *(name for name, weaker in others.items() if weaker)]
+    is_short = password_length(settings) < SHORTEST_LENGTH
+    return [*filter(is_weaker, RULES), *(["password_length"] if is_short else [])]

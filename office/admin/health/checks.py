@@ -51,6 +51,7 @@ from office.kit.jobs.tables import ACTIVE, State, jobs
 from office.kit.notices.mail_check import check_server
 from office.kit.notices.sender import FAULT as MAIL_FAULT
 from office.kit.registry import job_kinds
+from office.kit.text import format_timestamp
 from office.ml_models.choices import PURPOSES
 from office.ml_models.status import model_status
 
@@ -178,13 +179,13 @@ def _free_space(folder: Path, spare_mb: int) -> Finding:
 
 def check_clock(installation: Installation) -> Iterator[Finding]:
     """A PC without the Internet has no time server, so only a contradiction counts."""
-    shown = _format_time(installation.now)
+    shown = format_timestamp(installation.now)
     if installation.now < FIRST_DAY:
         yield clock_problem("clock_unset", time=shown)
         return
     last = installation.audit_rows(select(audit.c.at).order_by(audit.c.number.desc()).limit(1))
     if last and last[0].at - installation.now > AGREE:
-        yield clock_problem("clock_behind", time=shown, recorded=_format_time(last[0].at))
+        yield clock_problem("clock_behind", time=shown, recorded=format_timestamp(last[0].at))
     if installation.settings.database_url:
         with installation.live.connect() as connection:
             offset = abs(queue_time(connection) - machine_time())
@@ -215,17 +216,17 @@ def check_backup(installation: Installation) -> Iterator[Finding]:
         yield (warning if is_pending else problem)("backup_none", BACKUPS_PATH)
     elif installation.now - last.at > MAX_BACKUP_AGE:
         hours = (installation.now - last.at) // HOUR
-        yield problem("backup_old", BACKUPS_PATH, time=_format_time(last.at), hours=hours)
+        yield problem("backup_old", BACKUPS_PATH, time=format_timestamp(last.at), hours=hours)
     elif status.disk and status.free >> 20 < MARGIN_MB:
         yield problem("backup_low", BACKUPS_PATH, megabytes=status.free >> 20)
     elif not status.disk and _backs_up_to_own_disk(installation):
-        yield warning("backup_same_disk", BACKUPS_PATH, time=_format_time(last.at))
+        yield warning("backup_same_disk", BACKUPS_PATH, time=format_timestamp(last.at))
     elif status.printed and not status.encrypted:
         yield warning("backup_readable", BACKUPS_PATH)
     elif status.encrypted and status.unencrypted:
         yield warning("backup_some_readable", BACKUPS_PATH, count=status.unencrypted)
     else:
-        yield ok("backup_ok", time=_format_time(last.at))
+        yield ok("backup_ok", time=format_timestamp(last.at))
 
 
 def _province_backup(installation: Installation, last: Backups) -> Finding:
@@ -236,8 +237,8 @@ def _province_backup(installation: Installation, last: Backups) -> Finding:
         return pending if installation.is_new() else problem("backup_none")
     if installation.now - last.at > MAX_PROVINCE_BACKUP_AGE:
         hours = (installation.now - last.at) // HOUR
-        return problem("backup_old", time=_format_time(last.at), hours=hours)
-    return ok("backup_ok", time=_format_time(last.at))
+        return problem("backup_old", time=format_timestamp(last.at), hours=hours)
+    return ok("backup_ok", time=format_timestamp(last.at))
 
 
 def _backs_up_to_own_disk(installation: Installation) -> bool:
@@ -402,7 +403,7 @@ def _failed_connection(language: str, title: str, row: Row[*tuple[Any, ...]]) ->
         CONNECTIONS_PATH,
         connection=row.name,
         name=text(language, title),
-        time=_format_time(row.failing_since),
+        time=format_timestamp(row.failing_since),
         reason=last_error(language, row),
         error=row.error["reason"],
     )
@@ -495,10 +496,6 @@ def check_ports(installation: Installation) -> Iterator[Finding]:
         yield problem("port_portal", port=settings.portal_port)
     yield from check_autoplay(settings)
     yield ok("ports_serving" if installation.running else "ports_free")
-
-
-def _format_time(at: int) -> str:
-    return f"{localtime(at):%H:%M %d/%m/%Y}"
 
 
 # A check's good findings are dropped if it also yields a bad one.

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import platform
-from contextlib import suppress
 from functools import partial
 from importlib.metadata import version
 from typing import TYPE_CHECKING
@@ -13,11 +11,12 @@ from sqlalchemy import func, select
 
 from db.accounts import account
 from hub.catalogue import text
-from hub.clock import localtime
 from office.admin.connections import declared_connections
 from office.admin.health.measures import Verdict
+from office.admin.health.support import distribution_name
 from office.kit.council.profile import module_on
 from office.kit.stored_settings.allowed import GROUPS
+from office.kit.text import format_timestamp
 from office.official.document import (
     DOTS,
     Paragraph,
@@ -87,10 +86,10 @@ def _overview(
             (t("health.dossier_owner"), DOTS),
             (t("health.dossier_operator"), DOTS),
             (t("health.dossier_software"), f"Nghị Trường {version('nghitruong')}"),
-            (t("health.dossier_system"), _operating_system()),
+            (t("health.dossier_system"), distribution_name() or DOTS),
             (t("health.dossier_users"), t("health.dossier_users_are", staff=staff, seats=seats)),
             (t("health.dossier_equipment"), DOTS),
-            (t("health.dossier_as_of"), f"{localtime(installation.now):%H:%M %d/%m/%Y}"),
+            (t("health.dossier_as_of"), format_timestamp(installation.now)),
         ]
     )
     yield Paragraph(t("health.dossier_services"), Style.HEADING)
@@ -99,12 +98,6 @@ def _overview(
     yield Paragraph(t("health.dossier_connections"), Style.HEADING)
     connections = tuple(_connections(t, settings))
     yield Table(heads, connections, (1, 1)) if connections else Paragraph(t("health.dossier_none"))
-
-
-def _operating_system() -> str:
-    with suppress(OSError):
-        return platform.freedesktop_os_release()["PRETTY_NAME"]
-    return platform.system()
 
 
 def _services(t: Translate, settings: Settings) -> Iterator[tuple[str, str]]:

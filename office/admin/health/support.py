@@ -65,9 +65,16 @@ def support_file(installation: Installation, report: Report) -> bytes:
     return msgspec.json.format(msgspec.json.encode(content)) + b"\n"
 
 
+def distribution_name() -> str | None:
+    """Return the operating system's name and release, if it tells them."""
+    with suppress(OSError):
+        return platform.freedesktop_os_release()["PRETTY_NAME"]
+    return None
+
+
 def _system() -> dict[str, object]:
     return {
-        "distribution": _or_none(lambda: platform.freedesktop_os_release()["PRETTY_NAME"]),
+        "distribution": distribution_name(),
         "kernel": platform.release(),
         "architecture": platform.machine(),
         "python": platform.python_version(),

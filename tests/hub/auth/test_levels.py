@@ -43,7 +43,7 @@ def test_the_level_sets_the_rules_and_single_values_override_them(tmp_path):
     settings = load(tmp_path, {})
     policy = policy_of(settings)
     assert (policy.password_history, policy.idle_minutes, policy.lockout_tries) == (10, 30, 3)
-    assert weaker_than_level(settings) == ["idle_minutes", "admin_networks"]
+    assert weaker_than_level(settings) == ["idle_minutes"]
     assert policy_of(Settings()).idle_minutes == 0
     with pytest.raises(BadSettings, match="ADMIN_NETWORKS"):
         load(tmp_path, {"NGHITRUONG_ADMIN_NETWORKS": "10.0.0.0/33"})

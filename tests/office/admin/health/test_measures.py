@@ -108,6 +108,13 @@ def test_measures_follow_the_health_checks(backoffice):
     assert failing(files=[SKIPPED]) == failing(database=[problem("no_answer")]) == {"integrity"}
 
 
+def test_a_collector_on_the_server_itself_is_not_central(backoffice, monkeypatch):
+    monkeypatch.setattr("office.admin.health.measures.forwarding_state", lambda *_: "working")
+    for host, verdict in (("siem.example.vn", "met"), ("localhost", "council")):
+        measures = assess(backoffice, security_level="3", syslog_host=host)
+        assert measures["collector"].verdict == verdict
+
+
 def test_the_measures_for_personal_data_follow_the_office(backoffice):
     def verdicts():
         measures = assess(backoffice, security_level="2")
@@ -117,7 +124,10 @@ def test_the_measures_for_personal_data_follow_the_office(backoffice):
     assert verdicts() == ["not_met", "met", "council"]
     late = {"asked_on": date(2026, 1, 5), "due": date(2026, 1, 25), "in_person": True}
     with change(backoffice.office, ActingUser(ADMIN, ""), backoffice.now) as tx:
-        tx.insert(looks, **structs.asdict(Look(data_protection="Phòng Tổng hợp")))
+        look = tx.insert(looks, **structs.asdict(Look(data_protection="-")))
+    assert verdicts()[0] == "not_met"
+    with change(backoffice.office, ActingUser(ADMIN, ""), backoffice.now) as tx:
+        tx.update(looks, look, data_protection="Phòng Tổng hợp")
         tx.insert(erasure_requests, subject="submission:1", state="waiting", **late)
         tx.insert(periods, days=365)
     assert verdicts() == ["met", "not_met", "met"]
@@ -168,4 +178,7 @@ def test_the_page_and_the_dossier_follow_the_saved_level(backoffice, monkeypatch
         assert written[title] == text("vi", f"health.verdict_{verdict}")
     assert text("vi", "health.no_certification") in [line.text for line in file.paragraphs]
     assert [text("vi", "admin.group_sms"), "sms.example.vn"] in rows
+    assert text("vi", "health.dossier_signer") in file.element.xml
+    blanks = [row[2] for row in rows if text("vi", "health.dossier_done") in row[-1]]
+    assert blanks == [text("vi", "health.verdict_council")] * [*verdicts.values()].count("council")
     assert "BIMAT" not in file.element.xml
