@@ -6,7 +6,7 @@ from starlette.responses import PlainTextResponse, Response
 from starlette.routing import Route
 
 from hub.auth.limits import address_key
-from hub.meeting.base import HUB_ACTOR, CommandContext, UserError
+from hub.meeting.base import HUB_ACTOR, CommandContext, NotFound, UserError
 from hub.meeting.kinds import Stage
 from hub.meeting.media.call import CALLERS, MODERATORS, AskToJoin
 from hub.meeting.media.call_access import is_admitted_guest, is_running
@@ -34,7 +34,7 @@ def link(request: PageRequest) -> Response:
     """Give a moderator the current guest link."""
     number = _number(request)
     if not request.user.roles_in(number) & MODERATORS:
-        raise UserError("doors.no_page")
+        raise NotFound
     token = link_token(request.site, number, _meeting(request).call.link)
     return PlainTextResponse(f"{request.origin}/join/{number}/{token}")
 
@@ -105,7 +105,7 @@ def _meeting(request: PageRequest) -> Meeting:
         meeting = request.site.sessions.meeting(number)
         if meeting.online:
             return meeting
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def _screen(request: PageRequest, kind: str, **data: str) -> Response:

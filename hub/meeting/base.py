@@ -20,6 +20,9 @@ ANONYMOUS_ACTOR = "-"  # the actor of an anonymous command
 SECOND = 1_000_000  # all times in the journal are integer microseconds
 
 
+NOT_FOUND = "doors.no_page"
+
+
 class UserError(Exception):
     """An expected refusal that changes nothing. `reason` is a catalogue key shown to the user."""
 
@@ -27,6 +30,13 @@ class UserError(Exception):
         super().__init__(reason)
         self.reason = reason
         self.values = values
+
+
+class NotFound(UserError):
+    """Something does not exist, or this user may not know that it does. A page answers 404."""
+
+    def __init__(self) -> None:
+        super().__init__(NOT_FOUND)
 
 
 class CommandContext(Struct, frozen=True, gc=False):

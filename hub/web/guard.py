@@ -19,7 +19,7 @@ from starlette.websockets import WebSocketClose
 from hub.auth import accounts, desks, networks, rights
 from hub.auth.policy import policy_of
 from hub.auth.service import Door
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.meeting.people import Role
 from hub.meeting.sitting.presidium import has_handed_over
 from hub.web import page_owner
@@ -168,9 +168,7 @@ class GuardMiddleware:
         """Return the user and, if the page must not run, the response to send instead."""
         if rule is None:
             user = authenticate(self._site, connection, (), ANYBODY)
-            return user, render_page(
-                self._site, user, "refused.html", 404, refusal=UserError("doors.no_page")
-            )
+            return user, render_page(self._site, user, "refused.html", 404, refusal=NotFound())
         preferred = [door for door in rule.doors if door == connection.query_params.get("door")]
         candidate_doors = dict.fromkeys((*preferred, *rule.doors))
         session = rule.session_in(connection.scope["path"])
@@ -194,7 +192,7 @@ class GuardMiddleware:
             if page_exists(self._site, user, rule, session):
                 return user, self._answer_form_check(user, connection)
             # As a handler answers for a number that no session has.
-            error = UserError("doors.no_page")
+            error = NotFound()
             return user, render_page(self._site, user, "refused.html", 404, refusal=error)
         if target := self._own_page(rule, user, connection):
             return user, with_cookies(self._site, user, RedirectResponse(target, 303))

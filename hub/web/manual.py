@@ -12,7 +12,7 @@ from starlette.routing import BaseRoute, Mount, Route
 from starlette.staticfiles import StaticFiles
 
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.manual_contents import (
     DOCS,
     INDEX,
@@ -73,7 +73,7 @@ def manual_page(request: PageRequest) -> Response:
 
 def _missing_page(request: PageRequest, name: str, query: str) -> Response:
     if name not in moved_pages():
-        return request.render("refused.html", 404, refusal=UserError("doors.no_page"))
+        return request.render("refused.html", 404, refusal=NotFound())
     return RedirectResponse(f"/help/{moved_pages()[name]}{query}", 302)
 
 

@@ -4,7 +4,7 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from hub.meeting.kinds import Stage
 from hub.meeting.people import Role
 from hub.meeting.sitting.schedule import Timing, first_day
@@ -35,7 +35,7 @@ def enter_meeting(request: PageRequest) -> Response:
     number = session_number(request.path["session"])
     roles = request.user.roles_in(number)
     if not roles & (SCREENS["desk"] | TABLET):
-        raise UserError("doors.no_page")
+        raise NotFound
     outline = request.site.sessions.schedule().outlines.get(number)
     if outline and outline.host and outline.host.instant and outline.session.stage is Stage.OPEN:
         return request.redirect(f"/call/{number}")

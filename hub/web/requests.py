@@ -13,7 +13,7 @@ from starlette.responses import RedirectResponse, Response
 from hub.auth.audit import ActingUser
 from hub.auth.sessions import Session
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.denials import audit_denial
 from hub.web.page_owner import check_form_token
 from hub.web.rendering import render_page, with_cookies
@@ -167,4 +167,4 @@ def error_status(error: UserError) -> int:
     """Return the HTTP status of a refusal. A hidden row answers exactly as a missing one."""
     if isinstance(error, SessionLoading):
         return 503
-    return 404 if error.reason == "doors.no_page" else 400
+    return 404 if isinstance(error, NotFound) else 400

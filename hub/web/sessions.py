@@ -3,7 +3,7 @@
 from typing import Protocol
 
 from hub.clock import localtime
-from hub.meeting.base import Command, CommandContext, UserError
+from hub.meeting.base import Command, CommandContext, NotFound, UserError
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.schedule import Schedule
 from hub.meeting.sitting.session import PlanSession
@@ -87,7 +87,7 @@ class NoSessions:
         return []
 
     def meeting(self, number: int, patience: float = 0.0) -> Meeting:
-        raise UserError("doors.no_page")
+        raise NotFound
 
     def meetings(self) -> dict[int, Meeting]:
         return {}

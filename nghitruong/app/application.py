@@ -28,7 +28,7 @@ from hub.auth.keys import load_key
 from hub.auth.service import AuthService
 from hub.batch import EMPTY_CHECKPOINT
 from hub.bus import Topic, decode_rows
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.sitting.clock_checks import sits
 from hub.memory import release_free_memory
@@ -270,7 +270,7 @@ class Application:
         if number not in self.listing.glances:
             await asyncio.to_thread(self.listing.refresh)
         if number not in self.listing.glances or number in self.opened.schedule().deleted:
-            raise UserError("doors.no_page")
+            raise NotFound
         return await self.opened.open(number)
 
     def serve(self, live: LiveMeeting, *, alone: bool = False) -> None:

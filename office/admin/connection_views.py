@@ -4,7 +4,7 @@ from functools import partial
 
 from starlette.responses import Response
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.settings import Settings
 from hub.web.requests import PageRequest
 from office.admin.connections import declared_connections, require_testable, run_test, summarize
@@ -51,7 +51,7 @@ def render_connection(
 def get_service_or_404(name: str) -> ServiceConnection:
     if service := declared_connections().get(name):
         return service
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def check_service(request: PageRequest, service: ServiceConnection, settings: Settings) -> None:

@@ -6,7 +6,7 @@ from urllib.parse import urlencode
 from sqlalchemy import Connection, Row, select
 from starlette.responses import Response
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from hub.web.requests import PageRequest
 from office.assignments.contacts import address_of, remember_address
 from office.assignments.kinds import assignment_kinds
@@ -87,7 +87,7 @@ def edit(request: PageRequest) -> Response:
     """The body is given by name, because a ministry is not a unit."""
     body = request.query.get("body", "")
     if not 0 < len(body) <= MAX_NAME or not body.isprintable():
-        raise UserError("doors.no_page")
+        raise NotFound
     edited = _form_context(request, body)
     form = edited["form"]
     form["address"].required = "mail" in request.form

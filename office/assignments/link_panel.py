@@ -10,7 +10,7 @@ from msgspec import Struct
 from sqlalchemy import Connection, select
 
 from hub.auth import accounts
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.requests import PageRequest
 from office.assignments.addresses import links_at, revoke_address
 from office.assignments.contacts import address_of, earlier_address, remember_address
@@ -106,7 +106,7 @@ class LinkPanel(Struct, frozen=True):
             case "revoke" | "revoke_all":
                 self._revoke(request)
             case _:
-                raise UserError("doors.no_page")
+                raise NotFound
         return request.redirect(f"{request.user.path}?{_body_query(request)}".removesuffix("?"))
 
     def _open_target(self, tx: Change, request: PageRequest) -> LinkTarget:

@@ -7,7 +7,7 @@ from urllib.parse import urlencode
 
 from starlette.responses import Response
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from office.calendars import rules, store
@@ -76,7 +76,7 @@ def redirect_to_all(request: PageRequest) -> Response:
 def redirect_invitations(request: PageRequest) -> Response:
     """The list of invitations named a body by its key, and the calendar does by its name."""
     if not (request.user.may(PARTICIPANTS) or request.user.may(STAFF)):  # never invited
-        raise UserError("doors.no_page")
+        raise NotFound
     hosts = (outline.host for outline in known_meetings(request).values() if outline.host)
     names = {body.key: body.name for host in hosts for body in host.bodies}
     query = {

@@ -6,7 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.centre.case_rows import reads_titles, summarize_work
 from office.centre.desk import COLUMNS, Sheet
 from office.centre.filters import Choice
@@ -80,7 +80,7 @@ def of_desk(request: PageRequest) -> Response:
 
 def _kind(request: PageRequest) -> str:
     if (kind := request.query.get("kind", "csv")) not in ("csv", "xlsx"):
-        raise UserError("doors.no_page")
+        raise NotFound
     return kind
 
 

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec.structs import replace
 
 from hub.auth import accounts
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.citizen_inbox import operations, queries
 from office.citizen_inbox.forms import ReplyForm, form_for
 from office.citizen_inbox.rules import (
@@ -87,7 +87,7 @@ def download(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         item = _get_item(connection, request)
         if queries.protected_writer(connection, item):
-            raise UserError("doors.no_page")
+            raise NotFound
     return send_sealed(request, item.id, parse_id(request.path["file"]))
 
 
@@ -129,7 +129,7 @@ def _act(request: PageRequest) -> bool:
     """Take the way of a valid form. Return False if the form has errors."""
     way = _chosen_way(request)
     if way is None:
-        raise UserError("doors.no_page")
+        raise NotFound
     with request.site.office.connect() as connection:
         item = or_404(queries.find(connection, parse_id(request.path["id"])))
         form = form_for(way, connection, request, item, Content())
@@ -241,7 +241,7 @@ def _get_item(connection: Connection, request: PageRequest) -> Row[Any]:
     """What a delegate has now is read on the delegates' pages, under their rules."""
     item = or_404(queries.find(connection, parse_id(request.path["id"])))
     if item.state == State.DELIVERED:
-        raise UserError("doors.no_page")
+        raise NotFound
     return item
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.consultations import comments, queries, tables
 from office.consultations.access import PATH, get_consultation, is_organizer
 from office.consultations.comments import Wording
@@ -99,7 +99,7 @@ def act(request: PageRequest) -> Response:
     """Approve, reject or answer the ticked comments."""
     name, view = request.form.get("act"), request.query.get("view", "")
     if view not in _views(request) or not (name == "answer" or is_organizer(request)):
-        raise UserError("doors.no_page")
+        raise NotFound
     form = AnswerForm(request.user.language, request.form)
     if name == "answer" and not form.accepted():
         return index(request, form=form)
@@ -117,7 +117,7 @@ def act(request: PageRequest) -> Response:
         elif name == "reject":
             _reject(tx, request, rows)
         else:
-            raise UserError("doors.no_page")
+            raise NotFound
         return it.id
 
     try:
@@ -170,7 +170,7 @@ def enter(request: PageRequest) -> Response:
         it = get_consultation(connection, request)
         form = _comment_form(connection, request, it.id, {"part": GENERAL})
     if it.published_at is None:
-        raise UserError("doors.no_page")
+        raise NotFound
 
     def save(tx: Change) -> int:
         get_consultation(tx.connection, request)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from io import BytesIO
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.users import OPEN_SECONDS
 from office.consultations import queries
 from office.consultations.access import PATH, get_consultation, is_organizer
@@ -36,7 +36,7 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 def as_file(request: PageRequest) -> Response:
     if (kind := request.path["format"]) not in MAKERS:
-        raise UserError("doors.no_page")
+        raise NotFound
     with request.site.office.connect() as connection:
         summary = _get_summary(connection, request)
     return download(request, _make(request, summary, kind), f"{FILE_NAME}.{kind}")
@@ -44,7 +44,7 @@ def as_file(request: PageRequest) -> Response:
 
 def publish_summary(request: PageRequest) -> Response:
     if not is_organizer(request):
-        raise UserError("doors.no_page")
+        raise NotFound
     office, settings = request.site.office, request.site.auth.settings
 
     def work(tx: Change) -> int:
@@ -68,7 +68,7 @@ def publish_summary(request: PageRequest) -> Response:
 def _get_summary(connection: Connection, request: PageRequest) -> Summary:
     consultation = get_consultation(connection, request)
     if consultation.published_at is None:
-        raise UserError("doors.no_page")
+        raise NotFound
     return summarise(connection, request.site.auth.settings, consultation)
 
 

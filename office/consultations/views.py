@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.consultations import drafts, operations, queries
 from office.consultations.access import PATH, get_consultation, is_organizer, visible
 from office.consultations.forms import DetailsForm, NewForm
@@ -148,7 +148,7 @@ def act(request: PageRequest) -> Response:
         return it.id
 
     if name not in STEPS:
-        raise UserError("doors.no_page")
+        raise NotFound
     if name == "publish":
         _refuse_private(request)
     try:
@@ -186,7 +186,7 @@ def edit_part(request: PageRequest) -> Response:
         it = get_consultation(connection, request)
         parts = queries.parts_of(connection, it.id)
     if not 0 <= index < len(parts):
-        raise UserError("doors.no_page")
+        raise NotFound
 
     def save(tx: Change) -> int:
         if request.form.get("seen") != fingerprint_of(queries.parts_of(tx.connection, it.id)):

@@ -6,7 +6,7 @@ from itertools import groupby
 from typing import TYPE_CHECKING, Any
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.sitting.attendance import quorum_needed, total_delegates
 from office.convening import mail, queries
@@ -124,4 +124,4 @@ def _get_delegate(request: PageRequest, context: SessionContext) -> Delegate:
     for delegate in roster_of(context.meeting):
         if delegate.id == request.path["person"]:
             return delegate
-    raise UserError("doors.no_page")
+    raise NotFound

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.meeting.kinds import Stage
 from office.convening import mail, queries
 from office.convening.answer_views import keep_reply
@@ -88,7 +88,7 @@ def has_begun(request: PageRequest, issue: Issue) -> bool:
 def _get_user_issue(connection: Connection, request: PageRequest) -> Issue:
     issue = queries.issue_of(connection, parse_id(request.path["session"]))
     if issue is None or issue.delegate(request.session.person) is None:
-        raise UserError("doors.no_page")
+        raise NotFound
     reader = reader_of(request)
     closed = {reader.closed_item} if reader.session == issue.session else set()
     return replace(issue, summons=issue.summons.masked(closed))

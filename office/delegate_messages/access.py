@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from hub.meeting.people import Role
 from office.delegate_messages import queries
 from office.delegate_messages.rules import WITH_DELEGATE, State
@@ -80,5 +80,5 @@ def details(connection: Connection, request: PageRequest, row: Row[Any]) -> dict
 
 def send_file(request: PageRequest, row: Row[Any]) -> Response:
     if row.state == State.PROTECTED:
-        raise UserError("doors.no_page")
+        raise NotFound
     return send_sealed(request, row.id, parse_id(request.path["file"]))

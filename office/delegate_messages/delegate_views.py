@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import case
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from office.delegate_messages import access, operations
 from office.delegate_messages.forms import AnswerForm, PetitionForm
 from office.delegate_messages.queries import MESSAGES
@@ -57,7 +57,7 @@ def one(request: PageRequest) -> Response:
 
 def petition(request: PageRequest) -> Response:
     if not module_on("petitions"):
-        raise UserError("doors.no_page")
+        raise NotFound
     form, seal = PetitionForm(request.user.language, request.form or None), access.seal_of(request)
 
     def take_up(tx: Change) -> int:

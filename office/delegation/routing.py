@@ -8,7 +8,7 @@ from sqlalchemy import BindParameter, Select, bindparam, case, select
 from starlette.responses import Response
 
 from hub.auth.posts import DELEGATION_POSTS, PostRole
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from hub.web.access import Allowed, InAnySession
 from hub.web.requests import PageRequest
 from hub.web.users import Cookie, cookie_name
@@ -113,7 +113,7 @@ def serve_in_workspace(page: Page, handler: Handler, request: PageRequest) -> Re
 def _choose(page: Page, request: PageRequest) -> str:
     if page.path.startswith(OWN_PAGES):
         if not serves_delegation(request):
-            raise UserError("doors.no_page")
+            raise NotFound
         return DELEGATION_WORK
     if page.path in STARTING_PAGES:
         _remember(request, request.user.menu_workspace or COUNCIL_WORK)
@@ -127,7 +127,7 @@ def _choose(page: Page, request: PageRequest) -> str:
     chosen = fixed or request.form.get("workspace") or request.query.get("workspace")
     chosen = chosen or preferred_workspace(request, request.user.path)
     if chosen not in offered:
-        raise UserError("doors.no_page")
+        raise NotFound
     if DELEGATION_WORK in offered:
         request.user.workspaces = (chosen,) if fixed or request.path else tuple(offered)
         _remember(request, chosen)
@@ -170,5 +170,5 @@ def _workspace_of_rows(page: Page, request: PageRequest) -> str | None:
     with request.site.office.connect() as connection:
         found = {connection.scalar(query, {"id": parse_id(key)}) for query, key in named} - {None}
     if len(found) > 1:
-        raise UserError("doors.no_page")
+        raise NotFound
     return next(iter(found), None)

@@ -12,7 +12,7 @@ from sqlalchemy import func, select
 
 from hub.catalogue import LANGUAGES
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.exchange.axis_list import FETCH, LONGEST_NAME, NEW, FetchArgs, search
 from office.exchange.levels import ALL_COMMUNES
 from office.exchange.operations import hindrance
@@ -67,7 +67,7 @@ def _paper(connection: Connection, request: PageRequest) -> Row[Any] | None:
         return None
     query = select(outgoing).filter_by(id=parse_id(request.query["paper"]))
     if (paper := connection.execute(query.where(~hidden(request))).first()) is None:
-        raise UserError("doors.no_page")
+        raise NotFound
     if hindered := hindrance(connection, paper):
         raise hindered
     return paper

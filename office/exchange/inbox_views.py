@@ -8,7 +8,7 @@ from sqlalchemy import func, select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.exchange import decisions
 from office.exchange.edxml.statuses import StatusCode
 from office.exchange.erasure import erase_package
@@ -156,7 +156,7 @@ def erase(request: PageRequest) -> Response:
 def raw(request: PageRequest) -> Response:
     package = _read(request)
     if not package.raw or package.state == State.UNREAD:  # nobody knows yet whether it is secret
-        raise UserError("doors.no_page")
+        raise NotFound
     if package.fault and package.fault["key"] == viruses.INFECTED:
         raise UserError(viruses.INFECTED, **package.fault["facts"])
     return send_file(request, package.raw, f"{package.id}.edxml")
@@ -174,7 +174,7 @@ def file(request: PageRequest) -> Response:
         and row.report
         and 0 < (number := parse_id(request.query["page"])) <= row.report["pages"]
     ):
-        raise UserError("doors.no_page")
+        raise NotFound
     picture = make_file(
         any_page, read_stored_file(request.site.auth.settings, row.file), number - 1
     )
@@ -190,7 +190,7 @@ def _get_package(connection: Connection, request: PageRequest, **still: object) 
     query = select(inbox).filter_by(id=parse_id(request.path["id"]), **still)
     if package := connection.execute(query).first():
         return package
-    raise UserError("outgoing.moved_on" if still else "doors.no_page")
+    raise UserError("outgoing.moved_on") if still else NotFound()
 
 
 def package_of_entry(request: PageRequest, subject: str) -> Row[Any] | None:

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from sqlalchemy import func, select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.exchange import operations
 from office.exchange.decisions import URGENCY
 from office.exchange.edxml.messages import Business, DocumentReference, Organ, Purpose, Replaced
@@ -125,7 +125,7 @@ def file(request: PageRequest) -> Response:
         sent = select(outbox.c.files).filter_by(paper=get_paper(connection, request).id)
         names = {digest: name for files in connection.scalars(sent) for digest, name in files}
     if (digest := request.path["file"]) not in names:
-        raise UserError("doors.no_page")
+        raise NotFound
     return send_file(request, digest, names[digest])
 
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import func, select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.incoming.forms import USUAL, BookForm
 from office.incoming.tables import READ, State, identity, incoming
 from office.kit.acts import Bulk
@@ -41,7 +41,7 @@ def get_paper(connection: Connection, request: PageRequest) -> RowMapping:
     readable = query.where(permitted(actor_of(request), READ, incoming))
     if row := connection.execute(readable).mappings().first():
         return row
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def next_serial(connection: Connection, year: int) -> int:
@@ -98,7 +98,7 @@ def _undo_import(tx: Change, _: Actor, changes: list[int]) -> None:
     """Only lines of an older book can be taken out again: their numbers were not given here."""
     for done in tx.undo(changes[0]):
         if done.table != incoming.name or done.before or not (done.after or {})["imported"]:
-            raise UserError("doors.no_page")
+            raise NotFound
 
 
 UNDOING = Bulk("incoming.undoing", IN, {"undo": _undo_import})

@@ -1,6 +1,6 @@
 """Loads the meeting that a page names. One that the user may not know of looks like none."""
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.meeting.conditions import has_begun
 from hub.web.requests import PageRequest
 from office.kit.formats import parse_id
@@ -12,7 +12,7 @@ def get_meeting(request: PageRequest, number: int = 0) -> SessionContext:
     number = number or parse_id(request.path.get("session", ""))
     sessions = request.site.sessions
     if number not in sessions.schedule().private or not request.user.knows_of(number):
-        raise UserError("doors.no_page")
+        raise NotFound
     meeting = sessions.meeting(number, FORM_TIMEOUT)
     return SessionContext(number, meeting, request.user.roles_in(number))
 

@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.state.host_state import MeetingPurpose
 from hub.meeting.state.meeting import Item, Meeting
@@ -284,7 +284,7 @@ def save_reply(
         announce(tx, request.site, load_meetings(request, [context.number]), addresses)
         row = queries.invitations_to(tx.connection, context.number).get(person)
         if row is None:
-            raise UserError("doors.no_page")
+            raise NotFound
         tx.update(invitations, row.id, reply=reply, note=form.note.data)
         organizer = host_of(meeting).organizer
         if reply != Reply.ACCEPTED and (replaced or reply != row.reply) and organizer != user.actor:

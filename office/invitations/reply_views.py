@@ -9,7 +9,7 @@ from starlette.responses import Response
 from db.engine import write
 from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.meeting.agenda.agenda_tree import with_parts
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import Stage
 from hub.web.guest_links import link_token
@@ -117,7 +117,7 @@ def recorded(request: PageRequest) -> Response:
     context = get_managed(request)
     person = request.path["person"]
     if person not in queries.invitees(context.meeting):
-        raise UserError("doors.no_page")
+        raise NotFound
     row = _invitation(request, context.number, person)
     action = request.form.get("link", "")
     stored = {"address": row.address if row else ""}
@@ -237,7 +237,7 @@ def _linked_meeting(request: PageRequest, row: Row[Any]) -> SessionContext:
     sessions = request.site.sessions
     roles = sessions.schedule().roles_in(row.person, row.session) & GUEST_ROLES
     if not roles:
-        raise UserError("doors.no_page")
+        raise NotFound
     return SessionContext(row.session, sessions.meeting(row.session, FORM_TIMEOUT), roles)
 
 

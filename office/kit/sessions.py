@@ -1,6 +1,6 @@
 """Choose the session for a page whose path names none."""
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from hub.meeting.people import Role
 from hub.web.access import session_number
 from hub.web.requests import PageRequest
@@ -23,5 +23,5 @@ def screen_session(request: PageRequest) -> int:
     """Return the session of a live screen's request. A requested one needs a role in it."""
     requested = session_number(request.form.get("session") or request.query.get("session", ""))
     if requested and not request.user.roles_in(requested):
-        raise UserError("doors.no_page")
+        raise NotFound
     return requested or next_session(request) or 0

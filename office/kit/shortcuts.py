@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, TypeVar
 from urllib.parse import parse_qsl, quote, urlencode, urlsplit
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, RowMapping, Table
@@ -20,7 +20,7 @@ T = TypeVar("T")
 def or_404(value: T | None) -> T:
     """Return the value unless it is `None`."""
     if value is None:
-        raise UserError("doors.no_page")
+        raise NotFound
     return value
 
 

@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
 from office.kit.changes import revisions
 from office.kit.formats import parse_id
@@ -43,7 +43,7 @@ def act(request: PageRequest) -> dict[str, str]:
     """Do what the form asks, and return what the next page needs to tell of it."""
     wish = "undone" if "undo" in request.form else request.form.get("act", "")
     if wish not in DONE:
-        raise UserError("doors.no_page")
+        raise NotFound
     if wish in ("tied", "untied") and not request.user.may(KEEP.allowed):
         raise UserError("doors.not_allowed")
 
@@ -109,7 +109,7 @@ def _undo(tx: Change, request: PageRequest) -> None:
         if revision.table != tasks.name:
             require(actor, _UNDONE_BY[revision.table], row)
         elif not decides(tx.connection, actor, row, request.today):
-            raise UserError("doors.no_page")
+            raise NotFound
     tx.undo(result[0])
     for task in {entry.id for entry in done if entry.table == tasks.name}:
         voter_feedback.notify_undone(tx, task)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.formats import parse_id
 from office.kit.rights import Policy, actor_of, require
 from office.kit.rights.groups import GROUPS, OFFICE
@@ -50,7 +50,7 @@ def write_down(tx: Change, request: PageRequest) -> None:
 def reopen(tx: Change, request: PageRequest) -> None:
     task = store.read(tx.connection, parse_id(request.form.get("task", "")))
     if not decides(tx.connection, actor_of(request), task, request.today):
-        raise UserError("doors.no_page")
+        raise NotFound
     work = next(
         (entry for entry in work_for(tx.connection, [task["subject"]]) if entry.id == task["id"]),
         None,

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.acts import run_idempotent
 from office.kit.confirm import confirm_action, read_remark
 from office.kit.formats import parse_id
@@ -129,7 +129,7 @@ def add(request: PageRequest) -> Response:
 
     def build_form(connection: Connection) -> FindingForm:
         if not is_reviewed(connection, id):
-            raise UserError("doors.no_page")
+            raise NotFound
         return finding_form(request, reviewers(connection, request))
 
     with request.site.office.connect() as connection:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from sqlalchemy import select
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.download import safe_name
 from office.kit.changes import change
 from office.kit.download import download
@@ -186,7 +186,7 @@ def one(request: PageRequest, holder: Holder = LETTER) -> Response:
             tx.update(holder.table, scan.id, removed=request.form["act"] == "remove")
         return request.redirect(f"{holder.path}/{row['id']}#scans")
     if scan.removed:
-        raise UserError("doors.no_page")
+        raise NotFound
     if not protected:
         return _send(request, identities.key, scan, _name(identities.key, scan))
     # Its own name would stay in the browser's list of downloads.

@@ -11,7 +11,7 @@ from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
 from office.kit.changes import history, revisions
 from office.kit.council.workspace_sql import in_workspace
@@ -173,7 +173,7 @@ def paper(request: PageRequest) -> Response:
         result = connection.execute(WITH_PAPERS.where(*own, steps.c.paper.is_not(None))).first()
         shown = Identities(connection, request.site.auth.settings).one(row["writer"])
     if result is None or request.path["format"] not in FORMATS:
-        raise UserError("doors.no_page")
+        raise NotFound
     send = partial(_send, request, row, result, shown.protected)
     if "addressed" in request.query and shown.protected and result.act in TO_WRITER:
         return after_look(request, row, "paper", send)

@@ -7,7 +7,7 @@ from msgspec.structs import asdict, replace
 
 from hub.auth import accounts
 from hub.catalogue import text
-from hub.meeting.base import HALL, CommandContext, UserError
+from hub.meeting.base import HALL, CommandContext, NotFound, UserError
 from hub.meeting.kinds import ItemStage
 from hub.meeting.people import Person, Role, Sex
 from hub.meeting.sitting.session import Plan, PlanSession, ReplanMeeting
@@ -64,7 +64,7 @@ def update_meeting(
 def host_of(meeting: Meeting) -> Host:
     """Return who holds a meeting. The council's session has none of the bodies' pages."""
     if meeting.host is None:
-        raise UserError("doors.no_page")
+        raise NotFound
     return meeting.host
 
 

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import case, select
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.changes import change
 from office.kit.formats import parse_id
 from office.kit.paging import Paginator
@@ -79,7 +79,7 @@ def index(request: PageRequest) -> Response:
 def start_ready_page(request: PageRequest) -> Response:
     name = request.form.get("name", "")
     if name not in READY_PAGES:
-        raise UserError("doors.no_page")
+        raise NotFound
     with change(request.site.office, request.acting_user, request.now) as tx:
         id = tx.connection.scalar(select(drafts.c.id).filter_by(source=name))
         if id is None:
@@ -183,7 +183,7 @@ def withdraw(request: PageRequest, tx: Change, row: Row[Any]) -> None:
 @_action
 def refill(request: PageRequest, tx: Change, row: Row[Any]) -> None:
     if row.source not in READY_PAGES:
-        raise UserError("doors.no_page")
+        raise NotFound
     operations.edit(tx, row, ready_page(tx.connection, row.source, tx.now))
 
 

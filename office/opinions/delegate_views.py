@@ -4,7 +4,7 @@ from sqlalchemy import Connection
 from starlette.responses import Response
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.requests import PageRequest
 from office.kit.formats import parse_id
 from office.opinions import queries
@@ -55,5 +55,5 @@ def answer(request: PageRequest) -> Response:
 def _get_user_inquiry(connection: Connection, request: PageRequest) -> Inquiry:
     inquiry = queries.inquiry_of(connection, parse_id(request.path["form"]), request.today)
     if inquiry.delegate(request.session.person) is None:  # a draft has asked nobody
-        raise UserError("doors.no_page")
+        raise NotFound
     return inquiry

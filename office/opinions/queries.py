@@ -10,7 +10,7 @@ from sqlalchemy import ColumnElement, Connection, select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from office.kit.formats import format_weekday
 from office.opinions.rules import Answer, Inquiry
 from office.opinions.tables import answers, forms
@@ -41,7 +41,7 @@ def _without_leavers(inquiry: Inquiry, mandates: Mandates, today: date) -> Inqui
 def inquiry_of(connection: Connection, id: int, today: date) -> Inquiry:
     for inquiry in inquiries(connection, today, forms.c.id == id):
         return inquiry
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def answers_to(connection: Connection, inquiry: Inquiry) -> dict[str, Answer]:

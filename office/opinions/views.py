@@ -9,7 +9,7 @@ from msgspec import to_builtins
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.acts import run_idempotent
 from office.kit.changes import change
 from office.kit.download import download, make_file
@@ -106,7 +106,7 @@ def act(request: PageRequest) -> Response:
     """Take the step that the pressed key names, if the form is at that point of its life."""
     name = request.form.get("act", "")
     if name not in STEPS:
-        raise UserError("doors.no_page")
+        raise NotFound
     stage, step = STEPS[name]
     try:
         with change(request.site.office, request.acting_user, request.now) as tx:

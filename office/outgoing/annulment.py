@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from hub.auth import accounts
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from office.kit.changes import history
 from office.kit.download import download, make_file
 from office.kit.tables.cells import format_value
@@ -48,7 +48,7 @@ def record(request: PageRequest) -> Response:
         None,
     )
     if action is None:
-        raise UserError("doors.no_page")
+        raise NotFound
     paper = _official(request, row, action, sent)
     name = f"{say('outgoing.record_name')} {row.notation.replace('/', '-')}.pdf"
     return download(request, make_file(official_pdf, paper), name)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.documents.pipeline.traces import NO_NAME
 from office.kit.acts import run_idempotent
 from office.kit.confirm import confirm_action, read_remark
@@ -183,5 +183,5 @@ def _get_paper(request: PageRequest, *, entered: bool = False) -> tuple[Row[Any]
     with request.site.office.connect() as connection:
         row = get_paper(connection, request)
     if entered and not is_entered(row):
-        raise UserError("doors.no_page")
+        raise NotFound
     return row, f"{row.notation} {heading_of(row.series, row.title)}".strip()

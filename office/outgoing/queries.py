@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import Text, cast, exists, false, func, select
 
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from hub.web.users import known_outlines
 from office.documents.tables import paper_items
 from office.kit.formats import parse_id
@@ -76,7 +76,7 @@ def get_paper(connection: Connection, request: PageRequest) -> Row[Any]:
     query = select(outgoing).filter_by(id=parse_id(request.path["id"])).where(~hidden(request))
     if row := connection.execute(query).first():
         return row
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def at_same_step(connection: Connection, request: PageRequest, paper: Row[Any]) -> list[Row[Any]]:

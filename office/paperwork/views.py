@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec.structs import replace
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.acts import is_resubmission, run_idempotent
 from office.kit.confirm import read_remark
 from office.kit.download import download, make_file
@@ -47,7 +47,7 @@ class TextForm(Form):
 def get_paper(request: PageRequest, *, to_edit: bool = False) -> Paper:
     paper = or_404(load_paper(request, f"{request.path['kind']}:{request.path['key']}"))
     if to_edit and not paper.draft.may_edit:
-        raise UserError("doors.no_page")
+        raise NotFound
     return paper
 
 

@@ -3,7 +3,7 @@
 from sqlalchemy import Connection, RowMapping
 from starlette.responses import Response
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.requests import PageRequest
 from office.invitations.access import get_managed
 from office.kit.acts import run_idempotent
@@ -71,7 +71,7 @@ def edit_survey(request: PageRequest) -> Response:
     meeting, host = context.meeting, host_of(context.meeting)
     survey = parse_id(request.path.get("id", ""))
     if "id" not in request.path and not is_prepared(host):
-        raise UserError("doors.no_page")
+        raise NotFound
 
     def build_form(connection: Connection) -> SurveyForm:
         sent = request.form or None

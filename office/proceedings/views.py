@@ -9,7 +9,7 @@ from sqlalchemy import Connection, Row, select
 from starlette.responses import Response
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.people import Role
 from hub.meeting.sitting.notes import RemoveNote, WriteNote
@@ -83,7 +83,7 @@ def _get_paper(request: PageRequest) -> tuple[SessionContext, Paper, Row[Any] | 
     name = request.path["name"].removeprefix(papers.CORRECT)
     paper = or_404(next((paper for paper in listed if paper.name == name), None))
     if not _may_read(context.roles, paper):
-        raise UserError("doors.no_page")
+        raise NotFound
     return context, paper, listed[paper]
 
 

@@ -6,7 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from hub.auth.first_run import guide_or
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.rendering import may_see
 from office.kit.changes import change
 from office.kit.council.profile import MODULES_PAGE, PROFILE_PAGE, module_on
@@ -66,7 +66,7 @@ def switch(request: PageRequest) -> Response:
     """Switch a module. Ask first if that hides open work or takes other modules with it."""
     module = request.form.get("on") or request.form.get("off", "")
     if module not in rules.NEEDS:
-        raise UserError("doors.no_page")
+        raise NotFound
     on = rules.with_needs([module]) if request.form.get("on") else set()
     off = [] if on else rules.with_dependents(module)
     affected = list(filter(module_on, off))

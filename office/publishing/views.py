@@ -10,7 +10,7 @@ from msgspec import to_builtins
 from sqlalchemy import select
 
 from hub.auth import accounts
-from hub.meeting.base import SECOND, UserError
+from hub.meeting.base import SECOND, NotFound, UserError
 from hub.meeting.rules.day_count import HALL_ZONE
 from office.kit.changes import change
 from office.kit.formats import to_iso_datetime
@@ -240,7 +240,7 @@ def requested_offer(request: PageRequest) -> tuple[Kind, Offer]:
     for publication_status in _load_statuses(request, kind):
         if publication_status.offer.key == request.path["key"]:
             return kind, publication_status.offer
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def _listed(request: PageRequest) -> Kind:
@@ -249,5 +249,5 @@ def _listed(request: PageRequest) -> Kind:
 
 def _kind(name: str) -> Kind:
     if name not in kinds():
-        raise UserError("doors.no_page")
+        raise NotFound
     return kinds()[name]

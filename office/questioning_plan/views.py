@@ -9,7 +9,7 @@ from sqlalchemy import select
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.meeting.conditions import has_begun, refuse_closed_session
 from hub.meeting.kinds import ItemKind, Mark
 from hub.meeting.kinds import Stage as SessionStage
@@ -84,14 +84,14 @@ def _load_timetable(request: PageRequest, context: SessionContext) -> Timetable:
 def _get_council_session(request: PageRequest) -> SessionContext:
     context = get_session(request)
     if not is_council_session(request, context.number):
-        raise UserError("doors.no_page")
+        raise NotFound
     return context
 
 
 def act(request: PageRequest) -> Response:
     context, action = _get_council_session(request), request.path["act"]
     if action not in (*FORMS, *CHANGES, "apply", "agenda"):
-        raise UserError("doors.no_page")
+        raise NotFound
     refuse_closed_session(context.meeting)
 
     def topics_in(tx: Change) -> Topics:
@@ -103,7 +103,7 @@ def act(request: PageRequest) -> Response:
 
     if action in FORMS:
         if not module_on("opinions"):
-            raise UserError("doors.no_page")
+            raise NotFound
         form = run_idempotent(request, lambda tx: FORMS[action](tx, topics_in(tx)))
         return request.redirect(f"/office/opinions/{form}")
     if action == "apply":

@@ -9,7 +9,7 @@ from sqlalchemy import func, select
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from office.kit.formats import parse_id
 from office.kit.forms.fields import YEARS
 from office.kit.jobs.display import recent_jobs
@@ -46,7 +46,7 @@ def year_of(request: PageRequest) -> int:
     raw_value = request.path.get("year") or request.form.get("year")
     year = parse_id(raw_value) if raw_value else localtime(request.now).year
     if year not in YEARS:
-        raise UserError("doors.no_page")
+        raise NotFound
     return year
 
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 
 from hub.auth import accounts, rights
-from hub.meeting.base import CommandContext, UserError
+from hub.meeting.base import CommandContext, NotFound, UserError
 from hub.meeting.people import Role
 from hub.meeting.state.meeting import Meeting
 from hub.web.access import Everyone
@@ -64,10 +64,10 @@ def get_session_by_number(request: PageRequest, number: int) -> SessionContext:
     """Return a session by number, or raise UserError if the user may not open this page in it."""
     allowed = _allowed_roles(request)
     if number in request.user.hidden_meetings():
-        raise UserError("doors.no_page")
+        raise NotFound
     meeting = request.site.sessions.meeting(number, FORM_TIMEOUT if request.form else PAGE_TIMEOUT)
     if meeting.host and number != parse_id(request.path.get("session", "")):
-        raise UserError("doors.no_page")  # the guard has checked only the number in the path
+        raise NotFound  # the guard has checked only the number in the path
     context = command_context(request)
     lapsed = request.site.sessions.schedule().lapsed(context.actor, number) - context.standing
     roles = context.roles(meeting) - lapsed
@@ -118,7 +118,7 @@ def _load_session(request: PageRequest, number: int) -> SessionContext:
 def _allowed_roles(request: PageRequest) -> frozenset[Role]:
     rule = request.site.pages.rule_for(request.user.path)
     if rule is None or isinstance(rule.allowed, Everyone):
-        raise UserError("doors.no_page")
+        raise NotFound
     return frozenset(Role) & rule.allowed
 
 

@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from hub.auth import rights
 from hub.auth.service import Door
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.meeting.people import Role
 from hub.web.users import known_outlines
 from office.kit.formats import parse_id
@@ -145,7 +145,7 @@ def on_their_way(request: PageRequest) -> list[Paper]:
 def paper_of(request: PageRequest, raw_value: str) -> Paper:
     results = papers(request, outgoing.c.id == parse_id(raw_value))
     if not results:
-        raise UserError("doors.no_page")
+        raise NotFound
     return results[0]
 
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import case, select
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.changes import change
 from office.kit.confirm import confirm_action
 from office.kit.formats import parse_id
@@ -90,7 +90,7 @@ def detail(request: PageRequest) -> Response:
 def erase(request: PageRequest) -> Response:
     asked, settings = get_request(request), request.site.auth.settings
     if asked.kind is not Kind.ERASURE:
-        raise UserError("doors.no_page")
+        raise NotFound
     return confirm_action(
         request,
         "submissions.erase",

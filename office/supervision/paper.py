@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.acts import is_resubmission, run_idempotent
 from office.kit.download import download, make_file
 from office.kit.files.content import send_file
@@ -53,11 +53,11 @@ def get_paper(connection: Connection, request: PageRequest) -> PaperContext:
     """A draft is for the delegation; an issued paper for everybody inside."""
     row, actor = get_supervision(connection, request), actor_of(request)
     if request.path["kind"] not in tuple(Kind):
-        raise UserError("doors.no_page")
+        raise NotFound
     dossier, kind = dossier_of(connection, row, request.today), Kind(request.path["kind"])
     paper = dossier.papers.get(issued_as(kind))
     if not ((paper and paper.day) or holds(connection, row["id"], worked_on_by(actor))):
-        raise UserError("doors.no_page")
+        raise NotFound
     return PaperContext(dossier, kind, holds(connection, row["id"], managed_by(actor)))
 
 
@@ -66,7 +66,7 @@ def get_editable_draft(
 ) -> PaperContext:
     paper_context = get_paper(connection, request)
     if not paper_context.keeps or (complete and paper_context.kind is Kind.OUTLINE):
-        raise UserError("doors.no_page")
+        raise NotFound
     store.check_open(paper_context.dossier.row)
     if paper_context.dossier.is_locked(paper_context.kind):
         raise UserError("supervision.locked")
@@ -112,7 +112,7 @@ def notice_of_task(request: PageRequest) -> Response:
         hold = get_reports(request, connection).who.hold
         source, _, id = hold.task["subject"].partition(":")
         if source != Source.OUTLINE or hold.lost or hold.task["status"] == Status.WITHDRAWN:
-            raise UserError("doors.no_page")
+            raise NotFound
         dossier = dossier_of(connection, store.read(connection, int(id)), request.today)
     notice = dossier.papers.get(Kind.NOTICE)
     if not (notice and notice.day):
@@ -154,7 +154,7 @@ def take_back(request: PageRequest) -> Response:
         context = get_paper(tx.connection, request)
         paper = context.dossier.papers.get(issued_as(context.kind))
         if not (context.keeps and paper and paper.outgoing):
-            raise UserError("doors.no_page")
+            raise NotFound
         if request.form.get("seen") != str(paper.outgoing):
             raise UserError("outgoing.moved_on")
         give_back(tx, paper.outgoing, say("supervision.why_taken_back"))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.acts import run_idempotent, submission_key
 from office.kit.confirm import confirm_action
 from office.kit.processes import apart
@@ -114,7 +114,7 @@ def unrecord(request: PageRequest) -> Response:
         dossier, kind, keeps = get_paper(tx.connection, request)
         paper = dossier.papers.get(kind)
         if not (keeps and paper and paper.day) or paper.outgoing:
-            raise UserError("doors.no_page")
+            raise NotFound
         store.check_open(dossier.row)
         hooks.note_annulment(tx, dossier.row["id"], kind, paper.notation)
 

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.auth.posts import DELEGATION_POSTS, HEADS
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import call_in_workspace
 from office.kit.council.workspace_sql import in_workspace
@@ -135,7 +135,7 @@ def get_readable(connection: Connection, actor: Actor, task: int) -> RowMapping:
     query = select(tasks).filter_by(id=task).where(readable(actor))
     if row := connection.execute(query).mappings().first():
         return row
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def may_decide(connection: Connection, actor: Actor, task: RowMapping, day: date) -> bool:

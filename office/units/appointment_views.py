@@ -8,7 +8,7 @@ from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
 from office.kit.changes import Change
@@ -92,7 +92,7 @@ def undo(request: PageRequest) -> Response:
         done = tx.undo(result[0])[-1]  # a post is removed after its deputies
         kind, row = kinds.get(done.table), done.after or done.before
         if kind is None or row is None:
-            raise UserError("doors.no_page")
+            raise NotFound
         parent = row_of(tx.connection, kind.parent, row[kind.parent.name])
         unit = appointments.unit_of(tx.connection, kind, require(actor, kind.policy, parent))
         appointments.notify_of_change(tx, row["person"], unit)

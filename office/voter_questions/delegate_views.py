@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from starlette.responses import JSONResponse
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from hub.meeting.people import Role
 from hub.meeting.sitting.schedule import Timing
 from office.delegate_messages.access import seal_of
@@ -53,7 +53,7 @@ def for_desk(request: PageRequest) -> Response:
     """Answer the desk with the wording of a session's questions that were passed to the chair."""
     session = parse_id(request.path["session"])
     if not request.user.roles_in(session) & AT_DESK:
-        raise UserError("doors.no_page")
+        raise NotFound
     with request.site.office.connect() as connection:
         passed = questions.c.state == State.CHAIR
         groups = queries.groups(connection, seal_of(request), session, passed)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 from sqlalchemy.exc import SQLAlchemyError
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.meeting.questioning.written_answers import ReceiveAnswer
 from hub.web.rendering import may_see
 from office.kit.acts import is_resubmission, run_idempotent
@@ -41,7 +41,7 @@ def _is_own(request: PageRequest) -> bool:
 def _get(connection: Connection, request: PageRequest) -> Question:
     question = or_404(queries.load(connection, request, request.path["key"]))
     if _is_own(request) and question.person != request.session.person:
-        raise UserError("doors.no_page")
+        raise NotFound
     return question
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from hub.meeting.sitting.names import fold
 from office.exchange.public import commune_portals
 from office.profile.rules import parse_name
@@ -24,7 +24,7 @@ def page(request: PortalRequest) -> Response:
     with request.office.connect() as connection:
         portals = commune_portals(connection)
     if not portals:
-        raise UserError("doors.no_page")
+        raise NotFound
     typed = request.query.get("q", "").strip()[:LONGEST_QUERY]
     found = [portal for portal in portals if not typed or _matches(typed, portal.name)]
     return render_page(request, "communes/page.html", found=found, total=len(portals), typed=typed)

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import SQLAlchemyError
 
+from hub.meeting.base import NotFound
 from office.kit.council.profile import call_with_profile
 from office.kit.council.store import last_profile
 from portal.council.layout import last_layout_state, render_in_layout, render_page
@@ -30,7 +31,7 @@ def render_error_page(request: PortalRequest, error: UserError) -> Response:
 def _render(request: PortalRequest, error: UserError) -> Response:
     status = status_of(error)
     if not (request.url.startswith("/feedback") and link_on("/feedback")):
-        if error.reason == "doors.no_page":
+        if isinstance(error, NotFound):
             with suppress(SQLAlchemyError):
                 return render_page(request, TEMPLATE, status, refusal=error)
         if state := last_layout_state.get(request.portal):

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from starlette.responses import Response
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from office.kit.files.content import read_stored_file
 from office.publishing.look.public import look_of
 from portal.council.layout import render_page
@@ -20,7 +20,7 @@ def emblem(request: PortalRequest) -> Response:
     with request.office.connect() as connection:
         digest = look_of(connection).emblem
     if not digest:
-        raise UserError("doors.no_page")
+        raise NotFound
     headers = {"cache-control": "max-age=86400"}  # links to it include its digest
     return Response(
         read_stored_file(request.settings, digest), headers=headers, media_type="image/png"

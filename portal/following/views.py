@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from starlette.responses import RedirectResponse, Response
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.feedback import answers, identity, store
 from office.feedback.previews import get_viewer_kind
 from office.feedback.public import ViewerKind, public_case
@@ -51,7 +51,7 @@ def photo(request: PortalRequest) -> Response:
             return Response(
                 read_stored_file(request.settings, entry.covered), media_type="image/jpeg"
             )
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def preview(request: PortalRequest) -> Response:

@@ -16,7 +16,7 @@ from sqlalchemy.exc import TimeoutError as PoolTimeout
 from starlette.exceptions import HTTPException
 from starlette.formparsers import MultiPartException
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.requests import parse_form
 from hub.web.security import limit_body
 from hub.web.typed_text import normalized, with_unsent
@@ -175,7 +175,7 @@ def _call_handler(handler: Handler, request: PortalRequest) -> Response:
 
 def _respond(handler: Handler, request: PortalRequest) -> Response:
     if not link_on(request.url):
-        return error_response(request, UserError("doors.no_page"))
+        return error_response(request, NotFound())
     try:
         viruses.scan_uploads(request.settings, request.uploads, citizen=True)
         return handler(request)

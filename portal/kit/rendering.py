@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from jinja2 import Environment, FileSystemLoader, PrefixLoader
 from starlette.responses import HTMLResponse, JSONResponse
 
+from hub.meeting.base import NOT_FOUND
 from hub.web.rendering import create_environment, error_message
 from office.kit.council.profile import module_on
 from office.kit.formats import format_number
@@ -24,7 +25,7 @@ if TYPE_CHECKING:
     from portal.kit.requests import PortalRequest
 
 STATUS = {
-    "doors.no_page": 404,
+    NOT_FOUND: 404,
     "kit.other_site": 403,
     "kit.not_taking": 403,
     "kit.too_large": 413,

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from starlette.responses import Response
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from hub.web.rendering import STATIC, STYLE
 from hub.web.security import YEAR
 
@@ -40,7 +40,7 @@ def static_url(name: str) -> str:
 def serve_static(request: PortalRequest) -> Response:
     name = f"{request.path['part']}/{request.path['file']}"
     if name not in CSS_BUNDLES and name not in _files():
-        raise UserError("doors.no_page")
+        raise NotFound
     cache_control = f"max-age={YEAR}, immutable" if request.url == static_url(name) else "no-cache"
     headers = {"cache-control": cache_control, "service-worker-allowed": "/"}
     return Response(_read_file(name), headers=headers, media_type=mimetypes.guess_type(name)[0])

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from starlette.responses import RedirectResponse, Response
 
 from hub.auth.limits import address_key
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.council.profile import module_on
 from office.kit.formats import parse_id
 from office.kit.tables.words import normalize_text
@@ -125,7 +125,7 @@ def petition(request: PortalRequest, template: str = "lookup/petition.html") -> 
     key, now, version = request.path["key"], request.now, parse_id(request.query.get("version", ""))
     with request.office.connect() as connection:
         if not (course := public.course(connection, key, now, version)):
-            raise UserError("doors.no_page")
+            raise NotFound
         promised = [promise for promise in promises(connection, now) if key in promise.petitions]
         held = sessions(connection, now) if course.questions else []
     questions = [

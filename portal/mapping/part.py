@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from starlette.responses import FileResponse, JSONResponse, Response
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from hub.web.security import YEAR
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
@@ -52,7 +52,7 @@ def archive(request: PortalRequest) -> Response:
     """Only the present map is served: the store holds much else."""
     digest = _source(request).file
     if request.path["digest"] != digest:
-        raise UserError("doors.no_page")
+        raise NotFound
     headers = {"cache-control": f"max-age={YEAR}, immutable", "etag": f'"{digest}"'}
     path = path_of(request.settings, digest)
     return FileResponse(path, headers=headers, media_type="application/vnd.pmtiles")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from office.kit.formats import parse_id
 from office.kit.tables.words import normalize_text
 from office.publishing.petitions.public import find_by_keys
@@ -62,7 +62,7 @@ def one(request: PortalRequest) -> Response:
     key, now, version = request.path["key"], request.now, parse_id(request.query.get("version", ""))
     with request.office.connect() as connection:
         if not (promise := public.promise(connection, key, now, version)):
-            raise UserError("doors.no_page")
+            raise NotFound
         tied = ((resolution(connection, other, now), number) for other, number in promise.articles)
         articles = [(result, number) for result, number in tied if result]
         petitions = find_by_keys(connection, promise.petitions, now)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from hub.web.download import file_response
 from office.documents.compare.rules import merged_words
 from office.kit.files.content import stored_content
@@ -70,7 +70,7 @@ def compare(request: PortalRequest) -> Response:
         resolution = _get_resolution(connection, request)
         linked = _linked(connection, resolution, request.now)
     if len(texts := resolution.texts) < 2:
-        raise UserError("doors.no_page")
+        raise NotFound
     sides = (
         _text_named(request, resolution, "old") or 1,
         _text_named(request, resolution, "new") or len(texts),
@@ -93,7 +93,7 @@ def compare(request: PortalRequest) -> Response:
 def _text_named(request: PortalRequest, resolution: public.Resolution, name: str) -> int:
     """Texts count from 1, the one as issued; 0 if none is named."""
     if (number := parse_id(request.query.get(name, ""))) > len(resolution.texts):
-        raise UserError("doors.no_page")
+        raise NotFound
     return number
 
 
@@ -101,7 +101,7 @@ def paper(request: PortalRequest) -> Response:
     with request.office.connect() as connection:
         resolution = _get_resolution(connection, request)
     if not resolution.pdf:
-        raise UserError("doors.no_page")
+        raise NotFound
     return file_response(
         stored_content(request.settings, resolution.pdf), f"{resolution.key}.pdf", inline=True
     )
@@ -111,7 +111,7 @@ def _get_resolution(connection: Connection, request: PortalRequest) -> public.Re
     version = parse_id(request.query.get("version", ""))
     if resolution := public.resolution(connection, request.path["key"], request.now, version):
         return resolution
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def _related(connection: Connection, resolution: public.Resolution, now: int) -> dict[str, object]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from hub.web.download import file_response
 from office.kit.files.content import stored_content
 from office.publishing.outcomes.public import proof
@@ -20,7 +20,7 @@ def evidence(request: PortalRequest) -> Response:
     with request.office.connect() as connection:
         result = proof(connection, request.path["digest"], request.now)
     if not result:
-        raise UserError("doors.no_page")
+        raise NotFound
     content = stored_content(request.settings, result.file)
     return file_response(content, f"{result.title}.{result.type}", inline=True)
 

@@ -14,7 +14,7 @@ from hub.addresses import LOOPBACK
 from hub.auth import links, rights, sessions, sign_in
 from hub.auth.service import AuthService, Door
 from hub.catalogue import text
-from hub.meeting.base import HALL, UserError
+from hub.meeting.base import HALL, NotFound, UserError
 from hub.settings import Settings
 from hub.web import desks, users
 from hub.web.bundle import bundle_dir
@@ -221,7 +221,7 @@ def _with_token(endpoint: Endpoint) -> Endpoint:
 
 
 def _not_found(request: PageRequest) -> Response:
-    return request.render("refused.html", 404, refusal=UserError("doors.no_page"))
+    return request.render("refused.html", 404, refusal=NotFound())
 
 
 def _show(request: PageRequest, template: str, status: int = 200, **values: object) -> Response:

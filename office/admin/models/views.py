@@ -8,7 +8,7 @@ from sqlalchemy import Select, select
 
 from db.engine import write
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.download import download, safe_name
 from office.accounts.reauthentication import is_confirmed
 from office.admin.log import log_action
@@ -136,7 +136,7 @@ def remove(request: PageRequest) -> Response:
 def _purpose(request: PageRequest) -> str:
     refuse_on_province_server(request, "models.province")
     if request.path["purpose"] not in PURPOSES:
-        raise UserError("doors.no_page")
+        raise NotFound
     return request.path["purpose"]
 
 

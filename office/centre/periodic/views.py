@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import func, select
 
 from hub.auth import accounts
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.centre.figures import Figures
 from office.centre.links import DESK, REPORTS, desk_link
 from office.centre.periodic import mail, paper, snapshot, submission
@@ -103,7 +103,7 @@ def one(request: PageRequest) -> Response:
 def as_file(request: PageRequest) -> Response:
     kind = request.query.get("kind", "pdf")
     if kind not in paper.FORMATS:
-        raise UserError("doors.no_page")
+        raise NotFound
     with request.site.office.connect() as connection:
         frozen = snapshot.decode_report(
             get_row_or_404(connection, reports, parse_id(request.path["id"]))["frozen"]

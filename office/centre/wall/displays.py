@@ -9,7 +9,7 @@ from sqlalchemy import select
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.auth import pairing
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from office.accounts import device_views
 from office.centre.wall.tables import allowed
 from office.kit.changes import change
@@ -46,7 +46,7 @@ def section(request: PageRequest, subject: str) -> dict[str, object] | None:
 def choose(request: PageRequest) -> Response:
     given, taken = request.form.get("allow"), request.form.get("withdraw")
     if (given or taken) not in {display.id for display in pairing.displays(request.site.auth)}:
-        raise UserError("doors.no_page")
+        raise NotFound
     with change(request.site.office, request.acting_user, request.now) as tx:
         before = _allowed(tx.connection)
         if given and given not in before:

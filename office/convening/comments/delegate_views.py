@@ -4,7 +4,7 @@ from sqlalchemy import Connection
 from starlette.responses import Response
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from hub.web.requests import PageRequest
 from office.convening.comments.subjects import Subject, subjects_of
 from office.convening.comments.tables import comments
@@ -81,7 +81,7 @@ def _get_subject(connection: Connection, request: PageRequest, context: SessionC
     for subject in _user_subjects(connection, request, context):
         if (subject.item, subject.version) == wanted:
             return subject
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def _stored(subject: Subject) -> dict[str, str]:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import func, select
 
 from hub.auth import accounts
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from office.documents.access import SHELF
 from office.documents.compare.summary import changes_of
 from office.documents.dossiers.audience import reach_of
@@ -67,7 +67,7 @@ def get_version(
         for row in paper.versions:
             if row.id == wanted:
                 return paper, row
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def select_unerased(session: int, item: str) -> Select[Any]:

@@ -15,7 +15,7 @@ from hub.meeting.agenda.agenda_tree import headings
 from hub.meeting.agenda.confirmations import confirmations
 from hub.meeting.agenda.progress import progress
 from hub.meeting.agenda.purposes import Purpose
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from hub.meeting.kinds import ItemKind, ItemStage, Stage
 from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.votes.drafts import drafts
@@ -221,7 +221,7 @@ def folder_of(
     for folder in folders_of(connection, request, context):
         if folder.id == item:
             return folder
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def papers_in(folders: Iterable[Folder]) -> list[Paper]:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.documents.access import KEEPERS, select_versions
 from office.documents.compare.tables import responses
 from office.documents.dossiers import paths
@@ -88,7 +88,7 @@ def change_item(request: PageRequest) -> Response:
 
 def _item(request: PageRequest) -> str:
     if not (item := paths.item_in(request.path["item"])):
-        raise UserError("doors.no_page")
+        raise NotFound
     return item
 
 

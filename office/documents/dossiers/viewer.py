@@ -10,7 +10,7 @@ from sqlalchemy import select
 from hub.auth import accounts
 from hub.auth.rights import LEADING
 from hub.auth.service import Door
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.meeting.sitting.schedule import Timing
 from office.documents.access import KEEPERS, findable, reader_of, version_in_office
 from office.documents.compare.summary import changes_of
@@ -74,7 +74,7 @@ def original(request: PageRequest) -> Response:
 def _get_version(connection: Connection, request: PageRequest) -> Row[Any]:
     row = version_in_office(connection, request.path["version"], reader_of(request))
     if request.session.door is Door.SEAT and not request.user.roles_in(row.session) & LEADING:
-        raise UserError("doors.no_page")
+        raise NotFound
     return row
 
 

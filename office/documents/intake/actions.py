@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from db.engine import write
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.typed_text import within
 from office.documents.intake.agenda import points_of
 from office.documents.intake.auto_file import queue_sorting
@@ -47,7 +47,7 @@ def decide(request: PageRequest) -> Response:
     """Do what the pressed key says, and go on to the next file of its view."""
     context, name = get_session(request), request.form.get("act", "accept")
     if name not in _ACTS:
-        raise UserError("doors.no_page")
+        raise NotFound
     action, stages, view = _ACTS[name]
     with request.site.office.connect() as connection:
         file = get_arrival(connection, request, context, *Stage)

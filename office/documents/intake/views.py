@@ -10,7 +10,7 @@ from starlette.responses import Response
 
 from db.engine import write
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.documents.access import findable, reader_of, select_versions
 from office.documents.intake import upload_views
 from office.documents.intake.agenda import points_of
@@ -162,7 +162,7 @@ def get_arrival(
     wanted = in_stage(context.number, *stages) & (arrivals.c.id == parse_id(request.path["file"]))
     if file := connection.execute(select_arrivals(wanted)).first():
         return file
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def picture(request: PageRequest) -> Response:

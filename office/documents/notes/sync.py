@@ -8,7 +8,7 @@ from msgspec import DecodeError, Meta, Raw, Struct, json
 from sqlalchemy import func
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.rendering import error_message
 from office.documents.access import reader_of
 from office.documents.notes.notebook import Notebook
@@ -44,7 +44,7 @@ def sync(request: PageRequest) -> Response:
     except (DecodeError, RecursionError):
         raise UserError("notes.unreadable") from None
     if sent.person != request.session.person:  # somebody else has signed in on this tablet
-        raise UserError("doors.no_page")
+        raise NotFound
     notebook = Notebook(request.site.auth.key, reader_of(request))
     refusals: list[UserError | None] = []
     if sent.edits:

@@ -12,7 +12,7 @@ from sqlalchemy import select
 from starlette.responses import Response
 
 from hub.auth import offline_keys
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from hub.meeting.state.meeting import Meeting
 from hub.web.rendering import with_cookies
 from hub.web.users import set_copies_cookie
@@ -108,7 +108,7 @@ def pack(request: PageRequest) -> Response:
             rows = [row for row in rows if row.number <= first]  # one map fills a pack
             tiles = tile_digests(connection, row.rendition, first)
     if not rows or row.session != reader.session or not rules.may_keep(row.offline, meeting):
-        raise UserError("doors.no_page")
+        raise NotFound
     answer = _as_form(_parts(request, rows, tiles))
     pause = _TURNS.pause_after(person, len(answer.body), meeting, time.monotonic())
     answer.headers["x-pause"] = f"{pause:.3f}"

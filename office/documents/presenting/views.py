@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 from starlette.responses import Response
 
-from hub.meeting.base import HALL, HUB_ACTOR, CommandContext, UserError
+from hub.meeting.base import HALL, HUB_ACTOR, CommandContext, NotFound, UserError
 from hub.meeting.conditions import business_room
 from hub.meeting.sitting.presentations import Present, capacity_of
 from hub.web.users import csrf_token
@@ -90,7 +90,7 @@ def _presented(request: PageRequest) -> tuple[Row[Any], Row[Any]]:
     wanted = parse_id(raw_value), parse_id(request.path["page"])
     presentations = request.site.sessions.meeting(session).presentations.values()
     if wanted not in [(presentation.version, presentation.page) for presentation in presentations]:
-        raise UserError("doors.no_page")
+        raise NotFound
     with request.site.office.connect() as connection:
         version = version_for(connection, raw_value, readable(anybody_in(session)))
         query = select(pages).filter_by(rendition=version.rendition, number=wanted[1])

@@ -9,7 +9,7 @@ from sqlalchemy import select
 from starlette.responses import Response
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.rendering import error_message
 from hub.web.users import csrf_token
 from office.documents.access import findable, reader_of, select_versions, to_appraise, version_for
@@ -100,7 +100,7 @@ def pdf(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         row = get_version(connection, request)
     if not row.pdf:
-        raise UserError("doors.no_page")
+        raise NotFound
     return send_file(request, row.pdf, f"{PurePath(row.name).stem}.pdf")
 
 

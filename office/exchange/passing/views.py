@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.exchange.levels import superior_of
 from office.exchange.outbox import send_again
 from office.exchange.passing import commune, province
@@ -74,7 +74,7 @@ def _last_package(connection: Connection, petition: int) -> Row[Any] | None:
 
 def _get_petition(connection: Connection, request: PageRequest) -> RowMapping:
     if not module_on("petitions"):
-        raise UserError("doors.no_page")
+        raise NotFound
     return get_petition(connection, request, KEEP)
 
 

@@ -5,7 +5,7 @@ from typing import Any
 from sqlalchemy import Connection, RowMapping
 from starlette.responses import Response
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.requests import PageRequest
 from office.assignments.link_panel import LinkPanel, LinkTarget
 from office.feedback import store
@@ -71,5 +71,5 @@ def photo(request: PageRequest) -> Response:
     is_own = answer and answer["body"] == case["body"]
     digest = row["covered"] or (is_own and row["file"])
     if row["feedback"] != case["id"] or not digest:
-        raise UserError("doors.no_page")
+        raise NotFound
     return send_file(request, digest, f"{case['code']}-{row['id']}.jpg", inline=True)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, NamedTuple
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from office.assignments.links import link_holder
 from office.feedback import store
 from office.feedback.answer_links import LINKS
@@ -65,7 +65,7 @@ def hold_of(request: PageRequest, connection: Connection) -> Hold:
                 request.acting_user,
                 lost=True,
             )
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def _by_link(request: PageRequest, connection: Connection) -> Hold:

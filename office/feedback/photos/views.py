@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.feedback import store
 from office.feedback.permissions import ANSWER, READ, SCREEN
 from office.feedback.photos.redaction import COLUMNS, ROWS, Box, boxes_in, cover_regions
@@ -60,7 +60,7 @@ def judge(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         photo = store.read(connection, parse_id(request.form.get("photo", "")), photos)
     if photo["feedback"] != parse_id(request.path["id"]):
-        raise UserError("doors.no_page")
+        raise NotFound
     try:
         boxes = boxes_in(request.form.get("boxes", ""), request.form_lists.get("field", []))
         public = _drawn(request, photo, boxes) if request.form.get("act") == "pass" else None
@@ -93,7 +93,7 @@ def picture(request: PageRequest) -> Response:
     whole = may(actor, SCREEN, case) or (leads and photo["answer"] is not None)
     digest = photo["file"] if whole and "public" not in request.query else photo["covered"]
     if not digest or not (leads or may(actor, READ, case)):
-        raise UserError("doors.no_page")
+        raise NotFound
     if digest == photo["file"] and photo["answer"] is None:
         _scanned_original(request.site.auth.settings, photo)
     return send_file(request, digest, f"{case['code']}-{photo['id']}.jpg", inline=True)

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec import Struct
 from sqlalchemy import ColumnElement, Table, select
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.changes import change, history
 from office.kit.database.rows import primary_key_of
 from office.kit.files.content import send_file
@@ -106,14 +106,14 @@ class Attachments(Struct, frozen=True):
     def _start_upload(self, request: PageRequest) -> Response:
         id = self._get_record_id(request, self.write)
         if not self._accepts_files(request, id):
-            raise UserError("doors.no_page")
+            raise NotFound
         args = {"table": self.table.name, "id": id, "page": f"{self.path}/{id}"}
         return start_upload(request, self.receive or ATTACH, args)
 
     def _download(self, request: PageRequest) -> Response:
         attachment = self._get_attachment(request, self.read)
         if attachment.removed_at:
-            raise UserError("doors.no_page")
+            raise NotFound
         return send_file(request, attachment.file, attachment.name)
 
     def _remove_or_restore(self, request: PageRequest) -> Response:
@@ -189,7 +189,7 @@ def _get_row(request: PageRequest, table: Table, id: str, condition: ColumnEleme
             query = select(table).where(key == key.type.python_type(id), condition)
             if row := connection.execute(query).first():
                 return row
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 ATTACH = upload_job("files.attach", attach_upload)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec import Struct
 from sqlalchemy import Table, func, select
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.download import MEDIA_TYPES, safe_name
 from office.kit.files.attachments import attach
 from office.kit.files.content import save_file, send_file
@@ -104,4 +104,4 @@ def send_attachment(request: PageRequest, rows: Iterable[Row[Any]]) -> Response:
             return send_file(
                 request, attachment.file, attachment.name, inline=attachment.type in IMAGE_TYPES
             )
-    raise UserError("doors.no_page")
+    raise NotFound

@@ -12,7 +12,7 @@ from db.engine import write
 from hub.auth.posts import POST_HOLDERS
 from hub.auth.service import DAY
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from office.kit.jobs import Job, JobKind, queue
 from office.kit.jobs.display import PATH, describe
 from office.kit.jobs.tables import ACTIVE, State, jobs
@@ -77,7 +77,7 @@ def update_job(request: PageRequest) -> Response:
             else (request.session.person,)
         )
         if job is None or job.owner not in owners or job.kind not in job_kinds():
-            raise UserError("doors.no_page")
+            raise NotFound
         match request.form.get("act"):
             case "stop":
                 queue.cancel(connection, job_kinds()[job.kind], job)

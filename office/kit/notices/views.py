@@ -8,7 +8,7 @@ from starlette.responses import Response
 from db.engine import write
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from office.kit.changes import change
@@ -65,7 +65,7 @@ def follow(request: PageRequest) -> Response:
     with write(request.site.office) as connection:
         row = connection.execute(select(notice).where(wanted, notice.c.person == person)).first()
         if row is None:
-            raise UserError("doors.no_page")
+            raise NotFound
         mark_read(connection, person, row.id, row.id, request.now)
     is_closed = row.link.startswith("/office/") and not may_see(
         request.site, request.user, row.link

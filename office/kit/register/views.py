@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from hub.auth.audit import ActingUser
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undoable_changes
 from office.kit.changes import change
 from office.kit.files.attachments import attach
@@ -137,7 +137,7 @@ def _get_row(
         connection, actor_of(request), policy, parse_ids([request.path["id"]])
     ):
         return row
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def _detail(register: Register, request: PageRequest) -> Response:
@@ -207,7 +207,7 @@ def _bulk_action(register: Register, request: PageRequest) -> Response:
             register.bulk.start(tx, request, "undo", change_ids, size=1)
         return request.redirect(f"{list_url}&done={submission_key(request)}")
     if action not in (*register.acts, "delete"):
-        raise UserError("doors.no_page")
+        raise NotFound
     ids, refused = _split_selection(register, request)
     # A confirmation covers only the rows that it showed, not rows added since.
     if action == "delete" and ids and request.form.get("seen") != fingerprint_of(ids):

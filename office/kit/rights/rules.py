@@ -7,7 +7,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.auth.posts import Post, PostRole
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from hub.meeting.people import Role
 from office.kit.council.workspace import (
     for_delegation,
@@ -83,7 +83,7 @@ def may(actor: Actor, policy: Policy, row: object) -> bool:
 def require(actor: Actor, policy: Policy, row: RowT | None) -> RowT:
     """Return the row, or raise UserError. A forbidden row is reported as not found."""
     if row is None or not may(actor, policy, row):
-        raise UserError("doors.no_page")
+        raise NotFound
     return row
 
 

@@ -8,7 +8,7 @@ from msgspec import Struct
 from sqlalchemy import Connection, Engine, Row, select
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.settings import Settings
 from office.kit.files.encryption import key_for
 from office.kit.forms.fields import normalize_phone
@@ -120,7 +120,7 @@ def open_message(
 ) -> OpenedMessage:
     """Serve a message's link. It can stop messages to the number that got it, and to no other."""
     if not re.fullmatch("[0-9a-f]{32}", token):
-        raise UserError("doors.no_page")
+        raise NotFound
     query = select(messages).filter_by(token=token, on_portal=on_portal)
     with office.connect() as connection:
         message = or_404(connection.execute(query).first())

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.deadlines.calculator import Deadlines, describe_deadline
 from office.kit.acts import run_idempotent
 from office.kit.acts.idempotency import is_resubmission
@@ -61,7 +61,7 @@ def turn(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         visit = operations.read(connection, parse_id(request.path["id"]))
     if request.form.get("to") not in TURNS:
-        raise UserError("doors.no_page")
+        raise NotFound
 
     def work(tx: Change) -> bool:
         operations.move(tx, visit["id"], request.form["to"])

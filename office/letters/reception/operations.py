@@ -9,7 +9,7 @@ from sqlalchemy import func, select
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.derived_columns import derived_values
 from office.kit.doubles import ask_if_listed
 from office.letters import operations, store
@@ -41,7 +41,7 @@ IN_TURN = visits.c.hour, visits.c.ticket
 def read(connection: Connection, id: int) -> RowMapping:
     if row := connection.execute(select(visits).filter_by(id=id)).mappings().first():
         return row
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def of_day(connection: Connection, day: int) -> Sequence[RowMapping]:

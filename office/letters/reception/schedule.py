@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.deadlines.calculator import Deadlines
 from office.kit.notices import notify
 from office.kit.tables.cells import format_value
@@ -32,7 +32,7 @@ IN_ORDER = days.c.day, days.c.starts, days.c.id
 def read(connection: Connection, id: int) -> RowMapping:
     if row := connection.execute(select(days).where(days.c.id == id)).mappings().first():
         return row
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def days_where(connection: Connection, *which: ColumnElement[bool]) -> Sequence[RowMapping]:

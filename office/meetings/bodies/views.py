@@ -5,7 +5,7 @@ from sqlalchemy import Connection, select
 from starlette.responses import Response
 
 from hub.auth import accounts
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.meeting.state.host_state import Body, BodyKind
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
@@ -70,7 +70,7 @@ def _load(
     bodies = list_bodies(connection, request.today)
     body = bodies.get(f"{request.path['kind']}:{request.path['id']}")
     if body is None or not may_organize(request, body):
-        raise UserError("doors.no_page")
+        raise NotFound
     form = RulesForm(request.user.language, request.form or None, form_values(body.rules))
     offices = (other for other in bodies.values() if other.kind is BodyKind.OFFICE)
     staff = [member for office in offices for member in office.members]

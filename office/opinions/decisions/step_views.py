@@ -5,7 +5,7 @@ from collections.abc import Callable
 from starlette.responses import Response
 
 from hub.auth import accounts
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.meeting.kinds import Choice
 from hub.web.requests import PageRequest
 from office.kit.changes import Change, change
@@ -80,13 +80,13 @@ def _delete(tx: Change, _access: Access, decision: Decision) -> int:
 
 def _own_ballot(tx: Change, access: Access, decision: Decision) -> None:
     if not access.is_member(decision):
-        raise UserError("doors.no_page")
+        raise NotFound
     _cast(tx, access, decision, access.request.session.person)
 
 
 def _paper_ballot(tx: Change, access: Access, decision: Decision) -> None:
     if not access.enters_paper_ballots(decision):
-        raise UserError("doors.no_page")
+        raise NotFound
     member = decision.member(access.request.form.get("person", ""))
     if member is None:
         raise UserError("decisions.choose_member")

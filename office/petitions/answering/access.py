@@ -8,7 +8,7 @@ from msgspec import Struct
 from sqlalchemy import ColumnElement, select
 
 from hub.auth.audit import ActingUser
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.requests import PageRequest
 from office.assignments.links import link_holder
 from office.kit.formats import parse_id
@@ -46,7 +46,7 @@ class Answerer(Struct, frozen=True, kw_only=True):
         query = select(petitions).filter_by(id=parse_id(self.ask.path["id"])).where(self.theirs)
         if row := connection.execute(query).mappings().first():
             return row
-        raise UserError("answering.not_here" if self.link else "doors.no_page")
+        raise UserError("answering.not_here") if self.link else NotFound()
 
     def show(self, template: str, **values: object) -> Response:
         layout = "assignments/outside.html" if self.link else "office/base.html"

@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NOT_FOUND, NotFound, UserError
 from office.deadlines.calculator import Deadlines
 from office.deadlines.rules import rule_on
 from office.kit.changes import change
@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
 
-GONE = ("doors.no_page", "answering.not_here")
+GONE = (NOT_FOUND, "answering.not_here")
 
 
 def page(request: PageRequest) -> Response:
@@ -167,7 +167,7 @@ def letter(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         paper = _about(connection, answerer(request).petition(connection))["letter"]
     if not (paper and paper.pdf):
-        raise UserError("doors.no_page")
+        raise NotFound
     return send_file(request, paper.pdf, f"{paper.notation}.pdf")
 
 

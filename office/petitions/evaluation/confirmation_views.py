@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import func, select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.formats import parse_id
@@ -137,7 +137,7 @@ def _get_petition(connection: Connection, request: PageRequest) -> tuple[RowMapp
     if not may(actor, READ, row):
         places = [place for place in places if place.kept and _speaks(actor, row, place)]
     if not places:
-        raise UserError("doors.no_page")
+        raise NotFound
     return row, places
 
 

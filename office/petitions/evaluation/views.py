@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.download import MEDIA_TYPES
 from office.deadlines.calculator import Deadlines, describe_deadline
 from office.kit.acts import run_idempotent, submission_key
@@ -96,7 +96,7 @@ def evidence(request: PageRequest) -> Response:
         return send_file(
             request, row.file, row.name, inline=MEDIA_TYPES.get(row.type, "").startswith("image/")
         )
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def decide(request: PageRequest) -> Response:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy.exc import IntegrityError
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.acts import run_idempotent, undoable_changes
 from office.petitions import store
 from office.petitions.evaluation.voters import sum_up
@@ -59,7 +59,7 @@ def undo(request: PageRequest) -> None:
         if not result:
             raise UserError("data.undone")
         if not any(map(_is_lineage, tx.undo(result[0]))):
-            raise UserError("doors.no_page")
+            raise NotFound
         return "undone"
 
     run_idempotent(request, work)

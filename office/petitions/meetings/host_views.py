@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from hub.auth.posts import PostRole
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.typed_text import within
 from office.kit.acts import get_action_summary, run_idempotent, submission_key
 from office.kit.formats import parse_id
@@ -81,7 +81,7 @@ def _confirm(tx: Change, request: PageRequest) -> bool:
     wanted = parse_id(request.form.get("meeting", ""))
     row = next((entry for entry in hosted(tx.connection, request) if entry.id == wanted), None)
     if row is None:
-        raise UserError("doors.no_page")
+        raise NotFound
     if request.form.get("seen") != f"{row.day} {row.hour}":  # the commune agreed to another time
         raise UserError("meetings.moved_on")
     declines = "decline" in request.form

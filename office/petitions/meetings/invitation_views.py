@@ -12,7 +12,7 @@ from sqlalchemy import select
 from hub.auth import accounts
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.download import MEDIA_TYPES
 from office.kit.council.workspace import (
     COUNCIL_WORK,
@@ -181,7 +181,7 @@ def is_invited(connection: Connection, meeting: int, person: str) -> bool:
 def get_own_meeting(connection: Connection, request: PageRequest) -> Row[Any]:
     meeting = parse_id(request.path["id"])
     if not is_invited(connection, meeting, request.session.person):
-        raise UserError("doors.no_page")
+        raise NotFound
     return store.read(connection, meeting)
 
 

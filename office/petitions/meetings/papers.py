@@ -10,7 +10,7 @@ from msgspec import Struct
 from sqlalchemy import select
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from office.kit.changes import version
 from office.kit.download import download, make_file
 from office.kit.ical import Appointment, build_calendar
@@ -65,7 +65,7 @@ def as_download(
         if name == CALENDAR:
             return download(request, calendar(connection, settings, sender, row, request.now), name)
         if kind not in kinds or ending not in MAKERS:
-            raise UserError("doors.no_page")
+            raise NotFound
         make = invitation if kind == INVITATION else minutes
         paper = make(connection, settings.language, sender, row, request.now)
     return download(

@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.acts import run_idempotent, undoable_changes
 from office.kit.council.workspace import (
     COUNCIL_WORK,
@@ -59,7 +59,7 @@ def of_both_bodies(connection: Connection, *which: ColumnElement[bool]) -> list[
 def read(connection: Connection, meeting: int) -> Row[Any]:
     if rows := of_both_bodies(connection, meetings.c.id == meeting):
         return rows[0]
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def get_meeting(connection: Connection, request: PageRequest) -> Row[Any]:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.deadlines.calculator import Deadlines
 from office.kit.acts import get_action_summary, run_idempotent, submission_key
 from office.kit.council.workspace import for_delegation
@@ -113,7 +113,7 @@ def _act(tx: Change, request: PageRequest, name: str) -> int:
         if name != row.state and name in (Stage.PLANNED, Stage.CANCELLED):
             host_views.ask_commune(tx, store.read(tx.connection, row.id))
     else:
-        raise UserError("doors.no_page")
+        raise NotFound
     return int(row.id)
 
 

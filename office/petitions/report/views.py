@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.download import download, make_file
 from office.kit.rendering import paper_mark, render
 from office.kit.rights import actor_of, may
@@ -90,7 +90,7 @@ def _drawing(language: str, round: str | None) -> dict[str, object]:
 def as_file(request: PageRequest) -> Response:
     kind = request.query.get("kind", "pdf")
     if kind not in (*MAKERS, "xlsx"):
-        raise UserError("doors.no_page")
+        raise NotFound
     result = _workbook(request) if kind == "xlsx" else make_file(MAKERS[kind], _draft(request))
     return download(
         request, result, f"bao-cao-kien-nghi-cu-tri-{localtime(request.now):%Y-%m-%d}.{kind}"

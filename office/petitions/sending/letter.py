@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.assignments.link_panel import LinkPanel, LinkTarget
 from office.kit.acts import run_idempotent
 from office.kit.files.content import send_file
@@ -35,7 +35,7 @@ if TYPE_CHECKING:
 def _get_letter(connection: Connection, request: PageRequest) -> Row[Any]:
     if letter := batches.letter_of(connection, parse_id(request.path["id"])):
         return letter
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def _link_target(connection: Connection, request: PageRequest) -> LinkTarget:
@@ -93,7 +93,7 @@ def file(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         letter, format = _get_letter(connection, request), request.path["format"]
     if not (digest := {"pdf": letter.pdf, "docx": letter.docx}.get(format)):
-        raise UserError("doors.no_page")
+        raise NotFound
     name = text(LANGUAGES[0], f"sending.name_{letter.kind}", body=letter.body)
     return send_file(request, digest, f"{name}.{format}")
 

@@ -8,7 +8,7 @@ from sqlalchemy import Select, func, select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.assignments.contacts import address_of, remember_address
 from office.assignments.tables import contacts
 from office.kit.acts import run_idempotent
@@ -116,7 +116,7 @@ def submit_all(request: PageRequest) -> Response:
 def compose(request: PageRequest) -> Response:
     """Show the letter for one body, or submit it with the petitions that are ticked."""
     if request.path["kind"] not in tuple(Kind):
-        raise UserError("doors.no_page")
+        raise NotFound
     kind, today = Kind(request.path["kind"]), localtime(request.now).date()
     with request.site.office.connect() as connection:
         if not (rows := batches.rows_of(connection, kind, parse_id(request.path["id"]), today)):

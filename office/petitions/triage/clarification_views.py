@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from hub.auth.posts import DELEGATION_POSTS
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from office.kit.acts import run_idempotent
 from office.kit.formats import parse_id
 from office.kit.notices import notify
@@ -101,7 +101,7 @@ def _get_petition(connection: Connection, request: PageRequest) -> tuple[RowMapp
     group, asked = _group_of(connection, request, row), question_of(connection, row["id"])
     theirs = group and any(entry.unit == group.id for entry in actor.posts)
     if asked is None or not (theirs or may(actor, KEEP, row)):
-        raise UserError("doors.no_page")
+        raise NotFound
     return row, asked
 
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.typed_text import within
 from office.kit.files.attachments import AttachmentPanel
 from office.kit.files.evidence import send_attachment
@@ -44,7 +44,7 @@ class ProofChoices:
         offers = kind.offers(request) if kind else ()
         draft = next((offer.draft for offer in offers if offer.key == request.path["key"]), None)
         if draft is None:
-            raise UserError("doors.no_page")
+            raise NotFound
         self.title, self.back = draft.title, ONE.format(**request.path)
         answered = request.path["kind"] == PETITIONS
         tasks = [entry for entry in getattr(draft.content, "tasks", ()) if entry.report]

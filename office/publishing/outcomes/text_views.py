@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.fingerprints import fingerprint_of
 from office.kit.rendering import render
 from office.kit.tables.cells import tidy
@@ -26,7 +26,7 @@ LONGEST = 20_000  # as an imported answer
 def edit(request: PageRequest) -> Response:
     _, offer = requested_offer(request)
     if not (labels := free_texts(offer.source)):
-        raise UserError("doors.no_page")
+        raise NotFound
     sources = {fingerprint_of(value): value for value in labels}
     texts = {
         id: _tidy(request.form.get(id, offer.edits.get(id, source)))

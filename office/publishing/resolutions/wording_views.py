@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.edit_conflicts import merged_text
 from office.kit.rendering import render
 from office.publishing.outcomes.tables import english_titles, guidance, wordings
@@ -37,13 +37,13 @@ class WordingContext:
     def __init__(self, register: Register, request: PageRequest) -> None:
         key, self.by = request.path["key"], request.query.get("by", "")
         if key not in register.open or (self.by and self.by not in register.open):
-            raise UserError("doors.no_page")
+            raise NotFound
         self.it = resolution = register.draft_with_text(key)
         self.relation = next(
             (relation for relation in resolution.amendments if relation.key == self.by), None
         )
         if not (self.relation and resolution.texts if self.by else not resolution.official):
-            raise UserError("doors.no_page")
+            raise NotFound
         self.amending = register.draft_with_text(self.by) if self.by else None
         acting = register.open[self.by].key if self.by else ""
         self.row = {"resolution": register.open[key].key, "amending": acting}
@@ -105,7 +105,7 @@ def keep_title(request: PageRequest) -> Response:
         raise UserError("outcomes.text_too_long", limit=LONGEST_TITLE)
     with write(request.site.office) as connection:
         if not (resolution := Register(connection, request.today).open.get(key)):
-            raise UserError("doors.no_page")
+            raise NotFound
         stored = select(english_titles.c.title).filter_by(resolution=resolution.key)
         title = tidy(merged_text(request.form, "title", connection.scalar(stored) or ""))
         connection.execute(english_titles.delete().filter_by(resolution=resolution.key))
@@ -120,7 +120,7 @@ def keep_guidance(request: PageRequest) -> Response:
     key = request.path["key"]
     with write(request.site.office) as connection:
         if not (resolution := Register(connection, request.today).open.get(key)):
-            raise UserError("doors.no_page")
+            raise NotFound
         stored = select(guidance.c.papers).filter_by(resolution=resolution.key)
         lines = merged_text(request.form, "papers", connection.scalar(stored) or "").splitlines()
         papers = "\n".join(filter(None, map(tidy, lines)))

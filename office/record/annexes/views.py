@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.documents.dossiers.paths import item_path
 from office.documents.tables import documents
 from office.kit.acts import run_idempotent
@@ -95,7 +95,7 @@ def file(request: PageRequest) -> Response:
     account = account_for(request, get_session(request).number)
     if make := makers_of(account, request.user.language).get(name):
         return download(request, make_file(make), name)
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def picture(request: PageRequest) -> Response:
@@ -109,7 +109,7 @@ def picture(request: PageRequest) -> Response:
     ):
         if isinstance(entry, Seats | Chart) and f"{entry.name}.png" == name:
             return download(request, make_file(render_drawing, entry), name, inline=True)
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def extract(request: PageRequest) -> Response:
@@ -120,7 +120,7 @@ def extract(request: PageRequest) -> Response:
         (entry for entry in account.decisions if file_name(account, entry) == name), None
     )
     if decision is None or kind not in WRITERS:
-        raise UserError("doors.no_page")
+        raise NotFound
     with request.site.office.connect() as connection:
         source = source_of(connection, session)
     lines = final_lines(settings, request.site.office, session, account)

@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.meeting.people import Role
 from hub.meeting.votes.votes import UNDECIDED
 from office.documents.dossiers.bundle.storage import stored_bundles
@@ -128,7 +128,7 @@ def _parts(context: SessionContext) -> tuple[Part, ...]:
 
 def _allowed(context: SessionContext, part: str) -> Part:
     if part not in _parts(context):
-        raise UserError("archive.whole_not_allowed" if part == Part.WHOLE else "doors.no_page")
+        raise UserError("archive.whole_not_allowed") if part == Part.WHOLE else NotFound()
     return Part(part)
 
 

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 from sqlalchemy import select, true
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from office.kit.rights import Policy
 from office.kit.rights.groups import COMMITTEES, OFFICE
 from office.outgoing.operations import STANDING
@@ -75,5 +75,5 @@ def lives_of(
 
 def life_of(connection: Connection, effects: Effects, key: str) -> Life:
     if not (lives := lives_of(connection, effects, [key])):
-        raise UserError("doors.no_page")
+        raise NotFound
     return lives[0]

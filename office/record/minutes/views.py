@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from sqlalchemy import func, select
 from starlette.responses import PlainTextResponse, Response
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.rendering import with_cookies
 from office.kit.changes import change
 from office.kit.download import download
@@ -201,7 +201,7 @@ def _progress(request: PageRequest, session: int) -> str:
 def clip(request: PageRequest) -> Response:
     if sound := _clip(request, visit(request), request.path["speech"]):
         return download(request, sound.file, sound.file.name, inline=True, media_type="audio/mpeg")
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def _clip(request: PageRequest, context: MinutesContext, speech: str) -> Clip | None:

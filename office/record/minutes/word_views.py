@@ -8,7 +8,7 @@ import msgspec
 
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.documents.compare.rules import diff_words
 from office.kit.changes import change
 from office.kit.download import download, make_file
@@ -38,7 +38,7 @@ def as_file(request: PageRequest) -> Response:
     for row in minutes.course.standing:
         if str(row.id) == request.query["paper"] and not row.withheld:
             return send_file(request, getattr(row, kind), f"{name_of(row.subject)}.{kind}")
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def _download_file(request: PageRequest, context: MinutesContext, kind: str) -> Response:

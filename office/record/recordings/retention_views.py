@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.rendering import may_see
 from hub.web.users import known_outlines
 from office.kit.changes import change
@@ -87,7 +87,7 @@ def choose(request: PageRequest) -> Response:
     """Make or end an exception for one meeting."""
     session, choice = parse_id(request.form.get("meeting", "")), request.form.get("choice", "")
     if choice not in CHOICES or session not in retention.read_meetings(request.site.auth.settings):
-        raise UserError("doors.no_page")
+        raise NotFound
     if choice != "keep" and not may_see(request.site, request.user, PERIOD_PATH):
         raise UserError("recordings.administrator_only")
     with change(request.site.office, request.acting_user, request.now) as tx:

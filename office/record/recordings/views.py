@@ -9,7 +9,7 @@ from starlette.responses import JSONResponse, Response
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
 from hub.catalogue import text
-from hub.meeting.base import SECOND, UserError
+from hub.meeting.base import SECOND, NotFound, UserError
 from hub.meeting.kinds import Stage
 from hub.meeting.media.clips import FLOOR, HALF_HEIGHT, Made, Subject, Wanted, waveform
 from hub.web.rendering import with_cookies
@@ -195,7 +195,7 @@ def make(request: PageRequest) -> Response:
     """Ask for the sitting to be cut again, or at once."""
     context = _get_sitting(request)
     if context.sitting.stage is not Stage.CLOSED or not context.shelf.is_there:
-        raise UserError("doors.no_page")
+        raise NotFound
     context.shelf.request_clips()
     return request.redirect(f"{context.path}?asked")
 
@@ -208,7 +208,7 @@ def file(request: PageRequest) -> Response:
     if day := _deleted_on(request, context):
         raise UserError("recordings.deleted", day=format_value(day))
     if lies is None or plan is None:
-        raise UserError("doors.no_page")
+        raise NotFound
     kept = None
     if "download" in request.query:
         kept = _kept_as(plan, name)

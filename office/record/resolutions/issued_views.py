@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.outgoing.operations import State
@@ -23,12 +23,12 @@ def signed(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         row = _get_resolution(connection, request)
     if not row.pdf or row.state != State.ISSUED:
-        raise UserError("doors.no_page")
+        raise NotFound
     return send_file(request, row.pdf, f"{row.notation.replace('/', '-')}.pdf", inline=True)
 
 
 def _get_resolution(connection: Connection, request: PageRequest) -> Row[Any]:
     rows = rows_where(connection, (resolutions.c.id == parse_id(request.path["id"])) & NUMBERED)
     if not rows:
-        raise UserError("doors.no_page")
+        raise NotFound
     return rows[0]

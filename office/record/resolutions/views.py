@@ -9,7 +9,7 @@ import msgspec
 
 from db.engine import write
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.documents.access import findable, reader_of, select_versions
 from office.documents.compare.rules import ClauseDiff, diff_words
 from office.documents.compare.summary import encoded_lines
@@ -156,7 +156,7 @@ def _marked(was: str, now: str) -> tuple[list[tuple[str, bool]], list[tuple[str,
 def preview(request: PageRequest) -> Response:
     resolution, kind = _with_text(visit(request).one(request)), request.query.get("as", "pdf")
     if kind not in MAKERS:
-        raise UserError("doors.no_page")
+        raise NotFound
     result = make_file(MAKERS[kind], build_preview(resolution, request.now))
     return download(
         request, result, f"{full_title(resolution.title)[:100]}.{kind}", inline=kind == "pdf"

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.meeting.kinds import AttendanceKind, Choice
 from hub.meeting.personnel.sheets import MOST_LINES
 from hub.meeting.sitting.attendance import (
@@ -97,7 +97,7 @@ def sheet(key: str, print_request: PrintRequest) -> Printout:
         "programme": _programme,
     }.get(key)
     if maker is None:
-        raise UserError("doors.no_page")
+        raise NotFound
     if key in VOTING_FORMS:
         return marked_form(maker(print_request), print_request)
     return filtered_report(maker, print_request)

@@ -7,7 +7,7 @@ from urllib.parse import urlencode
 
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
-from hub.meeting.base import HALL, UserError
+from hub.meeting.base import HALL, NotFound, UserError
 from hub.meeting.kinds import Form, ItemKind, VoteStage
 from hub.meeting.sitting.attendance import present_delegates, sitting_at_hand, total_delegates
 from hub.meeting.votes.votes import put_by
@@ -112,7 +112,7 @@ def docx(request: PageRequest) -> Response:
     """Hand out one sheet as a Word file, to be completed by hand."""
     printout = _build_printout(request, get_session(request))
     if printout.ballots:
-        raise UserError("doors.no_page")
+        raise NotFound
     return download(request, make_file(official_docx, printout), f"{printout.key}.docx")
 
 

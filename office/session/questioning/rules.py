@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.meeting.questioning.office_holders import ListOfficeHolder, UnlistOfficeHolder
 from hub.meeting.questioning.promises import RewordPromise, WithdrawPromise
 from hub.meeting.questioning.question_groups import AdoptGroups, DropGroup, ProposeGroup
@@ -106,5 +106,5 @@ ACTS: dict[str, Callable[[Form, Ticked], Command]] = {
 def parse_command(action: str, form: Form, ticked: Ticked) -> Command:
     """Return what a form asks for; there is no other act."""
     if action not in ACTS:
-        raise UserError("doors.no_page")
+        raise NotFound
     return ACTS[action](form, ticked)

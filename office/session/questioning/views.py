@@ -9,7 +9,7 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
-from hub.meeting.base import Command, UserError
+from hub.meeting.base import Command, NotFound, UserError
 from hub.meeting.kinds import ItemKind, ItemStage
 from hub.meeting.public_record import public_record
 from hub.meeting.questioning.question_groups import AdoptGroups, ProposeGroup
@@ -57,7 +57,7 @@ def change(request: PageRequest) -> Response:
         _check_against_saved(request, context, command)
         run_commands(request, context, command)
     except UserError as error:
-        if error.reason == "doors.no_page":
+        if isinstance(error, NotFound):
             raise
         return _front(request, context, error, action)
     return request.redirect(f"{context.path}/questioning?saved#{action}")

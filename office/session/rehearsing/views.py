@@ -9,7 +9,7 @@ from starlette.responses import JSONResponse, Response
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
 from hub.catalogue.errors import describe_os_error
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.meeting.kinds import Stage
 from hub.web.links import qr_data_uri
 from hub.web.rehearsal import MAX_TABLETS
@@ -78,7 +78,7 @@ class RehearsalPages:
         """Hand out the page that the last rehearsal wrote."""
         file = folder_of(request.site.auth.settings) / REPORT
         if not file.is_file():
-            raise UserError("doors.no_page")
+            raise NotFound
         name = "bao-cao-dien-tap.pdf" if request.user.language == "vi" else "rehearsal.pdf"
         return download(request, file, name)
 

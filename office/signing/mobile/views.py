@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from db.engine import write
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.meeting.kinds import Mark
 from hub.web.users import known_outlines
 from office.kit.formats import parse_id
@@ -130,5 +130,5 @@ def _own_batch(request: PageRequest, connection: Connection) -> Row[Any]:
     )
     batch = connection.execute(query).first()
     if batch is None:
-        raise UserError("doors.no_page")
+        raise NotFound
     return batch

@@ -6,7 +6,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.documents.access import reader_of
 from office.documents.pipeline.erasure import discard
 from office.kit.acts import run_idempotent, submission_key, undo_action
@@ -42,7 +42,7 @@ def resolution(request: PageRequest) -> Response:
 
     def read(connection: Connection, life: Life | None) -> Form:
         if life and life.subject:
-            raise UserError("doors.no_page")
+            raise NotFound
         stored = _stored(connection, entered, id=life.id) if life else None
         form = EnteredForm(request.user.language, request.form or None, stored)
         form.has_text = bool(stored and stored["file_name"])
@@ -77,7 +77,7 @@ def stage(request: PageRequest) -> Response:
     def read(connection: Connection, life: Life) -> Form:
         marks, name = course_of(connection, life, reader_of(request)), request.path["stage"]
         if name not in open_stages(life, marks):
-            raise UserError("doors.no_page")
+            raise NotFound
         mark = marks.get(Stage(name))
         stored = {"day": mark.day, "paper": mark.paper} if mark else None
         form = StageForm(request.user.language, request.form or None, stored)
@@ -191,7 +191,7 @@ def _apply(tx: Change, request: PageRequest, key: str) -> bool:
             if (found.id, found.recorded) == (id, what == "choose"):
                 _decide(tx, found, what, request.form.get("target", ""))
     else:
-        raise UserError("doors.no_page")
+        raise NotFound
     return True
 
 

@@ -6,7 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from office.kit.download import download, make_file
 from office.kit.files.content import read_stored_file
 from office.kit.search.sources import joined
@@ -36,7 +36,7 @@ BLANK = "……"
 def as_download(request: PageRequest, row: Row[Any], *kinds: str) -> Response:
     kind, _, ending = request.path["file"].partition(".")
     if kind not in kinds or ending not in MAKERS:
-        raise UserError("doors.no_page")
+        raise NotFound
     paper = (programme if kind == PROGRAMME else record)(request.site, row)
     name = f"{kind}-khao-sat-{row.day:%d-%m-%Y}.{ending}"
     return download(request, make_file(MAKERS[ending], paper), name)

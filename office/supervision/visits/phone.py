@@ -11,7 +11,7 @@ from starlette.responses import Response
 
 from db.engine import write
 from hub.auth import accounts
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.typed_text import within
 from hub.web.users import csrf_token
 from office.kit.acts import submission_key
@@ -135,7 +135,7 @@ def photo(request: PageRequest) -> Response:
         ):
             digest = entry.small if "small" in request.query else entry.photo
             return send_file(request, digest, f"anh-{row.day:%d-%m-%Y}-{entry.id}.jpg", inline=True)
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def document(request: PageRequest) -> Response:

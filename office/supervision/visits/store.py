@@ -8,7 +8,7 @@ from sqlalchemy import func, select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.meeting.people import Role
 from office.kit.formats import parse_id
 from office.kit.rights import actor_of
@@ -50,7 +50,7 @@ def keeps(connection: Connection, request: PageRequest, supervision: int) -> boo
 def get_managed_visit(connection: Connection, request: PageRequest) -> Row[Any]:
     row = get_visit(connection, request)
     if not keeps(connection, request, row.supervision):
-        raise UserError("doors.no_page")
+        raise NotFound
     return row
 
 
@@ -80,7 +80,7 @@ def writes(connection: Connection, request: PageRequest, row: Row[Any]) -> bool:
 def get_writable_visit(connection: Connection, request: PageRequest) -> Row[Any]:
     row = get_visit(connection, request)
     if not writes(connection, request, row):
-        raise UserError("doors.no_page")
+        raise NotFound
     return row
 
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec.structs import replace
 from sqlalchemy import true
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undo_action
 from office.kit.changes import change
 from office.kit.files.attachments import Attachments
@@ -150,7 +150,7 @@ def _omit(tx: Change, request: PageRequest) -> int:
     )
     store.require_open(row)
     if not notes.of_visit(tx.connection, row.id, id=id):
-        raise UserError("doors.no_page")
+        raise NotFound
     tx.update(entries, id, omitted="omit" in request.form)
     return id
 

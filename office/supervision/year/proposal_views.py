@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from hub.auth import accounts
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.acts import run_idempotent
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.formats import parse_id
@@ -64,7 +64,7 @@ def edit(request: PageRequest) -> Response:
         row = get_proposal(programme, request.path["id"]) if "id" in request.path else None
         allowed = may_correct(request, programme, row) if row else may_propose(request, programme)
         if not allowed or (row and row["action"] != Action.ADD):
-            raise UserError("doors.no_page")
+            raise NotFound
         return programme, row
 
     def build_form(connection: Connection) -> ProposalForm:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.acts import run_idempotent
 from office.kit.confirm import read_reason
 from office.kit.formats import parse_id
@@ -90,7 +90,7 @@ def decide(request: PageRequest) -> Response:
         row, wanted = get_proposal(programme, request.path["id"]), request.form.get("state")
         keeps = programme.kept_by(actor_of(request))
         if not (keeps or (wanted == State.WITHDRAWN and row["owner"] == request.session.person)):
-            raise UserError("doors.no_page")
+            raise NotFound
         if wanted == State.ACCEPTED and row["state"] in (State.PROPOSED, State.DECLINED):
             operations.accept(tx, programme, row)
         elif wanted == State.DECLINED and may_correct(request, programme, row):
@@ -104,7 +104,7 @@ def decide(request: PageRequest) -> Response:
     try:
         return request.redirect(str(run_idempotent(request, work)))
     except UserError as error:
-        if error.reason == "doors.no_page":
+        if isinstance(error, NotFound):
             raise
         return page(request, error)
 

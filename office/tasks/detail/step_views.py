@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
 from office.kit.acts.tables import action_batches
 from office.kit.notices.tables import notice
@@ -91,7 +91,7 @@ def undo(request: PageRequest) -> Response:
         if taken[0] != "hand_over" and not decides(
             tx.connection, actor_of(request), task, request.today
         ):
-            raise UserError("doors.no_page")
+            raise NotFound
         # A later request or report may rest on the decision without touching its rows.
         if any(revision.change > taken[1] for revision in revisions_of(tx.connection, task["id"])):
             raise UserError("data.changed_since")
@@ -112,7 +112,7 @@ def _unsay(tx: Change, task: int, at: int) -> None:
 
 def _step(request: PageRequest) -> Step:
     if request.path["step"] not in STEPS:
-        raise UserError("doors.no_page")
+        raise NotFound
     return STEPS[request.path["step"]]
 
 

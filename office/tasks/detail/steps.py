@@ -10,7 +10,7 @@ from sqlalchemy import select
 from hub.auth import accounts
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.formats import format_number, parse_id
 from office.kit.forms import Form
 from office.kit.holdings.departure import departure_of
@@ -86,7 +86,7 @@ def matter_of(connection: Connection, request: PageRequest, step: Step) -> Matte
         return Matter(task, task)
     of = store.read(connection, parse_id(request.query.get("of", "")), step.about)
     if of["task"] != task["id"] or of["state"] == "draft":
-        raise UserError("doors.no_page")
+        raise NotFound
     if of["state"] == ExtensionState.REFERRED and not may(actor_of(request), DECIDE_REFERRED, task):
         raise UserError("detail.referred_already")
     return Matter(task, of)

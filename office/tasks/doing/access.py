@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from hub.web.requests import PageRequest
 from office.assignments.links import link_holder
 from office.kit.formats import parse_id
@@ -91,7 +91,7 @@ def _signed_in(request: PageRequest, connection: Connection, task: RowMapping) -
     if hold := hold_of(connection, task, leads, lambda helper: helper["unit"] in units):
         home = f"{OWN if by_pin else WORK}/{task['id']}"
         return Doer(ask=request, by=request.acting_user, hold=hold, home=home)
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def _on_paper(request: PageRequest, connection: Connection, task: RowMapping) -> Doer:
@@ -108,7 +108,7 @@ def _on_paper(request: PageRequest, connection: Connection, task: RowMapping) ->
             home=f"{PATH}/{task['id']}",
             on_paper=True,
         )
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def _hold_by_name(connection: Connection, task: RowMapping, name: str) -> Hold | None:

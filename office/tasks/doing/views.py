@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.changes import change, revisions
 from office.kit.files.content import send_file
 from office.kit.files.evidence import IMAGE_TYPES, send_attachment
@@ -57,7 +57,7 @@ def asking_paper(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         hold = get_reports(request, connection).who.hold
         if hold.lost or hold.task["status"] == Status.WITHDRAWN:
-            raise UserError("doors.no_page")
+            raise NotFound
         issued = select(outgoing).filter_by(id=hold.task["paper"], state=State.ISSUED)
         query = issued.where(outgoing.c.pdf.is_not(None), *not_withheld())
         paper = or_404(connection.execute(query).first())

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.changes import change
 from office.kit.rendering import render
 from office.tasks.doing.views import get_reports
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 def _lead(request: PageRequest, connection: Connection) -> tuple[Doer, Ladder]:
     who = get_reports(request, connection).who
     if not who.hold.leads or who.hold.lost:
-        raise UserError("doors.no_page")
+        raise NotFound
     return who, as_lead_sees(connection, who.hold.task, request.today)
 
 

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.acts import run_idempotent
 from office.kit.changes import change
 from office.kit.download import make_file
@@ -89,7 +89,7 @@ def get_step(request: PageRequest, ladder: Ladder) -> Row[Any]:
     for row in (*ladder.taken, *ladder.dropped):
         if row.paper and row.id == parse_id(request.path["step"]):
             return row
-    raise UserError("doors.no_page")
+    raise NotFound
 
 
 def paper(request: PageRequest, error: UserError | None = None) -> Response:
@@ -126,13 +126,13 @@ def file(request: PageRequest) -> Response:
         ladder = get_ladder(connection, request)
     step = get_step(request, ladder)
     if step.state != State.ISSUED and not may(actor_of(request), GIVE, ladder.task):
-        raise UserError("doors.no_page")
+        raise NotFound
     return send_paper(request, ladder, step, request.path["format"])
 
 
 def send_paper(request: PageRequest, ladder: Ladder, step: Row[Any], format: str) -> Response:
     if not (digest := {"pdf": step.pdf, "docx": step.docx}.get(format)):
-        raise UserError("doors.no_page")
+        raise NotFound
     name = f"{say(f'escalation.rung_{step.rung}')} {ladder.task['code']}"
     return send_file(request, digest, f"{name}.{format}")
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.deadlines.calculator import Deadlines, describe_deadline
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undo_action
 from office.kit.formats import parse_id
@@ -40,7 +40,7 @@ def get_ladder(connection: Connection, request: PageRequest) -> Ladder:
 
 def get_rung(request: PageRequest) -> Rung:
     if request.path["rung"] not in RUNGS:
-        raise UserError("doors.no_page")
+        raise NotFound
     return Rung(request.path["rung"])
 
 
@@ -80,7 +80,7 @@ def _act(tx: Change, request: PageRequest, ladder: Ladder) -> int:
     if name not in ("accept", "refuse"):
         require(actor_of(request), GIVE, ladder.task)
     elif not decides(tx.connection, actor_of(request), ladder.task, request.today):
-        raise UserError("doors.no_page")
+        raise NotFound
     if name in ("accept", "refuse"):
         form = VerdictForm(request.user.language, request.form)
         if not form.accepted():

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.acts import run_idempotent
 from office.kit.formats import parse_id
 from office.kit.rendering import render
@@ -42,7 +42,7 @@ def page(request: PageRequest) -> Response:
 def _form(connection: Connection, request: PageRequest, id: int) -> InstructionForm:
     row = connection.execute(select(instructions).filter_by(id=id)).mappings().first()
     if id and row is None:
-        raise UserError("doors.no_page")
+        raise NotFound
     if connection.scalar(select(tasks.c.id).filter_by(subject=f"instruction:{id}").where(COUNTED)):
         raise UserError("giving.instruction_given")
     begun = None if request.form else {"day": request.today}

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec.structs import replace
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from hub.meeting.rules.thresholds import percent as hundredths
 from office.kit.download import download, make_file
 from office.kit.formats import format_number
@@ -39,7 +39,7 @@ SUMMARY_WIDTHS = (50, 18, 18, 22, 22, 28)
 def as_file(request: PageRequest) -> Response:
     kind, language = request.query.get("kind", "pdf"), request.user.language
     if kind not in ("pdf", "xlsx"):
-        raise UserError("doors.no_page")
+        raise NotFound
     with request.site.office.connect() as connection:
         figures = figures_of(connection, request)
         totals = {measure: figures.total(measure) for measure in MEASURES}

@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undo_action
 from office.kit.formats import parse_id
 from office.kit.forms import DateField, Field, Form, Invalid, NumberField, TextField
@@ -117,7 +117,7 @@ def enter(request: PageRequest) -> Response:
     """Add a line by hand, or remove one."""
     measure, period = _measure(request), _period(request)
     if measure not in ENTERED:
-        raise UserError("doors.no_page")
+        raise NotFound
     form = EntryForm(request.user.language, request.form or None)
     form.today = request.today
     if "drop" in request.form:
@@ -132,7 +132,7 @@ def enter(request: PageRequest) -> Response:
 
 def _drop(measure: str, id: int, tx: Change) -> bool:
     if not tx.connection.scalar(select(entries.c.id).filter_by(id=id, measure=measure)):
-        raise UserError("doors.no_page")
+        raise NotFound
     tx.delete(entries, id)
     return True
 
@@ -153,5 +153,5 @@ def _period(request: PageRequest) -> Period:
 
 def _measure(request: PageRequest) -> str:
     if request.path["measure"] not in MEASURES:
-        raise UserError("doors.no_page")
+        raise NotFound
     return request.path["measure"]

@@ -9,7 +9,7 @@ from sqlalchemy import Select, func, select
 
 from hub.auth import accounts
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.meeting.base import NotFound, UserError
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undoable_changes
 from office.kit.council.cached_sql import cached_sql
 from office.kit.forms import DateField, Field, Invalid
@@ -150,7 +150,7 @@ def _undo(tx: Change, action: str) -> None:
         raise UserError("data.undone")
     done = tx.undo(result[0])
     if done[-1].table != absences.name:
-        raise UserError("doors.no_page")
+        raise NotFound
     for row in (
         revision.after or revision.before or {}
         for revision in done

@@ -13,7 +13,7 @@ from hub.app.operations import change_session, create_session
 from hub.auth.service import Door
 from hub.batch import Checkpoint
 from hub.clock import localtime
-from hub.meeting.base import HUB_ACTOR, CommandContext, UserError
+from hub.meeting.base import HUB_ACTOR, CommandContext, NotFound
 from hub.meeting.kinds import Convener, ItemKind
 from hub.meeting.sitting.outline import outline_of
 from hub.meeting.sitting.schedule import Schedule
@@ -55,7 +55,7 @@ class StoredSessions(NoSessions):
 
     def meeting(self, number, patience=0.0):
         if number not in self.outlines():
-            raise UserError("doors.no_page")
+            raise NotFound
         return self.stored[number]
 
     def ask(self, number, context, commands):
