@@ -105,7 +105,7 @@ class Annex(Struct, frozen=True):
 class Official(Struct, frozen=True, kw_only=True):
     """One paper. Number and date stay blank until the seal's signatures fill them in at issue."""
 
-    kind: str  # "BIÊN BẢN"
+    kind: str  # "BIÊN BẢN"; a letter has none, and its title stands below the number
     title: str
     council: str
     blocks: tuple[Block, ...]

@@ -2,28 +2,35 @@
 
 import re
 from collections.abc import Iterable
-from itertools import groupby
+from itertools import groupby, pairwise
 
 from office.kit.tables.words import normalize_text, split_marker
+from office.official.addressees import SALUTATION, join_addressees
 from office.official.document import Block, Paragraph, Style, Table
 
 CELLS = " | "
 _PART = re.compile(r"[IVX]{1,5}[.)]\s")
+_ARTICLE = re.compile(r"Điều \d+[a-zđ]?\.(?=\s)")
+_CLAUSE = re.compile(r"\d{1,2}\.\s")
+_ENACTS = ("QUYẾT NGHỊ:", "QUYẾT ĐỊNH:")
+_GROUNDS = ("Căn cứ ", "Xét ", "Theo đề nghị ", "Thực hiện ")
 _ASKING = re.compile(r"((cac|mot so|de xuat( va)?) )?(kien nghi|yeu cau|de nghi)\b")
 LONGEST_HEADING = 120
 
 
 def blocks_of(words: str) -> tuple[Block, ...]:
-    """Neighbouring lines with `|` between their cells are a table."""
+    """Return the paragraphs of a text. Neighbouring lines with `|` between cells are a table."""
     blocks: list[Block] = []
-    for has_cells, run in groupby(filter(None, words.splitlines()), lambda value: "|" in value):
-        lines = list(run)
-        if has_cells and lines[1:]:
-            heads, *rows = (tuple(map(str.strip, line.split("|"))) for line in lines)
+    lines = list(filter(None, words.splitlines()))
+    preamble = lines[: next((at for at, line in enumerate(lines) if line in _ENACTS), 0)]
+    for has_cells, group in groupby(pairwise([*lines, ""]), lambda pair: "|" in pair[0]):
+        run = list(group)
+        if has_cells and run[1:]:
+            heads, *rows = (tuple(map(str.strip, line.split("|"))) for line, _ in run)
             blocks.append(Table(heads, tuple(rows)))
         else:
-            blocks += (Paragraph(line, _style(line)) for line in lines)
-    return tuple(blocks)
+            blocks += (_paragraph(line, following, preamble) for line, following in run)
+    return tuple(join_addressees(blocks))
 
 
 def words_of(blocks: Iterable[Block]) -> str:
@@ -42,16 +49,34 @@ def demands_in(words: str) -> str:
     """Return the parts of a conclusion that recommend or demand; all, if none is so named."""
     results, asking = [], False
     for line in filter(None, words.splitlines()):
-        if _style(line) is Style.PART:
+        if _is_part(line):
             asking = bool(_ASKING.match(normalize_text(split_marker(line)[1])))
         elif asking:
             results.append(line)
     return "\n".join(results) or words
 
 
-def _style(line: str) -> Style:
-    if line == "QUYẾT NGHỊ:" or line.startswith("Kính gửi:"):
-        return Style.CENTRED
-    if len(line) <= LONGEST_HEADING and (_PART.match(line) or line.isupper()):
-        return Style.PART
-    return Style.BASIS if line.startswith("Căn cứ ") else Style.BODY
+def _paragraph(line: str, following: str, preamble: list[str]) -> Paragraph:
+    if line in _ENACTS or line.startswith(SALUTATION):
+        return Paragraph(line, Style.CENTRED)
+    if _is_part(line):
+        return Paragraph(line, Style.PART)
+    if _is_title(line, following):
+        return Paragraph(line, Style.HEADING)
+    if article := _ARTICLE.match(line):
+        return Paragraph(line, bold=(article[0],))
+    is_ground = line.startswith(_GROUNDS if line in preamble else _GROUNDS[0])
+    return Paragraph(line, Style.BASIS if is_ground and not line.endswith(":") else Style.BODY)
+
+
+def _is_part(line: str) -> bool:
+    is_short = len(line) <= LONGEST_HEADING and line not in _ENACTS
+    return is_short and (bool(_PART.match(line)) or line.isupper())
+
+
+def _is_title(line: str, following: str) -> bool:
+    """Whether a line is the title of an article or a clause: no sentence, and with text below."""
+    mark = _ARTICLE if _ARTICLE.match(line) else _CLAUSE
+    if not mark.match(line) or len(line) > LONGEST_HEADING or line[-1] in ".,;:?!":
+        return False
+    return bool(following) and not (mark.match(following) or _is_part(following))

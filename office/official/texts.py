@@ -10,14 +10,19 @@ from typing import TYPE_CHECKING
 from hub.catalogue import text
 from office.kit.council.profile import current_profile
 from office.kit.text import capfirst
+from office.official.document import Paragraph
 
 if TYPE_CHECKING:
-    from office.official.document import Official, Table
+    from collections.abc import Iterable
+
+    from office.official.document import Annex, Official, Table
 
 _COUNCIL = re.compile(r"(hội đồng nhân dân|hđnd|đoàn đại biểu quốc hội) (.+)", re.IGNORECASE)
 _LEVEL = re.compile(
     r"(tỉnh|thành phố|tp\.?|thị xã|thị trấn|xã|phường|đặc khu|huyện|quận) (.+)", re.I
 )
+_ABOUT = re.compile(r"^(v/v|về việc|về)[:.]? ", re.IGNORECASE)
+_ANNEXED = re.compile(r"(^|\()(ban hành )?kèm theo ")
 _ROMAN = ("", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX")
 
 
@@ -81,17 +86,44 @@ def blank_day(language: str) -> str:
     return text(language, "official.day", day="…", month="…", year="……")
 
 
-def recipients(official: Official) -> list[str]:
-    """Return the lines under `Nơi nhận`: each ends with a semicolon, the last with a full stop."""
-    names = [name for recipient in official.recipients if (name := recipient.strip("-–;. \n"))]
-    return [f"- {name}{'.' if at == len(names) else ';'}" for at, name in enumerate(names, 1)]
+def letter_subject(official: Official) -> str:
+    """Return the line below a letter's number, `V/v …`. Other papers have a title instead."""
+    if official.kind or not official.numbered:
+        return ""
+    subject = _ABOUT.sub("", official.title)
+    is_sentence = subject == official.title and not subject[:2].isupper()
+    return f"V/v {subject[:1].lower() + subject[1:] if is_sentence else subject}"
+
+
+def rule_length(lines: Iterable[str], room: float) -> float:
+    """Return the millimetres of the rule below a name or title: about 2/5 of its longest line."""
+    widths = (len(line) * (2.8 if line.isupper() else 2.2) for line in lines)
+    return 0.4 * min(room, max(widths))
+
+
+def roman(number: int) -> str:
+    return "X" * (number // 10) + _ROMAN[number % 10] if number < 40 else str(number)
 
 
 def annex_label(official: Official, number: int) -> str:
     """Return `Phụ lục II`; a single annex has no number."""
     word = text(official.language, "official.annex")
-    roman = "X" * (number // 10) + _ROMAN[number % 10] if number < 40 else number
-    return f"{word} {roman}" if len(official.annexes) > 1 else word
+    return f"{word} {roman(number)}" if len(official.annexes) > 1 else word
+
+
+def annex_reference(official: Official, annex: Annex) -> str:
+    """Return the line that names an annex's paper, unless the annex has one of its own."""
+    own = (block.text.lower() for block in annex.blocks[:3] if isinstance(block, Paragraph))
+    if not official.numbered or any(_ANNEXED.search(line) for line in (annex.title.lower(), *own)):
+        return ""
+    return text(
+        official.language,
+        "official.annex_to",
+        kind=official.kind.capitalize() or text(official.language, "official.letter"),
+        number=official.number or blank_number(official),
+        day=dateline(official)[1] or blank_day(official.language),
+        issuer=official.council.rpartition("\n")[2],
+    )
 
 
 def pieces(words: str, phrases: tuple[str, ...]) -> list[tuple[str, bool]]:
@@ -115,8 +147,14 @@ def shares(table: Table) -> list[float]:
     widths = list(table.widths)
     if len(widths) != count or min(widths, default=0) <= 0:
         columns = zip(*(pad_row(row, count) for row in (table.heads, *table.rows)), strict=True)
-        widths = [(3 + min(60, max(map(len, column)))) ** 0.7 for column in columns]
+        widths = list(map(_width, columns))
     return [width / sum(widths) for width in widths]
+
+
+def _width(column: tuple[str, ...]) -> float:
+    """Weigh a column by its longest text, and by its longest word so that dates stay whole."""
+    word = max((len(word) for cell in column for word in cell.split()), default=0)
+    return float(max((3 + min(60, max(map(len, column)))) ** 0.7, 1.3 * min(word, 12)))
 
 
 def pad_row(row: tuple[str, ...], count: int) -> tuple[str, ...]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from itertools import accumulate, zip_longest
 from typing import TYPE_CHECKING, NamedTuple
 
+from office.official.addressees import SALUTATION, addressees_in, list_lines
 from office.official.document import EMPTY, TICKED, Paragraph, Style, Table
 from office.official.inline_styles import PlacedCell, cells_of, display_block, runs_of
 from office.official.pdf.line_breaks import Frame
@@ -32,6 +33,7 @@ GAP = 6 * POINT
 PADDING = 1.2
 WHOLE_ROW = 12  # lines; a longer row may go on overleaf
 TICK_BOX = 4.0
+SALUTATION_INDENT = 25.0
 
 
 class Layout(NamedTuple):
@@ -76,11 +78,26 @@ def tick_box(left: float, side: float, *, ticked: bool = False) -> Strip:
 
 
 def _paragraph(setter: Setter, paragraph: Paragraph, layout: Layout) -> list[Strip]:
+    if names := addressees_in(paragraph):
+        return _salutation(setter, paragraph.text, names, Face(layout.text_size))
     bold = paragraph.style not in (Style.BODY, Style.BASIS)
     face = Face(layout.text_size, bold, italic=paragraph.style is Style.BASIS)
     frame = Frame() if paragraph.style is Style.CENTRED else layout.frame
     lines = setter.lines(runs_of(paragraph), face, frame)
     return keep_together(lines) if bold else lines
+
+
+def _salutation(setter: Setter, words: str, names: list[str], face: Face) -> list[Strip]:
+    """Set one addressee in the middle of a line, and several as a list below the colon."""
+    if len(names) == 1:
+        lines = setter.lines(words, face, Frame())
+    else:
+        colon = SALUTATION_INDENT + setter.width(SALUTATION, face)
+        lines = setter.lines(SALUTATION, face, Frame(SALUTATION_INDENT, align="left"))
+        lines += setter.lines(
+            "\n".join(list_lines(names)), face, Frame(colon, WIDTH - colon, "left")
+        )
+    return keep_together([Strip(GAP), *lines, Strip(GAP)])
 
 
 def _picture(picture: Picture) -> Strip:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from office.official import texts
+from office.official.addressees import recipient_lines
 from office.official.document import DATE_FIELD, NUMBER_FIELD, SEAL_FIELD, Printout, Signer
 from office.official.pdf.body import GAP, PRINTOUT, STANDARD, body
 from office.official.pdf.line_breaks import Frame
@@ -37,7 +38,9 @@ BESIDE = 20  # lines of recipients that stay with the signatures
 
 
 def strips_of(setter: Setter, official: Official) -> list[Strip]:
-    strips = [_letterhead(setter, official), *_title(setter, official.kind.upper(), official.title)]
+    strips = [_letterhead(setter, official)]
+    if not texts.letter_subject(official):
+        strips += _title(setter, official.kind.upper(), official.title)
     layout = PRINTOUT if isinstance(official, Printout) else STANDARD
     strips += body(setter, official.blocks, layout)
     keep_together(strips[-CARRIED:])  # a page of nothing but signatures could be put under any text
@@ -46,25 +49,30 @@ def strips_of(setter: Setter, official: Official) -> list[Strip]:
         strips[-1].keep = True
         strips += add_gap(setter.lines(official.footnote, NOTE, Frame(align="left")), GAP)
     for number, annex in enumerate(official.annexes, 1):
-        title = _title(setter, texts.annex_label(official, number), annex.title.upper())
+        label, reference = (
+            texts.annex_label(official, number),
+            texts.annex_reference(official, annex),
+        )
+        title = _title(setter, label, annex.title.upper(), reference)
         title[0].new_page = True
         strips += [*title, *body(setter, annex.blocks, layout)]
     return strips
 
 
 def _rule(frame: Frame, length: float) -> Strip:
-    return Strip(3.5, rules=[Box(frame.left + (frame.width - length) / 2, 0.9, length, 0)])
+    return Strip(3.5, rules=[Box(frame.left + (frame.width - length) / 2, 1.2, length, 0)])
 
 
 def _letterhead(setter: Setter, official: Official) -> Strip:
     language = official.language
     motto = text(language, "office.paper_motto")
-    left = setter.lines("\n".join(texts.issuer(official.council)), STRONG, ISSUER)
+    issuer = texts.issuer(official.council)
+    left = setter.lines("\n".join(issuer), Face(12, bold=True), ISSUER)
     if superior := texts.superior(official.council):
         left = [*setter.lines(superior, Face(12), ISSUER), *left]
     right = setter.lines(text(language, "office.paper_country"), Face(12, bold=True), STATE)
     right += [*setter.lines(motto, STRONG, STATE), _rule(STATE, setter.width(motto, STRONG))]
-    names = beside([*left, _rule(ISSUER, 22)], right)
+    names = beside([*left, _rule(ISSUER, texts.rule_length(issuer, ISSUER.width))], right)
     if isinstance(official, Printout):
         reference = setter.lines(official.reference, Face(12), ISSUER)
         dateline = setter.lines(official.dateline, Face(13, italic=True), STATE)
@@ -78,6 +86,8 @@ def _letterhead(setter: Setter, official: Official) -> Strip:
     no_day = Blank(texts.blank_day(language), Face(13, italic=True))
     numbered = _blank(setter, number, no_number, ISSUER, NUMBER_FIELD)
     dated = _blank(setter, (place, day, longest), no_day, STATE, DATE_FIELD)
+    if subject := texts.letter_subject(official):
+        numbered += add_gap(_balanced(setter, subject, Face(12), ISSUER), GAP)
     return beside([names, beside(numbered, dated)])
 
 
@@ -103,10 +113,21 @@ def _blank(
     return lines
 
 
-def _title(setter: Setter, kind: str, title: str) -> list[Strip]:
-    lines = setter.lines(f"{kind}\n{title}", TITLE, Frame())
-    lines[0].gap = 3 * GAP
-    return keep_together([*lines, _rule(Frame(), 45)])
+def _title(setter: Setter, kind: str, title: str, reference: str = "") -> list[Strip]:
+    lines = add_gap(_balanced(setter, f"{kind}\n{title}", TITLE, Frame()), 3 * GAP)
+    lines += _balanced(setter, reference, Face(13, italic=True), Frame()) if reference else []
+    return keep_together([*lines, _rule(Frame(), texts.rule_length([title or kind], WIDTH))])
+
+
+def _balanced(setter: Setter, words: str, face: Face, frame: Frame) -> list[Strip]:
+    """Return centred lines of about one length, so that no word stands alone on the last."""
+    lines = setter.lines(words, face, frame)
+    for inset in range(2, int(frame.width / 4), 2):
+        narrower = setter.lines(words, face, Frame(frame.left + inset, frame.width - 2 * inset))
+        if len(narrower) > len(lines):
+            break
+        lines = narrower
+    return lines
 
 
 def _signatures(setter: Setter, official: Official) -> list[Strip]:
@@ -142,7 +163,7 @@ def _with_recipients(signed: list[Strip], lines: list[Strip], signers: int) -> l
 
 
 def _recipients(setter: Setter, official: Official) -> list[Strip]:
-    frame, names = Frame(0, 76, "left"), texts.recipients(official)
+    frame, names = Frame(0, 76, "left"), recipient_lines(official)
     label = text(official.language, "official.recipients")
     lines = setter.lines(label, Face(12, bold=True, italic=True), frame) if names else []
     return lines + [line for name in names for line in setter.lines(name, Face(11), frame)]

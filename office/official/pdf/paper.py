@@ -44,9 +44,12 @@ def as_pdf(official: Official, shorter: Iterable[Official] = ()) -> bytes:
     for edition in chain([official], shorter):
         if len(pages := paginate(strips_of(setter, edition))) == 1:
             break
-    for number, strips in enumerate(pages, 1):
-        if number > 1:
+    number = 0
+    for strips in pages:
+        if number:
             paper.add_page()
+        number = 1 if strips[0][1].new_page else number + 1  # each annex counts its own pages
+        if number > 1:
             paper.draw(setter.lines(str(number), Face(13), Frame())[0], TOP / 2)
         for y, strip in strips:
             paper.draw(strip, TOP + y)

@@ -44,7 +44,11 @@ def body_of(results: list[ParsedBlock], *, own_annexes: bool = False) -> list[Pa
         return list(_unsigned(_untitled(filled)))
     # In our own file, whatever was typed outside the form's own parts is body.
     annex, titles = styles.ANNEX.name.lower(), {styles.KIND.name.lower(), styles.TITLE.name.lower()}
-    form = _OURS | _AFTER | {styles.STATE.name.lower()}
+    form = (
+        _OURS
+        | _AFTER
+        | {look.name.lower() for look in (styles.STATE, styles.SUBJECT, styles.ANNEX_TO)}
+    )
     own = takewhile(lambda parsed_block: own_annexes or annex not in parsed_block.styles, filled)
     body = [parsed_block for parsed_block in own if not parsed_block.styles & form]
     return list(dropwhile(lambda parsed_block: parsed_block.styles & titles, body))
@@ -80,7 +84,8 @@ def _untitled(results: list[ParsedBlock]) -> list[ParsedBlock]:
         ):
             start = place + 1 + len(list(takewhile(_is_title, results[place + 1 :])))
             break
-        if any(_MOTTO.search(normalize_text(line)) and len(line) < 100 for line in lines):
+        has_motto = any(_MOTTO.search(normalize_text(line)) and len(line) < 100 for line in lines)
+        if has_motto or lines[0].lower().startswith("v/v"):
             start = place + 1
         elif isinstance(parsed_block.block, Paragraph) and lines[-1].endswith((";", ".")):
             break  # a sentence: the body has begun

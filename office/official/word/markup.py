@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from office.official.word.styles import Look
 
 LINE = 165.0  # millimetres
-KEEP, NEW_PAGE, CENTRE = "<w:keepNext/>", "<w:pageBreakBefore/>", '<w:jc w:val="center"/>'
+KEEP, CENTRE = "<w:keepNext/>", '<w:jc w:val="center"/>'
 _LOOKS = {"b": "<w:b/>", "i": "<w:i/>", "u": '<w:u w:val="single"/>'}
 _TEXT = '<w:t xml:space="preserve">'
 

@@ -21,6 +21,7 @@ from office.kit.tables.formats.package import Package
 from office.kit.tables.limits import FILE_LIMIT, MB
 from office.kit.tables.problems import Unreadable
 from office.kit.word_text import gaps
+from office.official.addressees import join_addressees
 from office.official.document import Paragraph, Picture, Style, Table
 from office.official.pictures import opaque
 from office.official.word import keys
@@ -110,12 +111,13 @@ class Reader:
             for parsed_block in body
         ]
         results = keys.keys_of(texts, [parsed_block.marks for parsed_block in body], self._keys)
-        return [
+        keyed = [
             replace(parsed_block.block, key=key)
             if isinstance(parsed_block.block, Paragraph)
             else parsed_block.block
             for parsed_block, key in zip(body, results, strict=True)
         ]
+        return join_addressees(keyed)
 
     def elements_of_body(self) -> Iterator[Element]:
         """Yield paragraphs and tables up to our annexes."""

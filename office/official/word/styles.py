@@ -36,6 +36,11 @@ TITLE = Look("Subtitle", bold=True, keep=True)
 RULE = Look("Duong ke", size=2, keep=True)
 STATE = Look("Quoc hieu", size=12, bold=True)
 STRONG = Look("The thuc", size=13, bold=True)
+SUPERIOR = Look("Co quan chu quan", size=12)
+ISSUER = Look("Co quan ban hanh", size=12, bold=True)
+SUBJECT = Look("Trich yeu cong van", size=12, before=6)
+SALUTATION = Look("Kinh gui", before=12, keep=True)
+ADDRESSEE = Look("Noi gui", align="left")
 NUMBER = Look("So ky hieu", size=13, before=6)
 DATELINE = Look("Dia danh", size=13, italic=True, before=6)
 CAPACITY = Look("Chuc vu", size=13, bold=True, before=12)
@@ -43,6 +48,7 @@ NAME = Look("Nguoi ky", bold=True, before=90)
 SENT_TO = Look("Noi nhan", size=12, bold=True, italic=True, align="left", before=12)
 RECIPIENT = Look("Ten noi nhan", size=11, align="left")
 ANNEX = Look("Phu luc kem theo", bold=True, keep=True, level=0)
+ANNEX_TO = Look("Kem theo van ban", size=13, italic=True, keep=True)
 CELL = Look("O bang", size=12, align="left", before=1)
 HEAD = Look("Dau bang", size=12, bold=True, before=1, keep=True)
 PICTURE = Look("Hinh", before=6)
@@ -51,5 +57,18 @@ NOTE = Look("Ghi chu", size=11, italic=True)
 ALL = (
     *LOOKS.values(),
     *(KIND, TITLE, RULE, STATE, STRONG, NUMBER, DATELINE, CAPACITY, NAME, SENT_TO, RECIPIENT),
-    *(ANNEX, CELL, HEAD, PICTURE, MARK, NOTE),
+    *(
+        SUPERIOR,
+        ISSUER,
+        SUBJECT,
+        SALUTATION,
+        ADDRESSEE,
+        ANNEX,
+        ANNEX_TO,
+        CELL,
+        HEAD,
+        PICTURE,
+        MARK,
+        NOTE,
+    ),
 )

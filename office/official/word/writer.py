@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+from copy import deepcopy
 from typing import TYPE_CHECKING, Any
 
 from docx.opc.constants import CONTENT_TYPE, RELATIONSHIP_TYPE
@@ -15,6 +16,7 @@ from docx.shared import Mm
 from hub.catalogue import text
 from office.kit.fonts import clean_for_print
 from office.official import texts
+from office.official.addressees import SALUTATION, addressees_in, list_lines, recipient_lines
 from office.official.document import Paragraph, Printout, Table
 from office.official.inline_styles import PlacedCell, cells_of, display_block, runs_of
 from office.official.pictures import fit_size
@@ -43,17 +45,27 @@ def as_docx(official: Official) -> bytes:
     file = empty_file(title, official.council, official.language, official.made_at)
     _set_styles(file, official)
     keyed: list[Paragraph] = []
-    parts = [_letterhead(official), _title(styles.KIND, official.kind.upper(), official.title)]
+    parts = [_letterhead(official)]
+    if not texts.letter_subject(official):
+        parts.append(_title(styles.KIND, official.kind.upper(), official.title))
     parts += [*_body(file, official.blocks, keyed), _signatures(official)]
     if isinstance(official, Printout) and official.footnote:
         parts.append(line(styles.NOTE, official.footnote, '<w:jc w:val="left"/>'))
     for number, annex in enumerate(official.annexes, 1):
-        label = texts.annex_label(official, number)
-        parts.append(_title(styles.ANNEX, label, annex.title.upper(), xml.NEW_PAGE))
+        label, reference = (
+            texts.annex_label(official, number),
+            texts.annex_reference(official, annex),
+        )
+        parts.append(xml.paragraph(styles.RULE, "", "<w:sectPr/>"))
+        parts.append(_title(styles.ANNEX, label, annex.title.upper(), reference))
         parts += _body(file, annex.blocks, None)
     end = file.element.body.sectPr
     for element in _parsed("".join(parts) + xml.paragraph(styles.RULE, "")):
         end.addprevious(element)
+    # Each annex is a section, which counts its own pages.
+    end.insert_element_before(*_parsed('<w:pgNumType w:start="1"/>'), "w:cols", "w:titlePg")
+    for section in file.element.xpath("//w:pPr/w:sectPr"):
+        section.getparent().replace(section, deepcopy(end))
     for number, picture in enumerate(file.element.xpath("//wp:docPr"), 1):
         picture.set("id", str(number))
     _list_keys(file, keyed)
@@ -83,27 +95,32 @@ def _set_styles(file: Document, official: Official) -> None:
 
 def _letterhead(official: Official) -> str:
     language = official.language
-    left = "".join(line(styles.STRONG, name) for name in texts.issuer(official.council))
+    issuer = texts.issuer(official.council)
+    left = "".join(line(styles.ISSUER, name) for name in issuer)
+    left += xml.rule(HALVES[0], texts.rule_length(issuer, HALVES[0]))
     if superior := texts.superior(official.council):
-        left = line(styles.NUMBER, superior) + left
+        left = line(styles.SUPERIOR, superior) + left
     right = line(styles.STATE, text(language, "office.paper_country"))
     right += line(styles.STRONG, text(language, "office.paper_motto"))
-    rows = [(left + xml.rule(HALVES[0], 22), right + xml.rule(HALVES[1], 58))]
+    rows = [(left, right + xml.rule(HALVES[1], 58))]
     if isinstance(official, Printout):
         reference = line(styles.NUMBER, official.reference)
         rows.append((reference, line(styles.DATELINE, official.dateline)))
     elif official.numbered:
         place, day = texts.dateline(official)
         day = day or texts.blank_day(language)
-        number = (
-            f"{text(language, 'official.number')} {official.number or texts.blank_number(official)}"
-        )
-        rows.append((line(styles.NUMBER, number), line(styles.DATELINE, f"{place} {day}".strip())))
+        number = official.number or texts.blank_number(official)
+        left = line(styles.NUMBER, f"{text(language, 'official.number')} {number}")
+        if subject := texts.letter_subject(official):
+            left += line(styles.SUBJECT, subject)
+        rows.append((left, line(styles.DATELINE, f"{place} {day}".strip())))
     return xml.table((xml.row(cells, HALVES) for cells in rows), HALVES)
 
 
-def _title(look: styles.Look, kind: str, title: str, settings: str = "") -> str:
-    return line(look, kind, settings) + line(styles.TITLE, title) + xml.rule(LINE, 45)
+def _title(look: styles.Look, kind: str, title: str, reference: str = "") -> str:
+    lines = line(look, kind) + line(styles.TITLE, title)
+    lines += line(styles.ANNEX_TO, reference) if reference else ""
+    return lines + xml.rule(LINE, texts.rule_length([title or kind], LINE))
 
 
 def _body(file: Document, blocks: Sequence[Block], keyed: list[Paragraph] | None) -> Iterator[str]:
@@ -111,15 +128,28 @@ def _body(file: Document, blocks: Sequence[Block], keyed: list[Paragraph] | None
     for number, block in enumerate(map(display_block, blocks), 1):
         settings = KEEP if keyed is not None and number == len(blocks) else ""
         if isinstance(block, Paragraph):
-            content = xml.runs(runs_of(block))
+            names = addressees_in(block)
+            content = xml.runs(((SALUTATION, ""),) if names[1:] else runs_of(block))
             if block.key and keyed is not None:
                 content = keys.bookmarked(content, len(keyed))
                 keyed.append(block)
-            yield xml.paragraph(styles.LOOKS[block.style], content, settings)
+            if names:
+                yield _salutation(content, names)
+            else:
+                yield xml.paragraph(styles.LOOKS[block.style], content, settings)
         elif isinstance(block, Table):
             yield _table(block, settings)
         else:
             yield xml.paragraph(styles.PICTURE, _picture(file, block), settings)
+
+
+def _salutation(content: str, names: list[str]) -> str:
+    """Set one addressee in the middle of a line, and several as a list below the colon."""
+    if len(names) == 1:
+        return xml.paragraph(styles.SALUTATION, content, '<w:spacing w:after="240"/>')
+    label, item = (f'<w:ind w:left="{xml.twips(left)}"/><w:jc w:val="left"/>' for left in (25, 44))
+    items = (line(styles.ADDRESSEE, name, item) for name in list_lines(names))
+    return xml.paragraph(styles.SALUTATION, content, label) + "".join(items)
 
 
 def _table(table: Table, at_end: str) -> str:
@@ -175,7 +205,7 @@ def _signatures(official: Official) -> str:
         capacity = line(styles.CAPACITY, signer.capacity.upper() + padding, keep)
         cells.append(capacity + hint + line(styles.NAME, signer.name, keep))
     cells = cells or [line(styles.CAPACITY, "")]
-    names = texts.recipients(official)
+    names = recipient_lines(official)
     sent = line(styles.SENT_TO, text(official.language, "official.recipients") if names else "")
     sent += "".join(line(styles.RECIPIENT, name) for name in names)
     cells, below = ([sent, *cells], "") if len(cells) == 1 else (cells, sent * bool(names))

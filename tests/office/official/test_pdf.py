@@ -49,8 +49,9 @@ def test_the_parts_stand_in_the_order_of_the_decree(pdf):
     assert re.match(".*".join(map(re.escape, parts)), first)
     assert "<Chủ tịch> & {nb} ☑" in first
     assert EDE.replace(" ", "") in first.replace(" ", "")
-    assert second.startswith("2 Phụ lục ĐIỂM DANH")
-    assert third.startswith("3 STT Họ và tên")
+    assert second.startswith("Phụ lục ĐIỂM DANH (Kèm theo Biên bản số ……/………… ngày … tháng")
+    assert "của Hội đồng nhân dân tỉnh Nghệ An)" in second
+    assert third.startswith("2 STT Họ và tên")
 
 
 @pytest.mark.slow

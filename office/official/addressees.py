@@ -1,0 +1,63 @@
+"""The bodies that a paper names after `Kính gửi:`, and its recipients under `Nơi nhận:`.
+
+A paper's blocks hold the addressees in one paragraph, `Kính gửi: A; B`. The files set several
+of them on a line each.
+"""
+
+from __future__ import annotations
+
+import re
+from itertools import takewhile
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from hub.catalogue import text
+from office.official.document import Paragraph, Style
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+
+    from office.official.document import Block, Official
+
+SALUTATION = "Kính gửi:"
+_SEPARATOR = re.compile(r";(?![^(]*\))")  # not within an address in brackets
+_DASHES = ("-", "–")
+
+
+def addressees_in(block: Block) -> list[str]:
+    """Return the names in a salutation, or none for any other block."""
+    if isinstance(block, Paragraph) and block.text.startswith(SALUTATION):
+        return _names(_SEPARATOR.split(block.text.removeprefix(SALUTATION)))
+    return []
+
+
+def join_addressees(blocks: Sequence[Block]) -> list[Block]:
+    """Turn a bare `Kính gửi:` and the list below it into one paragraph."""
+    for at, block in enumerate(blocks):
+        if isinstance(block, Paragraph) and block.text == SALUTATION:
+            below = (other.text if isinstance(other, Paragraph) else "" for other in blocks[at:])
+            lines = list(takewhile(lambda line: line.startswith(_DASHES), list(below)[1:]))
+            words = f"{SALUTATION} {'; '.join(_names(lines))}".strip()
+            joined = replace(block, text=words, style=Style.CENTRED, bold=(), runs=())
+            return [*blocks[:at], joined, *blocks[at + 1 + len(lines) :]]
+    return list(blocks)
+
+
+def recipient_lines(official: Official) -> list[str]:
+    """Return the lines under `Nơi nhận:`. `Như trên` stands for the addressees; `Lưu` is last."""
+    names = sorted(_names(official.recipients), key=lambda name: name.startswith("Lưu:"))
+    if names and (addressed := next(filter(None, map(addressees_in, official.blocks[:2])), [])):
+        above = text(official.language, "official.as_above")
+        covered = {name.casefold() for name in (above, *addressed)}
+        names = [above, *(name for name in names if name.casefold() not in covered)]
+    return list_lines(names)
+
+
+def list_lines(names: Sequence[str]) -> list[str]:
+    """Return a line with a dash for each name, ending in a semicolon or, at last, a full stop."""
+    return [f"- {name}{'.' if at == len(names) else ';'}" for at, name in enumerate(names, 1)]
+
+
+def _names(lines: Iterable[str]) -> list[str]:
+    return [name for line in lines if (name := line.strip("-–;. \n"))]
