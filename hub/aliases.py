@@ -23,6 +23,7 @@ MODULES = {
     "hub.web.pages": "hub.web.access",
     "hub.web.visit": "hub.web.users",
     "media.recorder": "media.recording.recorder",
+    "office.assignments.views": "office.assignments.lists",
     "office.feedback.receiving": "office.feedback.intake",
     "office.guests.form": "office.guests.forms",
     "office.kit.acts.once": "office.kit.acts.idempotency",
@@ -43,6 +44,7 @@ MODULES = {
     "portal.council.frame": "portal.council.layout",
     "portal.kit.visit": "portal.kit.requests",
     "portal.live.showing": "portal.live.public_state",
+    "portal.receipts.views": "portal.receipts.rendering",
 }
 
 # By current module: an old name or `Class.attribute`, and its new name.

@@ -19,7 +19,7 @@ from hub.web.static_files import CachedFiles
 from office.delegation.routing import allowed_at, serve_in_workspace
 from office.kit.confirm import confirm_dependents
 from office.kit.council.modules import routes_off
-from office.kit.council.profile import call_with_profile
+from office.kit.council.profile import MODULES_PAGE, call_with_profile, module_on
 from office.kit.council.store import last_profile, load_profile
 from office.kit.files import viruses
 from office.kit.formats import parse_id
@@ -27,10 +27,10 @@ from office.kit.forms.safety import handle_safely
 from office.kit.meeting_pages import for_meeting
 from office.kit.refusal_page import explain_lost_page, nearest_page
 from office.kit.registry import pages, slices
-from office.kit.rendering import STATIC
+from office.kit.rendering import STATIC, render
 from office.kit.shortcuts import or_404
 from office.meetings.pin_pages import opens_by_pin
-from office.profile.views import module_off
+from office.profile.rules import NEEDS
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -143,10 +143,20 @@ def _serve(page: Page, handler: Handler, request: PageRequest) -> Response:
 
 def _call_if_on(page: Page, handler: Handler, request: PageRequest) -> Response:
     if module := routes_off().get(page.path):
-        return module_off(request, module)
+        return _module_off(request, module)
     number = parse_id(request.path.get("session", ""))
     token = meeting_wording.set(number > 0 and number in request.site.sessions.schedule().private)
     try:
         return serve_in_workspace(page, handler, request)
     finally:
         meeting_wording.reset(token)
+
+
+def _module_off(request: PageRequest, module: str) -> Response:
+    """Answer in place of any page of a module that is off."""
+    if not may_see(request.site, request.user, MODULES_PAGE):
+        return request.render("refused.html", 404, refusal=UserError("profile.ask_office"))
+    needs = [name for name in NEEDS[module] if not module_on(name)]
+    return render(
+        request, "profile/off.html", 404, module=module, needs=needs, returns=not request.form
+    )

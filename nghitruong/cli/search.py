@@ -60,8 +60,8 @@ def run(arguments: Namespace) -> int:
 
 def _hits(settings: Settings, arguments: Namespace) -> list[dict[str, object]]:
     from office.documents.access import KEEPERS, Reader, findable
+    from office.documents.fulltext.results import path_of
     from office.documents.fulltext.search import find
-    from office.documents.fulltext.views import path_of
     from office.kit.database.engine import open_office
     from office.kit.search.rules import clean_query, parse, snippet
 
@@ -82,8 +82,8 @@ def _hits(settings: Settings, arguments: Namespace) -> list[dict[str, object]]:
 
 def _filters(arguments: Namespace) -> Any:
     from hub.meeting.base import UserError
+    from office.documents.fulltext.results import day_in
     from office.documents.fulltext.search import Filters
-    from office.documents.fulltext.views import day_in
 
     try:
         first, last = day_in(arguments.first_day), day_in(arguments.last_day)

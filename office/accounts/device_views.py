@@ -10,12 +10,12 @@ from hub.meeting.base import HALL, UserError
 from hub.web.requests import PageRequest
 from hub.web.typed_text import within
 from office.accounts import lookup
+from office.accounts.paths import DEVICES
 from office.kit.hooks import Slot
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.roles import OPERATORS
 
-PATH = "/office/devices"
 NAME_LENGTH = 60
 
 
@@ -55,13 +55,13 @@ def make_desk(request: PageRequest) -> Response:
     except UserError as error:
         return index(request, error)
     desks.set_desk(auth, id, request.acting_user, request.now, desk=True)
-    return request.redirect("/sign-in" if id == own else PATH)
+    return request.redirect("/sign-in" if id == own else DEVICES)
 
 
 def end_desk(request: PageRequest) -> Response:
     device = request.form.get("device", "")
     desks.set_desk(request.site.auth, device, request.acting_user, request.now, desk=False)
-    return request.redirect(PATH)
+    return request.redirect(DEVICES)
 
 
 def pair_display(request: PageRequest) -> Response:
@@ -78,13 +78,13 @@ def pair_display(request: PageRequest) -> Response:
         )
     except UserError as error:
         return index(request, error)
-    return request.redirect(PATH)
+    return request.redirect(DEVICES)
 
 
 def sign_out_display(request: PageRequest) -> Response:
     display = request.form.get("display", "")
     sessions.revoke_person(request.site.auth, display, request.acting_user, request.now)
-    return request.redirect(PATH)
+    return request.redirect(DEVICES)
 
 
 def _rooms(request: PageRequest) -> dict[str, str]:
@@ -98,7 +98,7 @@ def unlock(request: PageRequest) -> Response:
     devices.unlock(
         request.site.auth, request.form.get("device", ""), request.acting_user, request.now
     )
-    return request.redirect(PATH)
+    return request.redirect(DEVICES)
 
 
 def bind(request: PageRequest) -> Response:
@@ -111,7 +111,7 @@ def bind(request: PageRequest) -> Response:
     devices.bind(
         request.site.auth, request.form.get("device", ""), person, request.acting_user, request.now
     )
-    return request.redirect(PATH)
+    return request.redirect(DEVICES)
 
 
 def enrol(request: PageRequest) -> Response:
@@ -123,7 +123,7 @@ def enrol(request: PageRequest) -> Response:
     except UserError as error:
         return index(request, error)
     devices.bind(auth, id, person, request.acting_user, request.now, enrolled=True)
-    return request.redirect(f"{PATH}#tablets")
+    return request.redirect(f"{DEVICES}#tablets")
 
 
 def _whose(request: PageRequest, raw_value: str) -> str:

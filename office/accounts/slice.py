@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 from office.accounts import account_views, device_views, holding_views, holdings, today
-from office.accounts.device_views import PATH as DEVICES
+from office.accounts.paths import DEVICES
 from office.kit.holdings.handover import FIELDS, with_review
 from office.kit.jobs import JobKind
 from office.kit.rights.closed_accounts import refresh_closed_accounts
@@ -47,7 +47,7 @@ SLICE = Slice(
             keywords="accounts.device_keywords",
         ),
         Entry(Area.SETTINGS, "doors.new_display", "/office/displays", parent=DEVICES, action=True),
-        Entry(Area.SETTINGS, "doors.watch", "/watch", parent="/office/devices"),
+        Entry(Area.SETTINGS, "doors.watch", "/watch", parent=DEVICES),
     ],
     jobs=[
         JobKind(

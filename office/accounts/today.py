@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from hub.auth import devices
 from hub.catalogue import text
 from hub.web.requests import PageRequest
+from office.accounts.paths import DEVICES
 from office.kit.today import Todo
 
 NAMED = 10
@@ -16,7 +17,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
         yield Todo(
             title=text(request.user.language, "accounts.unlock", count=len(marks)),
             detail=", ".join(marks[:NAMED]),
-            path="/office/devices",
+            path=DEVICES,
             act=text(request.user.language, "accounts.see_locked"),
             urgent=True,
         )

@@ -21,7 +21,7 @@ from office.kit.rights.groups import OFFICE
 from office.kit.rights.tables import post, unit
 from office.kit.tables.words import normalize_text
 from office.units.queries import row_of
-from office.units.views import UNITS
+from office.units.register import UNITS
 
 PATH = "/office/addresses"
 MAX_NAME = 500

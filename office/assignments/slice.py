@@ -1,6 +1,6 @@
 """Registers the list of all that a body owes, and the job that reminds it."""
 
-from office.assignments import addresses, holdings, hooks, views
+from office.assignments import addresses, holdings, hooks, lists
 from office.assignments.reminders import REMIND
 from office.kit.hooks import Section, Slot
 from office.kit.live.sockets import changes_page
@@ -11,18 +11,18 @@ from office.kit.slice import Area, Entry, Page, Slice
 
 SLICE = Slice(
     pages=[
-        Page(views.PATH, OUTSIDE, views.index),
+        Page(lists.PATH, OUTSIDE, lists.index),
         Page(addresses.PATH, OFFICE, redirect_to("/office/units")),
         Page(f"{addresses.PATH}/edit", OFFICE, addresses.edit, addresses.edit),
         changes_page(
-            f"{views.PATH}/changes", OUTSIDE, tables=("petition", "task", "feedback_case")
+            f"{lists.PATH}/changes", OUTSIDE, tables=("petition", "task", "feedback_case")
         ),
     ],
     entries=[
         Entry(
             Area.FOLLOW_UP,
             "assignments.title",
-            views.PATH,
+            lists.PATH,
             tab="assignments.all",
             outside=1,
             order=2,
@@ -36,7 +36,7 @@ SLICE = Slice(
         Section(Slot.UNIT, "assignments/addresses.html", "address_form", addresses.unit_section),
     ],
     jobs=[REMIND, holdings.REVOKE_LEFT],
-    today=views.today,
+    today=lists.today,
     notice_outdated=hooks.notice_outdated,
     own_page=hooks.own_page,
     manual="doing-tasks",

@@ -12,7 +12,9 @@ from hub.meeting.people import Role
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.schedule import NO_ROLES, Timing
 from hub.meeting.state.meeting import Sitting
-from office.calendars.paths import LINES
+from hub.web.rendering import may_see
+from hub.web.requests import PageRequest
+from office.calendars.paths import LINES, PATH, home_of
 from office.calendars.permissions import KEEP
 from office.calendars.rules import DAY, overlaps
 from office.calendars.tables import lines
@@ -197,3 +199,14 @@ def _lines(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEnt
             readable=keeps,
             shareable=keeps,
         )
+
+
+def link_to(request: PageRequest, entry: CalendarEntry) -> str:
+    """Return a page of the entry that the user may open, if any. Sharing it opens none."""
+    paths = [entry.path] if entry.readable and home_of(request) == PATH else []
+    if is_invited(entry):
+        paths.append(entry.own_path)
+    for path in filter(None, paths):
+        if may_see(request.site, request.user, path):
+            return path
+    return ""

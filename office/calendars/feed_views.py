@@ -8,10 +8,9 @@ from starlette.responses import Response
 from hub.catalogue import LANGUAGES, text
 from hub.web.requests import PageRequest
 from office.calendars import store
-from office.calendars.paths import OWN, PATH, SECRET_PATH
+from office.calendars.paths import OWN, PATH, SECRET_PATH, home_of
 from office.calendars.permissions import PARTICIPANTS
 from office.calendars.tables import feeds
-from office.calendars.views import home_of
 from office.kit.calendar_entries import CalendarQuery
 from office.kit.download import download
 from office.kit.ical import Appointment, build_calendar

@@ -6,8 +6,8 @@ from office.calendars import feed_views, holdings, views, week_views
 from office.calendars.calendar_entries import calendar_entries
 from office.calendars.paths import LINES, OWN, PATH, SECRET_PATH, WEEK
 from office.calendars.permissions import COUNCIL_STAFF, KEEP, PARTICIPANTS, STAFF, WEEK_READERS
+from office.kit.roles import DELEGATES
 from office.kit.slice import Area, Entry, Page, Slice
-from office.members.views import DELEGATES
 
 FIELDS = 2000  # two for each line of a week, or one for each person
 

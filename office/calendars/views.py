@@ -8,18 +8,17 @@ from urllib.parse import urlencode
 from starlette.responses import Response
 
 from hub.meeting.base import NotFound, UserError
-from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from office.calendars import rules, store
-from office.calendars.calendar_entries import is_invited
-from office.calendars.paths import OWN, PATH
+from office.calendars.calendar_entries import link_to
+from office.calendars.paths import OWN, PATH, home_of
 from office.calendars.permissions import COUNCIL_STAFF, PARTICIPANTS, STAFF, WEEK_READERS
 from office.kit.calendar_entries import Audience, CalendarEntry
 from office.kit.formats import format_weekday
 from office.kit.forms.fields import YEARS
 from office.kit.rendering import render
+from office.kit.roles import DELEGATES
 from office.meetings.permissions import known_meetings
-from office.members.views import DELEGATES, MY
 
 AUDIENCES = {audience.name.lower(): audience for audience in Audience}
 
@@ -101,21 +100,6 @@ def requested_day(request: PageRequest) -> date:
         if day.year in YEARS:
             return day
     return request.today
-
-
-def home_of(request: PageRequest) -> str:
-    return OWN if request.user.path.startswith(MY) else PATH
-
-
-def link_to(request: PageRequest, entry: CalendarEntry) -> str:
-    """Sharing an entry opens none of its pages."""
-    paths = [entry.path] if entry.readable and home_of(request) == PATH else []
-    if is_invited(entry):
-        paths.append(entry.own_path)
-    for path in filter(None, paths):
-        if may_see(request.site, request.user, path):
-            return path
-    return ""
 
 
 def _period(request: PageRequest) -> tuple[str, date, date]:

@@ -16,7 +16,7 @@ from office.citizen_inbox.trail import follow_case, follow_submission
 from office.feedback import store as cases
 from office.feedback.rules import code_in
 from office.kit.changes import change
-from office.kit.council.profile import MODULES_PAGE, module_on
+from office.kit.council.profile import LOOK_PAGE, MODULES_PAGE, module_on
 from office.kit.paging import paginate
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
@@ -25,7 +25,6 @@ from office.kit.today import Todo
 from office.letters import store as letters
 from office.petitions import store as petitions
 from office.publishing.look.public import look_of
-from office.publishing.look.views import PATH as LOOK_PAGE
 from office.submissions import store
 from office.submissions.codes import submission_in
 

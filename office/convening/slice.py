@@ -13,9 +13,8 @@ from office.convening import (
 from office.convening.checklist import checklist
 from office.convening.today import today
 from office.kit.hooks import Section, Slot
-from office.kit.roles import ORGANIZERS
-from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
-from office.members.views import DELEGATES, MY
+from office.kit.roles import DELEGATES, ORGANIZERS
+from office.kit.slice import MY, SESSION, Area, Entry, Page, Period, Slice
 
 NOTICE = f"{SESSION}/convening"
 OWN = f"{MY}/convening/{{session}}"

@@ -15,9 +15,8 @@ from office.convening.queries import Issue
 from office.convening.rules import events_of
 from office.convening.tables import notices
 from office.convening.views import draft
-from office.kit.roles import ORGANIZERS
+from office.kit.roles import DELEGATES, ORGANIZERS
 from office.kit.today import Todo
-from office.members.views import DELEGATES
 from office.session.access import SessionContext, upcoming_sessions
 
 LOOK_AHEAD = timedelta(days=14)

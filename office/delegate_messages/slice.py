@@ -9,9 +9,9 @@ from office.delegate_messages.question_views import question
 from office.delegate_messages.rules import OWN_PATH, PATH
 from office.delegate_messages.track import TRACK
 from office.kit.hooks import Section, Slot
+from office.kit.roles import DELEGATES
 from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
-from office.members.views import DELEGATES
 
 ONE, OWN = f"{PATH}/{{id}}", f"{OWN_PATH}/{{id}}"
 

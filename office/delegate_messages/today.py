@@ -15,8 +15,8 @@ from office.delegate_messages.access import CLERKS, own
 from office.delegate_messages.question_views import receiving_session
 from office.delegate_messages.rules import OPEN, OWED, OWN_PATH, PATH, State
 from office.delegate_messages.tables import messages
+from office.kit.roles import DELEGATES
 from office.kit.today import Todo
-from office.members.views import DELEGATES
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

@@ -17,7 +17,7 @@ from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
 from office.record.life.tables import drafts
 from office.tasks import store
-from office.tasks.doing.views import get_reports
+from office.tasks.doing.drafts import get_reports
 from office.tasks.notifications import notify_lead
 from office.tasks.requests import PREFIX
 from office.tasks.rules import Status

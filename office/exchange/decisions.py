@@ -14,7 +14,7 @@ from office.exchange.organs.directory import Directory
 from office.exchange.outbox import mark, send_status
 from office.exchange.tables import State, enclosures, inbox
 from office.incoming import book
-from office.incoming.assignment_views import assign
+from office.incoming.book import assign
 from office.incoming.forms import URGENCIES
 from office.incoming.signatures import keep_report
 from office.incoming.tables import State as Handling

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import Text, cast, false, func, literal, or_, select
 
@@ -11,11 +11,11 @@ from hub.auth import accounts
 from hub.catalogue import text
 from hub.clock import localtime
 from office.incoming import book
+from office.incoming.book import assign
 from office.incoming.forms import USUAL, OrderForm
 from office.incoming.tables import READ, State, incoming
 from office.kit.derived_columns import name_key
 from office.kit.forms.views import render_form, save_form
-from office.kit.notices import notify
 from office.kit.registry import active_slices
 from office.kit.rights import actor_of, may
 from office.kit.rights.actors import post_is_staffed
@@ -26,9 +26,9 @@ from office.registers.books import IN
 from office.registers.permissions import KEEP, OVERSEE
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
+    from collections.abc import Iterator
 
-    from sqlalchemy import ColumnElement, Connection, RowMapping
+    from sqlalchemy import ColumnElement, Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -48,16 +48,6 @@ def has_open_work() -> ColumnElement[bool]:
         if query is not None
     ]
     return or_(false(), *conditions)
-
-
-def assign(tx: Change, row: RowMapping, order: Mapping[str, Any]) -> int:
-    """Somebody new has yet to sign for it. The notice names no more than its number."""
-    same = all(row[value] == order[value] for value in ("assignee", "handler"))
-    passed = {} if same else {"passed_on": localtime(tx.now).date(), "receipt": ""}
-    if order["assignee"] and order["assignee"] != tx.by.actor:
-        facts = {"link": f"{IN}/{row['id']}", "due": order["due"], "serial": row["serial"]}
-        notify(tx.connection, order["assignee"], "incoming.given", tx.now, **facts)
-    return book.amend(tx, row, state=State.ASSIGNED, outcome="", **order, **passed)
 
 
 def page(request: PageRequest) -> Response:

@@ -16,6 +16,7 @@ from office.kit.acts import Bulk
 from office.kit.formats import parse_id
 from office.kit.imports.importer import Importer
 from office.kit.lists import derived_values
+from office.kit.notices import notify
 from office.kit.rights import actor_of, permitted
 from office.registers.books import IN
 from office.registers.days import doubt_about
@@ -127,3 +128,13 @@ IMPORTER = Importer(
         "due": ["Hạn", "Thời hạn"],
     },
 )
+
+
+def assign(tx: Change, row: RowMapping, order: Mapping[str, Any]) -> int:
+    """Give a document to somebody, who has yet to sign for it. The notice has only its number."""
+    same = all(row[value] == order[value] for value in ("assignee", "handler"))
+    passed = {} if same else {"passed_on": localtime(tx.now).date(), "receipt": ""}
+    if order["assignee"] and order["assignee"] != tx.by.actor:
+        facts = {"link": f"{IN}/{row['id']}", "due": order["due"], "serial": row["serial"]}
+        notify(tx.connection, order["assignee"], "incoming.given", tx.now, **facts)
+    return amend(tx, row, state=State.ASSIGNED, outcome="", **order, **passed)

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from sqlalchemy import Connection, select
 
 from office.incoming import book
-from office.incoming.assignment_views import assign
+from office.incoming.book import assign
 from office.incoming.tables import READ, State, incoming
 from office.kit.changes import Change
 from office.kit.holdings import Departure, Held, Holding

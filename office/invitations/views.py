@@ -17,9 +17,8 @@ from hub.web.requests import PageRequest
 from office.documents.access import findable, reader_of
 from office.documents.appraised import unreadable_items
 from office.documents.dossiers.paths import issue_path, item_path
-from office.documents.intake.queue import TROUBLE, count_by_stage
+from office.documents.intake.queue import TROUBLE, arriving_uploads, count_by_stage
 from office.documents.intake.tables import Stage
-from office.documents.intake.upload_views import arriving
 from office.invitations import queries
 from office.invitations.access import get_meeting, get_unopened
 from office.invitations.clashes import find_clashes
@@ -121,7 +120,7 @@ def _progress(connection: Connection, number: int) -> dict[str, Any]:
     stages = count_by_stage(connection, number)
     query = select(mails).join(invitations).filter_by(session=number).order_by(mails.c.id)
     return {
-        "reading": stages[Stage.READING] + len(arriving(connection, number)),
+        "reading": stages[Stage.READING] + len(arriving_uploads(connection, number)),
         "in_intake": sum(stages[stage] for stage in (Stage.REVIEW, *TROUBLE)),
         "failures": {row.link: row.failure for row in connection.execute(query)},
         "contacts": load_contacts(connection),

@@ -1,4 +1,4 @@
-"""JSON responses for the browser's scripts."""
+"""Responses for the browser's scripts: JSON, and the service worker of the typing pages."""
 
 from __future__ import annotations
 
@@ -7,12 +7,13 @@ from hashlib import sha256
 from typing import TYPE_CHECKING
 
 import msgspec
-from starlette.responses import Response
+from starlette.responses import FileResponse, Response
 
 from hub.meeting.base import UserError
 from hub.web.rendering import error_message
 from hub.web.requests import error_status
 from office.kit.jobs import Retry
+from office.kit.rendering import STATIC
 
 if TYPE_CHECKING:
     from hub.web.requests import PageRequest
@@ -43,3 +44,8 @@ def json_error(request: PageRequest, error: UserError) -> Response:
     """Return an error as JSON, with the status that `json_errors` describes."""
     status = 503 if isinstance(error, Retry) else error_status(error)
     return json_response({"refused": error_message(request.user.language, error)}, status)
+
+
+def typing_worker(_: PageRequest) -> Response:
+    """Send the typing pages' service worker, which controls only the folder it is served from."""
+    return FileResponse(STATIC / "typing-worker.js", media_type="text/javascript")

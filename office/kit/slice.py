@@ -43,6 +43,7 @@ from office.kit.today import Panel, Todo
 SESSIONS = "/office/prepare"
 MEETINGS = "/office/meetings"
 SESSION = "/office/sessions/{session}"
+MY = "/my"  # a delegate's own pages
 
 Handler = Callable[[PageRequest], Response]
 TaskSource = Callable[[Connection, str, Actor | None], list[Passage]]

@@ -2,12 +2,12 @@
 
 from hub.web.access import SEAT_DOOR, InAnySession
 from office.documents.access import KEEPERS, READERS
+from office.kit.roles import DELEGATES
 from office.kit.search.sources import OwnSearch
-from office.kit.slice import Area, Entry, Page, Slice
+from office.kit.slice import MY, Area, Entry, Page, Slice
 from office.library.indexing import CATCH_UP, index_entered, index_resolution
 from office.library.search import act_views, views
 from office.library.search.results import find_hits
-from office.members.views import DELEGATES, MY
 from office.record.life.tables import entered
 from office.record.resolutions.tables import texts
 

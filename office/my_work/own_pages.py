@@ -14,7 +14,7 @@ from office.kit.notices.mail import OWN_PATH as OWN_NOTICES
 from office.kit.notices.mail import PATH as NOTICES
 from office.kit.rights.actors import actor
 from office.petitions.meetings import store as voter_meetings
-from office.petitions.meetings.invitation_views import is_invited
+from office.petitions.meetings.inviting import is_invited
 from office.petitions.meetings.papers import INVITATION
 from office.tasks import store as task_store
 from office.tasks.permissions import assigned_to

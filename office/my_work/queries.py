@@ -17,11 +17,11 @@ from office.documents.compare.summary import changes_of
 from office.documents.tables import documents, openings, versions
 from office.kit.calendar_entries import CalendarEntry
 from office.kit.registry import active_slices
+from office.kit.slice import MY
 from office.kit.today import Todo
-from office.members.views import MY
 from office.signing.papers import PATH as SIGNING
 from office.signing.today import today as signing_todos
-from office.tasks.doing.own_views import todos as task_todos
+from office.tasks.doing.lists import todos as task_todos
 
 EVENTS_SHOWN = 4
 

@@ -2,8 +2,8 @@
 
 from hub.web.access import ACCOUNT_HOLDERS, DEPUTIES, SEAT_DOOR, InAnySession, WithPin
 from office.kit.notices.mail import OWN_PATH as NOTICES
-from office.kit.slice import Page, Slice
-from office.members.views import DELEGATES, MY
+from office.kit.roles import DELEGATES
+from office.kit.slice import MY, Page, Slice
 from office.my_work import notice_views, views
 from office.my_work.own_pages import own_page
 

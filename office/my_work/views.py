@@ -6,7 +6,7 @@ from starlette.responses import Response
 
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
-from office.calendars.views import link_to
+from office.calendars.calendar_entries import link_to
 from office.kit.rendering import render
 from office.kit.responses import json_response
 from office.meetings.permissions import organized_bodies

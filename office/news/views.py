@@ -33,8 +33,8 @@ from office.news.tables import State, drafts
 from office.news.writing import words
 from office.privacy.detection import require_confirmation
 from office.publishing.kinds import Kind
+from office.publishing.panel import about, hour_of
 from office.publishing.status import publication_statuses
-from office.publishing.views import about, hour_of
 
 if TYPE_CHECKING:
     from collections.abc import Callable

@@ -1,9 +1,8 @@
 """Registers opinion forms for the office and for delegates, and the jobs that mail them."""
 
 from hub.web.access import SEAT_DOOR
-from office.kit.roles import ORGANIZERS
-from office.kit.slice import Area, Entry, Page, Slice
-from office.members.views import DELEGATES, MY
+from office.kit.roles import DELEGATES, ORGANIZERS
+from office.kit.slice import MY, Area, Entry, Page, Slice
 from office.opinions import delegate_views, mail, views
 from office.opinions.decisions.rules import OFFICE_PATH
 from office.opinions.today import today

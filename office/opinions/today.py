@@ -8,9 +8,8 @@ from sqlalchemy import Connection, select
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.web.requests import PageRequest
-from office.kit.roles import ORGANIZERS
+from office.kit.roles import DELEGATES, ORGANIZERS
 from office.kit.today import Todo
-from office.members.views import DELEGATES
 from office.opinions import queries
 from office.opinions.tables import forms
 from office.opinions.views import PATH

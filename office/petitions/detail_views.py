@@ -11,12 +11,11 @@ from hub.clock import localtime
 from office.deadlines.calculator import Deadlines, describe_deadline
 from office.kit.acts import get_action_summary
 from office.kit.files.attachments import Attachments
-from office.kit.formats import parse_id
 from office.kit.hooks import Slot
 from office.kit.register.history import format_history
 from office.kit.registry import load_sections
 from office.kit.rendering import render
-from office.kit.rights import actor_of, may, require
+from office.kit.rights import actor_of, may
 from office.kit.tables.cells import format_value
 from office.outgoing.tables import outgoing
 from office.petitions import store
@@ -29,6 +28,7 @@ from office.petitions.permissions import EVALUATE, KEEP, READ
 from office.petitions.progress import life_of, step_of
 from office.petitions.rules import UNCOUNTED, deadline_code
 from office.petitions.sending.tables import transfers
+from office.petitions.store import get_petition
 from office.petitions.tables import answers, petitions
 
 if TYPE_CHECKING:
@@ -36,16 +36,9 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
-    from office.kit.rights import Policy
     from office.petitions.progress import Step
 
 FILES = Attachments(petitions, store.PATH, READ, KEEP)
-
-
-def get_petition(connection: Connection, request: PageRequest, action: Policy) -> RowMapping:
-    row = store.read(connection, parse_id(request.path["id"]))
-    require(actor_of(request), action, row)
-    return row
 
 
 def one(request: PageRequest) -> Response:

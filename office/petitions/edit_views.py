@@ -9,11 +9,11 @@ from office.kit.forms import ChoiceField, DateField, Form, LongTextField, TextFi
 from office.kit.rendering import render
 from office.petitions import store
 from office.petitions.columns import LEVELS
-from office.petitions.detail_views import get_petition
 from office.petitions.directory import Directory
 from office.petitions.importing.forms import LONGEST
 from office.petitions.permissions import KEEP
 from office.petitions.rules import HAS_ANSWER, WITH_BODY, Source
+from office.petitions.store import get_petition
 
 if TYPE_CHECKING:
     from sqlalchemy import RowMapping

@@ -9,7 +9,8 @@ from sqlalchemy import func, select
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.derived_columns import derived_values, empty_text_values
-from office.kit.rights import permitted
+from office.kit.formats import parse_id
+from office.kit.rights import actor_of, permitted, require
 from office.kit.shortcuts import get_row_or_404
 from office.petitions.permissions import ANSWER
 from office.petitions.rules import (
@@ -28,8 +29,9 @@ if TYPE_CHECKING:
 
     from sqlalchemy import ColumnElement, Connection, RowMapping
 
+    from hub.web.requests import PageRequest
     from office.kit.changes import Change
-    from office.kit.rights import Actor
+    from office.kit.rights import Actor, Policy
 
 PATH = "/office/petitions"
 OWN = in_workspace(petitions)
@@ -79,3 +81,9 @@ def sent_to(actor: Actor) -> ColumnElement[bool]:
 @cached_sql
 def overdue(today: date) -> ColumnElement[bool]:
     return petitions.c.state.in_(WITH_BODY) & (today > OWED_BY) & LIVE
+
+
+def get_petition(connection: Connection, request: PageRequest, action: Policy) -> RowMapping:
+    row = read(connection, parse_id(request.path["id"]))
+    require(actor_of(request), action, row)
+    return row

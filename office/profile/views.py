@@ -6,10 +6,9 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from hub.auth.first_run import guide_or
-from hub.meeting.base import NotFound, UserError
-from hub.web.rendering import may_see
+from hub.meeting.base import NotFound
 from office.kit.changes import change
-from office.kit.council.profile import MODULES_PAGE, PROFILE_PAGE, module_on
+from office.kit.council.profile import PROFILE_PAGE, module_on
 from office.kit.council.store import read_profile
 from office.kit.forms.views import render_form, save_form
 from office.kit.rendering import render
@@ -82,13 +81,3 @@ def switch(request: PageRequest) -> Response:
     if back.startswith("/office/"):
         return request.redirect(back)
     return request.redirect(f"{PROFILE_PAGE}?changed={module}#modules")
-
-
-def module_off(request: PageRequest, module: str) -> Response:
-    """Answer in place of any page of a module that is off."""
-    if not may_see(request.site, request.user, MODULES_PAGE):
-        return request.render("refused.html", 404, refusal=UserError("profile.ask_office"))
-    needs = [name for name in rules.NEEDS[module] if not module_on(name)]
-    return render(
-        request, "profile/off.html", 404, module=module, needs=needs, returns=not request.form
-    )

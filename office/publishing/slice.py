@@ -7,6 +7,7 @@ from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.publishing import notifications, secrecy, views
 from office.publishing.audit import AUDIT
 from office.publishing.checklist import checklist
+from office.publishing.panel import ONE, PATH
 from office.publishing.resolutions.bulk import PUBLISH_ACTS, WITHDRAW_ACTS
 from office.publishing.sessions import outdated_files, paper_section
 from office.publishing.sessions import views as session
@@ -20,19 +21,17 @@ TICKS = 5000
 
 SLICE = Slice(
     pages=[
-        Page(
-            views.PATH, RECORD_KEEPERS, get=views.overview, post=views.publish_chosen, fields=TICKS
-        ),
-        Page(views.ONE, RECORD_KEEPERS, get=views.one, post=views.publish),
-        Page(f"{views.ONE}/withdraw", RECORD_KEEPERS, post=views.withdraw),
+        Page(PATH, RECORD_KEEPERS, get=views.overview, post=views.publish_chosen, fields=TICKS),
+        Page(ONE, RECORD_KEEPERS, get=views.one, post=views.publish),
+        Page(f"{ONE}/withdraw", RECORD_KEEPERS, post=views.withdraw),
         Page(OF_SESSION, RECORD_KEEPERS, get=session.choose, post=session.prepare, fields=TICKS),
         Page(f"{OF_SESSION}/preview", RECORD_KEEPERS, get=session.preview, post=session.publish),
         Page(f"{OF_SESSION}/withdraw", RECORD_KEEPERS, post=session.withdraw),
         Page(f"{OF_SESSION}/papers", RECORD_KEEPERS, post=file_paper),
-        Page(f"{views.PATH}/documents", RECORD_KEEPERS, get=redirect_to(outdated_files.PATH)),
+        Page(f"{PATH}/documents", RECORD_KEEPERS, get=redirect_to(outdated_files.PATH)),
     ],
     entries=[
-        Entry(Area.PORTAL, "publishing.title", views.PATH, order=1, keywords="publishing.keywords"),
+        Entry(Area.PORTAL, "publishing.title", PATH, order=1, keywords="publishing.keywords"),
         Entry(
             Area.MEETINGS,
             "publishing.session",

@@ -3,46 +3,35 @@
 from __future__ import annotations
 
 from collections import Counter
-from datetime import datetime
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import to_builtins
-from sqlalchemy import select
 
-from hub.auth import accounts
-from hub.meeting.base import SECOND, NotFound, UserError
-from hub.meeting.rules.day_count import HALL_ZONE
+from hub.meeting.base import NotFound, UserError
 from office.kit.changes import change
-from office.kit.formats import to_iso_datetime
 from office.kit.paging import Paginator
 from office.kit.rendering import render
 from office.kit.tables.words import normalize_text
-from office.kit.text import format_timestamp
 from office.privacy.detection import confirmation_token
 from office.publishing import editions
 from office.publishing.kinds import kinds
 from office.publishing.outcomes.public_texts import withdraw_corrected
+from office.publishing.panel import ONE, PATH, about, base_context, hour_of
 from office.publishing.resolutions import bulk
 from office.publishing.resolutions.shapes import RESOLUTIONS
 from office.publishing.secrecy import refuse_secrets
 from office.publishing.sessions import outdated_files
 from office.publishing.sessions.public import SESSIONS
 from office.publishing.sessions.resolutions import call_off_resolutions
-from office.publishing.status import IN_ORDER, SHAPES, PublicationStatus, publication_statuses
-from office.publishing.tables import acts
+from office.publishing.status import SHAPES, PublicationStatus, publication_statuses
 
 if TYPE_CHECKING:
     from collections.abc import Container, Iterator, Mapping
 
-    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.publishing.kinds import Kind, Offer
-
-PATH = "/office/publishing"
-ONE = f"{PATH}/editions/{{kind}}/{{key}}"
-FURTHEST = 366 * 86_400 * SECOND
 
 
 def overview(request: PageRequest, error: UserError | None = None) -> Response:
@@ -59,7 +48,8 @@ def overview(request: PageRequest, error: UserError | None = None) -> Response:
         wanted=wanted, words=words, paginator=paginator,
         files=outdated_files.load(request) if kind.name == SESSIONS else None,
         library=bulk.load_panel(request, rows) if kind.name == RESOLUTIONS else None,
-        chosen=request.form_lists.get("chosen", ()), flagged_only=flagged_only, **_common(request),
+        chosen=request.form_lists.get("chosen", ()), flagged_only=flagged_only,
+        **base_context(request),
     )  # fmt: skip
 
 
@@ -113,7 +103,7 @@ def _review(
     )
     return render(
         request, "publishing/review.html", refusal=error, kind=kind,
-        offers=flagged_first, chosen=request.form_lists.get("chosen", ()), **_common(request),
+        offers=flagged_first, chosen=request.form_lists.get("chosen", ()), **base_context(request),
     )  # fmt: skip
 
 
@@ -157,35 +147,6 @@ def take_down(request: PageRequest, kind: str, key: str) -> None:
         action(tx, kind, key)
 
 
-def about(connection: Connection, request: PageRequest, kind: Kind, offer: Offer) -> dict[str, Any]:
-    """Return what the macros of `publishing/parts.html` need."""
-    heads = connection.execute(
-        IN_ORDER.where(editions.edition_condition(kind.name, offer.key))
-    ).all()
-    done = select(acts).filter_by(kind=kind.name, key=offer.key).order_by(acts.c.id.desc())
-    return _common(request) | {
-        "kind": kind,
-        "standing": PublicationStatus(offer, heads, request.now),
-        "acts": connection.execute(done.limit(20)).all(),
-        "names": accounts.names(request.site.auth),
-        "address": ONE.format(kind=kind.name, key=offer.key),
-    }
-
-
-def hour_of(request: PageRequest) -> int:
-    """Return the moment that a form names, or now. A slip of the pen must not lift an embargo."""
-    day, hour = request.form.get("day", "").strip(), request.form.get("hour", "").strip()
-    if not day and not hour:
-        return request.now
-    if not day or not hour:
-        raise UserError("publishing.day_and_hour")
-    typed = datetime.fromisoformat(to_iso_datetime(day, hour)).replace(tzinfo=HALL_ZONE)
-    at = int(typed.timestamp()) * SECOND
-    if not request.now < at < request.now + FURTHEST:
-        raise UserError("publishing.hour_unlikely")
-    return at
-
-
 def texts_in(content: object) -> Iterator[str]:
     """Yield every text in decoded JSON."""
     if isinstance(content, str) and content:
@@ -217,14 +178,6 @@ def _publish(
             refuse_secrets(tx.connection, draft)
             withdraw_corrected(tx, kind.name, by_key[key])
             editions.publish(tx, kind.name, key, draft, at)
-
-
-def _common(request: PageRequest) -> dict[str, Any]:
-    return {
-        "portal": request.site.auth.settings.portal_url,
-        "typed": request.form,
-        "when": format_timestamp,
-    }
 
 
 def _load_statuses(request: PageRequest, kind: Kind) -> list[PublicationStatus]:

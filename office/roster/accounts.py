@@ -10,7 +10,7 @@ from hub.meeting.base import UserError
 from hub.meeting.people import Role
 from hub.meeting.sitting.schedule import JOBS, Timing
 from hub.web.requests import PageRequest
-from office.accounts.account_views import close_account
+from office.accounts.management import close_account
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
 from office.kit.rights.tables import post, unit

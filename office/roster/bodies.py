@@ -15,7 +15,7 @@ from office.roster.operations import get_or_create_unit
 from office.roster.queries import bodies_on, delegates_on
 from office.roster.rules import STANDING_COMMITTEE, committee_key
 from office.roster.titles import clauses_of
-from office.units.views import UNITS
+from office.units.register import UNITS
 
 OWN_KINDS = ("standing", "committee", "office", "peoples_committee", "delegation", "group")
 DEFAULT_KINDS = ("peoples_committee", "office")  # no list of delegates creates these

@@ -24,7 +24,7 @@ from office.roster.operations import get_or_create_unit
 from office.roster.permissions import KEEPERS
 from office.roster.queries import seniority
 from office.units.appointments import POST, appoint
-from office.units.views import UNITS
+from office.units.register import UNITS
 
 
 def index(request: PageRequest) -> Response:

@@ -24,11 +24,12 @@ from office.kit.shortcuts import or_404
 from office.roster import operations, queries, rules
 from office.roster.accounts import change_roster, close_leavers, known_names, leavers
 from office.roster.forms import DatedForm, DelegateForm, EndForm, LeaveForm, PostForm
+from office.roster.paths import PATH, requested_day, to_roster
 from office.roster.person_views import detail, move_form, person_path
 from office.roster.rules import Delegate, Position
 from office.roster.tables import mandates
 from office.roster.titles import COMMITTEE_TITLES, move_committee
-from office.roster.views import PATH, render_form, requested_day, to_roster
+from office.roster.views import render_form
 
 NEW_PERSON = "+"
 

@@ -10,7 +10,7 @@ from starlette.responses import Response
 
 from hub.meeting.base import UserError
 from hub.web.requests import PageRequest
-from office.accounts.account_views import account_context
+from office.accounts.management import account_context
 from office.kit.changes import Change
 from office.kit.derived_columns import text_key
 from office.kit.formats import parse_id

@@ -9,10 +9,10 @@ from office.kit.search.sources import ListSearch
 from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 from office.roster import body_views, delegate_views, person_views, search, views
+from office.roster.paths import PATH
 from office.roster.permissions import KEEPERS, READERS
-from office.roster.views import PATH
 from office.units.permissions import KEEP
-from office.units.views import UNITS
+from office.units.register import UNITS
 
 _FORMS = {
     "/terms/new": views.edit_term,

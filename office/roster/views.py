@@ -12,11 +12,10 @@ from hub.catalogue import text
 from hub.meeting.base import UserError
 from hub.meeting.sitting import names
 from hub.web.requests import PageRequest
-from office.accounts.account_views import create_account, new_account_context
 from office.accounts.lookup import find_by_seat
-from office.kit.acts import run_idempotent, submission_key, undoable_changes
+from office.accounts.management import create_account, new_account_context
+from office.kit.acts import run_idempotent, undoable_changes
 from office.kit.changes import Change
-from office.kit.formats import to_iso_date
 from office.kit.forms import Form
 from office.kit.hooks import Slot
 from office.kit.notices.tables import mailbox
@@ -27,32 +26,13 @@ from office.roster import operations, queries
 from office.roster.accounts import change_roster, close_leavers, leavers
 from office.roster.directory import load_directory
 from office.roster.forms import TermForm
+from office.roster.paths import PATH, requested_day, to_roster
 from office.roster.permissions import KEEPERS
 from office.roster.rules import BODY_KINDS, Term
 from office.roster.tables import details, mandates, phones, terms
 from office.units.queries import row_of
 
 log = logging.getLogger(__name__)
-
-PATH = "/office/roster"
-
-
-def parse_day(raw_value: str) -> date | None:
-    try:
-        day = date.fromisoformat(to_iso_date(raw_value))
-    except (ValueError, UserError):
-        return None
-    return day if 1900 <= day.year <= 2100 else None
-
-
-def requested_day(request: PageRequest) -> date:
-    return parse_day(request.query.get("day", "")) or request.today
-
-
-def to_roster(request: PageRequest, day: date, *, left_open: int = 0) -> Response:
-    """Show the roster after a change from `day`, with the offer to undo it."""
-    query = f"day={max(day, request.today)}&done={submission_key(request)}"
-    return request.redirect(f"{PATH}?{query}" + ("&left_open" if left_open else ""))
 
 
 def undoable(connection: Connection, request: PageRequest) -> str:

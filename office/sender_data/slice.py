@@ -3,7 +3,7 @@
 from office.delegate_messages.access import CLERKS
 from office.kit.slice import Page, Slice
 from office.sender_data import views
-from office.submissions.views import PATH
+from office.submissions.data_requests import PATH
 
 SLICE = Slice(
     pages=[

@@ -24,8 +24,7 @@ from office.letters.identity import mask_writer
 from office.sender_data import operations, queries
 from office.sender_data.forms import GrantForm
 from office.submissions import data_requests, store, subjects
-from office.submissions.data_requests import Kind, State
-from office.submissions.views import PATH, get_request
+from office.submissions.data_requests import PATH, Kind, State, get_request
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection

@@ -13,6 +13,7 @@ from hub.clock import localtime
 from hub.meeting.base import UserError
 from office.deadlines.calculator import Deadlines
 from office.feedback.messages.jobs import post_message
+from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
 from office.submissions import store, subjects
 from office.submissions.mail import tell_sender
@@ -22,8 +23,11 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from hub.settings import Settings
+    from hub.web.requests import PageRequest
     from office.kit.changes import Change
     from office.submissions.subjects import Subject
+
+PATH = "/office/erasure"
 
 
 class Kind(StrEnum):
@@ -195,3 +199,9 @@ def _answer(tx: Change, settings: Settings, asked: DataRequest, **values: object
         tell_sender(tx.connection, settings, subject.id, tx.now)
     elif subject:
         post_message(tx.connection, settings, subject.id, "data_request", tx.now)
+
+
+def get_request(request: PageRequest) -> DataRequest:
+    """Return the request that the page's path names."""
+    with request.site.office.connect() as connection:
+        return get(connection, parse_id(request.path["id"]))

@@ -3,9 +3,9 @@
 from office.kit.roles import ORGANIZERS
 from office.kit.slice import Area, Entry, Page, Slice
 from office.submissions import today, views
+from office.submissions.data_requests import PATH
 from office.submissions.mail import MAIL_AGAIN, OUTBOX
 from office.submissions.retention import EXPIRE, FINISH
-from office.submissions.views import PATH
 
 SLICE = Slice(
     pages=[

@@ -8,9 +8,8 @@ from sqlalchemy import func, select
 
 from hub.catalogue import text
 from office.kit.today import Todo
-from office.submissions.data_requests import State
+from office.submissions.data_requests import PATH, State
 from office.submissions.tables import erasure_requests
-from office.submissions.views import PATH
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

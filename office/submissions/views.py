@@ -17,7 +17,7 @@ from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.tables.cells import format_value
 from office.submissions import data_requests, erasure, subjects
-from office.submissions.data_requests import Kind, State
+from office.submissions.data_requests import PATH, Kind, State, get_request
 from office.submissions.tables import erasure_requests
 
 if TYPE_CHECKING:
@@ -25,8 +25,6 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.submissions.data_requests import DataRequest
-
-PATH = "/office/erasure"
 
 
 def index(request: PageRequest, error: UserError | None = None) -> Response:
@@ -130,12 +128,6 @@ def extend(request: PageRequest) -> Response:
         about,
         lambda tx, reason: data_requests.extend(tx, settings, asked.id, reason),
     )
-
-
-def get_request(request: PageRequest) -> DataRequest:
-    """Return the request that the page's path names."""
-    with request.site.office.connect() as connection:
-        return data_requests.get(connection, parse_id(request.path["id"]))
 
 
 def _title(request: PageRequest, asked: DataRequest) -> str:

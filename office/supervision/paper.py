@@ -26,7 +26,7 @@ from office.supervision.actions import action_summary
 from office.supervision.dossier import dossier_of, issued_as, say
 from office.supervision.permissions import PATH, get_supervision, holds, managed_by, worked_on_by
 from office.supervision.rules import Kind
-from office.tasks.doing.views import get_reports
+from office.tasks.doing.drafts import get_reports
 from office.tasks.rules import Source, Status
 
 if TYPE_CHECKING:

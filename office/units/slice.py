@@ -11,7 +11,8 @@ from office.units import merger_views
 from office.units.appointment_views import edit, save, undo
 from office.units.appointments import DEPUTY, POST, Kind
 from office.units.permissions import KEEP
-from office.units.views import UNITS, detail
+from office.units.register import UNITS
+from office.units.views import detail
 
 
 def _form_page(path: str, kind: Kind) -> Page:

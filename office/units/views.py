@@ -9,37 +9,16 @@ from hub.clock import localtime
 from hub.web.requests import PageRequest
 from office.kit.acts import get_action_summary
 from office.kit.hooks import Slot
-from office.kit.register import Register
 from office.kit.register.history import format_history
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may, require
 from office.kit.rights.actors import deputy_in_force, post_in_force
-from office.kit.rights.tables import INSIDE_KINDS, OUTSIDE_KINDS, deputy, post, unit
-from office.units.forms import UnitForm
+from office.kit.rights.tables import deputy, post, unit
 from office.units.mergers import mergers_of
 from office.units.permissions import KEEP, NAME_DEPUTY, SEE_UNIT, in_own_right
 from office.units.queries import accounts_by_name, row_of
-
-
-def _of_kinds(kinds: tuple[str, ...]) -> str:
-    return "&".join(f"kind.{index}={kind}" for index, kind in enumerate(kinds))
-
-
-UNITS = Register(
-    name="units",
-    table=unit,
-    form=UnitForm,
-    read=SEE_UNIT,
-    write=KEEP,
-    columns=("name", "kind", "first_day", "last_day"),
-    filters=("kind",),
-    views={
-        "units.inside": _of_kinds(INSIDE_KINDS),
-        "units.outside": _of_kinds(OUTSIDE_KINDS),
-    },
-    headings={"name": ["Tên đơn vị", "Đơn vị", "Cơ quan", "Tên"], "kind": ["Loại đơn vị", "Loại"]},
-)
+from office.units.register import UNITS
 
 
 def detail(request: PageRequest) -> Response:

@@ -5,9 +5,8 @@ from msgspec.structs import replace
 from hub.web.access import SEAT_DOOR
 from office.kit.hooks import Section, Slot
 from office.kit.live.sockets import changes_page
-from office.kit.roles import RECORD_KEEPERS
+from office.kit.roles import DELEGATES, RECORD_KEEPERS
 from office.kit.slice import SESSION, Page, Slice
-from office.members.views import DELEGATES
 from office.voter_questions import delegate_views, question_views, summary, today, views
 from office.voter_questions.jobs import CLOSE, ERASE
 from office.voter_questions.rules import OWN_PATH

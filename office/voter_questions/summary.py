@@ -9,11 +9,12 @@ from msgspec.structs import replace
 
 from hub.catalogue import text
 from office.delegate_messages.access import seal_of
+from office.kit.download import download, make_file
 from office.kit.rendering import render
 from office.official.document import Paragraph, Table, fact_lines, hand_signers
+from office.official.files import official_pdf
 from office.session.access import get_session
 from office.session.paper.sheets import PrintRequest, blank
-from office.session.paper.views import send_pdf
 from office.session.questioning.paper import KEY
 from office.voter_questions import queries
 from office.voter_questions.rules import PASSED, State, queue_path
@@ -46,7 +47,8 @@ def page(request: PageRequest) -> Response:
 
 
 def pdf(request: PageRequest) -> Response:
-    return send_pdf(request, _printout(request, get_session(request)))
+    printout = _printout(request, get_session(request))
+    return download(request, make_file(official_pdf, printout), f"{printout.key}.pdf", inline=True)
 
 
 def _printout(request: PageRequest, context: SessionContext) -> Printout:

@@ -10,9 +10,8 @@ from sqlalchemy import func, or_
 from hub.catalogue import text
 from hub.meeting.kinds import ItemKind
 from office.kit.formats import parse_id
-from office.kit.roles import RECORD_KEEPERS
+from office.kit.roles import DELEGATES, RECORD_KEEPERS
 from office.kit.today import Todo
-from office.members.views import DELEGATES
 from office.voter_questions import queries
 from office.voter_questions.delegate_views import passed_to_user
 from office.voter_questions.rules import OPEN, OWN_PATH, State, queue_path

@@ -2,8 +2,8 @@
 
 from hub.web.access import SEAT_DOOR
 from office.kit.hooks import Section, Slot
+from office.kit.roles import DELEGATES
 from office.kit.slice import Area, Entry, Page, Slice
-from office.members.views import DELEGATES
 from office.written_questions import agenda, hooks, papers, reporting, views
 from office.written_questions.queries import KEEP, READ
 from office.written_questions.rules import LETTER, OWN_PATH, PATH, RULING

@@ -13,7 +13,7 @@ from office.voter_questions.track import TRACK
 from portal.council.layout import render_page
 from portal.kit.forms import form_key, read_content
 from portal.kit.rendering import status_of
-from portal.receipts.views import receipt
+from portal.receipts.rendering import receipt
 
 if TYPE_CHECKING:
     from starlette.responses import Response

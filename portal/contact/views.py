@@ -18,7 +18,7 @@ from office.voter_questions.queries import open_session
 from portal.council.layout import render_page
 from portal.kit.forms import MAX_TEXT, FieldError, form_key, read_content, read_files
 from portal.kit.rendering import status_of
-from portal.receipts.views import receipt
+from portal.receipts.rendering import receipt
 
 if TYPE_CHECKING:
     from starlette.responses import Response

@@ -19,7 +19,7 @@ from portal.council.layout import render_page
 from portal.council.paging import Paged
 from portal.kit.forms import FieldError, form_key, read_content
 from portal.kit.rendering import status_of
-from portal.receipts.views import receipt
+from portal.receipts.rendering import receipt
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection

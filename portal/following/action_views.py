@@ -21,7 +21,7 @@ from office.feedback.tables import reporters
 from office.kit.changes import change
 from office.kit.formats import parse_id
 from office.kit.zalo.consent import agree, stop
-from portal.following.case_views import case_page, draw, get_case, may_judge, reporter_page
+from portal.following.rendering import case_page, draw, get_case, may_judge, reporter_page
 
 if TYPE_CHECKING:
     from collections.abc import Callable

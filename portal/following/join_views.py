@@ -12,7 +12,7 @@ from office.feedback.intake import Report
 from office.feedback.public import public_case
 from office.feedback.rules import OPEN
 from office.kit.forms.fields import normalize_email, normalize_phone
-from portal.following.case_views import draw, get_case, reporter_page
+from portal.following.rendering import draw, get_case, reporter_page
 from portal.receipts.cookies import remember_report
 
 if TYPE_CHECKING:

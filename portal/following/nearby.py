@@ -17,7 +17,7 @@ from office.feedback.tables import cases
 from office.kit.formats import parse_id
 from office.maps.queries import commune_at, has_map, middle_of
 from office.places.queries import commune_names
-from portal.following.case_views import draw
+from portal.following.rendering import draw
 from portal.following.rules import point_in
 
 if TYPE_CHECKING:

@@ -14,7 +14,7 @@ from office.feedback.rules import AnswerState, State
 from office.kit.files.content import read_stored_file
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
-from portal.following.case_views import case_page, draw, get_case
+from portal.following.rendering import case_page, draw, get_case
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, RowMapping

@@ -19,15 +19,14 @@ from office.publishing.sessions.public import sessions
 from office.submissions.codes import submission_in
 from portal.council.layout import render_page
 from portal.council.paging import Paged
-from portal.following import lookup_views
-from portal.following.case_views import get_case as report
+from portal.following.rendering import open_case
 from portal.kit.page import Page
 from portal.kit.rendering import status_of
 from portal.lookup.codes import read_code
 from portal.lookup.feed import feed
 from portal.lookup.history import events_of
 from portal.opendata.responses import data_page
-from portal.receipts.views import status_page
+from portal.receipts.rendering import status_page
 from portal.sessions.texts import day_of
 
 if TYPE_CHECKING:
@@ -56,11 +55,7 @@ def _look_up(request: PortalRequest, raw_value: str) -> Response:
         return _letter_or_submission(request, raw_value, digits)
     if not module_on("feedback"):
         raise UserError("lookup.no_petition", code=raw_value[:40])
-    with request.office.connect() as connection:
-        report(
-            connection, raw_value
-        )  # a mistake is told here, where every kind of code is explained
-    return lookup_views.find(request)
+    return open_case(request, raw_value)
 
 
 def _petitions(request: PortalRequest, raw_value: str, number: int) -> Response:

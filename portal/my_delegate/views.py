@@ -11,7 +11,7 @@ from office.delegate_messages.track import TRACK
 from portal.council.layout import render_page
 from portal.kit.forms import form_key, read_content, read_files, read_line
 from portal.kit.rendering import status_of
-from portal.receipts.views import receipt
+from portal.receipts.rendering import receipt
 from portal.sessions.delegate_search import search_delegates
 from portal.sessions.texts import FOR_TEMPLATES
 

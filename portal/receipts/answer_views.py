@@ -24,8 +24,8 @@ from office.petitions.evaluation import voters
 from office.petitions.evaluation.places import places_of
 from office.petitions.rules import Confirmation
 from office.submissions import store, subjects
-from portal.following.case_views import reporter_page
-from portal.receipts.views import status_page
+from portal.following.rendering import reporter_page
+from portal.receipts.rendering import status_page
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, RowMapping

@@ -12,7 +12,7 @@ from sqlalchemy import select
 from hub.auth import accounts
 from nghitruong.demo.office.registers import CLERK, days_ago
 from office.incoming import book
-from office.incoming.assignment_views import assign
+from office.incoming.book import assign
 from office.incoming.tables import incoming
 from office.kit.changes import change
 from office.kit.rights import Actor

@@ -13,7 +13,7 @@ from hub.clock import localtime
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import change
 from office.petitions import store as petition_records
-from office.petitions.meetings import invitation_views, store
+from office.petitions.meetings import inviting, store
 from office.petitions.meetings.rules import Stage
 from office.petitions.tables import petitions
 from office.places.queries import gazetteer
@@ -58,12 +58,12 @@ def add_demo_meetings(site: Site) -> None:
             own |= ONLINE if name == "Hòn Trầm" else {}
             result = _add(tx, site, known.candidates(name, today)[0], **own, **round)
             if away >= 0 and stage is SURE:
-                invitation_views.publish(tx, site, store.read(tx.connection, result))
+                inviting.publish(tx, site, store.read(tx.connection, result))
         # The first delegate's group also visits a commune that has answers and a promise.
         [home], [host] = (known.candidates(name, today) for name in ("Phú Trầm", "Ưu Lộc"))
         own = {"day": today + timedelta(days=6), "hour": "08:00", "ends": "10:30", "state": SURE}
         result = _add(tx, site, replace(host, group_name=home.group_name), **own, **round)
-        invitation_views.publish(tx, site, store.read(tx.connection, result))
+        inviting.publish(tx, site, store.read(tx.connection, result))
 
 
 def _add(tx: Change, site: Site, commune: Commune, **values: Any) -> int:

@@ -13,7 +13,7 @@ from nghitruong.demo.texts import IN_OFFICE
 from office.kit.changes import change
 from office.kit.rights import Actor
 from office.units.appointments import DEPUTY, POST, appoint
-from office.units.views import UNITS
+from office.units.register import UNITS
 
 ADMINISTRATOR = ActingUser("QT01", "")
 DEPARTMENT = "Sở Y tế"

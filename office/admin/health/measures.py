@@ -22,6 +22,7 @@ from office.admin.backups.status import BACKUPS_PATH
 from office.admin.health.findings import Status
 from office.admin.health.plain_connections import unencrypted_connections
 from office.admin.pages import CONNECTIONS_PATH, SECURITY_PATH, SETTINGS_PATH
+from office.kit.council.profile import LOOK_PAGE
 from office.publishing.look.public import look_of
 from office.record.recordings.queries import retention_days
 from office.submissions.data_requests import count_overdue
@@ -36,7 +37,6 @@ if TYPE_CHECKING:
     from office.admin.health.installation import Installation
 
 CHECKS_USED = ("database", "files", "backup", "certificate", "scanner")
-LOOK_PATH = "/office/portal-look"
 RECORDINGS_PATH = "/office/recordings"
 REQUESTS_PATH = "/office/erasure"
 SAVED_BACKUPS = ("backup_ok", "backup_readable", "backup_some_readable")
@@ -220,7 +220,7 @@ def _data_protection(facts: Facts) -> Assessment:
         name = look_of(connection).data_protection
     if any(map(str.isalpha, name)):
         return facts.met("data_protection_on", name=name)
-    return facts.not_met("data_protection_off", LOOK_PATH)
+    return facts.not_met("data_protection_off", LOOK_PAGE)
 
 
 def _data_requests(facts: Facts) -> Assessment:

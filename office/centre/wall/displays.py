@@ -10,7 +10,7 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from hub.auth import pairing
 from hub.meeting.base import NotFound
-from office.accounts import device_views
+from office.accounts.paths import DEVICES
 from office.centre.wall.tables import allowed
 from office.kit.changes import change
 from office.kit.roles import TECHNICAL
@@ -53,7 +53,7 @@ def choose(request: PageRequest) -> Response:
             tx.insert(allowed, display=given)
         if taken in before:
             tx.delete(allowed, taken)
-    return request.redirect(device_views.PATH)
+    return request.redirect(DEVICES)
 
 
 def _allowed(connection: Connection) -> set[str]:

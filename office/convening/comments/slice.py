@@ -2,9 +2,8 @@
 
 from hub.web.access import SEAT_DOOR
 from office.convening.comments import delegate_views, views
-from office.kit.roles import ORGANIZERS
-from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
-from office.members.views import DELEGATES, MY
+from office.kit.roles import DELEGATES, ORGANIZERS
+from office.kit.slice import MY, SESSION, Area, Entry, Page, Period, Slice
 
 COLLECTED = f"{SESSION}/comments"
 OWN = f"{MY}/comments/{{session}}"

@@ -5,7 +5,7 @@ from office.delegation.bills.tables import bills
 from office.kit.register import Register
 from office.kit.rights import Policy
 from office.kit.rights.groups import DELEGATION_STAFF, OFFICE
-from office.members.views import MY
+from office.kit.slice import MY
 
 BILLS = Register(
     name="bills",

@@ -50,3 +50,7 @@ def after(path: str, did: str, count: int = 1, left: int = 0) -> str:
 
 def item_in(raw_value: str) -> str:
     return "" if raw_value == GENERAL else raw_value
+
+
+def public_copy_path(version: int) -> str:
+    return f"{read_path(version)}/public-copy"

@@ -1,7 +1,7 @@
 """Registers the search through documents."""
 
 from office.documents import tables
-from office.documents.fulltext import views
+from office.documents.fulltext import results
 from office.documents.fulltext.search import index_facts, index_page
 from office.kit.search.sources import OwnSearch
 from office.kit.slice import Slice
@@ -10,7 +10,7 @@ SLICE = Slice(
     search=[
         OwnSearch(
             "fulltext.document",
-            views.everywhere,
+            results.everywhere,
             {tables.documents: index_facts, tables.pages: index_page},
             ranked=True,
         )

@@ -17,10 +17,9 @@ from office.documents.intake.proposals import (
     move_on,
     propose,
 )
-from office.documents.intake.queue import TROUBLE, retained_renditions
+from office.documents.intake.queue import TROUBLE, intake_path, retained_renditions
 from office.documents.intake.review import OTHER_ITEM, FactsForm
 from office.documents.intake.tables import Stage
-from office.documents.intake.upload_views import intake_path
 from office.documents.intake.views import get_arrival, render_view
 from office.documents.operations import Facts, mark_paper_item
 from office.documents.pipeline import erase, render_again, unread_scans

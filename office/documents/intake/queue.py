@@ -13,11 +13,14 @@ from office.documents.content import Remark
 from office.documents.intake.tables import Stage, arrivals
 from office.documents.rules import State
 from office.documents.tables import documents, renditions, versions
+from office.kit.files.tables import uploads
+from office.kit.jobs.tables import ACTIVE, jobs
 
 if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection, Row, Select
 
     Arrival = Row[Any]
+    from collections.abc import Sequence
 
 TROUBLE = (Stage.FAILED, Stage.REFUSED, Stage.ERASED)
 PILE = arrivals.outerjoin(renditions)
@@ -70,3 +73,14 @@ def why_of(file: Arrival) -> Remark:
     """Return why a file was refused, failed or was erased, or what is doubtful about it."""
     told = file.remarks[0] if file.stage in (Stage.FAILED, Stage.ERASED) else file.why
     return convert(told or {"key": "intake.doubt_aside"}, Remark)
+
+
+def intake_path(session: object) -> str:
+    return f"/office/sessions/{session}/documents/intake"
+
+
+def arriving_uploads(connection: Connection, session: int) -> Sequence[Row[Any]]:
+    """Return the uploads that are whole and wait for the worker."""
+    whole = select(uploads).join(jobs, jobs.c.id == uploads.c.job).where(jobs.c.state.in_(ACTIVE))
+    here = uploads.c.page == f"{intake_path(session)}/uploads"
+    return connection.execute(whole.where(here, uploads.c.name != "").order_by(jobs.c.id)).all()

@@ -4,9 +4,10 @@ from office.documents.access import KEEPERS
 from office.documents.intake import actions, upload_views, views
 from office.documents.intake.auto_file import SORT
 from office.documents.intake.jobs import RECEIVE
+from office.documents.intake.queue import intake_path
 from office.kit.slice import Area, Entry, Page, Slice
 
-PATH = upload_views.intake_path("{session}")
+PATH = intake_path("{session}")
 FILE = PATH + "/files/{file}"
 
 SLICE = Slice(

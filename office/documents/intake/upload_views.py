@@ -16,12 +16,12 @@ from office.documents.intake.archives import Piece, size_refusal
 from office.documents.intake.guessing.items import item_in_path
 from office.documents.intake.jobs import RECEIVE
 from office.documents.intake.operations import Delivery, admit
+from office.documents.intake.queue import intake_path
 from office.documents.intake.tables import Stage, arrivals
 from office.documents.tables import documents, paper_items
 from office.kit.files.tables import uploads
 from office.kit.files.uploads import error_response, start_upload
 from office.kit.formats import parse_id
-from office.kit.jobs.tables import ACTIVE, jobs
 from office.session.access import SessionContext, get_session
 
 if TYPE_CHECKING:
@@ -33,10 +33,6 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
 
 STALLED = 20 * SECOND
-
-
-def intake_path(session: object) -> str:
-    return f"/office/sessions/{session}/documents/intake"
 
 
 def begin(request: PageRequest) -> Response:
@@ -62,13 +58,6 @@ def stalled(connection: Connection, request: PageRequest, session: int) -> Seque
     own = {"owner": request.session.person, "page": f"{intake_path(session)}/uploads", "job": None}
     quiet = select(uploads).filter_by(**own).where(uploads.c.updated_at < request.now - STALLED)
     return connection.execute(quiet.order_by(uploads.c.updated_at)).all()
-
-
-def arriving(connection: Connection, session: int) -> Sequence[Row[Any]]:
-    """Return the uploads that are whole and wait for the worker."""
-    whole = select(uploads).join(jobs, jobs.c.id == uploads.c.job).where(jobs.c.state.in_(ACTIVE))
-    here = uploads.c.page == f"{intake_path(session)}/uploads"
-    return connection.execute(whole.where(here, uploads.c.name != "").order_by(jobs.c.id)).all()
 
 
 def _delivery(request: PageRequest, context: SessionContext) -> Delivery:

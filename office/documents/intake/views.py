@@ -18,8 +18,10 @@ from office.documents.intake.archives import JUNK
 from office.documents.intake.auto_file import enqueue_sorting, needs_sorting
 from office.documents.intake.queue import (
     TROUBLE,
+    arriving_uploads,
     count_by_stage,
     in_stage,
+    intake_path,
     of,
     retained_renditions,
     select_arrivals,
@@ -27,7 +29,6 @@ from office.documents.intake.queue import (
 )
 from office.documents.intake.review import review_of
 from office.documents.intake.tables import Stage, arrivals
-from office.documents.intake.upload_views import intake_path
 from office.documents.pipeline import FINAL_KEYS, PASSWORD_KEYS, missing_parts, unread_scans
 from office.documents.pipeline.queue import pages_read
 from office.documents.rules import opening_day
@@ -90,7 +91,7 @@ def render_view(
 def _pile(connection: Connection, request: PageRequest, session: int, view: str) -> dict[str, Any]:
     stages = count_by_stage(connection, session)
     stalled = upload_views.stalled(connection, request, session)
-    arriving = upload_views.arriving(connection, session)
+    arriving = arriving_uploads(connection, session)
     counts = {name: sum(stages[stage] for stage in own) for name, own in VIEWS.items()}
     counts["failed"] += len(stalled)
     counts["reading"] += len(arriving)

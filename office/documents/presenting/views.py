@@ -13,10 +13,9 @@ from hub.meeting.conditions import business_room
 from hub.meeting.sitting.presentations import Present, capacity_of
 from hub.web.users import csrf_token
 from office.documents.access import readable, reader_of, version_for
-from office.documents.presenting.ink import inked_rows
+from office.documents.page_responses import described_page, picture_of
 from office.documents.presenting.presentable import anybody_in
-from office.documents.shelf.lists import describe_document, shelf_of
-from office.documents.shelf.views import picture_of, read_content
+from office.documents.shelf.lists import shelf_of
 from office.documents.tables import pages
 from office.kit.formats import parse_id
 from office.kit.responses import json_errors, json_response
@@ -72,16 +71,6 @@ def picture(request: PageRequest) -> Response:
 @json_errors
 def words(request: PageRequest) -> Response:
     return described_page(request, *_presented(request))
-
-
-def described_page(request: PageRequest, version: Row[Any], page: Row[Any]) -> Response:
-    """Describe a presented page: its words, the headings over them, and where it has ink."""
-    earlier = [entry for entry in version.outline if entry["page"] < page.number]
-    headings = earlier[-1:] + [entry for entry in version.outline if entry["page"] == page.number]
-    own = {name: getattr(page, name) for name in ("width", "height", "scanned", "paragraphs")}
-    facts = {"document": describe_document(version), "number": version.number, "headings": headings}
-    inked = inked_rows(page.picture, lambda: read_content(request, page.picture))
-    return json_response(own | facts | {"inked": inked})
 
 
 def _presented(request: PageRequest) -> tuple[Row[Any], Row[Any]]:

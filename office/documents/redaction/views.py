@@ -12,7 +12,7 @@ from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import UserError
 from office.documents.access import findable, reader_of, version_for
 from office.documents.content import GRID, Word
-from office.documents.dossiers.paths import READ, item_path, read_path
+from office.documents.dossiers.paths import READ, item_path, public_copy_path, read_path
 from office.documents.operations import add_version
 from office.documents.pipeline import start_rendition
 from office.documents.redaction import remarks
@@ -42,10 +42,6 @@ PATH = f"{READ}/public-copy"
 SIDES = ("left", "top", "width", "height")
 
 
-def path_of(version: int) -> str:
-    return f"{read_path(version)}/public-copy"
-
-
 def edit(request: PageRequest, error: UserError | None = None) -> Response:
     with request.site.office.connect() as connection:
         version = _version(connection, request)
@@ -65,7 +61,7 @@ def edit(request: PageRequest, error: UserError | None = None) -> Response:
         "redaction/edit.html",
         refusal=error,
         typed=request.form,
-        path=path_of(version.id),
+        path=public_copy_path(version.id),
         document_path=read_path(version.id),
         version=version,
         page=page,
@@ -93,7 +89,7 @@ def save(request: PageRequest) -> Response:
     number = _page_number(request, version)
     if added and all(bar.page != number for bar in added):
         number = added[0].page
-    return request.redirect(f"{path_of(version.id)}?page={number}")
+    return request.redirect(f"{public_copy_path(version.id)}?page={number}")
 
 
 def download(request: PageRequest) -> Response:

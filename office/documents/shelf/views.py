@@ -14,11 +14,12 @@ from hub.web.rendering import error_message
 from hub.web.users import csrf_token
 from office.documents.access import findable, reader_of, select_versions, to_appraise, version_for
 from office.documents.compare.summary import stored_places
+from office.documents.page_responses import picture_of
 from office.documents.page_tiles import tile_digests, tile_grids
 from office.documents.rules import State
 from office.documents.shelf.lists import describe_document, shelf_of, withdrawal_of
 from office.documents.tables import openings, pages, versions
-from office.kit.files.content import read_stored_file, send_file
+from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.responses import json_errors, json_response
 from office.kit.shortcuts import or_404
@@ -131,12 +132,3 @@ def _page(request: PageRequest, column: str) -> Any:
             select(pages.c[column]).filter_by(**own, number=parse_id(request.path["page"]))
         )
     return or_404(result)
-
-
-def picture_of(request: PageRequest, digest: str) -> Response:
-    """Answer with a page's picture, once the visitor's right to it is settled."""
-    return Response(read_content(request, digest), media_type="image/webp")
-
-
-def read_content(request: PageRequest, digest: str) -> bytes:
-    return read_stored_file(request.site.auth.settings, digest)

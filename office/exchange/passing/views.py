@@ -19,9 +19,9 @@ from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.kit.shortcuts import or_404
 from office.petitions import store
-from office.petitions.detail_views import get_petition
 from office.petitions.importing.forms import LONGEST
 from office.petitions.permissions import KEEP, READ
+from office.petitions.store import get_petition
 from office.privacy.detection import require_confirmation
 
 if TYPE_CHECKING:

@@ -5,8 +5,8 @@ from functools import partial
 from hub.auth.service import Door
 from hub.web.access import ANYBODY, STAFF_DOOR, Allowed
 from office.assignments.kinds import AssignmentKind
+from office.assignments.lists import count_owed, filtered
 from office.assignments.refusals import keeping_text
-from office.assignments.views import count_owed, filtered
 from office.feedback.answer_links import LINKS
 from office.feedback.cases import answer_views, link_views, lists, request_views, review_views
 from office.feedback.cases.reminders import REMINDERS

@@ -5,9 +5,8 @@ from office.feedback.counter.views import COUNTER
 from office.feedback.permissions import TAKE_DOWN
 from office.feedback.store import PATH
 from office.kit.navigation import is_outside
-from office.kit.responses import json_error
+from office.kit.responses import json_error, typing_worker
 from office.kit.slice import Area, Entry, Page, Slice
-from office.petitions.meetings.entry_views import worker
 
 SLICE = Slice(
     pages=[
@@ -26,7 +25,7 @@ SLICE = Slice(
         Page(f"{COUNTER}/block", TAKE_DOWN, post=views.block),
         Page(f"{COUNTER}/hint", TAKE_DOWN, post=views.hint),
         Page(f"{COUNTER}/slip", TAKE_DOWN, return_views.page, return_views.page),
-        Page(f"{PATH}/worker.js", TAKE_DOWN, worker),
+        Page(f"{PATH}/worker.js", TAKE_DOWN, typing_worker),
     ],
     entries=[
         Entry(Area.VOTERS, "counter.title", COUNTER, action=True),

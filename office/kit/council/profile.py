@@ -16,6 +16,7 @@ Result = TypeVar("Result")
 Arguments = TypeVarTuple("Arguments")
 PROFILE_PAGE = "/office/council"
 MODULES_PAGE = "/office/modules"
+LOOK_PAGE = "/office/portal-look"
 COUNCIL = "Hội đồng nhân dân"
 
 

@@ -7,6 +7,7 @@ from sqlalchemy import ColumnElement, select
 from hub.web.access import SEAT_DOOR
 from hub.web.requests import PageRequest
 from office.kit.rights import actor_of, permitted
+from office.kit.roles import DELEGATES
 from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
@@ -23,7 +24,6 @@ from office.letters.reception.calendar_entries import calendar_entries
 from office.letters.reception.paths import DAYS, OWN, PATH, REGISTER, SCHEDULE, VISITS
 from office.letters.reception.tables import entries
 from office.letters.reception.today import today, waiting
-from office.members.views import DELEGATES
 
 READERS, KEEPERS, VISIT = READ.allowed, KEEP.allowed, f"{VISITS}/{{id}}"
 YEAR = f"{REGISTER}/year/{{year}}"

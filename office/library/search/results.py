@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from office.documents.fulltext.views import VERSIONS
+from office.documents.fulltext.results import VERSIONS
 from office.documents.tables import versions
 from office.kit.search.rules import folded_words, parse, terms_of
 from office.kit.search.sources import Hit, joined

@@ -9,8 +9,8 @@ from msgspec.structs import replace
 from hub.meeting.base import UserError
 from hub.web.users import known_outlines
 from office.documents.access import findable, readable, reader_of
+from office.documents.fulltext.results import filter_choices, filters_of, hit_of, wider_search
 from office.documents.fulltext.search import Filters, Place, find
-from office.documents.fulltext.views import filter_choices, filters_of, hit_of, wider_search
 from office.kit.rendering import render
 from office.kit.responses import json_errors, json_response
 from office.kit.search.rules import parse

@@ -5,7 +5,7 @@ from office.kit.roles import OFFICE_AND_DESK, RECORD_READERS
 from office.kit.slice import Area, Entry, Page, Slice
 from office.meetings.bodies import views
 from office.meetings.bodies.views import PATH
-from office.session.settings.views import FIELDS
+from office.session.settings.rules import MAX_FIELDS
 
 # The handlers show each of them only the bodies that they organize for.
 EDITORS = RECORD_READERS | INSIDE | DELEGATION_POSTS
@@ -14,7 +14,7 @@ SLICE = Slice(
     manual="rules",
     pages=[
         Page(PATH, EDITORS | OFFICE_AND_DESK, get=views.index),
-        Page(f"{PATH}/{{kind}}/{{id}}", EDITORS, get=views.edit, post=views.edit, fields=FIELDS),
+        Page(f"{PATH}/{{kind}}/{{id}}", EDITORS, views.edit, views.edit, fields=MAX_FIELDS),
     ],
     entries=[Entry(Area.SETTINGS, "bodies.title", PATH, order=3, keywords="bodies.keywords")],
 )

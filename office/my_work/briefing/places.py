@@ -9,7 +9,7 @@ from hub.web.requests import PageRequest
 from office.kit.council.profile import current_profile
 from office.kit.tables.words import normalize_text
 from office.ledger.thread import HEAD
-from office.petitions.meetings.invitation_views import invited_to
+from office.petitions.meetings.inviting import invited_to
 from office.petitions.store import OWN
 from office.petitions.tables import petitions
 from office.places.queries import gazetteer

@@ -1,8 +1,8 @@
 """Registers the briefing on a delegate's constituency, and that for one meeting with voters."""
 
 from hub.web.access import SEAT_DOOR
+from office.kit.roles import DELEGATES
 from office.kit.slice import Page, Slice
-from office.members.views import DELEGATES
 from office.my_work.briefing import views
 from office.petitions.meetings.store import OWN
 

@@ -11,7 +11,7 @@ from office.my_work.briefing.paper import printout
 from office.my_work.briefing.places import Places, constituency
 from office.official.files import MAKERS
 from office.petitions.meetings import papers
-from office.petitions.meetings.invitation_views import get_own_meeting, invited_to
+from office.petitions.meetings.inviting import get_own_meeting, invited_to
 from office.petitions.meetings.week import helpers
 
 

@@ -11,7 +11,7 @@ from sqlalchemy import case, select
 from hub.catalogue import text
 from hub.clock import localtime
 from office.assignments.kinds import Worklist
-from office.assignments.views import list_context
+from office.assignments.lists import list_context
 from office.kit.download import download, make_file
 from office.kit.rights import actor_of, may
 from office.kit.search.sources import Hit, joined

@@ -15,11 +15,11 @@ from office.kit.rendering import render
 from office.kit.rights import actor_of
 from office.kit.shortcuts import or_404
 from office.petitions import store
-from office.petitions.detail_views import get_petition
 from office.petitions.evaluation.forms import Correction
 from office.petitions.evaluation.operations import answers_to
 from office.petitions.evaluation.permissions import is_own
 from office.petitions.permissions import EVALUATE
+from office.petitions.store import get_petition
 from office.petitions.tables import answers
 from office.privacy.detection import mask_flagged
 from office.privacy.forms import may_send

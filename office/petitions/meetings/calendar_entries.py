@@ -13,7 +13,7 @@ from office.kit.council.workspace import (
 from office.kit.rights import may
 from office.kit.rights.tables import unit
 from office.petitions.meetings import store
-from office.petitions.meetings.invitation_views import leavers
+from office.petitions.meetings.inviting import leavers
 from office.petitions.meetings.rules import Stage
 from office.petitions.meetings.tables import invitations
 from office.petitions.permissions import KEEP, READ

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 from sqlalchemy.exc import IntegrityError
-from starlette.responses import FileResponse
 
 from hub.catalogue import text
 from hub.meeting.base import UserError
@@ -17,7 +16,7 @@ from hub.web.users import csrf_token
 from office.kit.acts import submission_key
 from office.kit.changes import change
 from office.kit.formats import parse_id
-from office.kit.rendering import STATIC, render
+from office.kit.rendering import render
 from office.kit.responses import json_errors, json_response
 from office.kit.rights.tables import unit
 from office.kit.tables.cells import tidy
@@ -102,11 +101,6 @@ def hint(request: PageRequest) -> Response:
         guess = Hints(connection, row).guess(raw_value, without)
         twin = twin_of(connection, request, raw_value, row, without)
     return json_response({"guess": guess, "twin": twin})
-
-
-def worker(_: PageRequest) -> Response:
-    """A service worker rules the folder it is served from: here, the typing pages alone."""
-    return FileResponse(STATIC / "typing-worker.js", media_type="text/javascript")
 
 
 def _sending(request: PageRequest) -> lines.Sending:

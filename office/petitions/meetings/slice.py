@@ -6,15 +6,16 @@ from sqlalchemy import Row
 
 from hub.catalogue import LANGUAGES
 from hub.web.access import DEPUTIES, SEAT_DOOR, WithPin
+from office.kit.responses import typing_worker
 from office.kit.rights import actor_of, permitted
+from office.kit.roles import DELEGATES
 from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.slice import Area, Entry, Page, Slice
-from office.members.views import DELEGATES
 from office.petitions.meetings import (
     counter,
     entry_views,
     host_views,
-    invitation_views,
+    inviting,
     store,
     views,
     week,
@@ -22,6 +23,7 @@ from office.petitions.meetings import (
 from office.petitions.meetings.calendar_entries import calendar_entries
 from office.petitions.meetings.store import HOSTING, OWN, PATH, TYPING
 from office.petitions.meetings.today import today
+from office.petitions.meetings.views import my_invitation
 from office.petitions.permissions import KEEP, READ
 from office.petitions.tables import meetings
 
@@ -47,10 +49,10 @@ SLICE = Slice(
         Page(TYPED, KEEPERS, entry_views.page, entry_views.save_without_script),
         Page(f"{TYPED}/lines", KEEPERS, entry_views.every, entry_views.save),
         Page(f"{TYPED}/hint", KEEPERS, post=entry_views.hint),
-        Page(f"{TYPING}/worker.js", KEEPERS, entry_views.worker),
+        Page(f"{TYPING}/worker.js", KEEPERS, typing_worker),
         Page(HOSTING, host_views.HOSTS, host_views.index, host_views.confirm),
         Page(counter.PATH, KEEPERS, counter.index, counter.take),
-        Page(f"{OWN}/{{id}}/{{file}}", INVITED, invitation_views.my_invitation, doors=SEAT_DOOR),
+        Page(f"{OWN}/{{id}}/{{file}}", INVITED, my_invitation, doors=SEAT_DOOR),
     ],
     entries=[
         Entry(Area.VOTERS, "meetings.title", PATH, order=2),
@@ -59,7 +61,7 @@ SLICE = Slice(
             Area.VOTERS, "meetings.counter", counter.PATH, parent="/office/petitions", action=True
         ),
     ],
-    jobs=[invitation_views.LETTERS],
+    jobs=[inviting.LETTERS],
     search=[
         TableSearch(
             "meetings.title",

@@ -10,9 +10,9 @@ from hub.catalogue import text
 from office.deadlines.calculator import Deadlines
 from office.kit.council.workspace import for_delegation
 from office.kit.rights import actor_of, may
+from office.kit.roles import DELEGATES
 from office.kit.today import Todo
-from office.members.views import DELEGATES
-from office.petitions.meetings import host_views, invitation_views, store
+from office.petitions.meetings import host_views, inviting, store
 from office.petitions.meetings.rules import OPEN, Stage
 from office.petitions.meetings.store import HOSTING, OWN, PATH, TYPING
 from office.petitions.permissions import KEEP
@@ -34,9 +34,7 @@ def today(request: PageRequest) -> list[Todo]:
         if may(actor_of(request), KEEP, {}):
             todos += _for_office(connection, request)
         if request.user.roles & DELEGATES:
-            own = (
-                row for row in invitation_views.invited_to(connection, request) if row.state in OPEN
-            )
+            own = (row for row in inviting.invited_to(connection, request) if row.state in OPEN)
             todos += (
                 _at(request, row, f"{OWN}/{row.id}", "meetings.prepare")
                 for row in own

@@ -14,7 +14,7 @@ from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.outgoing.tables import outgoing
-from office.petitions.meetings import host_views, invitation_views, lines, papers, store
+from office.petitions.meetings import host_views, inviting, lines, papers, store
 from office.petitions.meetings.forms import MeetingForm
 from office.petitions.meetings.rules import Stage
 from office.petitions.meetings.store import PATH
@@ -73,7 +73,7 @@ def one(request: PageRequest) -> Response:
         values: dict[str, Any] = {
             "said": lines.spoken_at(connection, row.id),
             "done": get_action_summary(connection, request, meetings),
-            "invited": invitation_views.status(connection, request, row),
+            "invited": inviting.status(connection, request, row),
             "paper": paper,
             "keeps": may(actor_of(request), KEEP, row),
         }
@@ -105,7 +105,7 @@ def act(request: PageRequest) -> Response:
 def _act(tx: Change, request: PageRequest, name: str) -> int:
     row = store.get_meeting(tx.connection, request)
     if name == "invite":
-        invitation_views.invite(tx, request, row)
+        inviting.invite(tx, request, row)
     elif name == "register":
         papers.register(tx, request.site.auth.settings.language, row)
     elif name in tuple(Stage):
@@ -131,3 +131,9 @@ def as_file(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         row = store.get_meeting(connection, request)
     return papers.as_download(request, row)
+
+
+def my_invitation(request: PageRequest) -> Response:
+    with request.site.office.connect() as connection:
+        row = inviting.get_own_meeting(connection, request)
+    return papers.as_download(request, row, (papers.INVITATION,))

@@ -10,7 +10,7 @@ from msgspec import structs
 
 from hub.meeting.base import UserError
 from office.kit.changes import change
-from office.kit.council.profile import current_profile
+from office.kit.council.profile import LOOK_PAGE, current_profile
 from office.kit.council.store import save
 from office.kit.files.content import save_file, send_file
 from office.kit.forms.views import render_form, save_form
@@ -26,8 +26,7 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
     from office.kit.forms import Form
 
-PATH = "/office/portal-look"
-EMBLEM, STATEMENT = f"{PATH}/emblem", f"{PATH}/accessibility"
+EMBLEM, STATEMENT = f"{LOOK_PAGE}/emblem", f"{LOOK_PAGE}/accessibility"
 EMBLEM_SIDE = 96  # pixels: twice what the header shows
 
 
@@ -38,7 +37,7 @@ def look_page(request: PageRequest) -> Response:
     except UserError as error:
         return _render_page(request, kind, refusal=error)
     if save_form(request, partial(_form, kind, request), partial(_save_form, **chosen)):
-        return request.redirect(f"{PATH}?saved")
+        return request.redirect(f"{LOOK_PAGE}?saved")
     return _render_page(request, kind, again=bool(chosen.get("emblem")))
 
 
@@ -84,7 +83,9 @@ def emblem(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         digest = look_of(connection).emblem
     return (
-        send_file(request, digest, "emblem.png", inline=True) if digest else request.redirect(PATH)
+        send_file(request, digest, "emblem.png", inline=True)
+        if digest
+        else request.redirect(LOOK_PAGE)
     )
 
 
@@ -96,7 +97,7 @@ def change_emblem(request: PageRequest) -> Response:
         return _render_page(request, LookForm, refusal=error)
     with change(request.site.office, request.acting_user, request.now) as tx:
         save(tx, **chosen)
-    return request.redirect(f"{PATH}?saved")
+    return request.redirect(f"{LOOK_PAGE}?saved")
 
 
 def _chosen_emblem(request: PageRequest) -> dict[str, str | None]:

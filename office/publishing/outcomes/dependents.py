@@ -20,12 +20,12 @@ from office.petitions.tables import petitions
 from office.publishing.conclusions.public import CONCLUSIONS, conclusions, issued_numbers
 from office.publishing.editions import HEADS, State, every
 from office.publishing.outcomes.public_texts import apply_edits, read_edits
+from office.publishing.panel import ONE
 from office.publishing.petitions.shapes import PETITIONS
 from office.publishing.promises.shapes import PROMISES, Promise
 from office.publishing.resolutions.drafts import key_of, public_key
 from office.publishing.resolutions.shapes import RESOLUTIONS
 from office.publishing.tables import acts, editions
-from office.publishing.views import ONE
 from office.record.life.renumbering import former_names, renumbered
 from office.record.resolutions.articles import resolution_of
 from office.record.resolutions.effect import Effects

@@ -19,9 +19,9 @@ from office.publishing.kinds import kinds
 from office.publishing.outcomes.proofs import FIT, public_copy
 from office.publishing.outcomes.tables import proofs
 from office.publishing.outcomes.work import last_reports
+from office.publishing.panel import ONE
 from office.publishing.petitions.drafts import GIVEN
 from office.publishing.petitions.shapes import PETITIONS
-from office.publishing.views import ONE
 from office.record.resolutions.text.pieces import tidy
 from office.tasks.doing.evidence import evidence_of
 

@@ -12,7 +12,8 @@ from office.kit.tables.cells import tidy
 from office.privacy.detection import mask_flagged
 from office.privacy.redaction import MASK
 from office.publishing.outcomes.public_texts import free_texts, save_edits
-from office.publishing.views import ONE, requested_offer
+from office.publishing.panel import ONE
+from office.publishing.views import requested_offer
 
 if TYPE_CHECKING:
     from starlette.responses import Response

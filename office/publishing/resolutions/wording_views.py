@@ -11,10 +11,10 @@ from hub.meeting.base import NotFound, UserError
 from office.kit.edit_conflicts import merged_text
 from office.kit.rendering import render
 from office.publishing.outcomes.tables import english_titles, guidance, wordings
+from office.publishing.panel import ONE
 from office.publishing.resolutions.amended import as_typed, propose_amended_text
 from office.publishing.resolutions.drafts import Register
 from office.publishing.resolutions.shapes import RESOLUTIONS
-from office.publishing.views import ONE
 from office.record.resolutions.text.pieces import parse_blocks, tidy
 
 if TYPE_CHECKING:

@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from sqlalchemy import func, select
 
 from office.documents.content import Remark
+from office.documents.dossiers.paths import public_copy_path
 from office.documents.redaction import remarks
 from office.documents.redaction.tables import public_copies
-from office.documents.redaction.views import path_of
 from office.documents.tables import versions
 
 if TYPE_CHECKING:
@@ -46,5 +46,7 @@ def file_notes(connection: Connection, papers: Iterable[Row[Any]]) -> dict[int, 
             told.append(Remark("redaction.has_bars", {"count": bars[paper.id]}))
         elif paper.document in documents:
             told.append(Remark("redaction.earlier_bars"))
-        result[paper.id] = FileNotes(path_of(paper.id), told, remarks.still_hides(paper.remarks))
+        result[paper.id] = FileNotes(
+            public_copy_path(paper.id), told, remarks.still_hides(paper.remarks)
+        )
     return result

@@ -25,6 +25,7 @@ from office.kit.jobs.tables import ACTIVE, jobs
 from office.kit.rendering import render
 from office.publishing import editions
 from office.publishing.kinds import Kind, Offer
+from office.publishing.panel import about, hour_of
 from office.publishing.sessions.choices import Choice, on_offer, proposed_choice, signed_resolutions
 from office.publishing.sessions.file_notes import file_notes
 from office.publishing.sessions.jobs import PREPARE, PrepareArgs, page_of
@@ -38,7 +39,7 @@ from office.publishing.sessions.resolutions import (
 from office.publishing.sessions.tables import choices
 from office.publishing.sessions.takedown import going_along, release_session
 from office.publishing.sessions.today import behind
-from office.publishing.views import about, hour_of, take_down
+from office.publishing.views import take_down
 from office.session.access import accessible_sessions, get_session
 
 if TYPE_CHECKING:

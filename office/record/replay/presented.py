@@ -7,8 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from office.documents.access import findable, reader_of, select_versions, version_for
-from office.documents.presenting.views import described_page
-from office.documents.shelf.views import picture_of
+from office.documents.page_responses import described_page, picture_of
 from office.documents.tables import documents, pages, versions
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404

@@ -24,8 +24,8 @@ from office.kit.tables.isolation import read_in_child
 from office.kit.tables.review import Decisions
 from office.roster import operations, queries
 from office.roster.accounts import change_roster, closable, close_leavers
+from office.roster.paths import parse_day, requested_day, to_roster
 from office.roster.rules import Delegate, Differences, Term, compare, first_term, is_same_term
-from office.roster.views import parse_day, requested_day, to_roster
 from office.session.importing.contacts import contact_changes, save_contact_changes
 from office.session.importing.labels import labels_in
 from office.session.importing.placement import Placement

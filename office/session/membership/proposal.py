@@ -19,6 +19,7 @@ from office.kit.fingerprints import fingerprint_of
 from office.kit.rendering import render
 from office.roster import operations, queries
 from office.roster.accounts import change_roster
+from office.roster.paths import PATH, to_roster
 from office.roster.rules import (
     Delegate,
     Differences,
@@ -27,7 +28,6 @@ from office.roster.rules import (
     parse_term,
     with_position,
 )
-from office.roster.views import PATH, to_roster
 from office.session.access import require_unchanged
 from office.session.membership.following import is_councils
 from office.session.membership.plans import plan_of_meeting, session_day

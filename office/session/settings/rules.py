@@ -79,6 +79,7 @@ GROUPS: dict[str, tuple[str, ...]] = {
         "closed_stops_export",
     ),
 }
+MAX_FIELDS = 200
 
 
 class SettingRow(Struct, frozen=True):

@@ -3,6 +3,7 @@
 from office.kit.roles import OFFICE_AND_DESK, ORGANIZERS_AND_CHAIR
 from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.session.settings import views
+from office.session.settings.rules import MAX_FIELDS
 from office.session.settings.scopes import COUNCIL_PATH
 
 FORMS = {
@@ -19,7 +20,7 @@ SLICE = Slice(
         Page(f"{SESSION}/settings", OFFICE_AND_DESK, get=views.index),
         Page(f"{SESSION}/settings/reset", ORGANIZERS_AND_CHAIR, post=views.reset),
         *(
-            Page(f"{base}/{name}", ORGANIZERS_AND_CHAIR, post=handler, fields=views.FIELDS)
+            Page(f"{base}/{name}", ORGANIZERS_AND_CHAIR, post=handler, fields=MAX_FIELDS)
             for base in (COUNCIL_PATH, SESSION)
             for name, handler in FORMS.items()
         ),

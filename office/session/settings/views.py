@@ -24,7 +24,6 @@ from office.session.settings.rule_set import RuleSet
 from office.session.settings.scopes import CouncilScope, MeetingScope, Scope, get_scope
 from office.session.what_if.calculator import Calculator
 
-FIELDS = 200
 # What an installation decides outside any session; folders and secrets are nobody's business here.
 INSTALLATION = (
     "host",

@@ -8,11 +8,10 @@ from sqlalchemy import ColumnElement, Row, select
 from hub.catalogue import LANGUAGES
 from hub.web.access import DEPUTIES, OWN_DOOR, WithPin
 from hub.web.requests import PageRequest
-from office.kit.responses import json_error
+from office.kit.responses import json_error, typing_worker
 from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.slice import Page, Slice
 from office.kit.text import gist
-from office.petitions.meetings.entry_views import worker
 from office.supervision import permissions
 from office.supervision.visits import phone, store, views
 from office.supervision.visits.calendar_entries import calendar_entries
@@ -45,7 +44,7 @@ _THEIRS = (
     Page(f"{MINE}/device", GOING, post=phone.device),
     Page(f"{MINE}/photos/{{file}}", GOING, phone.photo),
     Page(f"{MINE}/papers/{{file}}", GOING, phone.programme),
-    Page(f"{OWN}/worker.js", GOING, worker),
+    Page(f"{OWN}/worker.js", GOING, typing_worker),
     Page(f"{MINE}/files/{{file}}", GOING, phone.document),
 )
 

@@ -3,9 +3,8 @@
 from sqlalchemy import select
 
 from hub.web.access import SEAT_DOOR
-from office.kit.roles import ORGANIZERS
+from office.kit.roles import DELEGATES, ORGANIZERS
 from office.kit.slice import Page, Slice
-from office.members.views import DELEGATES
 from office.supervision.permissions import READ
 from office.supervision.year import operations, papers, proposal_views, reports, views
 from office.supervision.year.store import OWN, PROGRAMMES

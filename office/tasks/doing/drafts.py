@@ -8,10 +8,13 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
+from hub.meeting.base import UserError
 from office.kit.tables.cells import tidy
 from office.tasks import reports as task_reports
+from office.tasks.doing.access import doer
 from office.tasks.doing.evidence import EVIDENCE, LETTERS
 from office.tasks.doing.forms import LONGEST, ReportForm
+from office.tasks.doing.roles import just_ended
 from office.tasks.rules import ReportState, Status
 from office.tasks.store import helpers_of
 from office.tasks.tables import extensions, reports
@@ -21,6 +24,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection, RowMapping
 
+    from hub.web.requests import PageRequest
     from office.kit.changes import Change
     from office.kit.files.evidence import StoredFiles
     from office.tasks.doing.access import Doer
@@ -119,3 +123,14 @@ def as_typed(written: TaskReports) -> dict[str, Any]:
     return values | (
         {"day": min(values["day"] or request.today, request.today)} if "day" in values else {}
     )
+
+
+def get_reports(request: PageRequest, connection: Connection) -> TaskReports:
+    """Load the visitor's reports. A link that ended with its task only hands in a last draft."""
+    written = TaskReports(connection, who := doer(request, connection))
+    ended = who.link and (who.hold.lost or who.hold.task["status"] == Status.WITHDRAWN)
+    if ended and not (
+        (request.form or written.draft) and just_ended(connection, who.hold, request.now)
+    ):
+        raise UserError("doing.link_ended")
+    return written

@@ -9,9 +9,9 @@ from hub.meeting.base import UserError
 from office.kit.changes import change
 from office.tasks import extensions as task_extensions
 from office.tasks.doing.access import Doer, doer
+from office.tasks.doing.drafts import get_reports
 from office.tasks.doing.evidence import LETTERS
 from office.tasks.doing.forms import ExtensionForm, well_dated
-from office.tasks.doing.views import get_reports
 from office.tasks.tables import extensions
 
 if TYPE_CHECKING:

@@ -1,26 +1,31 @@
-"""The tasks that are given to somebody: their part of the list, and search."""
+"""The tasks that are given to somebody: their part of the list, their to-dos, and search."""
 
 from __future__ import annotations
 
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import exists, select
+from sqlalchemy import RowMapping, exists, select
 
+from hub.catalogue import text
+from hub.web.rendering import may_see
 from office.assignments.kinds import Worklist
 from office.kit.rights import actor_of, may
 from office.kit.search.index import MAX_HITS
 from office.kit.search.rules import terms_of
 from office.kit.search.sources import Hit, joined
 from office.kit.tables.words import normalize_text
+from office.kit.text import gist
+from office.kit.today import Todo
+from office.tasks.doing.access import own_actor
 from office.tasks.escalation.steps import ladder_of
 from office.tasks.permissions import LEAD, READ, assigned_to, led_by
 from office.tasks.rules import ENDING, ReportState
-from office.tasks.store import IS_OPEN, SUSPENDED, TO_EXTEND, WORK
+from office.tasks.store import IS_OPEN, OWN, SUSPENDED, TO_EXTEND, WORK
 from office.tasks.tables import helpers, reports, tasks
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Iterator, Mapping, Sequence
 
     from sqlalchemy import ColumnElement, Connection
 
@@ -29,6 +34,8 @@ if TYPE_CHECKING:
     from office.kit.search.rules import Query
 
 T, R = tasks.c, reports.c
+NAMED = 5  # among the to-dos
+FINISHED_SHOWN = 25
 
 
 def _reported(actor: Actor, *which: ColumnElement[bool]) -> ColumnElement[bool]:
@@ -116,3 +123,32 @@ def find(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
     return [hit for hit in hits if query.matches(terms_of(hit.title, hit.text))], len(
         rows
     ) == MAX_HITS
+
+
+def todos(request: PageRequest) -> Iterator[Todo]:
+    """Yield the most pressing tasks by name, and one line for the rest."""
+    if not may_see(request.site, request.user, OWN):
+        return
+    language = request.user.language
+    with request.site.office.connect() as connection:
+        owed = own_tasks(connection, request, "owed")
+    for task in owed[:NAMED]:
+        yield Todo(
+            title=gist(task["title"]),
+            detail=joined(task["code"], task["body"]),
+            path=f"{OWN}/{task['id']}",
+            act=text(language, "doing.report"),
+            due=task["due"],
+        )
+    if rest := owed[NAMED:]:
+        title = text(language, "doing.todo_more", count=len(rest))
+        action = text(language, "assignments.open_list")
+        yield Todo(title=title, path=OWN, act=action, due=rest[0]["due"])
+
+
+def own_tasks(connection: Connection, request: PageRequest, view: str) -> Sequence[RowMapping]:
+    actor = own_actor(request)
+    query = select(tasks).where(assigned_to(actor), views_of(actor)[view])
+    if view == "finished":
+        query = query.order_by(tasks.c.due.desc()).limit(FINISHED_SHOWN)
+    return connection.execute(query.order_by(tasks.c.due, tasks.c.id)).mappings().all()

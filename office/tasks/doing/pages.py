@@ -1,8 +1,8 @@
 """Registers one of a task's pages for both kinds of sign-in."""
 
 from hub.web.access import DEPUTIES, SEAT_DOOR, WithPin
+from office.kit.roles import DELEGATES
 from office.kit.slice import Handler, Page
-from office.members.views import DELEGATES
 from office.tasks.permissions import LEAD
 from office.tasks.store import OWN, WORK
 

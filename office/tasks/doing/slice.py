@@ -5,8 +5,8 @@ from functools import partial
 from hub.auth.service import Door
 from hub.web.access import ANYBODY, SEAT_DOOR, STAFF_DOOR, Allowed
 from office.assignments.kinds import AssignmentKind
+from office.assignments.lists import count_owed, filtered
 from office.assignments.refusals import keeping_text
-from office.assignments.views import count_owed, filtered
 from office.kit.live.sockets import changes_page
 from office.kit.search.sources import OwnSearch
 from office.kit.slice import Area, Entry, Page, Slice

@@ -23,7 +23,7 @@ from office.tasks import reports as task_reports
 from office.tasks import store
 from office.tasks.doing import drafts
 from office.tasks.doing.access import Doer, doer
-from office.tasks.doing.drafts import TaskReports
+from office.tasks.doing.drafts import TaskReports, get_reports
 from office.tasks.doing.evidence import EVIDENCE, LETTERS
 from office.tasks.doing.roles import just_ended
 from office.tasks.escalation.steps import as_lead_sees
@@ -32,24 +32,12 @@ from office.tasks.rules import ReportState, Status
 from office.tasks.tables import extensions, reports
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change, Revision
     from office.kit.files.evidence import StoredFiles
     from office.tasks.doing.forms import ReportForm
-
-
-def get_reports(request: PageRequest, connection: Connection) -> TaskReports:
-    """A link has ended with the body's task, except to hand in what was being written."""
-    written = TaskReports(connection, who := doer(request, connection))
-    ended = who.link and (who.hold.lost or who.hold.task["status"] == Status.WITHDRAWN)
-    if ended and not (
-        (request.form or written.draft) and just_ended(connection, who.hold, request.now)
-    ):
-        raise UserError("doing.link_ended")
-    return written
 
 
 def asking_paper(request: PageRequest) -> Response:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from hub.meeting.base import NotFound, UserError
 from office.kit.changes import change
 from office.kit.rendering import render
-from office.tasks.doing.views import get_reports
+from office.tasks.doing.drafts import get_reports
 from office.tasks.escalation import explanations
 from office.tasks.escalation.forms import ExplainForm
 from office.tasks.escalation.papers import get_step, send_paper

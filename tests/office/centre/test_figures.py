@@ -26,7 +26,7 @@ from office.documents.rules import Kind
 from office.documents.tables import paper_items
 from office.feedback import answers, dispatch, store
 from office.feedback.rules import Reason
-from office.incoming import assignment_views, book
+from office.incoming import book
 from office.incoming.tables import incoming
 from office.kit.jobs import enqueue
 from office.kit.jobs.worker import Worker
@@ -219,7 +219,7 @@ def test_an_incoming_paper_keeps_its_first_deadline(street, year):
     street.pass_days(3)
     amend(
         moved,
-        assignment_views.assign,
+        book.assign,
         {"assignee": "", "handler": "Hoa", "due": street.today + DAY},
     )
     amend(moved, state="done", outcome="Đã trả lời")

@@ -7,12 +7,12 @@ import pytest
 from docx.oxml import OxmlElement
 
 from db.engine import write
+from office.documents.dossiers.paths import public_copy_path
 from office.documents.operations import issue
 from office.documents.pipeline import erase
 from office.documents.pipeline.queue import RENDER
 from office.documents.redaction.copies import MAKE_COPY
 from office.documents.redaction.tables import audits, public_copies
-from office.documents.redaction.views import path_of
 from office.kit.files.content import read_stored_file, storage_key
 from office.kit.files.store import open_store
 from office.kit.jobs import enqueue
@@ -58,8 +58,8 @@ def public_pdf(council, version, query=""):
 
 
 def decide(council, version, **fields):
-    council.clerk.open(path_of(version))
-    return council.clerk.fill_in(f"{path_of(version)}?page=1", **fields)
+    council.clerk.open(public_copy_path(version))
+    return council.clerk.fill_in(f"{public_copy_path(version)}?page=1", **fields)
 
 
 def test_a_passage_blacked_out_after_publishing_leaves_every_version(council):
@@ -156,8 +156,8 @@ def test_published_documents_are_checked_after_the_upgrade(council):
     work_off(papers, PREPARE)
     assert "“Có vạch đen” còn nội dung ẩn" in clerk.open(PREVIEW).text
 
-    clerk.open(path_of(old[0]))
-    clerk.fill_in(f"{path_of(old[0])}/again")
+    clerk.open(public_copy_path(old[0]))
+    clerk.fill_in(f"{public_copy_path(old[0])}/again")
     work_off(papers, RENDER)
     with papers.change() as tx:
         issue(tx, cleaned := old[-1] + 1)

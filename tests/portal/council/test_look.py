@@ -6,7 +6,8 @@ import pytest
 from lxml import html
 from PIL import Image, PngImagePlugin
 
-from office.publishing.look.views import PATH, STATEMENT
+from office.kit.council.profile import LOOK_PAGE as PATH
+from office.publishing.look.views import STATEMENT
 from tests.office.forms import filled
 
 

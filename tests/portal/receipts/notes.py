@@ -16,7 +16,7 @@ from portal.kit.app import PortalApp
 from portal.kit.page import Page
 from portal.kit.rendering import status_of, templates
 from portal.kit.staticfiles import static_url
-from portal.receipts.views import receipt
+from portal.receipts.rendering import receipt
 from tests.portal.sending import send_form
 
 FORM = """

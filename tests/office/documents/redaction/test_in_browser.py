@@ -4,8 +4,8 @@ import asyncio
 
 import pytest
 
+from office.documents.dossiers.paths import public_copy_path
 from office.documents.redaction.copies import MAKE_COPY
-from office.documents.redaction.views import path_of
 from tests.browsing import faults_on
 from tests.journeys.conftest import office, user
 from tests.office.documents.dossiers.sittings import work_off
@@ -20,7 +20,7 @@ async def test_bars_are_dragged_pressed_typed_and_removed(office, papers, user):
     words = ("dragged", "pressed", "typed", "restored")
     content = build("".join(line(word, y=730 - 30 * n) for n, word in enumerate(words)))
     clerk = office.opens().visitor("C1")
-    path, page = path_of(issue_file(papers, content)), user.page
+    path, page = public_copy_path(issue_file(papers, content)), user.page
     await user.open(clerk, path)
     sheet = await page.locator("#bars").bounding_box()
 

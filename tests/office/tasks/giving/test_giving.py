@@ -11,7 +11,7 @@ from nghitruong.demo.office import tasks_sources
 from office.deadlines.calculator import Deadlines
 from office.documents.operations import mark_paper_item
 from office.incoming import book
-from office.incoming.assignment_views import assign
+from office.incoming.book import assign
 from office.incoming.tables import incoming
 from office.kit.database.tables import changed_rows
 from office.kit.hooks import Origin

@@ -11,7 +11,7 @@ from office.kit.changes import change
 from office.kit.jobs.worker import Worker
 from office.outgoing import operations
 from office.outgoing.series import next_number
-from office.petitions.meetings.invitation_views import LETTERS
+from office.petitions.meetings.inviting import LETTERS
 from tests.days import day_ahead
 from tests.office.members.council import (
     BY,

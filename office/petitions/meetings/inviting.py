@@ -39,7 +39,6 @@ from office.session.membership.queries import council_on
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
-    from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from hub.web.users import Site
@@ -183,12 +182,6 @@ def get_own_meeting(connection: Connection, request: PageRequest) -> Row[Any]:
     if not is_invited(connection, meeting, request.session.person):
         raise NotFound
     return store.read(connection, meeting)
-
-
-def my_invitation(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        row = get_own_meeting(connection, request)
-    return papers.as_download(request, row, (papers.INVITATION,))
 
 
 def _compose(job: Job, letter: Row[Any], language: str) -> Letter | None:

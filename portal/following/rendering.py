@@ -10,6 +10,7 @@ from office.citizen_inbox import receipts
 from office.citizen_inbox.status import status_of_moved_case
 from office.deadlines.calculator import Deadlines
 from office.feedback import identity, store, switches
+from office.feedback.links import holder, key_in
 from office.feedback.previews import new_pass
 from office.feedback.public import ViewerKind, main_case, public_case
 from office.feedback.public_history import public_history
@@ -137,3 +138,13 @@ def reporter_page(
     own |= {value: row[value] for value in ("reason", "verdict", "rating")}
     own["may_judge"] = may_judge(row)
     return case_page(request, row, ViewerKind.REPORTER, error, reporter, own=own)
+
+
+def open_case(request: PortalRequest, raw_value: str) -> Response:
+    """Open the case of a typed code, or its reporter's page if a whole link was typed."""
+    with request.office.connect() as connection:
+        row = get_case(connection, raw_value)
+        reporter = holder(connection, identity.key_of(request.settings), row["id"], raw_value)
+    if reporter:
+        return reporter_page(request, reporter, key_in(raw_value))
+    return request.redirect(f"/feedback/{row['code']}")

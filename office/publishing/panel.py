@@ -1,0 +1,58 @@
+"""What the panel that publishes a thing shows, and the hour typed into it."""
+
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import Connection, select
+
+from hub.auth import accounts
+from hub.meeting.base import SECOND, UserError
+from hub.meeting.rules.day_count import HALL_ZONE
+from hub.web.requests import PageRequest
+from office.kit.formats import to_iso_datetime
+from office.kit.text import format_timestamp
+from office.publishing import editions
+from office.publishing.kinds import Kind, Offer
+from office.publishing.status import IN_ORDER, PublicationStatus
+from office.publishing.tables import acts
+
+PATH = "/office/publishing"
+ONE = f"{PATH}/editions/{{kind}}/{{key}}"
+FURTHEST = 366 * 86_400 * SECOND
+
+
+def about(connection: Connection, request: PageRequest, kind: Kind, offer: Offer) -> dict[str, Any]:
+    """Return what the macros of `publishing/parts.html` need."""
+    heads = connection.execute(
+        IN_ORDER.where(editions.edition_condition(kind.name, offer.key))
+    ).all()
+    done = select(acts).filter_by(kind=kind.name, key=offer.key).order_by(acts.c.id.desc())
+    return base_context(request) | {
+        "kind": kind,
+        "standing": PublicationStatus(offer, heads, request.now),
+        "acts": connection.execute(done.limit(20)).all(),
+        "names": accounts.names(request.site.auth),
+        "address": ONE.format(kind=kind.name, key=offer.key),
+    }
+
+
+def hour_of(request: PageRequest) -> int:
+    """Return the moment that a form names, or now. A slip of the pen must not lift an embargo."""
+    day, hour = request.form.get("day", "").strip(), request.form.get("hour", "").strip()
+    if not day and not hour:
+        return request.now
+    if not day or not hour:
+        raise UserError("publishing.day_and_hour")
+    typed = datetime.fromisoformat(to_iso_datetime(day, hour)).replace(tzinfo=HALL_ZONE)
+    at = int(typed.timestamp()) * SECOND
+    if not request.now < at < request.now + FURTHEST:
+        raise UserError("publishing.hour_unlikely")
+    return at
+
+
+def base_context(request: PageRequest) -> dict[str, Any]:
+    return {
+        "portal": request.site.auth.settings.portal_url,
+        "typed": request.form,
+        "when": format_timestamp,
+    }
