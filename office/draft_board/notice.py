@@ -129,8 +129,7 @@ def withhold_notices(tx: Change, draft: Draft) -> None:
 def note_issue(tx: Change, paper: Row[Any]) -> None:
     """It assigns only what its signer saw: a draft that was added or changed since stays open."""
     session = parse_id(paper.subject.removeprefix(f"{PAPER}:").partition("-")[0])
-    stored = stored_text(tx.connection, paper.subject)
-    facts = stored.submitted_facts if stored else ""
+    facts = stored_text(tx.connection, paper.subject).submitted_facts
     signed = {line.partition(CELLS)[2] for line in facts.splitlines()}
     for draft in awaiting_notice(tx.connection, session):
         if _line(draft) in signed:

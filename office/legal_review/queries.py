@@ -16,7 +16,7 @@ from office.legal_review.rules import PATH, State, Verdict, state_of_request
 from office.legal_review.tables import findings
 from office.outgoing import operations as outgoing_papers
 from office.outgoing.tables import outgoing
-from office.paperwork.store import last_editions
+from office.paperwork.store import Edition, last_editions
 from office.record.life.rules import BASED_ON, ENDED
 from office.tasks import requests
 from office.tasks.rules import Status
@@ -53,7 +53,7 @@ IN_PROGRESS = STANDING & (findings.c.verdict == Verdict.UNLAWFUL) & ~_SETTLED
 class Finding:
     row: Row[Any]
     act: Act
-    edition: Row[Any] | None  # of its paper, in whatever state
+    edition: Edition | None  # of its paper, in whatever state
     owed: requests.Request | None  # the answer that this edition asks for
 
     @property
@@ -93,7 +93,7 @@ class Finding:
         return State.REPEALED if is_pending and self.act.status in ENDED else state
 
 
-def request_key(edition: Row[Any]) -> str:
+def request_key(edition: Edition | Row[Any]) -> str:
     """A corrected paper asks anew, so each edition has its own task."""
     return f"{edition.subject}:{edition.id}"
 

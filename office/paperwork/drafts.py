@@ -1,27 +1,22 @@
-"""What a module returns for one of its papers, and how that becomes an official paper."""
+"""What a module returns for one of its papers."""
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING, cast
+from typing import cast
 
 from msgspec import Struct
 
 from hub.catalogue import LANGUAGES, text
 from hub.web.requests import PageRequest
+from office.kit.changes import Change
 from office.kit.registry import active_slices
-from office.official.document import Official, Paragraph, Signer, Style
-from office.official.prose import blocks_of
-from office.official.texts import territory_of
-from office.outgoing.series import LETTER, RESOLUTION
-
-if TYPE_CHECKING:
-    from office.outgoing.issuers import Issuer
+from office.official.document import Annex, Block, Signer
 
 PATH = "/office/papers"
 say = partial(text, LANGUAGES[0])  # papers are in Vietnamese, whoever makes them
+FACTS_HERE = "[Phần lấy từ hồ sơ]"  # a line of a text, in whose place the facts stand
 
 
 class Draft(Struct, frozen=True, kw_only=True):
@@ -30,15 +25,19 @@ class Draft(Struct, frozen=True, kw_only=True):
     type: str  # of `TYPE_CODES`
     title: str
     issuer: str = "standing"  # a key of `issuing_units`, or "council"
-    facts: str = ""  # what the record says; it comes first, and cannot be edited
-    text: str = ""  # proposed, and open to editing
+    facts: str | tuple[Block, ...] = ""  # what the record says; the editor does not offer it
+    text: str = ""  # proposed, and open to editing; it follows the facts, or holds `FACTS_HERE`
+    annexes: tuple[Annex, ...] = ()
     recipients: tuple[str, ...] = ()
     signers: tuple[Signer, ...] = ()  # to choose from, in place of the issuer's heads
+    signed_for: tuple[str, ...] = ()  # bodies whose heads may sign, in place of the issuer's
     cosigners: tuple[Signer, ...] = ()  # they all sign before the chosen one
     session: int | None = None
     parent: tuple[str, str]  # the title and path of the page that it belongs to
     may_edit: bool  # whether this user may edit, submit and take it back
     lacks: str = ""  # a catalogue key: what must be done before it can be submitted
+    # Called with the id of the new edition, inside the change that submits it. It may refuse.
+    on_submit: Callable[[Change, int], None] | None = None
 
 
 # Gets the subject without its prefix. Returns None if the user may not read such a paper.
@@ -55,22 +54,3 @@ def load_draft(request: PageRequest, subject: str) -> Draft | None:
 
 def paper_path(subject: str) -> str:
     return f"{PATH}/{subject.replace(':', '/', 1)}"
-
-
-def _enacting_body(issuer: Issuer) -> Paragraph:
-    """Return the line above a resolution's grounds: `THƯỜNG TRỰC HỘI ĐỒNG NHÂN DÂN TỈNH …`."""
-    body = re.split("HĐND|HỘI ĐỒNG NHÂN DÂN", issuer.name.upper())[0]
-    name = f"{body} HỘI ĐỒNG NHÂN DÂN {territory_of(issuer.council).upper()}"
-    return Paragraph(" ".join(name.split()), Style.CENTRED)
-
-
-def official_of(draft: Draft, issuer: Issuer, words: str) -> Official:
-    heading = (_enacting_body(issuer),) if draft.type == RESOLUTION else ()
-    return Official(
-        kind="" if draft.type == LETTER else say(f"outgoing.type_{draft.type}").upper(),
-        title=draft.title,
-        council=issuer.letterhead,
-        place=issuer.place,
-        blocks=(*heading, *blocks_of(words)),
-        recipients=(*draft.recipients, say("paperwork.kept_by")),
-    )

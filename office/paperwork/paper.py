@@ -1,29 +1,35 @@
-"""Loads a paper: its draft, the user's edits, its edition and who may sign it."""
+"""Joins a paper's draft, the user's edits and its edition into the paper that is shown."""
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from functools import cached_property
+from typing import TYPE_CHECKING
 
-from hub.auth import accounts
-from hub.meeting.people import Role
+import msgspec
+
 from office.kit.fingerprints import fingerprint_of
-from office.kit.tables.words import normalize_text
+from office.official.document import Official, Paragraph, ReturnedBody, Style
+from office.official.prose import blocks_of, words_of
+from office.official.texts import dated, territory_of
 from office.outgoing.issuers import get_issuer
-from office.outgoing.operations import STANDING
-from office.outgoing.series import COUNCIL, issuing_units
-from office.paperwork import store
-from office.paperwork.drafts import load_draft, official_of, paper_path
+from office.outgoing.operations import State
+from office.outgoing.recipients import addressees
+from office.outgoing.series import LETTER, RESOLUTION
+from office.paperwork import corrections, store
+from office.paperwork.drafts import FACTS_HERE, load_draft, paper_path, say
+from office.paperwork.figures import Difference, find_differences
 from office.paperwork.secrecy import is_withheld
-from office.roster.queries import members_on
 
 if TYPE_CHECKING:
-    from sqlalchemy import Row
+    from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
-    from office.official.document import Official, Signer
+    from office.official.document import Block
     from office.outgoing.issuers import Issuer
     from office.paperwork.drafts import Draft
+    from office.paperwork.store import Edition, StoredText
 
 
 @dataclass(frozen=True)
@@ -31,77 +37,145 @@ class Paper:
     subject: str
     draft: Draft
     issuer: Issuer
-    stored: Row[Any] | None
-    edition: Row[Any] | None
-    withheld: bool = False  # its standing edition tells of a state secret
+    stored: StoredText
+    edition: Edition | None
+    replaces: Edition | None  # the issued or annulled paper that this one names
+    correction: Edition | None  # the standing paper that replaces this one
+    withheld: bool  # its standing edition tells of a state secret
 
     @property
     def path(self) -> str:
         return paper_path(self.subject)
 
     @property
-    def locked(self) -> bool:
-        return self.edition is not None and self.edition.state in STANDING
+    def series(self) -> str:
+        return self.issuer.series(self.draft.type)
 
     @property
-    def edited(self) -> bool:
-        return bool(self.stored and self.stored.text)
+    def locked(self) -> bool:
+        return self.edition is not None and self.edition.stands
+
+    @property
+    def corrects(self) -> bool:
+        """Whether it is the correction of an issued paper."""
+        return self.subject.startswith(f"{store.CORRECTION}:")
+
+    @property
+    def title(self) -> str:
+        return self.stored.title or self.draft.title
 
     @property
     def text(self) -> str:
-        return str(self.stored.text if self.stored and self.edited else self.draft.text)
+        return self.stored.text or self.draft.text
+
+    @property
+    def facts(self) -> str:
+        """What the record says now."""
+        facts = self.draft.facts
+        return facts if isinstance(facts, str) else words_of(facts)
+
+    @property
+    def proposed_recipients(self) -> tuple[str, ...]:
+        names = self.draft.recipients
+        return names if addressees(names)[1] else (*names, say("paperwork.kept_by"))
+
+    @property
+    def recipients(self) -> tuple[str, ...]:
+        if self.edition and self.locked:
+            return self.edition.recipients
+        return tuple(self.stored.recipients.splitlines()) or self.proposed_recipients
+
+    @cached_property
+    def upload(self) -> ReturnedBody | None:
+        """The body as it was finished in Word. It takes the place of facts and text."""
+        stored = self.stored.upload
+        return msgspec.json.decode(stored, type=ReturnedBody) if stored else None
+
+    @property
+    def words_kept(self) -> bool:
+        """Whether its words are known. A module once kept them only in the edition's files."""
+        return not self.locked or bool(self.stored.submitted_facts or self.stored.submitted_text)
 
     @property
     def outdated(self) -> bool:
         """Whether the record has changed since the paper was submitted, or else edited."""
-        if self.stored is None:
+        if not self.locked:
+            edited = self.stored.text or self.upload
+            return bool(edited) and self.stored.proposed != fingerprint_of(self.draft.text)
+        if self.correction and self.correction.state == State.ISSUED:
             return False
-        if self.locked:
-            return bool(self.stored.submitted_facts != self.draft.facts)
-        return self.edited and self.stored.proposed != fingerprint_of(self.draft.text)
+        return self.words_kept and self.stored.submitted_facts != self.facts
 
-    @property
+    @cached_property
+    def differences(self) -> list[Difference]:
+        """The lines of the record that the uploaded body words otherwise."""
+        return find_differences(*self._words(), self.upload.blocks) if self.upload else []
+
+    @cached_property
     def official(self) -> Official:
-        parts = (self.draft.facts, self.text)
+        blocks = tuple(self.upload.blocks) if self.upload else self._worded()
+        type = self.draft.type
+        return Official(
+            kind="" if type == LETTER else say(f"outgoing.type_{type}").upper(),
+            title=self.title,
+            council=self.issuer.letterhead,
+            place=self.issuer.place,
+            blocks=(*blocks, *self._replacement(blocks)),
+            recipients=self.recipients,
+            annexes=self.draft.annexes,
+        )
+
+    def _words(self) -> tuple[str, str]:
+        """Return facts and text: as they were submitted, or else as they are now."""
         if self.locked:
-            stored = self.stored
-            parts = (stored.submitted_facts, stored.submitted_text) if stored else ("", "")
-        return official_of(self.draft, self.issuer, "\n".join(parts))
+            return self.stored.submitted_facts, self.stored.submitted_text
+        return self.facts, self.text
+
+    def _worded(self) -> tuple[Block, ...]:
+        heading = (_enacting_body(self.issuer),) if self.draft.type == RESOLUTION else ()
+        facts, text = self._words()
+        before, _, after = text.rpartition(FACTS_HERE)
+        before = before.replace(FACTS_HERE, "")
+        if isinstance(self.draft.facts, str) or facts != self.facts:
+            return (*heading, *blocks_of(f"{before}\n{facts}\n{after}"))
+        return (*heading, *blocks_of(before), *self.draft.facts, *blocks_of(after))
+
+    def _replacement(self, blocks: tuple[Block, ...]) -> tuple[Block, ...]:
+        """Return the sentence that names the replaced paper, unless the body names it."""
+        old = self.replaces
+        if not (old and old.day) or old.notation in words_of(blocks):
+            return ()
+        kind = say(f"outgoing.type_{self.draft.type}")
+        sentence = say("paperwork.replaces", kind=kind, number=old.notation, day=dated(old.day))
+        return (Paragraph(sentence),)
+
+
+def _enacting_body(issuer: Issuer) -> Paragraph:
+    """Return the line above a resolution's grounds: `THƯỜNG TRỰC HỘI ĐỒNG NHÂN DÂN TỈNH …`."""
+    body = re.split("HĐND|HỘI ĐỒNG NHÂN DÂN", issuer.name.upper())[0]
+    name = f"{body} HỘI ĐỒNG NHÂN DÂN {territory_of(issuer.council).upper()}"
+    return Paragraph(" ".join(name.split()), Style.CENTRED)
+
+
+def build_paper(connection: Connection, subject: str, draft: Draft, council: str) -> Paper:
+    """Return the paper of a draft. It checks no rights, so a job can call it."""
+    edition = store.last_editions(connection, [subject]).get(subject)
+    return Paper(
+        subject,
+        draft,
+        get_issuer(connection, draft.issuer, council),
+        store.stored_text(connection, subject),
+        edition,
+        replaces=corrections.replaced_edition(connection, subject),
+        correction=corrections.correction_of(connection, edition) if edition else None,
+        withheld=edition is not None and is_withheld(connection, edition),
+    )
 
 
 def load_paper(request: PageRequest, subject: str) -> Paper | None:
+    """Return a paper, or None if this user may not read it."""
     draft = load_draft(request, subject)
     if draft is None:
         return None
     with request.site.office.connect() as connection:
-        edition = store.last_editions(connection, [subject]).get(subject)
-        return Paper(
-            subject,
-            draft,
-            get_issuer(connection, draft.issuer, request.site.council()),
-            store.stored_text(connection, subject),
-            edition,
-            withheld=edition is not None and is_withheld(connection, edition),
-        )
-
-
-def signers_of(request: PageRequest, paper: Paper) -> list[Signer]:
-    """Return the issuer's head and deputy heads. Those outside the presidium sign in ink."""
-    if paper.draft.signers:
-        return list(paper.draft.signers)
-    key = "standing" if paper.issuer.key == COUNCIL else paper.issuer.key
-    with request.site.office.connect() as connection:
-        unit = issuing_units(connection).get(key)
-        members = members_on(connection, unit.id, request.today) if unit else []
-    people = request.site.council_session().people.values()
-    presidium = {person.id: person for person in people if Role.PRESIDIUM in person.roles}
-    names = accounts.names(request.site.auth)
-    heads = {member.person: member.titles[0] for member in members if member.head}
-    if not heads and key == "standing":
-        heads = {person.id: person.title for person in presidium.values()}
-        names = names | {person.id: person.name for person in presidium.values()}
-    deputies = {id for id, title in heads.items() if "pho" in normalize_text(title).split()[:2]}
-    return [
-        paper.issuer.signer(names.get(id, id), id if id in presidium else "", deputy=id in deputies)
-        for id in sorted(heads, key=deputies.__contains__)
-    ]
+        return build_paper(connection, subject, draft, request.site.council())

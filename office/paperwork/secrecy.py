@@ -1,25 +1,28 @@
 """Withholds a paper that tells of an item which has become a state secret."""
 
-from typing import Any
-
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 
 from office.documents.pipeline.erasure import FINISH_ERASING, ErasedFiles
 from office.kit.changes import Change, history
 from office.kit.jobs import enqueue
 from office.kit.redaction import redact_rows
-from office.outgoing.operations import STANDING
 from office.outgoing.tables import outgoing
 from office.paperwork.drafts import say
-from office.paperwork.store import erase_texts, withdraw_paper
+from office.paperwork.store import (
+    Edition,
+    erase_texts,
+    load_editions,
+    with_corrections,
+    withdraw_paper,
+)
 from office.paperwork.tables import withheld
 
 WITHHELD = select(withheld.c.paper)
 
 
-def is_withheld(connection: Connection, edition: Row[Any]) -> bool:
+def is_withheld(connection: Connection, edition: Edition) -> bool:
     query = WITHHELD.filter_by(paper=edition.id)
-    return edition.state in STANDING and connection.scalar(query) is not None
+    return edition.stands and connection.scalar(query) is not None
 
 
 def withhold_paper(tx: Change, subject: str) -> None:
@@ -27,8 +30,8 @@ def withhold_paper(tx: Change, subject: str) -> None:
     connection = tx.connection
     erase_texts(tx, [subject])
     withdraw_paper(tx, subject, say("minutes.recalled"))
-    query = select(outgoing).filter_by(subject=subject).where(outgoing.c.id.not_in(WITHHELD))
-    for edition in connection.execute(query).all():
+    own = outgoing.c.subject.in_(with_corrections(connection, [subject]))
+    for edition in load_editions(connection, own, outgoing.c.id.not_in(WITHHELD)):
         connection.execute(withheld.insert().values(paper=edition.id))
         if edition.number:
             continue

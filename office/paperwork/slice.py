@@ -3,7 +3,7 @@
 from office.kit.rights import INSIDE
 from office.kit.rights.groups import LEADERS, OFFICE
 from office.kit.slice import Page, Slice
-from office.paperwork import secrecy, store, views
+from office.paperwork import corrections, edit_views, secrecy, store, views
 from office.paperwork.drafts import PATH, paper_path
 
 ONE = f"{PATH}/{{kind}}/{{key}}"
@@ -14,14 +14,19 @@ SLICE = Slice(
         Page(ONE, READERS, views.show),
         Page(f"{ONE}/file", READERS, views.file),
         # As a form with files, a long text may pass the usual limit of a request.
-        Page(f"{ONE}/text", READERS, views.edit, views.edit, file=True),
-        Page(f"{ONE}/submit", READERS, post=views.submit_paper),
+        Page(f"{ONE}/text", READERS, edit_views.edit, edit_views.edit, file=True),
+        Page(f"{ONE}/word", READERS, post=edit_views.upload, file=True),
+        Page(f"{ONE}/recipients", READERS, post=edit_views.add_recipients),
+        Page(f"{ONE}/submit", READERS, post=views.submit),
         Page(f"{ONE}/take-back", READERS, post=views.take_back),
+        Page(f"{ONE}/correct", READERS, post=views.correct),
     ],
+    papers={store.CORRECTION: corrections.load_correction},
     for_macros={"paperwork_path": paper_path},
     manual="signing",
     paper_page=views.paper_page,
     signing_notes=views.signing_notes,
     subjects_erased=store.erase_texts,
+    corrected_papers=corrections.CORRECTED,
     withheld_papers=secrecy.WITHHELD,
 )

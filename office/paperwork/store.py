@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from datetime import date
+from typing import TYPE_CHECKING
 
+import msgspec
+from msgspec import Struct
 from sqlalchemy import select
 
 from db.engine import chunked
-from office.outgoing.operations import State, active_edition, give_back
+from office.outgoing.operations import STANDING, State, give_back
 from office.outgoing.tables import outgoing
 from office.paperwork.drafts import PATH, say
 from office.paperwork.tables import texts
@@ -15,26 +18,92 @@ from office.paperwork.tables import texts
 if TYPE_CHECKING:
     from collections.abc import Collection
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import ColumnElement, Connection
 
     from office.kit.changes import Change
 
 UNNUMBERED = (State.SIGNING, State.SIGNED)
+CORRECTION = "correction"  # `correction:12` is the subject of the paper that replaces edition 12
 
 
-def last_editions(connection: Connection, subjects: Collection[str]) -> dict[str, Row[Any]]:
-    """Return each subject's newest row in the outgoing register, in whatever state."""
-    editions = {}
-    for some in chunked(list(subjects)):
-        query = select(outgoing).where(outgoing.c.subject.in_(some)).order_by(outgoing.c.id)
-        editions.update({row.subject: row for row in connection.execute(query)})
-    return editions
+class Edition(Struct, frozen=True):
+    """One submission of a paper: its row in the outgoing register."""
+
+    id: int
+    subject: str
+    session: int | None
+    series: str
+    title: str
+    link: str
+    recipients: tuple[str, ...]
+    signer: str
+    state: State
+    reason: str  # why it was returned or annulled
+    pdf: str | None
+    docx: str | None
+    owner: str
+    submitted_at: int
+    number: int | None
+    notation: str
+    day: date | None
+    by_hand: bool
+
+    @property
+    def stands(self) -> bool:
+        """Whether it is on its way or issued."""
+        return self.state in STANDING
+
+
+class StoredText(Struct, frozen=True):
+    """What people have written of a paper. The columns of `texts` explain the fields."""
+
+    text: str = ""
+    proposed: str = ""
+    title: str = ""
+    recipients: str = ""
+    upload: str = ""
+    submitted_facts: str = ""
+    submitted_text: str = ""
+
+
+def load_editions(connection: Connection, *where: ColumnElement[bool]) -> list[Edition]:
+    """Return the editions that meet all conditions, the oldest first."""
+    rows = connection.execute(select(outgoing).where(*where).order_by(outgoing.c.id)).all()
+    return msgspec.convert([row._mapping for row in rows], list[Edition])
+
+
+def get_edition(connection: Connection, id: int) -> Edition | None:
+    return next(iter(load_editions(connection, outgoing.c.id == id)), None)
+
+
+def last_editions(connection: Connection, subjects: Collection[str]) -> dict[str, Edition]:
+    """Return each subject's newest edition, in whatever state."""
+    return {
+        edition.subject: edition
+        for some in chunked(list(subjects))
+        for edition in load_editions(connection, outgoing.c.subject.in_(some))
+    }
+
+
+def correction_subject(edition: Edition) -> str:
+    return f"{CORRECTION}:{edition.id}"
+
+
+def with_corrections(connection: Connection, subjects: Collection[str]) -> list[str]:
+    """Return the subjects, followed by those that correct their numbered editions."""
+    corrections = [
+        correction_subject(edition)
+        for some in chunked(list(subjects))
+        for edition in load_editions(connection, outgoing.c.subject.in_(some))
+        if edition.notation
+    ]
+    return [*subjects, *(with_corrections(connection, corrections) if corrections else ())]
 
 
 def withdraw_paper(tx: Change, subject: str, reason: str) -> None:
     """Take back a paper that waits for its signature or number. Only the register annuls one."""
-    edition = active_edition(tx.connection, subject)
-    if edition and edition.state in UNNUMBERED:
+    own = outgoing.c.subject.in_(with_corrections(tx.connection, [subject]))
+    for edition in load_editions(tx.connection, own, outgoing.c.state.in_(UNNUMBERED)):
         give_back(tx, edition.id, reason)
 
 
@@ -46,8 +115,10 @@ def withdraw_session_papers(tx: Change, session: int) -> None:
         withdraw_paper(tx, subject, say("paperwork.why_cancelled"))
 
 
-def stored_text(connection: Connection, subject: str) -> Row[Any] | None:
-    return connection.execute(select(texts).filter_by(subject=subject)).first()
+def stored_text(connection: Connection, subject: str) -> StoredText:
+    """Return what was written of a paper. All fields are empty if nothing was."""
+    query = select(*texts.c[StoredText.__struct_fields__]).where(texts.c.subject == subject)
+    return StoredText(*connection.execute(query).first() or ())
 
 
 def store_text(connection: Connection, subject: str, **values: str) -> None:
@@ -56,5 +127,6 @@ def store_text(connection: Connection, subject: str, **values: str) -> None:
 
 
 def erase_texts(tx: Change, subjects: Collection[str]) -> None:
-    for some in chunked(list(subjects)):
+    """Delete what was written of these papers and of their corrections."""
+    for some in chunked(with_corrections(tx.connection, subjects)):
         tx.connection.execute(texts.delete().where(texts.c.subject.in_(some)))

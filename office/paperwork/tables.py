@@ -12,6 +12,9 @@ texts = Table(
     Column("subject", Text, nullable=False, unique=True),
     Column("text", Text, nullable=False, server_default=""),  # empty: the proposed text
     Column("proposed", Text, nullable=False, server_default=""),  # fingerprint of what it replaced
+    Column("title", Text, nullable=False, server_default=""),  # empty: the proposed one
+    Column("recipients", Text, nullable=False, server_default=""),  # one a line; likewise
+    Column("upload", Text, nullable=False, server_default=""),  # a `ReturnedBody`, as JSON
     # The last edition as it was submitted, since the record may change later.
     Column("submitted_facts", Text, nullable=False, server_default=""),
     Column("submitted_text", Text, nullable=False, server_default=""),

@@ -1,7 +1,8 @@
-"""The page on which a paper is read, edited, submitted, signed and issued."""
+"""The page on which a paper is read, submitted, signed, issued and corrected."""
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
@@ -11,37 +12,32 @@ from hub.meeting.base import NotFound, UserError
 from office.kit.acts import is_resubmission, run_idempotent
 from office.kit.confirm import read_remark
 from office.kit.download import download, make_file
-from office.kit.files.content import send_file
+from office.kit.files.content import read_stored_file, send_file
 from office.kit.fingerprints import fingerprint_of
-from office.kit.forms import Form, LongTextField
-from office.kit.forms.views import render_form, save_form
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.kit.slice import SigningNote
-from office.official.files import MAKERS
-from office.outgoing.letters import typeset, with_symbol
-from office.outgoing.operations import UNISSUED, Submission, active_edition, give_back, submit
-from office.outgoing.tables import outgoing
-from office.paperwork import store
-from office.paperwork.drafts import PATH, say
-from office.paperwork.paper import load_paper, signers_of
+from office.official.files import MAKERS, read_returned
+from office.official.prose import words_of
+from office.outgoing.operations import UNISSUED, State, active_edition, give_back
+from office.paperwork import corrections, store, submitting
+from office.paperwork.drafts import paper_path, say
+from office.paperwork.paper import load_paper
+from office.paperwork.recipients import named_bodies
+from office.paperwork.signers import choose_signer, signers_of
 from office.registers.books import paper_mark
 from office.signing.issuing import load_issuing
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Row
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
-    from office.official.document import Official, Signer
+    from office.official.document import Official
     from office.paperwork.paper import Paper
-
-
-class TextForm(Form):
-    text = LongTextField("supervision.text", longest=120_000)
 
 
 def get_paper(request: PageRequest, *, to_edit: bool = False) -> Paper:
@@ -54,39 +50,40 @@ def get_paper(request: PageRequest, *, to_edit: bool = False) -> Paper:
 def show(request: PageRequest, refusal: UserError | None = None) -> Response:
     paper = get_paper(request)
     edition = paper.edition if paper.locked else None
+    is_open = paper.draft.may_edit and not edition
+    with request.site.office.connect() as connection:
+        is_corrected = edition is not None and corrections.is_begun(connection, edition)
     return render(
         request,
         "paperwork/paper.html",
         refusal=refusal,
         paper=paper,
-        form=None,
+        official=_shown(request, paper),
         seen=fingerprint_of(paper.official),
-        signers=signers_of(request, paper) if paper.draft.may_edit and not edition else [],
+        signers=signers_of(request, paper.draft) if is_open else {},
+        unlisted=unlisted_bodies(request, paper) if is_open else [],
+        correction_path=edition and is_corrected and paper_path(store.correction_subject(edition)),
         issuing=load_issuing(request, edition.id) if edition else None,
     )
 
 
-def edit(request: PageRequest) -> Response:
-    paper = get_paper(request, to_edit=True)
-    proposed = paper.draft.text
+def _shown(request: PageRequest, paper: Paper) -> Official:
+    """Return the paper for its page. If its words were not kept, read them from its file."""
+    if paper.withheld:
+        return replace(paper.official, blocks=(), annexes=())
+    if paper.edition and paper.edition.docx and not paper.words_kept:
+        with suppress(UserError):  # a lost file must not block the page that annuls its number
+            content = read_stored_file(request.site.auth.settings, paper.edition.docx)
+            return replace(paper.official, blocks=tuple(read_returned(content).blocks))
+    return paper.official
 
-    def build_form(connection: Connection) -> TextForm:
-        if active_edition(connection, paper.subject):
-            raise UserError("supervision.locked")
-        stored = store.stored_text(connection, paper.subject)
-        current = {"text": stored.text if stored and stored.text else proposed}
-        return TextForm(request.user.language, request.form or None, current)
 
-    def save(tx: Change, form: TextForm) -> int:
-        own = "" if "reset" in request.form or form.text.data == proposed else form.text.data
-        store.store_text(tx.connection, paper.subject, text=own, proposed=fingerprint_of(proposed))
-        return 1
-
-    if save_form(request, build_form, save):
-        return request.redirect(paper.path)
+def unlisted_bodies(request: PageRequest, paper: Paper) -> list[str]:
+    """Return the bodies that the editable words name, and that are not among the recipients."""
+    words = words_of(paper.upload.blocks) if paper.upload else paper.text
     with request.site.office.connect() as connection:
-        form = build_form(connection)
-    return render_form(request, form, "paperwork/paper.html", paper=paper, issuing=None)
+        listed = (*paper.recipients, paper.issuer.name)
+        return named_bodies(connection, f"{paper.title}\n{words}", request.today, listed)
 
 
 def file(request: PageRequest) -> Response:
@@ -97,28 +94,29 @@ def file(request: PageRequest) -> Response:
     name = f"{say(f'outgoing.type_{paper.draft.type}')}.{type}"
     if paper.locked and (digest := getattr(paper.edition, type)):
         return send_file(request, digest, name)
-    official = replace(paper.official, mark=say("supervision.draft"), made_at=request.now)
+    official = replace(paper.official, mark=say("paperwork.draft"), made_at=request.now)
+    if first := next(iter(signers_of(request, paper.draft).values()), None):
+        official = submitting.signed_by(paper, first.signer, official.mark, request.now)
     return download(request, make_file(MAKERS[type], official), name)
 
 
-def submit_paper(request: PageRequest) -> Response:
-    paper = get_paper(request, to_edit=True)
-    with request.site.office.connect() as connection:
+def submit(request: PageRequest) -> Response:
+    paper, site = get_paper(request, to_edit=True), request.site
+    with site.office.connect() as connection:
         if is_resubmission(connection, request):
             return request.redirect(paper.path)
     try:
         _check_unchanged(request, paper)
-        official = replace(
-            paper.official,
-            signers=(*paper.draft.cosigners, _chosen_signer(request, paper)),
-            mark=paper_mark(request),
-            made_at=request.now,
+        chosen = (read_remark(request, name) for name in ("signer", "other_signer"))
+        signer = choose_signer(request, paper.draft, *chosen)
+        official = submitting.signed_by(paper, signer, paper_mark(request), request.now)
+        files = submitting.typeset(
+            site.office, site.auth.settings, official, paper.series, make_file
         )
-        printed = with_symbol(request.site.office, official, paper.issuer.series(paper.draft.type))
-        files = typeset(request.site.office, request.site.auth.settings, printed, make_file)
         # Typesetting takes seconds, in which the record may have changed.
-        _check_unchanged(request, get_paper(request, to_edit=True))
-        run_idempotent(request, lambda tx: submit_official(tx, paper, official, *files))
+        paper = get_paper(request, to_edit=True)
+        _check_unchanged(request, paper)
+        run_idempotent(request, lambda tx: submitting.submit_paper(tx, paper, files))
     except UserError as error:
         return show(request, error)
     return request.redirect(paper.path)
@@ -130,38 +128,7 @@ def _check_unchanged(request: PageRequest, paper: Paper) -> None:
     if paper.draft.lacks:
         raise UserError(paper.draft.lacks)
     if fingerprint_of(paper.official) != request.form.get("seen"):
-        raise UserError("supervision.changed_since")
-
-
-def _chosen_signer(request: PageRequest, paper: Paper) -> Signer:
-    """Where the roster names no head, a name is typed, and signs in ink."""
-    chosen = read_remark(request, "signer")
-    signers = {signer.person or signer.name: signer for signer in signers_of(request, paper)}
-    if not chosen or (signers and chosen not in signers):
-        raise UserError("report.no_signer")
-    return signers.get(chosen) or paper.issuer.signer(
-        chosen.title() if chosen.islower() else chosen
-    )
-
-
-def submit_official(tx: Change, paper: Paper, official: Official, pdf: str, docx: str) -> int:
-    title = official.title
-    submission = Submission(
-        subject=paper.subject,
-        series=paper.issuer.series(paper.draft.type),
-        title=title[0].lower() + title[1:] if official.kind else title,
-        place=official.place,
-        link=paper.path,
-        pdf=pdf,
-        docx=docx,
-        signers=official.signers,
-        recipients=official.recipients,
-        session=paper.draft.session,
-    )
-    edition = submit(tx, submission, tx.by.actor)
-    words = {"submitted_facts": paper.draft.facts, "submitted_text": paper.text}
-    store.store_text(tx.connection, paper.subject, **words)
-    return edition
+        raise UserError("paperwork.changed_since")
 
 
 def take_back(request: PageRequest) -> Response:
@@ -181,16 +148,46 @@ def take_back(request: PageRequest) -> Response:
     return request.redirect(paper.path)
 
 
+def correct(request: PageRequest) -> Response:
+    """Begin the paper that replaces an issued one. With `discard`, drop such a draft."""
+    paper = get_paper(request, to_edit=True)
+
+    def work(tx: Change) -> str:
+        edition = store.last_editions(tx.connection, [paper.subject]).get(paper.subject)
+        if "discard" in request.form:
+            if not (paper.corrects and paper.replaces) or (edition and edition.stands):
+                raise UserError("outgoing.moved_on")
+            store.erase_texts(tx, [paper.subject])
+            return paper_path(paper.replaces.subject)
+        if edition is None or edition.state != State.ISSUED or paper.withheld:
+            raise UserError("paperwork.nothing_to_correct")
+        corrections.begin_correction(tx.connection, edition)
+        return paper_path(store.correction_subject(edition))
+
+    try:
+        return request.redirect(run_idempotent(request, work) or paper.path)
+    except UserError as error:
+        return show(request, error)
+
+
 def paper_page(request: PageRequest, edition: Row[Any]) -> str | None:
-    is_ours = edition.link.startswith(f"{PATH}/")
-    return edition.link if is_ours and load_paper(request, edition.subject) else None
+    """Return the page of an edition's paper, if that shows this edition to the user."""
+    paper = load_paper(request, edition.subject)
+    return paper.path if paper and paper.edition and paper.edition.id == edition.id else None
 
 
-def signing_notes(request: PageRequest, edition: int) -> Iterator[SigningNote]:
-    query = outgoing.select().filter_by(id=edition).where(outgoing.c.state.in_(UNISSUED))
+def signing_notes(request: PageRequest, id: int) -> Iterator[SigningNote]:
+    """Tell the signer of a record that has changed, and of figures that differ from it."""
     with request.site.office.connect() as connection:
-        row = connection.execute(query.where(outgoing.c.link.startswith(f"{PATH}/"))).first()
-    paper = load_paper(request, row.subject) if row else None
-    if paper and paper.outdated:
+        edition = store.get_edition(connection, id)
+    if not (edition and edition.state in UNISSUED):
+        return
+    if (paper := load_paper(request, edition.subject)) is None:
+        return
+    language = request.user.language
+    if paper.outdated:
         label, path = paper.draft.parent
-        yield SigningNote(text(request.user.language, "paperwork.outdated_unissued"), path, label)
+        yield SigningNote(text(language, "paperwork.outdated_unissued"), path, label)
+    if count := sum(difference.in_figures for difference in paper.differences):
+        note = text(language, "paperwork.figures_differ", count=count)
+        yield SigningNote(note, f"{paper.path}#differences", text(language, "paperwork.compare"))

@@ -22,7 +22,7 @@ from office.kit.council.profile import current_profile
 from office.kit.fingerprints import fingerprint_of
 from office.outgoing.operations import STANDING
 from office.outgoing.operations import State as PaperState
-from office.paperwork.store import last_editions
+from office.paperwork.store import Edition, last_editions
 from office.personnel import rules
 from office.personnel.roster import plan_update
 from office.personnel.rules import Action, Decision
@@ -75,7 +75,7 @@ class Request:
     decisions: list[Decision]  # those that stand
     waiting: list[Decision]
     due: date | None
-    edition: Row[Any] | None
+    edition: Edition | None
 
     @property
     def sent(self) -> bool:

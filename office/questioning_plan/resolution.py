@@ -140,7 +140,7 @@ def load_resolution(connection: Connection, topics: Topics) -> Resolution:
     under_item = ours or [row for row in drafts if item and row.item == item.id]
     own = [row for row in drafts if under_item and row.document == under_item[0].document]
     stored = stored_text(connection, assessment_subject(topics.session))
-    return Resolution(topics, item, stored.text if stored else "", own)
+    return Resolution(topics, item, stored.text, own)
 
 
 def _articles(topics: Topics, assessment: str) -> Iterator[str]:

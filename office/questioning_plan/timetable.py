@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import Stage as SessionStage
@@ -22,7 +22,7 @@ from office.tasks.rules import Status
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
     from office.opinions.rules import Inquiry
@@ -48,7 +48,7 @@ class Timetable:
         self.begun = has_begun(topics.meeting)
         self.closed = topics.meeting.session.stage is SessionStage.CLOSED
         self.papers = {step: paper_subject(step, session) for step in WRITERS}
-        self.editions: dict[str, Row[Any]] = last_editions(connection, self.papers.values())
+        self.editions = last_editions(connection, self.papers.values())
         self.forms = {
             Step.COLLECT: standing_form(connection, plan.proposal_form, request.today),
             Step.CHOOSE: standing_form(connection, plan.choice_form, request.today),

@@ -202,7 +202,7 @@ def save_assessment(request: PageRequest) -> Response:
     subject = assessment_subject(context.number)
     with change(request.site.office, request.acting_user, request.now) as tx:
         stored = stored_text(tx.connection, subject)
-        typed = merged_text(request.form, "assessment", stored.text if stored else "")
+        typed = merged_text(request.form, "assessment", stored.text)
         lines = within(typed, LONGEST_ASSESSMENT).replace("\0", "").splitlines()
         store_text(tx.connection, subject, text="\n".join(filter(None, map(one_line, lines))))
     return request.redirect(f"{context.path}/questioning/resolution")

@@ -9,6 +9,9 @@ from office.official.document import Paragraph, Style
 from office.outgoing.issuers import Issuer
 from office.paperwork import drafts
 from office.paperwork.drafts import Draft
+from office.paperwork.paper import Paper
+from office.paperwork.slice import SLICE
+from office.paperwork.store import StoredText
 from office.tasks.operations import NewTask
 from office.tasks.requests import request_origin, request_work
 from tests.hub.auth.hall import CLERK, SON
@@ -37,7 +40,8 @@ def record(monkeypatch):
         may_edit = request.session.person == CLERK
         return replace(record.draft, may_edit=may_edit) if key == "1" else None
 
-    monkeypatch.setattr(drafts, "active_slices", lambda: [SimpleNamespace(papers={"sample": load})])
+    slices = [SimpleNamespace(papers={"sample": load}), SLICE]
+    monkeypatch.setattr(drafts, "active_slices", lambda: slices)
     return record
 
 
@@ -76,10 +80,14 @@ def test_a_paper_links_to_its_matter_only_while_that_opens(backoffice, record, m
 @pytest.mark.parametrize("name", ["Thường trực", "Thường trực HĐND tỉnh"])
 def test_a_resolution_begins_with_the_body_that_enacts_it(record, name):
     issuer = Issuer("standing", name, "HĐND tỉnh Nghệ An")
-    resolution = drafts.official_of(replace(record.draft, type="resolution"), issuer, "Căn cứ A;")
+    draft = replace(record.draft, facts="Căn cứ A;", text="")
+    notice, resolution = (
+        Paper(SUBJECT, replace(draft, type=type), issuer, StoredText(), None, None, None, False)
+        for type in ("notice", "resolution")
+    )
     heading = Paragraph("THƯỜNG TRỰC HỘI ĐỒNG NHÂN DÂN TỈNH NGHỆ AN", Style.CENTRED)
-    assert resolution.blocks == (heading, Paragraph("Căn cứ A;", Style.BASIS))
-    assert heading not in drafts.official_of(record.draft, issuer, "Căn cứ A;").blocks
+    assert resolution.official.blocks == (heading, Paragraph("Căn cứ A;", Style.BASIS))
+    assert heading not in notice.official.blocks
 
 
 def test_nobody_submits_words_that_they_have_not_seen(backoffice, record):

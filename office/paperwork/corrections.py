@@ -1,0 +1,82 @@
+"""An issued paper is corrected by another of its type, which names it and replaces it.
+
+The matter keeps resting on the first paper, so no module's hook sees a correction.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from msgspec.structs import asdict, replace
+from sqlalchemy import Text, cast, select
+
+from office.kit.formats import parse_id
+from office.outgoing.operations import State
+from office.outgoing.tables import deliveries, outgoing
+from office.paperwork import store
+from office.paperwork.drafts import load_draft
+from office.paperwork.secrecy import is_withheld
+from office.paperwork.store import CORRECTION, correction_subject
+from office.paperwork.tables import texts
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
+    from hub.web.requests import PageRequest
+    from office.paperwork.drafts import Draft
+    from office.paperwork.store import Edition
+
+_old, _new = outgoing.alias(), outgoing.alias()
+CORRECTED = (
+    select(_old.c.id)
+    .join(_new, _new.c.subject == f"{CORRECTION}:" + cast(_old.c.id, Text))
+    .where(_old.c.state == State.ISSUED, _new.c.state == State.ISSUED)
+)
+
+
+def load_correction(request: PageRequest, key: str) -> Draft | None:
+    """Return the draft of the corrected paper's subject, once somebody has begun to correct it."""
+    with request.site.office.connect() as connection:
+        corrected = store.get_edition(connection, parse_id(key))
+        if corrected is None or key != str(corrected.id) or not is_begun(connection, corrected):
+            return None
+        stands = corrected.state == State.ISSUED and not is_withheld(connection, corrected)
+    draft = load_draft(request, corrected.subject)
+    if draft is None:
+        return None
+    return replace(draft, on_submit=None, lacks="" if stands else "paperwork.nothing_to_correct")
+
+
+def is_begun(connection: Connection, corrected: Edition) -> bool:
+    """Whether an edition's correction is being written, or has a standing edition."""
+    written = select(texts.c.id).filter_by(subject=correction_subject(corrected))
+    return bool(connection.scalar(written) or correction_of(connection, corrected))
+
+
+def begin_correction(connection: Connection, corrected: Edition) -> None:
+    """Start a correction with what people wrote of the corrected paper."""
+    if not is_begun(connection, corrected):
+        stored = store.stored_text(connection, corrected.subject)
+        written = replace(stored, submitted_facts="", submitted_text="")
+        store.store_text(connection, correction_subject(corrected), **asdict(written))
+
+
+def correction_of(connection: Connection, corrected: Edition) -> Edition | None:
+    """Return the edition that replaces another, if it is on its way or issued."""
+    subject = correction_subject(corrected)
+    edition = store.last_editions(connection, [subject]).get(subject)
+    return edition if edition and edition.stands else None
+
+
+def replaced_edition(connection: Connection, subject: str) -> Edition | None:
+    """Return the edition that a paper corrects, or else its own that was issued and annulled."""
+    kind, _, key = subject.partition(":")
+    if kind == CORRECTION:
+        return store.get_edition(connection, parse_id(key))
+    annulled = store.load_editions(
+        connection,
+        outgoing.c.subject == subject,
+        outgoing.c.state == State.ANNULLED,
+        outgoing.c.id.in_(select(deliveries.c.outgoing)),  # it has recipients once it is issued
+    )
+    return annulled[-1] if annulled else None

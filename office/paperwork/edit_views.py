@@ -1,0 +1,124 @@
+"""Edits a paper before it is submitted: in the browser, or by a file that was finished in Word."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import msgspec
+
+from hub.meeting.base import UserError
+from office.kit.acts import run_idempotent
+from office.kit.fingerprints import fingerprint_of
+from office.kit.formats import parse_list
+from office.kit.forms import Form, LongTextField, TextField
+from office.kit.forms.views import render_form, save_form
+from office.official.files import read_returned
+from office.outgoing.operations import active_edition
+from office.outgoing.recipients import MOST_RECIPIENTS
+from office.paperwork import store, views
+from office.paperwork.drafts import FACTS_HERE
+from office.paperwork.paper import build_paper
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+    from starlette.responses import Response
+
+    from hub.web.requests import PageRequest
+    from office.kit.changes import Change
+    from office.paperwork.paper import Paper
+
+MOST_BLOCKS = 5000
+
+
+class TextForm(Form):
+    title = TextField("paperwork.title", required=True, longest=1000, width=6)
+    text = LongTextField("paperwork.text", longest=120_000)
+    recipients = LongTextField("paperwork.recipients", required=True, longest=30_000)
+
+
+def _reload(connection: Connection, paper: Paper) -> Paper:
+    """Return the paper with the edits stored now, or refuse if it was submitted meanwhile."""
+    if active_edition(connection, paper.subject):
+        raise UserError("paperwork.locked")
+    return build_paper(connection, paper.subject, paper.draft, paper.issuer.council)
+
+
+def _save(tx: Change, paper: Paper, **values: str) -> int:
+    """Store edits. What equals the proposal is stored as empty, and so follows the record."""
+    if "recipients" in values:
+        names = parse_list(values["recipients"].splitlines())
+        if len(names) > MOST_RECIPIENTS:
+            raise UserError("outgoing.too_many_recipients", limit=MOST_RECIPIENTS)
+        is_proposed = names == parse_list(paper.proposed_recipients)
+        values["recipients"] = "" if is_proposed else "\n".join(names)
+    for name, proposed in (("title", paper.draft.title), ("text", paper.draft.text)):
+        if values.get(name) == proposed:
+            values[name] = ""
+    if values.keys() & {"text", "upload"}:
+        values["proposed"] = fingerprint_of(paper.draft.text)
+    store.store_text(tx.connection, paper.subject, **values)
+    return 1
+
+
+def edit(request: PageRequest) -> Response:
+    paper = views.get_paper(request, to_edit=True)
+
+    def build_form(connection: Connection) -> TextForm:
+        now = _reload(connection, paper)
+        current = {"title": now.title, "text": now.text, "recipients": "\n".join(now.recipients)}
+        form = TextForm(request.user.language, request.form or None, current)
+        for name in current:
+            is_unsent = request.form and name not in request.form
+            if is_unsent or (name == "text" and now.upload):
+                del form[name]
+        return form
+
+    def save(tx: Change, form: TextForm) -> int:
+        return _save(tx, paper, **form.data)
+
+    def reset(tx: Change) -> int:
+        return _save(tx, _reload(tx.connection, paper), title="", text="", recipients="", upload="")
+
+    if "reset" in request.form:
+        run_idempotent(request, reset)
+        return request.redirect(paper.path)
+    if save_form(request, build_form, save):
+        return request.redirect(paper.path)
+    with request.site.office.connect() as connection:
+        form = build_form(connection)
+    return render_form(request, form, "paperwork/edit.html", paper=paper, facts_here=FACTS_HERE)
+
+
+def add_recipients(request: PageRequest) -> Response:
+    """Put the bodies that the paper names before its other recipients."""
+    paper = views.get_paper(request, to_edit=True)
+    unlisted = views.unlisted_bodies(request, paper)
+
+    def work(tx: Change) -> int:
+        names = (*unlisted, *_reload(tx.connection, paper).recipients)
+        return _save(tx, paper, recipients="\n".join(names))
+
+    run_idempotent(request, work)
+    return request.redirect(paper.path)
+
+
+def upload(request: PageRequest) -> Response:
+    """Take the body of a Word file, which is not kept. With `discard`, drop that body again."""
+    paper = views.get_paper(request, to_edit=True)
+    try:
+        values = {"upload": ""} if "discard" in request.form else _read_upload(request)
+        run_idempotent(request, lambda tx: _save(tx, _reload(tx.connection, paper), **values))
+    except UserError as error:
+        return views.show(request, error)
+    return request.redirect(paper.path)
+
+
+def _read_upload(request: PageRequest) -> dict[str, str]:
+    if request.upload is None or not request.upload.content:
+        raise UserError("minutes.file_needed")
+    returned = read_returned(request.upload.content)
+    if not returned.blocks:
+        raise UserError("paperwork.file_empty")
+    if len(returned.blocks) > MOST_BLOCKS:
+        raise UserError("official.too_long")
+    return {"upload": msgspec.json.encode(returned).decode()}

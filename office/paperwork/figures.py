@@ -1,0 +1,79 @@
+"""Compares a body that was finished in Word with what the record says."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+
+from office.official.prose import blocks_of, words_of
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from office.official.document import Block
+
+_FIGURE = re.compile(r"\d+(?:[.,/:]\d+)*")
+_LEADING_ZERO = re.compile(r"(?<![\d.,])0+(?=\d)")
+_NUMBERING = re.compile(r"(?:Điều )?\d{1,2}(?:\.\d{1,2})*[.)] ")
+_WORD = re.compile(r"\w+")
+LEAST_SHARED = 0.3  # of their words, for one line to count as another's new wording
+
+
+class Difference(Struct, frozen=True):
+    recorded: str
+    uploaded: str  # the most similar line; empty if none is similar
+    in_figures: bool  # else only the words differ
+
+
+def find_differences(facts: str, text: str, body: Iterable[Block]) -> list[Difference]:
+    """Return each line of `facts` that the body changes, and each of `text` that loses a figure."""
+    uploaded = Counter(_lines(body))
+    changed = []
+    for words, is_fact in ((facts, True), (text, False)):
+        for line in _lines(blocks_of(words)):
+            if uploaded[line]:
+                uploaded[line] -= 1
+            else:
+                changed.append((line, is_fact))
+    candidates = {line: _words(line) for line, count in uploaded.items() if count}
+    differences = []
+    for line, is_fact in changed:
+        similar = _most_similar(line, candidates)
+        in_figures = not _keeps_figures(line, similar)
+        if is_fact or in_figures:
+            differences.append(Difference(line, similar, in_figures))
+    return differences
+
+
+def _lines(blocks: Iterable[Block]) -> list[str]:
+    lines = words_of(blocks).splitlines()
+    return [" ".join(line.split()).removesuffix("./.").rstrip(".;") for line in lines]
+
+
+def _words(line: str) -> set[str]:
+    return set(_WORD.findall(line.casefold()))
+
+
+def _most_similar(line: str, candidates: dict[str, set[str]]) -> str:
+    own = _words(line)
+    shares = {
+        other: len(own & words) / (len(own | words) or 1) for other, words in candidates.items()
+    }
+    best = max(shares, key=shares.__getitem__, default="")
+    return best if best and shares[best] >= LEAST_SHARED else ""
+
+
+def _figures(line: str) -> list[str]:
+    """Return a line's figures without its numbering. `05/01` and `5/1` are the same."""
+    numbering = _NUMBERING.match(line)
+    figures = _FIGURE.findall(line, numbering.end() if numbering else 0)
+    return [_LEADING_ZERO.sub("", figure) for figure in figures]
+
+
+def _keeps_figures(recorded: str, uploaded: str) -> bool:
+    """Whether all recorded figures are there, in their order."""
+    remaining = iter(_figures(uploaded))
+    return all(figure in remaining for figure in _figures(recorded))

@@ -1,0 +1,11 @@
+"""Keep a paper's edited title and recipients, and the text of an uploaded Word file."""
+
+import sqlalchemy as sa
+from alembic import op
+
+
+def upgrade() -> None:
+    for name in ("title", "recipients", "upload"):
+        op.add_column(
+            "paperwork_text", sa.Column(name, sa.Text(), nullable=False, server_default="")
+        )

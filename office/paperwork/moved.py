@@ -1,0 +1,41 @@
+"""Keeps the addresses working that papers had in their own modules."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Literal
+from urllib.parse import urlencode
+
+from msgspec.structs import replace
+
+from office.paperwork import edit_views, views
+from office.paperwork.drafts import paper_path
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from starlette.responses import Response
+
+    from hub.web.requests import PageRequest
+    from office.kit.slice import Handler
+
+Step = Literal["", "file", "text", "submit", "take-back"]
+HANDLERS: dict[Step, Handler] = {
+    "file": views.file,
+    "text": edit_views.edit,
+    "submit": views.submit,
+    "take-back": views.take_back,
+}
+
+
+def moved(step: Step, subject_of: Callable[[PageRequest], str]) -> Handler:
+    """Return the handler of a former address. A page redirects; a file or a form is handled."""
+
+    def handler(request: PageRequest) -> Response:
+        subject = subject_of(request)
+        if step == "" or (step == "text" and not request.form):
+            query = f"?{urlencode(request.query)}" if request.query else ""
+            return request.redirect(f"{paper_path(subject)}/{step}".rstrip("/") + query)
+        kind, _, key = subject.partition(":")
+        return HANDLERS[step](replace(request, path={"kind": kind, "key": key}))
+
+    return handler

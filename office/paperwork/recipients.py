@@ -1,0 +1,65 @@
+"""Finds the bodies that a paper's words name, to propose them as its recipients."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from sqlalchemy import func, select
+
+from office.kit.rights.tables import OUTSIDE_KINDS, unit
+from office.kit.tables.words import normalize_text
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+    from datetime import date
+
+    from sqlalchemy import Connection
+
+_LONG_NAMES = {"UBND": "[Ủủ]y ban nhân dân|[Uu]ỷ ban nhân dân", "HĐND": "[Hh]ội đồng nhân dân"}
+_BODY = re.compile(r"\b(UBND (?:tỉnh|thành phố)|(?:UBND|HĐND) (?:xã|phường|đặc khu))\b((?: \w+)*)")
+
+
+def named_bodies(
+    connection: Connection, words: str, today: date, listed: Iterable[str] = ()
+) -> list[str]:
+    """Return the committees, departments and communes in a text that are not yet `listed`."""
+    query = select(unit.c.name).where(
+        unit.c.kind.in_(("committee", *OUTSIDE_KINDS)),
+        func.coalesce(unit.c.last_day, today) >= today,
+    )
+    units = connection.scalars(query.order_by(unit.c.id)).all()
+    text = _comparable(words)
+    found = [name for name in units if _comparable(name) in text]
+    for name in _authorities(words):
+        # "UBND tỉnh" is the unit "UBND tỉnh Hương Giang", if there is one.
+        longer = [other for other in units if _comparable(name) in _comparable(other)]
+        found.append(longer[0] if len(longer) == 1 else name)
+    known, bodies = [_comparable(name) for name in listed], []
+    for name in found:
+        if not any(_comparable(name) in other or other in _comparable(name) for other in known):
+            known.append(_comparable(name))
+            bodies.append(name)
+    return bodies
+
+
+def _shortened(words: str) -> str:
+    for short, long in _LONG_NAMES.items():
+        words = re.sub(long, short, words)
+    return words
+
+
+def _comparable(words: str) -> str:
+    return f" {normalize_text(_shortened(words))} "
+
+
+def _authorities(words: str) -> Iterable[str]:
+    """Yield each People's Committee and commune's council, with the place that follows it."""
+    for body, rest in _BODY.findall(_shortened(words).replace(" UBND", ", UBND")):
+        place = []
+        for word in rest.split():
+            if not word.istitle():
+                break
+            place.append(word)
+        if place or body.startswith("UBND"):
+            yield " ".join((body, *place))

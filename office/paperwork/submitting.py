@@ -1,0 +1,101 @@
+"""Typesets a paper and submits it for signing. Every paper enters the register this way."""
+
+from __future__ import annotations
+
+import io
+import operator
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from hub.clock import localtime
+from office.kit.files.content import save_file
+from office.official.document import Official, Signer
+from office.official.files import official_docx, official_pdf
+from office.outgoing.operations import Submission, submit
+from office.outgoing.series import symbol_of
+from office.paperwork import store
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from sqlalchemy import Engine
+
+    from hub.settings import Settings
+    from office.kit.changes import Change
+    from office.paperwork.paper import Paper
+
+
+class Typeset(Struct, frozen=True):
+    """A paper with its signers, and the digests of its kept files."""
+
+    official: Official
+    series: str
+    pdf: str
+    docx: str | None
+
+
+def typeset(
+    office: Engine,
+    settings: Settings,
+    official: Official,
+    series: str,
+    make: Callable[..., bytes] = operator.call,
+) -> Typeset:
+    """Make and keep a paper's files. It takes seconds, so a page passes `make_file` as `make`."""
+    with office.connect() as connection:
+        symbol = symbol_of(connection, series, localtime(official.made_at).date())
+    printed = replace(official, symbol=symbol)
+    files = (io.BytesIO(make(maker, printed)) for maker in (official_pdf, official_docx))
+    pdf, docx = (save_file(office, settings, content, official.made_at) for content in files)
+    return Typeset(official, series, pdf, docx)
+
+
+def submit_typeset(
+    tx: Change,
+    paper: Typeset,
+    subject: str,
+    link: str,
+    *,
+    session: int | None = None,
+    head: str = "",
+    title: str = "",
+) -> int:
+    """Enter a paper into the outgoing register, and return its edition's id.
+
+    `link` is its page, `head` the journal's digest that it rests on, and `title` its title in the
+    register if that is not the printed one.
+    """
+    official = paper.official
+    continued = official.title[:1].lower() + official.title[1:]
+    submission = Submission(
+        subject=subject,
+        series=paper.series,
+        title=title or (continued if official.kind else official.title),
+        place=official.place,
+        link=link,
+        pdf=paper.pdf,
+        docx=paper.docx,
+        signers=official.signers,
+        recipients=official.recipients,
+        session=session,
+        head=head,
+    )
+    return submit(tx, submission, tx.by.actor)
+
+
+def signed_by(paper: Paper, signer: Signer, mark: str, now: int) -> Official:
+    """Return a draft's paper as it is typeset, with its signers and the mark of its pages."""
+    signers = (*paper.draft.cosigners, signer)
+    return replace(paper.official, signers=signers, mark=mark, made_at=now)
+
+
+def submit_paper(tx: Change, paper: Paper, files: Typeset) -> int:
+    """Submit a draft's paper, keep its words, and tell its module. Return its edition's id."""
+    edition = submit_typeset(tx, files, paper.subject, paper.path, session=paper.draft.session)
+    words = {"submitted_facts": paper.facts, "submitted_text": paper.text}
+    store.store_text(tx.connection, paper.subject, **words)
+    if paper.draft.on_submit:
+        paper.draft.on_submit(tx, edition)
+    return edition
