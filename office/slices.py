@@ -210,6 +210,7 @@ MODULES = {
 
 # These slices serve the National Assembly delegation too; see `office/delegation/routing.py`.
 SHARED_SLICES = (
+    "office.paperwork",
     "office.petitions",
     "office.petitions.meetings",
     "office.petitions.likeness",

@@ -4,7 +4,7 @@ import re
 from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import BindParameter, Select, bindparam, case, select
+from sqlalchemy import BindParameter, Select, bindparam, case, literal, select
 from starlette.responses import Response
 
 from hub.auth.posts import DELEGATION_POSTS, PostRole
@@ -30,6 +30,7 @@ from office.letters.tables import letters
 from office.outgoing.issuers import Issuer
 from office.outgoing.series import DELEGATION
 from office.outgoing.tables import outgoing
+from office.paperwork.drafts import PATH as PAPERS_PATH
 from office.petitions.tables import meetings, petitions
 from office.supervision.tables import supervisions
 from office.supervision.visits.tables import visits
@@ -60,11 +61,12 @@ _SUPERVISION = select(supervisions.c.workspace).filter_by(id=_ID)
 _VISIT = select(supervisions.c.workspace).join(visits).where(visits.c.id == _ID)
 _TASK = select(tasks.c.workspace).filter_by(id=_ID)
 _ISSUER = case((outgoing.c.series.startswith(DELEGATION), DELEGATION_WORK), else_=COUNCIL_WORK)
+_EDITION = select(_ISSUER).where(outgoing.c.id == _ID)
 # By the part of a route before `/{id}`.
 ROWS: dict[str, Select[Any]] = {
     "/office/petitions": _PETITION,
     "/office/petitions/sending/new/{kind}": _PETITION,
-    "/office/petitions/sending": select(_ISSUER).where(outgoing.c.id == _ID),
+    "/office/petitions/sending": _EDITION,
     "/office/answers": _PETITION,
     "/answer/{key}": _PETITION,
     "/office/voter-meetings": _MEETING,
@@ -84,6 +86,13 @@ SUBJECTS = {
     "conclusion": _SUPERVISION,
     "outline": _SUPERVISION,
     "instruction": select(instructions.c.workspace).filter_by(id=_ID),
+}
+# By the prefix of a paper's subject, whose key begins with the row's id.
+PAPERS: dict[str, Select[Any]] = {
+    "bill": select(literal(DELEGATION_WORK)),
+    "correction": _EDITION,
+    "escalation": _TASK,
+    "supervision": _SUPERVISION,
 }
 
 
@@ -154,6 +163,8 @@ def _set_cookie(request: PageRequest, name: str, workspace: str) -> None:
 
 def _workspace_of_rows(page: Page, request: PageRequest) -> str | None:
     """Return the workspace of the rows that a request names. It cannot name both bodies' rows."""
+    if page.path.startswith(f"{PAPERS_PATH}/"):
+        return _workspace_of_paper(request)
     prefix, has_id, _ = page.path.partition("/{id}")
     named = []
     if has_id:
@@ -172,3 +183,11 @@ def _workspace_of_rows(page: Page, request: PageRequest) -> str | None:
     if len(found) > 1:
         raise NotFound
     return next(iter(found), None)
+
+
+def _workspace_of_paper(request: PageRequest) -> str:
+    """Return the workspace of a paper's matter, or else of its editions, or else the council's."""
+    kind, key = request.path["kind"], request.path["key"]
+    query = PAPERS.get(kind, select(_ISSUER).where(outgoing.c.subject == f"{kind}:{key}"))
+    with request.site.office.connect() as connection:
+        return connection.scalar(query, {"id": parse_id(key.partition(":")[0])}) or COUNCIL_WORK

@@ -102,9 +102,9 @@ class Paper:
         if not self.locked:
             edited = self.stored.text or self.upload
             return bool(edited) and self.stored.proposed != fingerprint_of(self.draft.text)
-        if self.correction and self.correction.state == State.ISSUED:
-            return False
-        return self.words_kept and self.stored.submitted_facts != self.facts
+        replaced = self.correction is not None and self.correction.state == State.ISSUED
+        comparable = self.words_kept and not self.stored.old_wording
+        return comparable and not replaced and self.stored.submitted_facts != self.facts
 
     @cached_property
     def differences(self) -> list[Difference]:

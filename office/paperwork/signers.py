@@ -13,7 +13,8 @@ from hub.meeting.people import Role
 from office.kit.tables.words import normalize_text
 from office.official.document import Signer
 from office.outgoing.issuers import get_issuer
-from office.outgoing.series import COUNCIL, DELEGATION, issuing_units
+from office.outgoing.series import COUNCIL, DELEGATION, OFFICE, issuing_units
+from office.paperwork.drafts import say
 from office.roster.queries import members_on
 
 if TYPE_CHECKING:
@@ -55,6 +56,12 @@ def heads_of(request: PageRequest, body: str) -> list[Candidate]:
     return heads
 
 
+def _by_order(head: Candidate) -> Candidate:
+    """Return the Office's head as they sign a paper of the council: by order of its chair."""
+    capacity = f"TL. {say('outgoing.head_council')}\n{head.signer.capacity}"
+    return replace(head, signer=replace(head.signer, capacity=capacity))
+
+
 def _bodies(draft: Draft) -> tuple[str, ...]:
     return draft.signed_for or (() if draft.signers else (draft.issuer,))
 
@@ -62,7 +69,9 @@ def _bodies(draft: Draft) -> tuple[str, ...]:
 def signers_of(request: PageRequest, draft: Draft) -> dict[str, Candidate]:
     """Return who may sign a draft, by the value that chooses them in a form."""
     candidates = [Candidate(signer) for signer in draft.signers]
-    candidates += [head for body in _bodies(draft) for head in heads_of(request, body)]
+    for body in _bodies(draft):
+        heads = heads_of(request, body)
+        candidates += map(_by_order, heads) if body == OFFICE != draft.issuer else heads
     choices: dict[str, Candidate] = {}
     for candidate in candidates:
         value = candidate.signer.person or candidate.signer.name
@@ -83,7 +92,8 @@ def choose_signer(request: PageRequest, draft: Draft, chosen: str, other: str = 
             return replace(draft.signers[0], name=name, person="")
         with request.site.office.connect() as connection:
             issuer = get_issuer(connection, _bodies(draft)[0], request.site.council())
-        return issuer.signer(name, deputy=bool(choices))
+        typed = Candidate(issuer.signer(name, deputy=bool(choices)))
+        return (_by_order(typed) if issuer.key == OFFICE != draft.issuer else typed).signer
     if chosen in choices:
         return choices[chosen].signer
     for candidate in choices.values():

@@ -64,6 +64,7 @@ class StoredText(Struct, frozen=True):
     upload: str = ""
     submitted_facts: str = ""
     submitted_text: str = ""
+    old_wording: bool = False
 
 
 def load_editions(connection: Connection, *where: ColumnElement[bool]) -> list[Edition]:
@@ -121,7 +122,7 @@ def stored_text(connection: Connection, subject: str) -> StoredText:
     return StoredText(*connection.execute(query).first() or ())
 
 
-def store_text(connection: Connection, subject: str, **values: str) -> None:
+def store_text(connection: Connection, subject: str, **values: object) -> None:
     if not connection.execute(texts.update().filter_by(subject=subject).values(values)).rowcount:
         connection.execute(texts.insert().values(subject=subject, **values))
 

@@ -13,6 +13,7 @@ from hub.clock import localtime
 from office.kit.files.content import save_file
 from office.official.document import Official, Signer
 from office.official.files import official_docx, official_pdf
+from office.official.finishing import finish
 from office.outgoing.operations import Submission, submit
 from office.outgoing.series import symbol_of
 from office.paperwork import store
@@ -88,14 +89,14 @@ def submit_typeset(
 def signed_by(paper: Paper, signer: Signer, mark: str, now: int) -> Official:
     """Return a draft's paper as it is typeset, with its signers and the mark of its pages."""
     signers = (*paper.draft.cosigners, signer)
-    return replace(paper.official, signers=signers, mark=mark, made_at=now)
+    return replace(finish(paper.official), signers=signers, mark=mark, made_at=now)
 
 
 def submit_paper(tx: Change, paper: Paper, files: Typeset) -> int:
     """Submit a draft's paper, keep its words, and tell its module. Return its edition's id."""
     edition = submit_typeset(tx, files, paper.subject, paper.path, session=paper.draft.session)
     words = {"submitted_facts": paper.facts, "submitted_text": paper.text}
-    store.store_text(tx.connection, paper.subject, **words)
+    store.store_text(tx.connection, paper.subject, **words, old_wording=False)
     if paper.draft.on_submit:
         paper.draft.on_submit(tx, edition)
     return edition

@@ -1,6 +1,6 @@
 """The words of the papers. They are not logged, so that they can be erased."""
 
-from sqlalchemy import Column, ForeignKey, Integer, Table, Text
+from sqlalchemy import Boolean, Column, ForeignKey, Integer, Table, Text
 
 from db.tables import office
 from office.outgoing.tables import outgoing
@@ -18,6 +18,8 @@ texts = Table(
     # The last edition as it was submitted, since the record may change later.
     Column("submitted_facts", Text, nullable=False, server_default=""),
     Column("submitted_text", Text, nullable=False, server_default=""),
+    # Its kind words the same facts otherwise now, so `submitted_facts` cannot be compared.
+    Column("old_wording", Boolean, nullable=False, server_default="0"),
     sqlite_autoincrement=True,
 )
 

@@ -18,6 +18,7 @@ from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.kit.slice import SigningNote
 from office.official.files import MAKERS, read_returned
+from office.official.finishing import finish
 from office.official.prose import words_of
 from office.outgoing.operations import UNISSUED, State, active_edition, give_back
 from office.paperwork import corrections, store, submitting
@@ -94,9 +95,13 @@ def file(request: PageRequest) -> Response:
     name = f"{say(f'outgoing.type_{paper.draft.type}')}.{type}"
     if paper.locked and (digest := getattr(paper.edition, type)):
         return send_file(request, digest, name)
-    official = replace(paper.official, mark=say("paperwork.draft"), made_at=request.now)
-    if first := next(iter(signers_of(request, paper.draft).values()), None):
-        official = submitting.signed_by(paper, first.signer, official.mark, request.now)
+    signers = [candidate.signer for candidate in signers_of(request, paper.draft).values()]
+    official = replace(
+        finish(paper.official) if type == "pdf" else paper.official,
+        signers=(*paper.draft.cosigners, *signers[:1]),
+        mark=say("paperwork.draft"),
+        made_at=request.now,
+    )
     return download(request, make_file(MAKERS[type], official), name)
 
 
