@@ -27,11 +27,14 @@ HANDLERS: dict[Step, Handler] = {
 }
 
 
-def moved(step: Step, subject_of: Callable[[PageRequest], str]) -> Handler:
-    """Return the handler of a former address. A page redirects; a file or a form is handled."""
+def moved(step: Step, subject_of: str | Callable[[PageRequest], str]) -> Handler:
+    """Return the handler of a former address. A page redirects; a file or a form is handled.
+
+    The subject may be a pattern with the path's placeholders, such as `bill:{id}`.
+    """
 
     def handler(request: PageRequest) -> Response:
-        subject = subject_of(request)
+        subject = subject_of(request) if callable(subject_of) else subject_of.format(**request.path)
         if step == "" or (step == "text" and not request.form):
             query = f"?{urlencode(request.query)}" if request.query else ""
             return request.redirect(f"{paper_path(subject)}/{step}".rstrip("/") + query)

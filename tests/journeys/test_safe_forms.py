@@ -219,8 +219,8 @@ async def test_a_citizens_long_comment_stays_whole(public, street, it, user):
 
 @pytest.mark.slow
 async def test_the_forms_script_loads_on_a_page_whose_form_has_gone(house, user):
-    house.clerk.open("/office/bills/1")
-    house.clerk.fill_in("/office/bills/1/submit", signer="QH02")
+    house.clerk.open("/office/papers/bill/1")
+    house.clerk.fill_in("/office/papers/bill/1/submit", signer="QH02")
     await user.open(house.clerk, "/office/bills/1")
     assert await user.page.locator("form[data-checked]").count() == 0
     await user.page.evaluate("import(document.querySelector('[src*=\"/forms.js\"]').src)")

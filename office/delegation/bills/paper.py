@@ -1,34 +1,47 @@
 """The report on a draft law: comments by article, with identical ones joined."""
 
 from collections.abc import Iterator, Sequence
-from functools import partial
 
 from sqlalchemy import RowMapping
 
-from hub.catalogue import LANGUAGES, text
+from hub.web.requests import PageRequest
 from office.delegation.bills.articles import Article, article_of
-from office.official.document import Official, Paragraph, Style
-from office.official.texts import place_of
+from office.delegation.bills.comments import comments_on
+from office.delegation.bills.register import BILLS
+from office.delegation.bills.tables import bills
+from office.kit.formats import parse_id
+from office.kit.rights.groups import OFFICE
+from office.kit.workspaces import serves_delegation
+from office.official.document import Paragraph, Style
+from office.outgoing.issuers import Issuer
+from office.outgoing.series import DELEGATION
+from office.paperwork.drafts import Draft, say
 
-say = partial(text, LANGUAGES[0])
 
-
-def official_of(bill: RowMapping, comments: Sequence[RowMapping], letterhead: str) -> Official:
-    opening = say("bills.paper_opening", body=letterhead, title=bill["title"], count=len(comments))
+def load_report(request: PageRequest, key: str) -> Draft | None:
+    with request.site.office.connect() as connection:
+        bill = connection.execute(bills.select().filter_by(id=parse_id(key))).mappings().first()
+        if bill is None or key != str(bill["id"]) or not serves_delegation(request):
+            return None
+        comments = comments_on(connection, bill)
+    body = Issuer(DELEGATION, "", request.site.council()).letterhead
+    opening = say("bills.paper_opening", body=body, title=bill["title"], count=len(comments))
     basis = bill["basis"] and say("bills.paper_basis", basis=bill["basis"].rstrip(".,;"))
     lines = (f"{basis} {opening}".strip(), *bill["summary"].splitlines())
-    return Official(
-        kind=say("outgoing.type_report").upper(),
+    return Draft(
+        type="report",
         title=say("bills.paper_title", title=bill["title"]),
-        council=letterhead,
-        place=place_of(letterhead),
-        blocks=(
+        issuer=DELEGATION,
+        facts=(
             Paragraph(say("sending.dear", body=bill["addressee"]), Style.CENTRED),
             *map(Paragraph, filter(None, lines)),
             *_by_article(comments),
-            Paragraph(say("bills.paper_end", body=letterhead)),
         ),
+        text=say("bills.paper_end", body=body),
         recipients=(bill["addressee"], *say("bills.paper_recipients").splitlines()),
+        parent=(bill["title"], f"{BILLS.path}/{key}"),
+        may_edit=request.user.may(OFFICE),
+        lacks="" if comments else "bills.no_comments",
     )
 
 

@@ -5,6 +5,7 @@ from msgspec.structs import replace
 from hub.web.access import DEPUTIES, SEAT_DOOR
 from office.delegation.bills import own_views, views
 from office.delegation.bills.comments import remove_comment
+from office.delegation.bills.paper import load_report
 from office.delegation.bills.register import BILLS, OWN
 from office.kit.register import register_slice
 from office.kit.rights.groups import DELEGATION_STAFF, OFFICE
@@ -12,6 +13,7 @@ from office.kit.slice import Area, Entry, Page
 from office.kit.workspaces import (
     serves_delegation,
 )
+from office.paperwork.moved import moved
 
 ONE = f"{BILLS.path}/{{id}}"
 _REGISTER = register_slice(BILLS, Area.DOCUMENTS)
@@ -22,15 +24,15 @@ SLICE = replace(
         *(page for page in _REGISTER.pages if page.path != ONE),
         Page(ONE, DELEGATION_STAFF, views.detail, views.detail),
         Page(f"{ONE}/remove", DELEGATION_STAFF, post=remove_comment),
-        Page(f"{ONE}/report", DELEGATION_STAFF, views.report_file),
-        Page(f"{ONE}/submit", OFFICE, post=views.submit_report),
+        Page(f"{ONE}/report", DELEGATION_STAFF, moved("file", "bill:{id}")),
+        Page(f"{ONE}/submit", OFFICE, post=moved("submit", "bill:{id}")),
         Page(OWN, DEPUTIES, own_views.index, doors=SEAT_DOOR),
         Page(f"{OWN}/{{id}}", DEPUTIES, own_views.detail, own_views.detail, doors=SEAT_DOOR),
         Page(f"{OWN}/{{id}}/remove", DEPUTIES, post=remove_comment, doors=SEAT_DOOR),
         Page(f"{OWN}/{{id}}/files/{{file}}", DEPUTIES, own_views.file, doors=SEAT_DOOR),
     ],
     entries=[Entry(Area.DOCUMENTS, "bills.title", BILLS.path, shown=serves_delegation, order=6)],
-    paper_page=views.paper_page,
+    papers={"bill": load_report},
     today=views.today,
     manual="delegation",
 )

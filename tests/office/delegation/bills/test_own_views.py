@@ -90,8 +90,8 @@ def test_only_serving_deputies_have_these_pages(house, deputy) -> None:
 @pytest.mark.slow
 def test_a_submitted_report_takes_no_more_comments(house, deputy) -> None:
     deputy.open(BILL)
-    house.clerk.open("/office/bills/1")
-    house.clerk.fill_in("/office/bills/1/submit", signer="QH02")
+    house.clerk.open("/office/papers/bill/1")
+    house.clerk.fill_in("/office/papers/bill/1/submit", signer="QH02")
     assert deputy.fill_in(BILL, text="Muộn").status_code == 400
     assert "không nhận thêm ý kiến" in deputy.open(BILL).text
     assert TODO not in deputy.open("/my").text

@@ -5,9 +5,11 @@ import re
 import pytest
 
 from hub.auth.service import Door
+from tests.hub.web.guests import forms_of
 from tests.office.delegation.test_workspace import issue, words_of
 
 BILL = "/office/bills/1"
+REPORT = "/office/papers/bill/1"
 
 
 def test_inserted_articles_stand_in_their_order(house) -> None:
@@ -30,14 +32,16 @@ def test_anything_but_one_article_is_refused(house, typed) -> None:
 def test_comments_are_collected_summed_up_and_locked(house) -> None:
     member = house.signed_in("QH01", Door.DESK)
     clerk = house.clerk
-    clerk.open(BILL)
+    assert f'href="{REPORT}"' in clerk.open(BILL).text
+    clerk.open(REPORT)
     assert BILL in member.open("/office").text
     assert member.open(f"{BILL}?comment=1").status_code == 404
     member.open(BILL)
     member.follow(member.fill_in(BILL, article="3a", text="Bổ sung định nghĩa"))
-    assert clerk.fill_in(f"{BILL}/submit", signer="QH02").status_code == 400
-    clerk.open(BILL)
-    clerk.fill_in(f"{BILL}/submit", signer="QH02")
+    assert clerk.fill_in(f"{REPORT}/submit", signer="QH02").status_code == 400
+    sent = forms_of(clerk.open(REPORT).text)[f"{REPORT}/submit"] | {"signer": "QH02"}
+    released = clerk.browser.post(f"{BILL}/submit", data=sent, headers={"origin": clerk.origin})
+    assert released.is_redirect
     words = words_of(clerk.open(f"{BILL}/report?as=docx"))
     assert "2. Về Điều 3a - Bổ sung định nghĩa (Tôn Thất Bảo Lân). 3. Về Điều 12" in words
     assert "tái định cư (Kăn Thị Hồng Nhạn; Hội Luật gia)." in words
@@ -45,3 +49,5 @@ def test_comments_are_collected_summed_up_and_locked(house) -> None:
     assert member.fill_in(BILL, text="Muộn").status_code == 400
     issue(house, 1)
     assert "01/BC-ĐĐBQH" in member.open(BILL).text
+    assert "01/BC-ĐĐBQH" in member.open(REPORT).text
+    assert member.open(f"{REPORT}/text").status_code == 404
