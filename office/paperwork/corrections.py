@@ -44,7 +44,10 @@ def load_correction(request: PageRequest, key: str) -> Draft | None:
     draft = load_draft(request, corrected.subject)
     if draft is None:
         return None
-    return replace(draft, on_submit=None, lacks="" if stands else "paperwork.nothing_to_correct")
+    lacks = "" if stands else "paperwork.nothing_to_correct"
+    return replace(
+        draft, lacks=lacks, obsolete="", settled=None, notes=(), links=(), on_submit=None
+    )
 
 
 def is_begun(connection: Connection, corrected: Edition) -> bool:
@@ -66,6 +69,13 @@ def correction_of(connection: Connection, corrected: Edition) -> Edition | None:
     subject = correction_subject(corrected)
     edition = store.last_editions(connection, [subject]).get(subject)
     return edition if edition and edition.stands else None
+
+
+def latest_issued(connection: Connection, edition: Edition) -> Edition:
+    """Return an issued edition's last issued correction, or else that edition."""
+    while (newer := correction_of(connection, edition)) and newer.state == State.ISSUED:
+        edition = newer
+    return edition
 
 
 def replaced_edition(connection: Connection, subject: str) -> Edition | None:

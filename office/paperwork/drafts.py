@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from datetime import date
 from functools import partial
 from typing import cast
 
@@ -11,21 +12,32 @@ from msgspec import Struct
 from hub.catalogue import LANGUAGES, text
 from hub.web.requests import PageRequest
 from office.kit.changes import Change
+from office.kit.council.workspace import for_delegation
 from office.kit.registry import active_slices
-from office.official.document import Annex, Block, Signer
+from office.official.document import Annex, Block, Official, Signer
+from office.outgoing.series import COUNCIL, DELEGATION
 
 PATH = "/office/papers"
 say = partial(text, LANGUAGES[0])  # papers are in Vietnamese, whoever makes them
 FACTS_HERE = "[Phần lấy từ hồ sơ]"  # a line of a text, in whose place the facts stand
 
 
+class Settled(Struct, frozen=True):
+    """A paper that went out without an edition: numbered elsewhere, or as another's annex."""
+
+    words: str
+    notation: str = ""
+    day: date | None = None
+
+
 class Draft(Struct, frozen=True, kw_only=True):
     """A paper as the record words it now. Its texts are in the format of `official/prose.py`."""
 
-    type: str  # of `TYPE_CODES`
+    type: str  # of `TYPE_CODES`; any other is an annex that is written on a page of its own
     title: str
     issuer: str = "standing"  # a key of `issuing_units`, or "council"
     facts: str | tuple[Block, ...] = ""  # what the record says; the editor does not offer it
+    same_facts: str = ""  # another wording of them, which does not outdate a submitted paper
     text: str = ""  # proposed, and open to editing; it follows the facts, or holds `FACTS_HERE`
     annexes: tuple[Annex, ...] = ()
     recipients: tuple[str, ...] = ()
@@ -36,6 +48,11 @@ class Draft(Struct, frozen=True, kw_only=True):
     parent: tuple[str, str]  # the title and path of the page that it belongs to
     may_edit: bool  # whether this user may edit, submit and take it back
     lacks: str = ""  # a catalogue key: what must be done before it can be submitted
+    obsolete: str = ""  # a catalogue key: why its submitted edition can no longer be issued
+    settled: Settled | None = None  # shown in place of facts and text
+    notes: tuple[str, ...] = ()  # sentences for its page and its editor, in the user's language
+    links: tuple[tuple[str, str], ...] = ()  # further buttons: a catalogue key and a path
+    check: Callable[[Official], None] | None = None  # may refuse a text before it is typeset
     # Called with the id of the new edition, inside the change that submits it. It may refuse.
     on_submit: Callable[[Change, int], None] | None = None
 
@@ -50,6 +67,16 @@ def load_draft(request: PageRequest, subject: str) -> Draft | None:
         if kind in office_slice.papers:
             return cast("DraftLoader", office_slice.papers[kind])(request, key)
     return None
+
+
+def own_issuer() -> str:
+    """Return the issuer for which the running page works: the council, or the delegation."""
+    return DELEGATION if for_delegation() else COUNCIL
+
+
+def own_leaders() -> str:
+    """Return the body whose heads sign for `own_issuer`."""
+    return DELEGATION if for_delegation() else "standing"
 
 
 def paper_path(subject: str) -> str:

@@ -18,10 +18,11 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.kit.slice import Handler
 
-Step = Literal["", "file", "text", "submit", "take-back"]
+Step = Literal["", "file", "text", "word", "submit", "take-back"]
 HANDLERS: dict[Step, Handler] = {
     "file": views.file,
     "text": edit_views.edit,
+    "word": edit_views.upload,
     "submit": views.submit,
     "take-back": views.take_back,
 }

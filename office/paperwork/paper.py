@@ -16,7 +16,7 @@ from office.official.texts import dated, territory_of
 from office.outgoing.issuers import get_issuer
 from office.outgoing.operations import State
 from office.outgoing.recipients import addressees
-from office.outgoing.series import LETTER, RESOLUTION
+from office.outgoing.series import LETTER, RESOLUTION, TYPE_CODES
 from office.paperwork import corrections, store
 from office.paperwork.drafts import FACTS_HERE, load_draft, paper_path, say
 from office.paperwork.figures import Difference, find_differences
@@ -100,11 +100,15 @@ class Paper:
     def outdated(self) -> bool:
         """Whether the record has changed since the paper was submitted, or else edited."""
         if not self.locked:
-            edited = self.stored.text or self.upload
-            return bool(edited) and self.stored.proposed != fingerprint_of(self.draft.text)
+            edited = (self.stored.text or self.upload) and not self.draft.settled
+            return bool(edited) and self.stored.proposed not in (
+                "",
+                fingerprint_of(self.draft.text),
+            )
         replaced = self.correction is not None and self.correction.state == State.ISSUED
         comparable = self.words_kept and not self.stored.old_wording
-        return comparable and not replaced and self.stored.submitted_facts != self.facts
+        same = {self.facts, self.draft.same_facts or self.facts}
+        return comparable and not replaced and self.stored.submitted_facts not in same
 
     @cached_property
     def differences(self) -> list[Difference]:
@@ -112,9 +116,13 @@ class Paper:
         return find_differences(*self._words(), self.upload.blocks) if self.upload else []
 
     @cached_property
+    def body(self) -> tuple[Block, ...]:
+        """Its blocks, without the sentence that names a replaced paper."""
+        return tuple(self.upload.blocks) if self.upload else self._worded()
+
+    @cached_property
     def official(self) -> Official:
-        blocks = tuple(self.upload.blocks) if self.upload else self._worded()
-        type = self.draft.type
+        blocks, type, settled = self.body, self.draft.type, self.draft.settled
         return Official(
             kind="" if type == LETTER else say(f"outgoing.type_{type}").upper(),
             title=self.title,
@@ -123,10 +131,15 @@ class Paper:
             blocks=(*blocks, *self._replacement(blocks)),
             recipients=self.recipients,
             annexes=self.draft.annexes,
+            number=settled.notation if settled else "",
+            day=settled.day.isoformat() if settled and settled.day else "",
+            numbered=type in TYPE_CODES,
         )
 
     def _words(self) -> tuple[str, str]:
         """Return facts and text: as they were submitted, or else as they are now."""
+        if self.draft.settled:
+            return self.draft.settled.words, ""
         if self.locked:
             return self.stored.submitted_facts, self.stored.submitted_text
         return self.facts, self.text
@@ -159,14 +172,14 @@ def _enacting_body(issuer: Issuer) -> Paragraph:
 
 def build_paper(connection: Connection, subject: str, draft: Draft, council: str) -> Paper:
     """Return the paper of a draft. It checks no rights, so a job can call it."""
-    edition = store.last_editions(connection, [subject]).get(subject)
+    edition = None if draft.settled else store.last_editions(connection, [subject]).get(subject)
     return Paper(
         subject,
         draft,
         get_issuer(connection, draft.issuer, council),
         store.stored_text(connection, subject),
         edition,
-        replaces=corrections.replaced_edition(connection, subject),
+        replaces=None if draft.settled else corrections.replaced_edition(connection, subject),
         correction=corrections.correction_of(connection, edition) if edition else None,
         withheld=edition is not None and is_withheld(connection, edition),
     )

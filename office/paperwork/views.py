@@ -11,6 +11,7 @@ from hub.catalogue import text
 from hub.meeting.base import NotFound, UserError
 from office.kit.acts import is_resubmission, run_idempotent
 from office.kit.confirm import read_remark
+from office.kit.council.workspace import call_in_workspace
 from office.kit.download import download, make_file
 from office.kit.files.content import read_stored_file, send_file
 from office.kit.fingerprints import fingerprint_of
@@ -21,6 +22,7 @@ from office.official.files import MAKERS, read_returned
 from office.official.finishing import finish
 from office.official.prose import words_of
 from office.outgoing.operations import UNISSUED, State, active_edition, give_back
+from office.outgoing.series import workspace_of
 from office.paperwork import corrections, store, submitting
 from office.paperwork.drafts import paper_path, say
 from office.paperwork.paper import load_paper
@@ -37,7 +39,7 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
-    from office.official.document import Official
+    from office.official.document import Block, Official
     from office.paperwork.paper import Paper
 
 
@@ -64,7 +66,7 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
         signers=signers_of(request, paper.draft) if is_open else {},
         unlisted=unlisted_bodies(request, paper) if is_open else [],
         correction_path=edition and is_corrected and paper_path(store.correction_subject(edition)),
-        issuing=load_issuing(request, edition.id) if edition else None,
+        issuing=load_issuing(request, edition.id) if edition and not paper.draft.obsolete else None,
     )
 
 
@@ -72,11 +74,23 @@ def _shown(request: PageRequest, paper: Paper) -> Official:
     """Return the paper for its page. If its words were not kept, read them from its file."""
     if paper.withheld:
         return replace(paper.official, blocks=(), annexes=())
-    if paper.edition and paper.edition.docx and not paper.words_kept:
+    if blocks := _filed_blocks(request, paper):
+        return replace(paper.official, blocks=blocks)
+    return paper.official
+
+
+def _filed_blocks(request: PageRequest, paper: Paper) -> tuple[Block, ...]:
+    """Return the body of an edition whose words were kept only in its files."""
+    if paper.edition and paper.edition.docx and not (paper.words_kept or paper.withheld):
         with suppress(UserError):  # a lost file must not block the page that annuls its number
             content = read_stored_file(request.site.auth.settings, paper.edition.docx)
-            return replace(paper.official, blocks=tuple(read_returned(content).blocks))
-    return paper.official
+            return tuple(read_returned(content).blocks)
+    return ()
+
+
+def _filed_text(request: PageRequest, paper: Paper) -> str:
+    """Return what people wrote of such an edition, if it has no facts and no stored text."""
+    return "" if paper.facts or paper.stored.text else words_of(_filed_blocks(request, paper))
 
 
 def unlisted_bodies(request: PageRequest, paper: Paper) -> list[str]:
@@ -98,8 +112,8 @@ def file(request: PageRequest) -> Response:
     signers = [candidate.signer for candidate in signers_of(request, paper.draft).values()]
     official = replace(
         finish(paper.official) if type == "pdf" else paper.official,
-        signers=(*paper.draft.cosigners, *signers[:1]),
-        mark=say("paperwork.draft"),
+        signers=() if paper.draft.settled else (*paper.draft.cosigners, *signers[:1]),
+        mark=say("paperwork.copy" if paper.draft.settled else "paperwork.draft"),
         made_at=request.now,
     )
     return download(request, make_file(MAKERS[type], official), name)
@@ -134,16 +148,21 @@ def _check_unchanged(request: PageRequest, paper: Paper) -> None:
         raise UserError(paper.draft.lacks)
     if fingerprint_of(paper.official) != request.form.get("seen"):
         raise UserError("paperwork.changed_since")
+    if paper.draft.check:
+        paper.draft.check(paper.official)
 
 
 def take_back(request: PageRequest) -> Response:
     paper = get_paper(request, to_edit=True)
+    filed = _filed_text(request, paper)
 
     def work(tx: Change) -> int:
         edition = active_edition(tx.connection, paper.subject)
         if edition is None or request.form.get("seen") != str(edition.id):
             raise UserError("outgoing.moved_on")
         give_back(tx, edition.id, say("paperwork.why_taken_back"))
+        if filed:
+            store.store_text(tx.connection, paper.subject, text=filed)
         return int(edition.id)
 
     try:
@@ -156,6 +175,7 @@ def take_back(request: PageRequest) -> Response:
 def correct(request: PageRequest) -> Response:
     """Begin the paper that replaces an issued one. With `discard`, drop such a draft."""
     paper = get_paper(request, to_edit=True)
+    filed = _filed_text(request, paper)
 
     def work(tx: Change) -> str:
         edition = store.last_editions(tx.connection, [paper.subject]).get(paper.subject)
@@ -166,6 +186,8 @@ def correct(request: PageRequest) -> Response:
             return paper_path(paper.replaces.subject)
         if edition is None or edition.state != State.ISSUED or paper.withheld:
             raise UserError("paperwork.nothing_to_correct")
+        if filed:
+            store.store_text(tx.connection, paper.subject, text=filed)
         corrections.begin_correction(tx.connection, edition)
         return paper_path(store.correction_subject(edition))
 
@@ -178,7 +200,9 @@ def correct(request: PageRequest) -> Response:
 def paper_page(request: PageRequest, edition: Row[Any]) -> str | None:
     """Return the page of an edition's paper, if that shows this edition to the user."""
     paper = load_paper(request, edition.subject)
-    return paper.path if paper and paper.edition and paper.edition.id == edition.id else None
+    if paper is None or paper.edition is None or paper.draft.obsolete:
+        return None
+    return paper.path if paper.edition.id == edition.id else None
 
 
 def signing_notes(request: PageRequest, id: int) -> Iterator[SigningNote]:
@@ -187,12 +211,14 @@ def signing_notes(request: PageRequest, id: int) -> Iterator[SigningNote]:
         edition = store.get_edition(connection, id)
     if not (edition and edition.state in UNISSUED):
         return
-    if (paper := load_paper(request, edition.subject)) is None:
+    paper = call_in_workspace(workspace_of(edition.series), load_paper, request, edition.subject)
+    if paper is None:
         return
     language = request.user.language
-    if paper.outdated:
+    if paper.draft.obsolete or paper.outdated:
         label, path = paper.draft.parent
-        yield SigningNote(text(language, "paperwork.outdated_unissued"), path, label)
+        note = text(language, paper.draft.obsolete or "paperwork.outdated_unissued")
+        yield SigningNote(note, path, label)
     if count := sum(difference.in_figures for difference in paper.differences):
         note = text(language, "paperwork.figures_differ", count=count)
         yield SigningNote(note, f"{paper.path}#differences", text(language, "paperwork.compare"))
