@@ -21,6 +21,7 @@ from office.paperwork.drafts import Draft as Paper
 from office.paperwork.drafts import say
 from office.paperwork.paper import load_paper
 from office.paperwork.secrecy import withhold_paper
+from office.paperwork.session_names import full_name
 from office.paperwork.store import last_editions, stored_text
 from office.paperwork.tables import texts
 from office.record.life.tables import drafts
@@ -86,7 +87,7 @@ def load_notice(request: PageRequest, key: str) -> Paper | None:
     lacks = "" if listed else "draft_board.lacks_drafts"
     return Paper(
         type=NOTICE,
-        title=say("draft_board.notice_title", session=name),
+        title=say("draft_board.notice_title", session=full_name(outline.session)),
         facts="\n".join(lines),
         text=say("draft_board.notice_text", **days) if days else "",
         recipients=tuple(dict.fromkeys(bodies)),

@@ -9,6 +9,7 @@ from hub.catalogue import LANGUAGES, text
 from office.kit.tables.cells import format_value
 from office.letters.rules import TO_BODY, TO_WRITER, Act, Originals
 from office.official.document import Official, Paragraph, Signer, Style
+from office.official.finishing import finish
 from office.outgoing.series import LETTER, NOTICE
 from office.privacy.redaction import restore_name
 
@@ -63,16 +64,19 @@ def official_of(
     to = step.body if step.act in TO_BODY else _called(letter, writer)
     greeting = Paragraph(say("letters.paper_to", to=to), Style.CENTRED)
     series = SERIES[step.act]
-    return Official(
+    # The salutation already names the writer whom it addresses.
+    recipients = recipients_of(step.act, letter["code"], step.body)
+    official = Official(
         kind="" if series == LETTER else say(f"outgoing.type_{series}"),
         title=title_of(step.act, letter["code"]),
         council=council,
         blocks=(*(() if step.act == Act.FILE else (greeting,)), *lines),
         signers=(Signer("signer", step.capacity.upper().replace(", ", "\n"), step.signer),),
-        recipients=recipients_of(step.act, letter["code"], step.body),
+        recipients=recipients[-1:] if step.act in TO_WRITER else recipients,
         number=step.number,
         day=step.dated.isoformat() if step.dated else "",
     )
+    return finish(official)
 
 
 def _lines(

@@ -28,7 +28,15 @@ from office.proceedings import corrections
 from office.proceedings.appraisals import cite_submissions, list_submitters
 from office.proceedings.papers import TYPES, Kind, Paper, editions_of, latest
 from office.proceedings.tables import duties, editions, edits
-from office.proceedings.wording import TOPICS, Line, Writer, lower_first, promiser, say
+from office.proceedings.wording import (
+    TOPICS,
+    Line,
+    Writer,
+    lower_first,
+    printed_lines,
+    promiser,
+    say,
+)
 from office.record.account import Account, to_local_time
 from office.record.transcripts.queries import speech_texts
 from office.supervision.teams import is_assembly_team
@@ -183,7 +191,7 @@ class Draft:
             place=self.issuer.place,
             blocks=tuple(
                 Paragraph(words, line.style)
-                for line in body
+                for line in printed_lines(body)
                 for words in line.text.splitlines()
                 if words.strip()
             ),

@@ -1,7 +1,7 @@
 """Words the four papers from a meeting's account, always in Vietnamese."""
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -104,6 +104,22 @@ def with_terms(note: Note) -> str:
     return "\n".join((*earlier, sentence(last)))
 
 
+def printed_lines(lines: Sequence[Line]) -> list[Line]:
+    """Leave out an appraisal's topics on which nothing was written, and renumber the others."""
+    written = [line.key for line in lines if line.key in TOPICS and line.text.strip()]
+    headings = [f"topic_{topic}" for topic in (*written, "details")] if written else []
+    printed: list[Line] = []
+    for line in lines:
+        if line.key in headings:
+            number = f"{headings.index(line.key) + 1}."
+            printed.append(replace(line, text=re.sub(r"^\d\.", number, line.text)))
+        elif line.text and not line.key.startswith("topic_"):
+            if line.key == "part_proposals" and printed[-1].key == "part_opinions":
+                printed.append(Line("no_opinion", say("no_opinion")))
+            printed.append(line)
+    return printed
+
+
 class Writer:
     """Drafts the papers of one meeting that has opened."""
 
@@ -183,13 +199,10 @@ class Writer:
         yield self._line("part_opinions", Style.PART)
         is_draft = not about.lower().startswith("báo cáo")
         opinions = [self._opinion(note) for note in remarks if not self._is_by_outsider(note)]
-        # Remarks are not sorted by topic, so any of them may bear on any heading.
-        unfilled = say("see_opinions" if opinions else "no_opinion")
         for topic in TOPICS:
             if is_draft:
                 yield self._line(f"topic_{topic}", Style.HEADING)
-            words = unfilled if is_draft else ""
-            yield Line(topic, words, item=item.id, hint=f"proceedings.hint_{topic}")
+            yield Line(topic, "", item=item.id, hint=f"proceedings.hint_{topic}")
         if opinions and is_draft:
             yield self._line("topic_details", Style.HEADING)
         yield from opinions

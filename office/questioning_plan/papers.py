@@ -20,6 +20,7 @@ from office.kit.roles import RECORD_KEEPERS
 from office.official.texts import dated
 from office.outgoing import series
 from office.paperwork.drafts import Draft
+from office.paperwork.session_names import full_name
 from office.petitions.store import COUNTED
 from office.petitions.tables import petitions
 from office.questioning_plan.opinion_forms import last_day_to_propose
@@ -62,7 +63,7 @@ def _load(step: Step, request: PageRequest, key: str) -> Draft | None:
         topics = Topics(connection, session, meeting)
         blank = Draft(
             type=series.LETTER,
-            title=say(f"title_{step}", session=topics.name),
+            title=say(f"title_{step}", session=full_name(meeting.session)),
             issuer=series.OFFICE,
             session=session,
             parent=(text(request.user.language, "office.way_questioning"), topics.path),

@@ -9,6 +9,7 @@ from hub.clock import localtime
 from hub.meeting.rules import laws
 from office.kit.rights import actor_of, may
 from office.kit.tables.cells import format_value
+from office.kit.text import gist
 from office.paperwork.drafts import Draft, say
 from office.written_questions.hooks import question_of
 from office.written_questions.operations import answer_due
@@ -31,10 +32,10 @@ def _values(request: PageRequest, question: Question) -> dict[str, object]:
     with request.site.office.connect() as connection:
         days = answer_due(connection, localtime(request.now).date()).rule.days
     return {
-        "code": question.code,
+        "number": laws.SUPERVISION_GUIDE.number,
         "asker": question.asker,
         "respondent": question.respondent,
-        "topic": question.topic or question.code,
+        "topic": question.topic or gist(question.text),
         "day": format_value(question.day),
         "days": days,
     }
@@ -50,13 +51,12 @@ def letter(request: PageRequest, key: str) -> Draft | None:
     if question is None:
         return None
     values = _values(request, question)
-    basis = laws.cite(laws.SUPERVISION_GUIDE, "25(2), 31(2), 33", "vi")
     return Draft(
         type="letter",
         title=say("written_questions.letter_title", **values),
         issuer="office",
         facts=say("written_questions.letter_facts", **values, text=question.text),
-        text=say("written_questions.letter_text", **values, basis=basis),
+        text=say("written_questions.letter_text", **values),
         recipients=(
             question.respondent,
             say("written_questions.to_standing"),
@@ -80,7 +80,6 @@ def ruling(request: PageRequest, key: str) -> Draft | None:
     facts = say(
         "written_questions.ruling_facts",
         **values,
-        basis=laws.cite(laws.SUPERVISION_GUIDE, "25(5), 31(5)", "vi"),
         ruled_on=format_value(answer.ruled_on),
         replied_on=format_value(answer.replied_on),
         answer=answer.notation or format_value(answer.day),

@@ -40,6 +40,7 @@ def add_demo_decision(site: Site) -> None:
             body=to_builtins(body),
             question=QUESTION,
             about="",
+            submission="Tờ trình số 05/TTr-HĐND của Thường trực HĐND xã Tân Phú",
             wording=WORDING,
             deadline=deadline_of(localtime(now + 10 * DAY).date(), "17:00"),
         )

@@ -197,21 +197,22 @@ def _method(frozen: Frozen) -> str:
 
 
 def _annexes(frozen: Frozen) -> Iterator[Annex]:
-    heads, blocks = _overdue_heads(), list["Block"]()
+    heads, blocks = [_say("periodic.place"), *_overdue_heads()[1:]], list["Block"]()
     for line in (report_row for report_row in frozen.lines if report_row.overdue):
         listed = {"listed": len(line.overdue), "count": _figure(line.count.overdue)}
         title = _say("periodic.listed", work=_say(f"centre.work_{line.work}"), **listed)
         rows = tuple(
             (
-                overdue.code,
-                overdue.title,
+                str(place),
+                # A letter's subject is not shown, so its number in the register names it.
+                f"{overdue.title} {overdue.code}" if line.work == "letters" else overdue.title,
                 _body_named(overdue.body),
                 format_value(overdue.due),
                 _figure(overdue.late),
             )
-            for overdue in line.overdue
+            for place, overdue in enumerate(line.overdue, 1)
         )
-        blocks += [Paragraph(title, Style.HEADING), Table(tuple(heads), rows, (15, 35, 26, 15, 9))]
+        blocks += [Paragraph(title, Style.HEADING), Table(tuple(heads), rows, (7, 43, 26, 15, 9))]
     if blocks:
         yield Annex(_say("periodic.annex"), tuple(blocks))
 

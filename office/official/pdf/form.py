@@ -67,7 +67,7 @@ def _letterhead(setter: Setter, official: Official) -> Strip:
     language = official.language
     motto = text(language, "office.paper_motto")
     issuer = texts.issuer(official.council)
-    left = setter.lines("\n".join(issuer), Face(12, bold=True), ISSUER)
+    left = _balanced(setter, "\n".join(issuer), Face(12, bold=True), ISSUER)
     if superior := texts.superior(official.council):
         left = [*setter.lines(superior, Face(12), ISSUER), *left]
     right = setter.lines(text(language, "office.paper_country"), Face(12, bold=True), STATE)

@@ -13,7 +13,7 @@ from hub.meeting.state.host_state import Body, BodyKind
 from office.kit.council.profile import current_profile
 from office.kit.formats import to_iso_datetime
 from office.kit.forms import DateField, Field, Form, Invalid, LongTextField, TextField
-from office.opinions.decisions.rules import Decision
+from office.opinions.decisions.rules import TYPED_FIELDS, Decision
 from office.opinions.forms import HourField, deadline_of
 from office.paperwork.drafts import say
 
@@ -35,6 +35,7 @@ class DecisionForm(Form):
     body = BodyField("decisions.body", required=True, width=6)
     question = TextField("decisions.question", required=True, width=6, longest=300)
     about = LongTextField("opinions.about")
+    submission = TextField("decisions.submission", width=6, longest=300)
     wording = LongTextField("decisions.wording", longest=8000)
     day = DateField("opinions.day", required=True, deadline=True)
     hour = HourField("opinions.hour", default="17:00")
@@ -68,6 +69,7 @@ class DecisionForm(Form):
             "body": to_builtins(self.bodies[self.body.data]),
             "question": self.question.data,
             "about": self.about.data,
+            "submission": self.submission.data,
             "wording": self.wording.data,
             "deadline": deadline_of(self.day.data, self.hour.data),
         }
@@ -80,7 +82,7 @@ def _refuse_blanks(field: Field) -> None:
 
 def as_typed(decision: Decision) -> dict[str, object]:
     deadline = localtime(decision.deadline)
-    words = {name: getattr(decision, name) for name in ("question", "about", "wording")}
+    words = {name: getattr(decision, name) or "" for name in TYPED_FIELDS}
     return words | {"body": decision.body.key, "day": deadline.date(), "hour": f"{deadline:%H:%M}"}
 
 

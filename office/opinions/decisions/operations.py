@@ -19,7 +19,7 @@ from office.meetings.queries import member_titles
 from office.members.rules import Delegate
 from office.opinions.decisions import queries
 from office.opinions.decisions.queries import FILES
-from office.opinions.decisions.rules import Decision, Stage, count, silent_members
+from office.opinions.decisions.rules import TYPED_FIELDS, Decision, Stage, count, silent_members
 from office.opinions.decisions.tables import ballots, decisions
 from office.outgoing.operations import active_edition
 from office.paperwork.store import withdraw_paper
@@ -127,7 +127,7 @@ def annul(tx: Change, decision: Decision, reason: str) -> None:
 def repeat(tx: Change, decision: Decision) -> int:
     """Return a new draft with the words and files of a withdrawn or annulled decision."""
     decision.require(tx.now, Stage.WITHDRAWN, Stage.ANNULLED)
-    copied = {name: getattr(decision, name) for name in ("question", "about", "wording")}
+    copied = {name: getattr(decision, name) for name in TYPED_FIELDS}
     id: int = tx.insert(
         decisions, body=to_builtins(decision.body), deadline=decision.deadline, **copied
     )

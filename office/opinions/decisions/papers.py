@@ -7,6 +7,7 @@ from hub.meeting.rules.laws import LOCAL_GOVERNMENT
 from hub.web.requests import PageRequest
 from office.kit.formats import parse_id
 from office.official.document import Table
+from office.official.finishing import tidy_subject
 from office.official.prose import words_of
 from office.opinions.decisions import queries
 from office.opinions.decisions.access import Access
@@ -61,9 +62,11 @@ def load_draft(kind: str, request: PageRequest, key: str) -> Draft | None:
 def _grounds(decision: Decision, result: Result, council: str) -> list[str]:
     tie = say("decisions.text_by_tie") if result.tie_broken else ""
     day = _day(decision.declared_at)
+    cited = _plain(decision.submission or "").removeprefix("Xét ").rstrip(".;, ")
     return [
         say("decisions.text_law", number=LOCAL_GOVERNMENT.number),
         say("decisions.text_regulations", council=council or "Hội đồng nhân dân"),
+        *([say("decisions.text_submission", submission=cited)] if cited else []),
         say("decisions.text_vote", body=decision.body.name, day=day, tie=tie, **asdict(result)),
     ]
 
@@ -111,7 +114,8 @@ def _remarks(decision: Decision, ballots: dict[str, Ballot]) -> str:
 
 def _subject_of(decision: Decision) -> str:
     question = _plain(decision.question).rstrip(".?;: ")
-    return question if question.lower().startswith("về ") else f"Về việc {_lower(question)}"
+    is_subject = question.lower().startswith("về ")
+    return tidy_subject(question if is_subject else f"Về việc {_lower(question)}")
 
 
 def _lower(words: str) -> str:

@@ -15,6 +15,7 @@ from office.meetings.rules import voting_rule
 from office.members.rules import Delegate
 
 MINUTE = 60 * SECOND
+TYPED_FIELDS = ("question", "about", "submission", "wording")
 OFFICE_PATH = "/office/decisions"
 OWN_PATH = "/my/decisions"
 RESULT_PAPER = "written_result"
@@ -69,6 +70,7 @@ class Decision(Struct, frozen=True, kw_only=True):
     body: Body
     question: str
     about: str = ""
+    submission: str | None = None
     wording: str = ""
     deadline: int
     roster: tuple[Delegate, ...] = ()

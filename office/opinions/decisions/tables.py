@@ -12,6 +12,7 @@ decisions = Table(
     Column("body", JSON, nullable=False),  # a `Body` with its rules, as it was at sending
     Column("question", Text, nullable=False),
     Column("about", Text, nullable=False),
+    Column("submission", Text),  # the paper that asks for it, as the resolution cites it
     Column("wording", Text, nullable=False),  # the articles of a resolution, if one is proposed
     Column("deadline", BigInteger, nullable=False),
     Column("roster", JSON, nullable=False, default=[]),  # of `Delegate`: who was asked

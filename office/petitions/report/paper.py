@@ -161,9 +161,7 @@ def _voters(summary: Mapping[str, int], figures: Figures) -> Iterator[Block]:
     yield from map(Paragraph, _either("voters", summary, "confirmed", "denied"))
     denied = select(petitions).where(figures.scope, DENIED).order_by(petitions.c.id)
     for row in figures.connection.execute(denied.limit(MOST_QUOTED)).mappings():
-        yield Paragraph(
-            _say("report.paper_denied", **{value: row[value] for value in ("code", "body", "text")})
-        )
+        yield Paragraph(_say("report.paper_denied", body=row["body"], text=row["text"]))
     if (rest := summary["denied"] - MOST_QUOTED) > 0:
         yield Paragraph(_say("report.paper_more", count=_figure(rest)))
 

@@ -98,11 +98,11 @@ def _table(connection: Connection, kind: Kind, rows: Sequence[RowMapping]) -> Ta
         owed = (numbers.get(row["transfer"]), format_value(row["due_again"] or row["due"]))
         last = "; ".join(filter(None, owed)) if kind is Kind.URGING else row["helping"]
         where = ", ".join(filter(None, dict.fromkeys(places[row["id"]])))
-        return str(place), row["code"], row["text"], where, last
+        return str(place), row["text"], where, last
 
-    heads = ("place", "code", "text", "where", "owed" if kind is Kind.URGING else "helping")
+    heads = ("place", "text", "where", "owed" if kind is Kind.URGING else "helping")
     return Table(
         tuple(say(f"sending.head_{name}") for name in heads),
         tuple(cells(place, row) for place, row in enumerate(rows, 1)),
-        (7, 14, 44, 18, 17),
+        (7, 55, 19, 19),
     )

@@ -30,7 +30,7 @@ from office.tasks.store import COUNTED
 from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterable, Iterator
 
     from sqlalchemy import Connection
 
@@ -50,10 +50,8 @@ class Record:
         yield say("year.paper_month")
         yield from self._work(this)
         yield say("year.paper_next_month")
-        yield say("year.paper_supervisions")
-        yield from table("year.heads_coming", (row[:-1] for row in self._supervisions(following)))
-        yield say("year.paper_visits")
-        yield from table("year.heads_visits", self._visits(following))
+        coming = (row[:-1] for row in self._supervisions(following))
+        yield from _sections(coming=coming, visits=self._visits(following))
 
     def of_year(self) -> Iterator[str]:
         year = year_of(self._programme.year)
@@ -118,20 +116,17 @@ class Record:
         return say("year.paper_not_begun")
 
     def _work(self, period: Period) -> Iterator[str]:
-        yield say("year.paper_supervisions")
-        yield from table("year.heads_supervisions", self._supervisions(period))
-        yield say("year.paper_visits")
-        yield from table("year.heads_visits", self._visits(period))
-        yield say("year.paper_hearings")
         held = activity.hearings_and_questioning(self._request.site, self._body, period)
-        rows = ((format_value(day), say(f"year.activity_{kind}"), by) for day, kind, by in held)
-        yield from table("year.heads_hearings", rows)
-        yield say("year.paper_recommendations")
-        yield from table("year.heads_recommendations", self._recommendations(period))
-        yield say("year.paper_other")
         done = activity.other_work(self._connection, self._request.site, self._body, period)
-        rows = ((format_value(work.day), work.title, work.by) for work in done)
-        yield from table("year.heads_other", rows)
+        yield from _sections(
+            supervisions=self._supervisions(period),
+            visits=self._visits(period),
+            hearings=(
+                (format_value(day), say(f"year.activity_{kind}"), by) for day, kind, by in held
+            ),
+            recommendations=self._recommendations(period),
+            other=((format_value(work.day), work.title, work.by) for work in done),
+        )
 
     def _supervisions(self, period: Period) -> Iterator[tuple[str, ...]]:
         own = activity.under_way(period), activity.carried_out_by(self._body, period)
@@ -186,6 +181,15 @@ class Record:
                 yield title, len(own), len(done), len(owed) - late, late, len(failed)
 
 
+def _sections(**sections: Iterable[Iterable[object]]) -> list[str]:
+    """Return a numbered heading and a table for each kind of work that has rows."""
+    filled = [(name, found) for name, rows in sections.items() if (found := list(rows))]
+    lines = []
+    for number, (name, found) in enumerate(filled, 1):
+        lines += [f"{number}. {say(f'year.paper_{name}')}", *table(f"year.heads_{name}", found)]
+    return lines or [say("year.paper_none")]
+
+
 def report_paper(request: PageRequest, key: str) -> Draft | None:
     """Its own body reads a draft, and everybody inside the issued report."""
     with request.site.office.connect() as connection:
@@ -201,7 +205,7 @@ def report_paper(request: PageRequest, key: str) -> Draft | None:
     body = programme.body
     by = body.name("vi") if body.unit else say("year.paper_everybody")
     heading = "year.heading_month" if month else "year.heading_year"
-    recipients = "year.recipients_committee" if body.unit or month else "year.recipients"
+    recipients = "year.recipients_committee" if body.unit else "year.recipients"
     return Draft(
         type="report",
         title=say(heading, month=month, year=programme.year, by=by),

@@ -66,7 +66,7 @@ def initial_draft(
     status = status_on(task["status"], task["due"], ladder.today)
     values = {"body": task["body"], "to": to, "council": council, "source": task["source_title"]}
     title = task["title"].rstrip(".").replace("“", "\u2018").replace("”", "\u2019")
-    values |= {"task": f"“{title}” ({task['code']})", "due": _due(ladder)}
+    values |= {"task": f"“{title}”", "due": _due(ladder)}
     values |= {"status": say(f"tasks.status_{status}").lower(), "limit": f"{rule.days} {unit}"}
     return {"to": to, "text": WORDING.filled(words[rung], values | {"earlier": _earlier(ladder)})}
 
@@ -100,7 +100,7 @@ def official_of(
     copies = dict.fromkeys((typed["to"], body, *words["recipients"].splitlines()))
     return Official(
         kind="" if SERIES[rung] == LETTER else say(f"outgoing.type_{SERIES[rung]}").upper(),
-        title=say(f"escalation.title_{rung}", code=ladder.task["code"], body=body),
+        title=say(f"escalation.title_{rung}", body=body),
         council=sender.council,
         place=place_of(sender.council),
         blocks=(greeting, *map(Paragraph, lines)),

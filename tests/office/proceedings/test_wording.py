@@ -13,7 +13,7 @@ from hub.meeting.state.host_state import MeetingPurpose, Note, NoteKind
 from office.documents.rules import Kind as DocumentKind
 from office.proceedings.appraisals import Target, set_target
 from office.proceedings.papers import Kind, Paper
-from office.proceedings.wording import Writer, with_terms
+from office.proceedings.wording import TOPICS, Line, Writer, printed_lines, say, with_terms
 from office.record.loader import strictly_open_account
 from tests.office.documents.papers import papers_in
 from tests.office.meetings.council import LEGAL, opening
@@ -84,8 +84,27 @@ def test_an_appraisal_cites_its_submission_and_keeps_its_headings(clerk, office)
     words = clerk.read(path_of(number, "appraisal-1"))
     for phrase in (
         "kèm theo Tờ trình số 47/TTr-UBND ngày 05 tháng 11 năm 2026 của UBND xã. Chủ trì",
-        "3. Về tính khả thi và nguồn lực thực hiện Xem các ý kiến cụ thể",
+        "3. Về tính khả thi và nguồn lực thực hiện",
         "……/BC-BPC",
         "ngày … tháng … năm ……",
     ):
         assert phrase in words
+
+
+def test_an_appraisal_prints_only_the_topics_that_were_written():
+    def printed(*opinions, **written):
+        keys = ["part_opinions", *(key for topic in TOPICS for key in (f"topic_{topic}", topic))]
+        lines = [Line(key, written.get(key, "") if key in TOPICS else say(key)) for key in keys]
+        if opinions:
+            lines += [Line("topic_details", say("topic_details")), Line("opinion:1", *opinions)]
+        lines.append(Line("part_proposals", say("part_proposals")))
+        return [line.text for line in printed_lines(lines)][1:-1]
+
+    assert printed() == ["Không có ý kiến riêng về nội dung này."]
+    assert printed("- Cần rà soát.") == ["- Cần rà soát."]
+    assert printed("- Cần rà soát.", feasibility="Đủ kinh phí.") == [
+        "1. Về tính khả thi và nguồn lực thực hiện",
+        "Đủ kinh phí.",
+        "2. Các ý kiến cụ thể",
+        "- Cần rà soát.",
+    ]

@@ -30,7 +30,7 @@ def ratify_an_election(bodies):
     typed = {name: filled(clerk.page, NEW)[name] for name in ("question", "wording")}
     for blank, words in BLANKS.items():
         typed = {name: value.replace(blank, words) for name, value in typed.items()}
-    path = clerk.follow(clerk.fill_in(NEW, **typed))
+    path = clerk.follow(clerk.fill_in(NEW, submission="Tờ trình số 05/TTr-HĐND.", **typed))
     clerk.follow(clerk.hand_in(f"{path}/files", "Tờ trình.pdf", PDF))
     step(clerk, path, "send")
     for person in (HA, SON, LAN):
@@ -41,6 +41,7 @@ def ratify_an_election(bodies):
     number, words = issued_words(bodies, "written_resolution:1")
     assert number == "01/NQ-TTHĐND"
     assert "Về việc phê chuẩn kết quả bầu Chủ tịch Hội đồng nhân dân xã Tân Phú" in words
+    assert "Xét Tờ trình số 05/TTr-HĐND; Căn cứ kết quả biểu quyết" in words
     assert "ngày 07/12/2026 (3/4 thành viên tán thành" in words
     assert "nhiệm kỳ 2026 - 2031 đối với ông (bà) Lê Văn An." in words
     assert "Trình ký kết quả biểu quyết" not in said(bodies.clerk, "/office")

@@ -27,7 +27,7 @@ SAID = (
     "4/7 kiến nghị được trả lời",
     "- Sở Xây dựng: 1 kiến nghị, trong đó 1 kiến nghị quá hạn.",
     "- Đã giải quyết xong: 2/7",
-    "Chưa xong theo cử tri, KN-0001",
+    "Chưa xong theo cử tri (",
     "IV. KIẾN NGHỊ",
 )
 

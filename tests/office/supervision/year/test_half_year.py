@@ -221,7 +221,7 @@ def test_reports_list_issued_findings_and_answered_questions(backoffice):
     group = shop.found("Tổ đại biểu số 1", asker, "group").unit
     samples.record(clerk, samples.add(backoffice.office), reviewer=f"committee:{legal}")
     finding = "30/11/2026 Kết luận số 01/KL-BPC về giám sát Nghị quyết số 01/2026/NQ-HĐND"
-    answer = "30/11/2026 Chất vấn bằng văn bản CV-0001 đã được Giám đốc Sở Y tế trả lời"
+    answer = "30/11/2026 Chất vấn bằng văn bản đã được Giám đốc Sở Y tế trả lời"
 
     def listed(key):
         words = said(clerk, f"{PAPERS}/supervision_report/2026-{key}")
@@ -235,5 +235,8 @@ def test_reports_list_issued_findings_and_answered_questions(backoffice):
     assert listed(f"{group}-11") == [answer]
     assert listed("standing-0") == [finding, answer]
     assert listed("standing-10") == []
+    words = said(clerk, f"{PAPERS}/supervision_report/2026-standing-11")
+    assert "TRONG THÁNG 1. Thẩm tra, giám sát văn bản, chất vấn bằng văn bản Ngày" in words
+    assert "Nơi nhận Đại biểu HĐND" in words
     annul_paper(backoffice, "legal-finding:1")
     assert listed("standing-11") == [answer]

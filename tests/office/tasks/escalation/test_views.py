@@ -68,7 +68,7 @@ def test_a_reworded_paper_is_a_step_from_its_issue_until_its_annulment(shop):
     page = clerk.follow(first)
     assert page == clerk.follow(again)
     words = ZipFile(io.BytesIO(clerk.open(f"{page}/docx").content)).read("word/document.xml")
-    assert "Sở Y tế chậm “Bố trí &lt;b&gt;bác sĩ” (NV-0001), đáp trong 10 ngày." in words.decode()
+    assert "Sở Y tế chậm “Bố trí &lt;b&gt;bác sĩ”, đáp trong 10 ngày." in words.decode()
     assert upcoming(shop, task) == "to_paper"
     assert clerk.open(hearing).status_code == 400
     then_it_is_issued_and_annulled(shop, task, clerk, official)
