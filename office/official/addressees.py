@@ -7,7 +7,7 @@ of them on a line each.
 from __future__ import annotations
 
 import re
-from itertools import takewhile
+from itertools import chain, takewhile
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
@@ -18,7 +18,7 @@ from office.official.document import Paragraph, Style
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
-    from office.official.document import Block, Official
+    from office.official.document import Block, Official, ReturnedBody
 
 SALUTATION = "Kính gửi:"
 _SEPARATOR = re.compile(r";(?![^(]*\))")  # not within an address in brackets
@@ -47,16 +47,32 @@ def join_addressees(blocks: Sequence[Block]) -> list[Block]:
 def recipient_lines(official: Official) -> list[str]:
     """Return the lines under `Nơi nhận:`. `Như trên` stands for the addressees; `Lưu` is last."""
     names = sorted(_names(official.recipients), key=lambda name: name.startswith("Lưu:"))
-    if names and (addressed := next(filter(None, map(addressees_in, official.blocks[:2])), [])):
+    if names and (addressed := _addressed(official.blocks)):
         above = text(official.language, "official.as_above")
         covered = {name.casefold() for name in (above, *addressed)}
         names = [above, *(name for name in names if name.casefold() not in covered)]
     return list_lines(names)
 
 
+def expand_recipients(returned: ReturnedBody, sent: Official) -> tuple[str, ...]:
+    """Return the recipients of a file that was made from `sent`, with names for `Như trên`.
+
+    An addressee that was no recipient, such as `Các Ban` for a list of them, does not become one.
+    """
+    above = text(sent.language, "official.as_above")
+    groups = set(_addressed(sent.blocks)) - set(sent.recipients)
+    addressed = [name for name in _addressed(returned.blocks) if name not in groups]
+    lists = (addressed if name == above else [name] for name in _names(returned.recipients))
+    return tuple(dict.fromkeys(chain.from_iterable(lists)))
+
+
 def list_lines(names: Sequence[str]) -> list[str]:
     """Return a line with a dash for each name, ending in a semicolon or, at last, a full stop."""
     return [f"- {name}{'.' if at == len(names) else ';'}" for at, name in enumerate(names, 1)]
+
+
+def _addressed(blocks: Sequence[Block]) -> list[str]:
+    return next(filter(None, map(addressees_in, blocks[:2])), [])
 
 
 def _names(lines: Iterable[str]) -> list[str]:

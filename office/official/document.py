@@ -84,6 +84,8 @@ class ReturnedBody(Struct, frozen=True):
 
     blocks: list[Block]
     lost: list[str]
+    title: str = ""  # or a letter's "V/v …"; empty if the file has lost our styles
+    recipients: tuple[str, ...] = ()  # as printed: see `expand_recipients`
 
 
 class Signer(Struct, frozen=True):

@@ -36,6 +36,8 @@ def finish(official: Official) -> Official:
             blocks[at] = _ending(block, ";" if _style(following) is Style.BASIS else ".")
     if blocks and not _text(blocks[-1]).endswith("./."):
         blocks[-1] = _ending(blocks[-1], "./.")
+        if blocks[1:] and _text(blocks[-2]).endswith("./.") and _text(blocks[-1]).endswith("./."):
+            blocks[-2] = _ending(blocks[-2], ".")  # a sentence was added after the closing one
     return replace(official, title=tidy_subject(official.title), blocks=tuple(blocks))
 
 

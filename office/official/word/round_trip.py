@@ -14,13 +14,16 @@ from office.official.pictures import compact
 from office.official.word.losses import losses_in
 from office.official.word.markup import LINE
 from office.official.word.reader import Grid, Reader, Text, read_with
+from office.official.word.styles import RECIPIENT, SUBJECT, TITLE
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
     from xml.etree.ElementTree import Element
 
     from office.kit.tables.formats.book import Span
     from office.official.document import Block, Runs
     from office.official.word.body import ParsedBlock
+    from office.official.word.styles import Look
 
 EMU = 36_000  # a millimetre
 
@@ -39,7 +42,18 @@ class _Returning(Reader):
             self._lost.update(losses_in(element))
         if any(isinstance(block, Paragraph) and "\n" in block.text for block in blocks):
             self._lost.add("breaks")
-        return ReturnedBody(blocks, sorted(self._lost))
+        title = " ".join(" ".join(self._lines_in(TITLE, SUBJECT)).split())
+        return ReturnedBody(blocks, sorted(self._lost), title, tuple(self._lines_in(RECIPIENT)))
+
+    def _lines_in(self, *looks: Look) -> Iterator[str]:
+        """Yield the lines of the paragraphs in these styles, up to the annexes."""
+        names = {look.name.lower() for look in looks}
+        for element in self.elements_of_body():
+            for paragraph in element.iter("p"):
+                if self._style(paragraph) in names:
+                    spans = self._paragraphs.read(paragraph)
+                    words = "".join(words for words, font in spans if not font.struck)
+                    yield from filter(str.strip, clean_for_print(words).splitlines())
 
     def _picture(self, drawing: Element) -> Picture | None:
         if drawing.find(".//blip") is None:

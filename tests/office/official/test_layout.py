@@ -6,7 +6,7 @@ import docx
 import pytest
 from msgspec.structs import replace
 
-from office.official.addressees import recipient_lines
+from office.official.addressees import expand_recipients, recipient_lines
 from office.official.document import Annex, Official, Paragraph, Signer, Style, Table
 from office.official.files import official_docx, read_blocks, read_returned
 from office.official.finishing import finish, tidy_subject
@@ -81,7 +81,9 @@ def test_the_recipients_refer_to_the_addressees_and_end_with_the_file_copy():
 def test_a_letter_comes_back_from_word_without_its_subject(salutation):
     paper = letter(f"{salutation}\nĐề nghị trả lời.", annexes=(Annex("Danh sách", ()),))
     file = official_docx(paper)
-    assert read_returned(file).blocks == list(paper.blocks)
+    returned = read_returned(file)
+    assert (returned.blocks, returned.title) == (list(paper.blocks), paper.title)
+    assert expand_recipients(returned, paper) == ("Sở Y tế", "Thường trực HĐND", "Lưu: VT")
     document = docx.Document(io.BytesIO(file))
     subject = document.tables[0].cell(1, 0).paragraphs[1]
     assert (subject.text, subject.style.font.size.pt) == ("V/v chuyển chất vấn", 12)
@@ -118,6 +120,7 @@ def test_grounds_are_italic_and_articles_bold():
     [
         ("Căn cứ A,\nCăn cứ B;\nGiao Sở.", "Căn cứ A;\nCăn cứ B.\nGiao Sở./."),
         ("Đã xong./.", "Đã xong./."),
+        ("Đã xong./.\nThay số 1.", "Đã xong.\nThay số 1./."),
         ("Khi nào xong?", "Khi nào xong?/."),
         ("Gồm:\na | b\n1 | 2", "Gồm:\na | b\n1 | 2"),
         ("I. MỘT\nII. HAI\nCó.\nIII. BA", "I. HAI\nCó./."),

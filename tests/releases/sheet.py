@@ -1,0 +1,65 @@
+"""Draws the first page of every kind of paper: `python -m tests.releases.sheet FOLDER`.
+
+It submits each kind from the released drafts, and needs Poppler and LibreOffice.
+"""
+
+import io
+import subprocess
+import sys
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from PIL import Image, ImageDraw
+from sqlalchemy import select
+
+from office.kit.files.content import read_stored_file
+from office.letters.tables import steps
+from tests.releases.test_papers import council_at
+from tests.releases.writing import signing
+from tests.releases.writing.kinds import list_kinds
+
+WIDTH, HEIGHT, COLUMNS, ROWS = 660, 934, 3, 2
+
+
+def pdf_of(office, kind, scratch):
+    """Return the PDF of the newest paper, or None for one that was only typed into the register."""
+    row = office.paper(signing.newest_paper(office))
+    if row.pdf:
+        return read_stored_file(office.settings, row.pdf)
+    if kind.name == "convening":
+        (scratch / "notice.docx").write_bytes(office.clerk.open(f"{kind.page}/file").content)
+        command = ["soffice", f"-env:UserInstallation={scratch.as_uri()}", "--convert-to", "pdf"]
+        subprocess.run([*command, "notice.docx"], cwd=scratch, check=True, capture_output=True)
+        return (scratch / "notice.pdf").read_bytes()
+    if kind.name == "voter-meeting":
+        return office.clerk.open(f"{kind.page}/files/giay-moi.pdf").content
+    with office.office.connect() as connection:
+        step = connection.execute(select(steps).filter_by(paper=row.id)).first()
+    return step and office.clerk.open(f"/office/letters/{step.letter}/papers/{step.id}/pdf").content
+
+
+def first_pages(scratch):
+    with council_at("draft", scratch) as office:
+        for kind in list_kinds(office):
+            kind.submit()
+            if pdf := pdf_of(office, kind, scratch):
+                command = ["pdftoppm", "-png", "-singlefile", "-scale-to", str(HEIGHT), "-"]
+                png = subprocess.run(command, input=pdf, capture_output=True, check=True).stdout
+                page = Image.open(io.BytesIO(png))
+                ImageDraw.Draw(page).text((8, 6), kind.name, "blue", font_size=18)
+                yield page
+
+
+def main(folder):
+    with TemporaryDirectory() as scratch:
+        pages = list(first_pages(Path(scratch)))
+    folder.mkdir(parents=True, exist_ok=True)
+    for number, start in enumerate(range(0, len(pages), COLUMNS * ROWS), 1):
+        sheet = Image.new("RGB", (COLUMNS * (WIDTH + 4), ROWS * (HEIGHT + 4)), "grey")
+        for at, page in enumerate(pages[start : start + COLUMNS * ROWS]):
+            sheet.paste(page, (at % COLUMNS * (WIDTH + 4), at // COLUMNS * (HEIGHT + 4)))
+        sheet.save(folder / f"papers-{number:02}.png")
+
+
+if __name__ == "__main__":
+    main(Path(sys.argv[1]))
