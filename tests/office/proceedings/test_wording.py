@@ -72,7 +72,7 @@ def test_minutes_name_each_speaker_once_and_guess_nobodys_sex(clerk):
 
 
 @pytest.mark.slow
-def test_an_appraisal_cites_its_submission_and_keeps_its_headings(clerk, office):
+def test_an_appraisal_cites_its_submission_and_prints_no_empty_heading(clerk, office):
     number = clerk.council.held(LEGAL, purpose=MeetingPurpose.APPRAISAL)
     with papers_in(office.hub.data) as dossier:
         for item in ("7", "8"):
@@ -84,11 +84,12 @@ def test_an_appraisal_cites_its_submission_and_keeps_its_headings(clerk, office)
     words = clerk.read(path_of(number, "appraisal-1"))
     for phrase in (
         "kèm theo Tờ trình số 47/TTr-UBND ngày 05 tháng 11 năm 2026 của UBND xã. Chủ trì",
-        "3. Về tính khả thi và nguồn lực thực hiện",
+        "I. Ý KIẾN THẨM TRA",
         "……/BC-BPC",
         "ngày … tháng … năm ……",
     ):
         assert phrase in words
+    assert "Về tính khả thi" not in words
 
 
 def test_an_appraisal_prints_only_the_topics_that_were_written():
