@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import io
 import operator
+from contextlib import contextmanager
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.clock import localtime
+from office.documents.pipeline.erasure import discard
 from office.kit.files.content import save_file
 from office.official.document import Official, Signer
 from office.official.files import official_docx, official_pdf
@@ -19,7 +21,7 @@ from office.outgoing.series import symbol_of
 from office.paperwork import store
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Iterator
 
     from sqlalchemy import Engine
 
@@ -34,7 +36,7 @@ class Typeset(Struct, frozen=True):
     official: Official
     series: str
     pdf: str
-    docx: str | None
+    docx: str
 
 
 def typeset(
@@ -51,6 +53,22 @@ def typeset(
     files = (io.BytesIO(make(maker, printed)) for maker in (official_pdf, official_docx))
     pdf, docx = (save_file(office, settings, content, official.made_at) for content in files)
     return Typeset(official, series, pdf, docx)
+
+
+@contextmanager
+def typesetting(
+    office: Engine,
+    settings: Settings,
+    official: Official,
+    series: str,
+    make: Callable[..., bytes] = operator.call,
+) -> Iterator[Typeset]:
+    """Typeset a paper, and delete its files again unless the block submits them."""
+    paper = typeset(office, settings, official, series, make)
+    try:
+        yield paper
+    finally:
+        discard(office, settings, [paper.pdf, paper.docx])  # they may tell of a new secret
 
 
 def submit_typeset(

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import io
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec import Struct
@@ -11,15 +10,11 @@ from msgspec.structs import replace
 
 from hub.auth.audit import ActingUser
 from hub.meeting.base import UserError
-from office.documents.pipeline.erasure import discard
 from office.kit.acts import run_idempotent
 from office.kit.changes import change
-from office.kit.files.content import save_file
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
-from office.official.files import MAKERS
-from office.outgoing.letters import with_symbol
-from office.outgoing.operations import Submission, submit
 from office.outgoing.series import MINUTES
+from office.paperwork.submitting import Typeset, submit_typeset, typesetting
 from office.record.loader import account_in
 from office.record.minutes import paper
 from office.record.minutes.access import OPEN, MinutesContext
@@ -127,17 +122,13 @@ def _submit(job: Job[SubmitArgs]) -> Outcome:
     if minutes.course.under_way and mark_of_all(minutes.entries) == job.args.seen:
         return done  # by an earlier attempt, or by a colleague
     _require_approved(minutes, job.args.seen)
-    official, digests = with_symbol(job.office, _official(job, minutes), MINUTES), {}
-    for step, (kind, make) in enumerate(MAKERS.items(), 1):
-        job.progress(step, len(MAKERS) + 1)
-        digests[kind] = save_file(job.office, job.settings, io.BytesIO(make(official)), job.now)
-    try:
-        with change(job.office, ActingUser(job.owner or "", ""), job.now) as tx:
-            job.require_lease(tx.connection)
-            _lock(tx, job, minutes_of(tx.connection, account, minutes.language), official, digests)
-    except UserError:
-        discard(job.office, job.settings, list(digests.values()))  # they may tell of a new secret
-        raise
+    job.progress(1, 2)
+    with (
+        typesetting(job.office, job.settings, _official(job, minutes), MINUTES) as files,
+        change(job.office, ActingUser(job.owner or "", ""), job.now) as tx,
+    ):
+        job.require_lease(tx.connection)
+        _lock(tx, job, minutes_of(tx.connection, account, minutes.language), files)
     return done
 
 
@@ -150,28 +141,21 @@ def _official(job: Job[SubmitArgs], minutes: Minutes) -> Official:
     return paper.with_annexes(official, minutes.account, minutes.language)
 
 
-def _lock(
-    tx: Change, job: Job[SubmitArgs], minutes: Minutes, official: Official, digests: dict[str, Any]
-) -> None:
+def _lock(tx: Change, job: Job[SubmitArgs], minutes: Minutes, files: Typeset) -> None:
     require_same_secrets(tx, minutes)
     _require_approved(minutes, job.args.seen)
-    account = minutes.account
-    submission = Submission(
-        subject=minutes.course.subject,
-        series=MINUTES,
-        title=f"{official.kind.capitalize()} {official.title}",
-        place=official.place,
-        link=OPEN.format(session=account.session),
-        signers=official.signers,
+    account, official = minutes.account, files.official
+    id = submit_typeset(
+        tx,
+        files,
+        minutes.course.subject,
+        OPEN.format(session=account.session),
         session=account.session,
         head=account.export.head.digest,
-        recipients=official.recipients,
-        **digests,
+        title=f"{official.kind.capitalize()} {official.title}",
     )
-    kept = {"entries": msgspec.to_builtins(minutes.entries), "withheld": False}
-    tx.connection.execute(
-        editions.insert().values(paper=submit(tx, submission, tx.by.actor), **kept)
-    )
+    entries = msgspec.to_builtins(minutes.entries)
+    tx.connection.execute(editions.insert().values(paper=id, entries=entries, withheld=False))
 
 
 SUBMIT = JobKind("minutes.submitting", _submit, args=SubmitArgs, quiet=True)
