@@ -19,9 +19,8 @@ from office.kit.jobs import Job, JobKind, Outcome, enqueue
 from office.kit.jobs.queue import active_args, queue_time
 from office.kit.search.index import index
 from office.outgoing import operations as outgoing_operations
-from office.outgoing.letters import typeset, with_symbol
-from office.outgoing.operations import Submission, submit
 from office.outgoing.series import NORMATIVE, RESOLUTION
+from office.paperwork.submitting import Typeset, submit_typeset, typesetting
 from office.record.resolutions import sources
 from office.record.resolutions.resolution import Resolution, resolutions_of
 from office.record.resolutions.store import HUB, list_path, rows_where, store_text, subject_of
@@ -73,41 +72,17 @@ def _now(connection: Connection, account: Account, item: str) -> Resolution | No
 
 
 def _submit(job: Job, resolution: Resolution, acting_user: ActingUser) -> bool:
-    official, session = resolution.official(job.now), resolution.account.session
     series = NORMATIVE if resolution.normative else RESOLUTION
-    pdf, docx = typeset(job.office, job.settings, with_symbol(job.office, official, series))
-    paper = Submission(
-        subject=subject_of(session, resolution.item),
-        series=series,
-        # Register, notices and mail tell this title to people outside the closed sitting.
-        title=text("vi", "resolutions.closed_title")
-        if resolution.withheld
-        else full_title(resolution.title),
-        place=official.place,
-        link=list_path(session) if resolution.withheld else resolution.path,
-        pdf=pdf,
-        docx=docx,
-        signers=official.signers,
-        session=session,
-        head=resolution.account.export.head.digest,
-        recipients=official.recipients,
-    )
-    return _lock(job, resolution, acting_user, paper)
-
-
-def _lock(job: Job, resolution: Resolution, acting_user: ActingUser, paper: Submission) -> bool:
-    with change(job.office, acting_user, job.now) as tx:
+    with (
+        typesetting(job.office, job.settings, resolution.official(job.now), series) as files,
+        change(job.office, acting_user, job.now) as tx,
+    ):
         job.require_lease(tx.connection)
         again = _now(tx.connection, resolution.account, resolution.item)
-        if not (
-            again and again.row and again.row == resolution.row
-        ):  # changed while it was typeset
-            return False
+        if not (again and again.row and again.row == resolution.row):
+            return False  # changed while it was typeset
         kept = {"normative": resolution.normative, "effective": resolution.effective}
-        stands = {
-            "paper": submit(tx, paper, acting_user.actor),
-            "submitted_on": resolution.decided.basis,
-        }
+        stands = {"paper": _enter(tx, resolution, files), "submitted_on": resolution.decided.basis}
         # The draft's own list is not copied, so that it follows a later draft.
         to = (
             None
@@ -117,6 +92,15 @@ def _lock(job: Job, resolution: Resolution, acting_user: ActingUser, paper: Subm
         tx.update(resolutions, again.row.id, **kept, **stands, recipients=to)
         store_text(tx.connection, again.row.id, locked=resolution.official(job.now))
     return True
+
+
+def _enter(tx: Change, resolution: Resolution, files: Typeset) -> int:
+    session, head = resolution.account.session, resolution.account.export.head.digest
+    title, link = full_title(resolution.title), resolution.path
+    if resolution.withheld:  # register, notices and mail reach people outside the closed sitting
+        title, link = text("vi", "resolutions.closed_title"), list_path(session)
+    subject = subject_of(session, resolution.item)
+    return submit_typeset(tx, files, subject, link, session=session, head=head, title=title)
 
 
 def full_title(title: str) -> str:
