@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import io
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
@@ -13,15 +12,13 @@ from hub.auth.audit import ActingUser
 from hub.catalogue import text
 from hub.meeting.base import UserError
 from office.documents.operations import refuse_paper_item
-from office.documents.pipeline.erasure import discard
 from office.kit.changes import change
-from office.kit.files.content import save_file
 from office.kit.jobs import Job, JobKind, Outcome
-from office.official.files import official_pdf, place_of
-from office.outgoing.letters import with_symbol
-from office.outgoing.operations import State, Submission, active_edition, give_back, submit
+from office.official.files import place_of
+from office.outgoing.operations import State, active_edition, give_back
 from office.outgoing.series import EXTRACT
 from office.outgoing.tables import outgoing
+from office.paperwork.submitting import submit_typeset, typesetting
 from office.record.annexes.extracts import SUBJECT, extract_of, source_of, subject_of
 from office.record.loader import account_in
 from office.record.minutes.files import final_lines
@@ -87,46 +84,32 @@ def _submit_all(job: Job[SubmitArgs]) -> Outcome:
     for done, decision in enumerate(wanted):
         job.progress(done, len(wanted))
         paper = extract_of(account, decision, lines, source, job.settings.language)
-        _submit(job, source, decision, _submission(job, account, source, decision, paper))
+        _submit(job, account, source, decision, paper)
     return Outcome("annexes.submitted", {"count": len(wanted)}, link=job.args.link)
 
 
-def _submission(
+def _submit(
     job: Job[SubmitArgs], account: Account, source: Source, decision: Decision, paper: Official
-) -> Submission:
+) -> None:
     if not paper.signers[0].person:
         raise UserError("minutes.no_secretary")
     kept_by = (text(paper.language, "annexes.extract_kept"),)
     paper = replace(paper, numbered=True, place=place_of(paper.council), recipients=kept_by)
-    paper = with_symbol(job.office, paper, EXTRACT)
-    number, title = source.paper and source.paper.notation, account.items[decision.item].title
-    return Submission(
-        subject=subject_of(source, decision),
-        series=EXTRACT,
-        title=text(paper.language, "annexes.extract_name", number=number, title=title),
-        place=paper.place,
-        link=job.args.link,
-        pdf=save_file(job.office, job.settings, io.BytesIO(official_pdf(paper)), job.now),
-        signers=paper.signers,
-        session=account.session,
-        head=account.export.head.digest,
-        recipients=kept_by,
-    )
-
-
-def _submit(job: Job[SubmitArgs], source: Source, decision: Decision, paper: Submission) -> None:
-    try:
-        with change(job.office, ActingUser(job.owner or "", ""), job.now) as tx:
-            job.require_lease(tx.connection)
-            refuse_paper_item(tx, job.args.session, decision.item)
-            now = source_of(tx.connection, job.args.session)
-            if now.paper is None or subject_of(now, decision) != subject_of(source, decision):
-                raise UserError("changed_meanwhile")
-            if not active_edition(tx.connection, paper.subject):
-                submit(tx, paper, tx.by.actor)
-    except UserError:
-        discard(job.office, job.settings, [paper.pdf])  # it may tell of a new secret
-        raise
+    number, item = source.paper and source.paper.notation, account.items[decision.item]
+    title = text(paper.language, "annexes.extract_name", number=number, title=item.title)
+    subject, session = subject_of(source, decision), account.session
+    with (
+        typesetting(job.office, job.settings, paper, EXTRACT) as files,
+        change(job.office, ActingUser(job.owner or "", ""), job.now) as tx,
+    ):
+        job.require_lease(tx.connection)
+        refuse_paper_item(tx, session, decision.item)
+        now = source_of(tx.connection, session)
+        if now.paper is None or subject_of(now, decision) != subject:
+            raise UserError("changed_meanwhile")
+        if not active_edition(tx.connection, subject):
+            link, head = job.args.link, account.export.head.digest
+            submit_typeset(tx, files, subject, link, session=session, head=head, title=title)
 
 
 SUBMIT = JobKind("annexes.submitting", _submit_all, args=SubmitArgs)
