@@ -20,9 +20,10 @@ from office.kit.shortcuts import or_404
 from office.ledger.tables import FROM_HEARING
 from office.official.document import Official, Paragraph, Signer
 from office.outgoing.issuers import Issuer, get_issuer, issuer_of
-from office.outgoing.operations import STANDING, State, Submission, submit
+from office.outgoing.operations import STANDING, State
 from office.outgoing.recipients import addressees
 from office.outgoing.series import DELEGATION, symbol_of
+from office.paperwork.submitting import Typeset, submit_typeset
 from office.petitions.directory import Directory, body_key
 from office.proceedings import corrections
 from office.proceedings.appraisals import cite_submissions, list_submitters
@@ -56,6 +57,7 @@ class Draft:
     originals: dict[str, Line]
     edits: dict[str, Row[Any]]
     directory: Directory
+    series: str
     symbol: str
     standing: Row[Any] | None  # the last edition that is issued or on its way
     correcting: bool  # that edition is issued, and this draft is to replace it
@@ -228,6 +230,7 @@ def load_draft(
     issuer = issuer_of(host.bodies[0], account.export.session.council)
     if is_assembly_team(connection, host.bodies[0]):
         issuer = get_issuer(connection, DELEGATION, issuer.council)
+    series = issuer.series(TYPES[paper.kind])
     history = editions_of(connection, paper)
     standing = latest(history, *STANDING)
     correcting = bool(correct and standing and standing.state == State.ISSUED)
@@ -251,7 +254,8 @@ def load_draft(
         originals=originals,
         edits={key: row for key, row in changed.items() if key in originals},
         directory=Directory(connection),
-        symbol=symbol_of(connection, issuer.series(TYPES[paper.kind]), held_on),
+        series=series,
+        symbol=symbol_of(connection, series, held_on),
         standing=standing,
         correcting=correcting,
         submitters=list_submitters(connection, paper),
@@ -288,27 +292,22 @@ def save_line(tx: Change, draft: Draft, key: str, words: str | None) -> None:
         tx.connection.execute(edits.insert().values(**own, **values, text=words))
 
 
-def submit_draft(tx: Change, draft: Draft, official: Official, files: Mapping[str, str]) -> int:
-    """Lock a draft and send it to its signers. `files` are the digests of its PDF and DOCX."""
+def submit_draft(tx: Change, draft: Draft, files: Typeset) -> int:
+    """Lock a draft and send it to its signers."""
     paper = draft.paper
     if draft.locked:
         raise UserError("outgoing.already_submitted")
     # The replaced edition keeps its number, and so its subject.
     suffix = f":replaces-{draft.standing.id}" if draft.standing else ""
-    submission = Submission(
-        subject=paper.subject + suffix,
-        series=draft.issuer.series(TYPES[paper.kind]),
-        title=f"{official.kind.capitalize()} {lower_first(official.title)}",
-        place=official.place,
-        link=paper.path,
-        pdf=files["pdf"],
-        docx=files.get("docx"),
-        signers=official.signers,
+    id = submit_typeset(
+        tx,
+        files,
+        paper.subject + suffix,
+        paper.path,
         session=paper.session,
         head=draft.account.export.head.digest,
-        recipients=official.recipients,
+        title=f"{files.official.kind.capitalize()} {lower_first(files.official.title)}",
     )
-    id = submit(tx, submission, tx.by.actor)
     edition = editions.insert().values(
         paper=id,
         kind=paper.kind,

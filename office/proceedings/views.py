@@ -1,7 +1,6 @@
 """The pages on which a meeting's papers are read, changed and submitted."""
 
 from collections.abc import Iterator
-from io import BytesIO
 from typing import Any, NamedTuple
 
 from msgspec.structs import replace
@@ -18,11 +17,10 @@ from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from hub.web.users import OPEN_SECONDS
 from office.documents.access import KEEPERS, reader_of
-from office.documents.pipeline.erasure import discard
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
 from office.kit.download import download, make_file
-from office.kit.files.content import save_file, send_file
+from office.kit.files.content import send_file
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id, to_iso_date
 from office.kit.rendering import render
@@ -32,6 +30,7 @@ from office.meetings.rules import GUEST_ROLES
 from office.official import texts
 from office.official.files import MAKERS
 from office.outgoing.operations import STANDING, State
+from office.paperwork.submitting import typesetting
 from office.proceedings import agenda, appraisals, papers
 from office.proceedings.corrections import lines_of
 from office.proceedings.drafts import (
@@ -307,20 +306,14 @@ def _submit(request: PageRequest, context: SessionContext, source: Source) -> No
     if draft.warnings and not request.form.get("confirmed"):
         raise UserError("proceedings.confirm_needed")
     official = draft.official(request.form, recipients_in(recipients), request.now)
-    files = {
-        kind: save_file(office, settings, BytesIO(make_file(make, official)), request.now)
-        for kind, make in MAKERS.items()
-    }
 
     def work(tx: Change) -> int:
         current = source.draft(tx.connection)
         require_unchanged(request, current.lines)
-        return submit_draft(tx, current, official, files)
+        return submit_draft(tx, current, files)
 
-    try:
+    with typesetting(office, settings, official, draft.series, make_file) as files:
         run_idempotent(request, work)
-    finally:
-        discard(office, settings, list(files.values()))  # unless the paper took them
 
 
 STEPS = {"line": _save_line, "note": _save_note, "submit": _submit}
