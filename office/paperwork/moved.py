@@ -7,6 +7,7 @@ from urllib.parse import urlencode
 
 from msgspec.structs import replace
 
+from office.kit.fingerprints import fingerprint_of
 from office.paperwork import edit_views, views
 from office.paperwork.drafts import paper_path
 
@@ -28,10 +29,13 @@ HANDLERS: dict[Step, Handler] = {
 }
 
 
-def moved(step: Step, subject_of: str | Callable[[PageRequest], str]) -> Handler:
+def moved(
+    step: Step, subject_of: str | Callable[[PageRequest], str], *, needs_seen: bool = True
+) -> Handler:
     """Return the handler of a former address. A page redirects; a file or a form is handled.
 
-    The subject may be a pattern with the path's placeholders, such as `bill:{id}`.
+    The subject may be a pattern with the path's placeholders, such as `bill:{id}`. Without
+    `needs_seen`, the former form did not say which words its user had seen.
     """
 
     def handler(request: PageRequest) -> Response:
@@ -40,6 +44,10 @@ def moved(step: Step, subject_of: str | Callable[[PageRequest], str]) -> Handler
             query = f"?{urlencode(request.query)}" if request.query else ""
             return request.redirect(f"{paper_path(subject)}/{step}".rstrip("/") + query)
         kind, _, key = subject.partition(":")
-        return HANDLERS[step](replace(request, path={"kind": kind, "key": key}))
+        request = replace(request, path={"kind": kind, "key": key})
+        if not needs_seen:
+            seen = fingerprint_of(views.get_paper(request).official)
+            request = replace(request, form={"seen": seen} | request.form)
+        return HANDLERS[step](request)
 
     return handler

@@ -34,7 +34,7 @@ def file_of(frozen: Frozen, kind: str) -> bytes:
     if kind == "xlsx":
         note = f"{_method(frozen)} {frozen.head.mark}".strip()
         return as_workbook(frozen.title, note, sheets_of(frozen))
-    return MAKERS[kind](with_chart(frozen))
+    return MAKERS[kind](official_of(frozen, chart_of(frozen)))
 
 
 def bars_of(frozen: Frozen) -> list[tuple[str, Count, str]]:
@@ -45,11 +45,11 @@ def bars_of(frozen: Frozen) -> list[tuple[str, Count, str]]:
     ]
 
 
-def with_chart(frozen: Frozen) -> Official:
+def chart_of(frozen: Frozen) -> bytes:
     from office.centre.periodic.chart import shares_png
 
     legend = [_say(f"centre.short_{klass}") for klass in CLASSES]
-    return official_of(frozen, shares_png(_say("periodic.chart"), bars_of(frozen), legend))
+    return shares_png(_say("periodic.chart"), bars_of(frozen), legend)
 
 
 def name_of(frozen: Frozen, kind: str) -> str:

@@ -1,13 +1,16 @@
 """Registers the reports of the centre."""
 
 from office.centre.links import NEW_REPORT, REPORTS
-from office.centre.periodic import submission, views
+from office.centre.periodic import draft, views
 from office.centre.periodic.mail import SEND, WATCH
 from office.centre.periodic.today import today
 from office.centre.permissions import READ
 from office.kit.rights.groups import OFFICE
 from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
+from office.paperwork.moved import moved
+
+SUBJECT = f"{draft.KIND}:{{id}}"
 
 SLICE = Slice(
     pages=[
@@ -16,11 +19,11 @@ SLICE = Slice(
         Page(f"{REPORTS}/plan", OFFICE, redirect_to(f"{REPORTS}#form"), views.set_plan),
         Page(f"{REPORTS}/{{id}}", READ.allowed, views.one),
         Page(f"{REPORTS}/{{id}}/file", READ.allowed, views.as_file),
-        Page(f"{REPORTS}/{{id}}/submit", OFFICE, post=submission.submit_report),
+        Page(f"{REPORTS}/{{id}}/submit", OFFICE, post=moved("submit", SUBJECT, needs_seen=False)),
     ],
     entries=[Entry(Area.REPORTS, "periodic.title", REPORTS, order=2, keywords="periodic.keywords")],
     jobs=[WATCH, SEND],
     today=today,
     manual="centre",
-    paper_page=views.paper_page,
+    papers={draft.KIND: draft.load_report},
 )

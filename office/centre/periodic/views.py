@@ -11,7 +11,7 @@ from hub.auth import accounts
 from hub.meeting.base import NotFound, UserError
 from office.centre.figures import Figures
 from office.centre.links import DESK, REPORTS, desk_link
-from office.centre.periodic import mail, paper, snapshot, submission
+from office.centre.periodic import draft, mail, paper, snapshot
 from office.centre.periodic.forms import PlanForm
 from office.centre.periodic.tables import mails, plans, reports
 from office.centre.periods import parse_period, scope_in
@@ -22,15 +22,13 @@ from office.kit.formats import parse_id
 from office.kit.forms.views import render_form, save_form
 from office.kit.paging import paginate
 from office.kit.rendering import paper_mark, render
-from office.kit.rights.groups import OFFICE
 from office.kit.shortcuts import get_row_or_404
 from office.kit.tables.cells import tidy
-from office.outgoing.operations import STANDING
+from office.paperwork.store import last_editions
 from office.petitions.report.texts import OFFICIAL
-from office.signing.issuing import load_issuing
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -87,15 +85,11 @@ def one(request: PageRequest) -> Response:
         now = Figures(connection, request.today, scope).totals(period)
         sent = connection.execute(select(mails).filter_by(report=row["id"]).order_by("id")).all()
         later = connection.scalar(select(LATER).select_from(reports).filter_by(id=row["id"]))
-        last = submission.last_paper(connection, row["id"])
-        values: dict[str, Any] = {
-            "signers": submission.signers(connection, request),
-            "later": later,
-        }
-    values |= {"row": row, "official": paper.official_of(frozen), "sent": sent, "paper": last}
+        subject = f"{draft.KIND}:{row['id']}"
+        editions = last_editions(connection, [subject])
+    values: dict[str, Any] = {"row": row, "official": paper.official_of(frozen), "sent": sent}
     values |= {"period": period, "bars": paper.bars_of(frozen), "frozen": frozen}
-    values |= {"submits": request.user.may(OFFICE) and not (last and last.state in STANDING)}
-    values["issuing"] = load_issuing(request, last.id) if last and last.state in STANDING else None
+    values |= {"later": later, "subject": subject, "editions": editions}
     values |= {"moved": any(now[line.work] != line.count for line in frozen.lines)}
     return render(request, "periodic/one.html", 200, desk=desk_link(period, scope), **values)
 
@@ -126,7 +120,3 @@ def _plan_form(request: PageRequest, connection: Connection) -> PlanForm:
     form = PlanForm(request.user.language, request.form or None, mail.plan_of(connection))
     form.addresses.required = any(form.data[kind] for kind in mail.KINDS)
     return form
-
-
-def paper_page(request: PageRequest, row: Row[Any]) -> str | None:
-    return row.link if row.link.startswith(f"{REPORTS}/") else None

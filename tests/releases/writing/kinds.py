@@ -90,6 +90,7 @@ def _worded(office):
         "written_resolution": "written_resolution:1",
         "hearing-plan": f"hearing-plan:{HEARING}",
         "survey": "survey:1",
+        "periodic-report": "centre-report:1",
         "bill": "bill:1",
         "ratification": matter.requests[0].subject,
     }
@@ -110,7 +111,6 @@ def _submitted_by_modules(office):
     for kind, petition in (("transfer", 23), ("urging", 17)):
         yield by_form(f"petitions/{kind}", f"/office/petitions/sending/new/{kind}/{petition}", "")
     yield Kind("petitions/report", REPORT, partial(_submit_report, office))
-    yield by_form("periodic-report", "/office/centre/reports/1")
     for name, session in BODIES_PAPERS.items():
         page = f"/office/meetings/{session}/papers/{name}"
         yield by_form(f"proceedings/{name.partition('-')[0]}", page, confirmed="1")

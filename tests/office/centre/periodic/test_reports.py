@@ -70,17 +70,19 @@ def test_a_report_stays_as_it_was_frozen(street):
 
 
 def signed_once(street, code: str) -> None:
-    clerk, path = street.house.clerk, f"{PATH}/1/submit"
+    clerk, page = street.house.clerk, "/office/papers/centre-report/1"
     assert code in clerk.open(PATH).text
-    clerk.open(f"{PATH}/1")
-    sent = forms_of(clerk.page)[path]
-    assert clerk.fill_in(path, signer="").status_code == 400
-    signer = re.search(r'<option value="([^"]+)', clerk.open(f"{PATH}/1").text)
+    assert f'href="{page}"' in clerk.open(f"{PATH}/1").text
+    sent = forms_of(clerk.open(page).text)[f"{page}/submit"]
+    assert clerk.fill_in(f"{page}/submit", signer="").status_code == 400
+    signer = re.search(r'<option value="([^"]+)', clerk.open(page).text)
     sent |= {"signer": signer[1] if signer else "Hoàng Đức Thịnh"}
+    del sent["seen"]  # as the released form had it
     for _ in range(2):
-        assert clerk.browser.post(path, data=sent, headers={"origin": clerk.origin}).is_redirect
-    assert street.house.rows(outgoing, "state", "link") == [("signing", f"{PATH}/1")]
-    assert path not in clerk.open(f"{PATH}/1").text
+        answer = clerk.browser.post(f"{PATH}/1/submit", data=sent, headers={"origin": clerk.origin})
+        assert answer.is_redirect
+    assert street.house.rows(outgoing, "state", "link") == [("signing", page)]
+    assert f"{page}/submit" not in clerk.open(page).text
     assert code in " ".join(read_pdf(clerk.open("/office/signing/1/pdf").content).split())
 
 

@@ -1,0 +1,37 @@
+"""Offers a frozen report for signing."""
+
+from sqlalchemy import select
+
+from hub.web.requests import PageRequest
+from office.centre.links import REPORTS
+from office.centre.periodic import paper, snapshot
+from office.centre.periodic.tables import reports
+from office.centre.permissions import READ
+from office.kit.download import make_file
+from office.kit.formats import parse_id
+from office.kit.rights.groups import OFFICE
+from office.outgoing import series
+from office.paperwork.drafts import Draft
+
+KIND = "centre-report"
+
+
+def load_report(request: PageRequest, key: str) -> Draft | None:
+    id = parse_id(key)
+    with request.site.office.connect() as connection:
+        stored = connection.scalar(select(reports.c.frozen).filter_by(id=id))
+    if stored is None or key != str(id) or not request.user.may(READ.allowed):
+        return None
+    frozen = snapshot.decode_report(stored)
+    official = paper.official_of(frozen, make_file(paper.chart_of, frozen))
+    return Draft(
+        type="report",
+        title=official.title,
+        issuer=series.COUNCIL,
+        facts=official.blocks,
+        annexes=official.annexes,
+        recipients=official.recipients,
+        signed_for=(series.OFFICE, "standing"),
+        parent=(official.title, f"{REPORTS}/{id}"),
+        may_edit=request.user.may(OFFICE),
+    )
