@@ -44,6 +44,7 @@ def facts_of(folder):
     ]
 
 
+@expects_error("tan-phu: backup failed")
 def test_a_server_that_was_set_up_again_gets_the_lost_province(tmp_path, bundled, restore):
     require("nginx")
     disk = tmp_path / "disk/backups"
@@ -71,6 +72,8 @@ def test_a_server_that_was_set_up_again_gets_the_lost_province(tmp_path, bundled
         new.prepare(["Ưu Lộc", "Tân Phú"])  # so that the identifiers differ
         clerk = new.start().http("hop-tan-phu", cookies)
         assert clerk.get("/office").status_code != 200
+        # The empty council is awake now, and may try this by itself too.
+        assert "run province restore first" in new.act("backup", "tan-phu")[0]
         status, told = restore(disk.parent, new.settings.folder, new.code)
         assert (status, "type the lost server's code" in told) == (2, True)
         status, told = restore(disk.parent, tmp_path / "third", new.code)
