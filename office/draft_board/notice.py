@@ -17,12 +17,13 @@ from office.official.prose import CELLS
 from office.outgoing.operations import State
 from office.outgoing.series import NOTICE
 from office.outgoing.tables import outgoing
+from office.paperwork.corrections import latest_issued
 from office.paperwork.drafts import Draft as Paper
 from office.paperwork.drafts import say
 from office.paperwork.paper import load_paper
 from office.paperwork.secrecy import withhold_paper
 from office.paperwork.session_names import full_name
-from office.paperwork.store import last_editions, stored_text
+from office.paperwork.store import Edition, last_editions, stored_text
 from office.paperwork.tables import texts
 from office.record.life.tables import drafts
 
@@ -98,9 +99,11 @@ def load_notice(request: PageRequest, key: str) -> Paper | None:
     )
 
 
-def any_outdated(request: PageRequest, subjects: Iterable[str]) -> bool:
+def any_outdated(request: PageRequest, editions: Iterable[Edition]) -> bool:
     """Whether the opening or the drafts have changed since one of these notices was submitted."""
-    papers = (load_paper(request, subject) for subject in subjects)
+    with request.site.office.connect() as connection:
+        current = [latest_issued(connection, edition) for edition in editions]
+    papers = (load_paper(request, edition.subject) for edition in current)
     return any(paper and paper.locked and paper.outdated for paper in papers)
 
 

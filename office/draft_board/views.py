@@ -80,7 +80,7 @@ def board(request: PageRequest, refusal: UserError | None = None) -> Response:
         refusal=refusal,
         opening=opening_of(outline),
         notices=notices,
-        outdated=not begun and notice.any_outdated(request, values["editions"]),
+        outdated=not begun and notice.any_outdated(request, values["editions"].values()),
         may_change=bool(context.roles & ORGANIZERS),
         **_shared(request, rows) | values,
     )

@@ -11,15 +11,21 @@ from msgspec.structs import asdict, replace
 from sqlalchemy import Text, cast, select
 
 from office.kit.formats import parse_id
+from office.official.document import Block, Paragraph
+from office.official.prose import words_of
+from office.official.texts import dated
 from office.outgoing.operations import State
+from office.outgoing.series import kind_of
 from office.outgoing.tables import deliveries, outgoing
 from office.paperwork import store
-from office.paperwork.drafts import load_draft
+from office.paperwork.drafts import load_draft, say
 from office.paperwork.secrecy import is_withheld
 from office.paperwork.store import CORRECTION, correction_subject
 from office.paperwork.tables import texts
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
+
     from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
@@ -90,3 +96,12 @@ def replaced_edition(connection: Connection, subject: str) -> Edition | None:
         outgoing.c.id.in_(select(deliveries.c.outgoing)),  # it has recipients once it is issued
     )
     return annulled[-1] if annulled else None
+
+
+def replacement_note(old: Edition | None, blocks: Sequence[Block]) -> tuple[Block, ...]:
+    """Return the sentence that names a replaced paper, unless the body names it."""
+    if not (old and old.day) or old.notation in words_of(blocks):
+        return ()
+    kind = say(f"outgoing.type_{kind_of(old.series)}")
+    sentence = say("paperwork.replaces", kind=kind, number=old.notation, day=dated(old.day))
+    return (Paragraph(sentence),)

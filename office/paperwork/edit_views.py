@@ -7,17 +7,20 @@ from typing import TYPE_CHECKING
 import msgspec
 
 from hub.meeting.base import UserError
+from hub.web.typed_text import one_line, within
 from office.kit.acts import run_idempotent
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_list
 from office.kit.forms import Form, LongTextField, TextField
 from office.kit.forms.views import render_form, save_form
-from office.official.files import read_returned
+from office.official.addressees import expand_recipients
+from office.official.texts import letter_subject
 from office.outgoing.operations import active_edition
 from office.outgoing.recipients import MOST_RECIPIENTS
 from office.paperwork import store, views
 from office.paperwork.drafts import FACTS_HERE
 from office.paperwork.paper import build_paper
+from office.paperwork.word import read_upload
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
@@ -25,13 +28,14 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
+    from office.official.document import Official
     from office.paperwork.paper import Paper
 
-MOST_BLOCKS = 5000
+LONGEST_TITLE = 1000
 
 
 class TextForm(Form):
-    title = TextField("paperwork.title", required=True, longest=1000, width=6)
+    title = TextField("paperwork.title", required=True, longest=LONGEST_TITLE, width=6)
     text = LongTextField("paperwork.text", longest=120_000)
     recipients = LongTextField("paperwork.recipients", required=True, longest=30_000)
 
@@ -103,22 +107,24 @@ def add_recipients(request: PageRequest) -> Response:
 
 
 def upload(request: PageRequest) -> Response:
-    """Take the body of a Word file, which is not kept. With `discard`, drop that body again."""
+    """Take a paper that was finished in Word. With `discard`, drop that body again."""
     paper = views.get_paper(request, to_edit=True)
+    discards = "discard" in request.form
     try:
-        values = {"upload": ""} if "discard" in request.form else _read_upload(request)
+        values = {"upload": ""} if discards else _uploaded_values(request, paper.official)
         run_idempotent(request, lambda tx: _save(tx, _reload(tx.connection, paper), **values))
     except UserError as error:
         return views.show(request, error)
     return request.redirect(paper.path)
 
 
-def _read_upload(request: PageRequest) -> dict[str, str]:
-    if request.upload is None or not request.upload.content:
-        raise UserError("minutes.file_needed")
-    returned = read_returned(request.upload.content)
-    if not returned.blocks:
-        raise UserError("paperwork.file_empty")
-    if len(returned.blocks) > MOST_BLOCKS:
-        raise UserError("official.too_long")
-    return {"upload": msgspec.json.encode(returned).decode()}
+def _uploaded_values(request: PageRequest, sent: Official) -> dict[str, str]:
+    """Return the uploaded body, and the title and recipients if the file changes them."""
+    returned = read_upload(request)
+    values = {"upload": msgspec.json.encode(returned).decode()}
+    if returned.title and returned.title != (letter_subject(sent) or sent.title):
+        values["title"] = within(one_line(returned.title), LONGEST_TITLE)
+    names = parse_list(expand_recipients(returned, sent))
+    if names and set(names) != set(parse_list(sent.recipients)):
+        values["recipients"] = "\n".join(names)
+    return values

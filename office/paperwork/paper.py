@@ -12,7 +12,7 @@ import msgspec
 from office.kit.fingerprints import fingerprint_of
 from office.official.document import Official, Paragraph, ReturnedBody, Style
 from office.official.prose import blocks_of, words_of
-from office.official.texts import dated, territory_of
+from office.official.texts import territory_of
 from office.outgoing.issuers import get_issuer
 from office.outgoing.operations import State
 from office.outgoing.recipients import addressees
@@ -101,10 +101,8 @@ class Paper:
         """Whether the record has changed since the paper was submitted, or else edited."""
         if not self.locked:
             edited = (self.stored.text or self.upload) and not self.draft.settled
-            return bool(edited) and self.stored.proposed not in (
-                "",
-                fingerprint_of(self.draft.text),
-            )
+            unchanged = ("", fingerprint_of(self.draft.text))  # a migrated text has no fingerprint
+            return bool(edited) and self.stored.proposed not in unchanged
         replaced = self.correction is not None and self.correction.state == State.ISSUED
         comparable = self.words_kept and not self.stored.old_wording
         same = {self.facts, self.draft.same_facts or self.facts}
@@ -128,7 +126,7 @@ class Paper:
             title=self.title,
             council=self.issuer.letterhead,
             place=self.issuer.place,
-            blocks=(*blocks, *self._replacement(blocks)),
+            blocks=(*blocks, *corrections.replacement_note(self.replaces, blocks)),
             recipients=self.recipients,
             annexes=self.draft.annexes,
             number=settled.notation if settled else "",
@@ -152,15 +150,6 @@ class Paper:
         if isinstance(self.draft.facts, str) or facts != self.facts:
             return (*heading, *blocks_of(f"{before}\n{facts}\n{after}"))
         return (*heading, *blocks_of(before), *self.draft.facts, *blocks_of(after))
-
-    def _replacement(self, blocks: tuple[Block, ...]) -> tuple[Block, ...]:
-        """Return the sentence that names the replaced paper, unless the body names it."""
-        old = self.replaces
-        if not (old and old.day) or old.notation in words_of(blocks):
-            return ()
-        kind = say(f"outgoing.type_{self.draft.type}")
-        sentence = say("paperwork.replaces", kind=kind, number=old.notation, day=dated(old.day))
-        return (Paragraph(sentence),)
 
 
 def _enacting_body(issuer: Issuer) -> Paragraph:

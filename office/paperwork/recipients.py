@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select
 
+from office.kit.council.profile import current_profile
 from office.kit.rights.tables import OUTSIDE_KINDS, unit
 from office.kit.tables.words import normalize_text
 
@@ -58,8 +59,8 @@ def _authorities(words: str) -> Iterable[str]:
     for body, rest in _BODY.findall(_shortened(words).replace(" UBND", ", UBND")):
         place = []
         for word in rest.split():
-            if not word.istitle():
+            if not (word.istitle() or (word.isdigit() and not place)):
                 break
             place.append(word)
-        if place or body.startswith("UBND"):
+        if place or body in ("UBND tỉnh", "UBND thành phố", f"UBND {current_profile().level_word}"):
             yield " ".join((body, *place))

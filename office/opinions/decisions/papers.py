@@ -23,6 +23,7 @@ from office.opinions.decisions.tables import decisions
 from office.outgoing.issuers import issuer_of
 from office.outgoing.series import NOTICE, RESOLUTION
 from office.paperwork.drafts import Draft, say
+from office.paperwork.recipients import named_bodies
 
 
 def load_draft(kind: str, request: PageRequest, key: str) -> Draft | None:
@@ -35,6 +36,8 @@ def load_draft(kind: str, request: PageRequest, key: str) -> Draft | None:
             return None
         ballots = queries.current_ballots(connection, decision)
         may_edit = access.organizes(decision)
+        words = f"{decision.question}\n{decision.wording}"
+        bound = named_bodies(connection, words, request.today, [decision.body.name])
     council = request.site.council()
     if kind == RESOLUTION_PAPER:
         type, title = RESOLUTION, _subject_of(decision)
@@ -52,7 +55,7 @@ def load_draft(kind: str, request: PageRequest, key: str) -> Draft | None:
         issuer=issuer_of(decision.body, council).key,
         facts="\n".join(facts),
         text=text,
-        recipients=(say("decisions.text_recipients", body=decision.body.name),),
+        recipients=(*bound, say("decisions.text_recipients", body=decision.body.name)),
         parent=(decision.question, f"{OFFICE_PATH}/{decision.id}"),
         may_edit=may_edit,
         lacks="decisions.is_annulled" if decision.annulled_at else "",

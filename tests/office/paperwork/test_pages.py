@@ -1,48 +1,22 @@
 """A paper follows its record until it is submitted, and then keeps its words."""
 
-from types import SimpleNamespace
-
 import pytest
 from msgspec.structs import replace
 
 from office.official.document import Paragraph, Style
 from office.outgoing.issuers import Issuer
 from office.paperwork import drafts
-from office.paperwork.drafts import Draft
 from office.paperwork.paper import Paper
-from office.paperwork.slice import SLICE
 from office.paperwork.store import StoredText
 from office.tasks.operations import NewTask
 from office.tasks.requests import request_origin, request_work
-from tests.hub.auth.hall import CLERK, SON
+from tests.hub.auth.hall import SON
 from tests.office.paperwork.issuing import annul_paper, issue_paper, last_edition
 from tests.office.secretariat import read_pdf
 from tests.office.supervision.test_pages import said
 from tests.office.tasks.workshop import Workshop
 
 SUBJECT, PATH = "sample:1", "/office/papers/sample/1"
-
-
-@pytest.fixture
-def record(monkeypatch):
-    record = SimpleNamespace(
-        draft=Draft(
-            type="notice",
-            title="Kết quả lấy ý kiến",
-            facts="Có 3 phiếu tán thành.",
-            text="Đề nghị <b>thực hiện.",
-            parent=("Việc mẫu", "/office"),
-            may_edit=True,
-        )
-    )
-
-    def load(request, key):
-        may_edit = request.session.person == CLERK
-        return replace(record.draft, may_edit=may_edit) if key == "1" else None
-
-    slices = [SimpleNamespace(papers={"sample": load}), SLICE]
-    monkeypatch.setattr(drafts, "active_slices", lambda: slices)
-    return record
 
 
 def test_a_paper_is_edited_issued_and_corrected(backoffice, record):

@@ -1,0 +1,31 @@
+from types import SimpleNamespace
+
+import pytest
+from msgspec.structs import replace
+
+from office.paperwork import drafts
+from office.paperwork.drafts import Draft
+from office.paperwork.slice import SLICE
+from tests.hub.auth.hall import CLERK
+
+
+@pytest.fixture
+def record(monkeypatch):
+    record = SimpleNamespace(
+        draft=Draft(
+            type="notice",
+            title="Kết quả lấy ý kiến",
+            facts="Có 3 phiếu tán thành.",
+            text="Đề nghị <b>thực hiện.",
+            parent=("Việc mẫu", "/office"),
+            may_edit=True,
+        )
+    )
+
+    def load(request, key):
+        may_edit = request.session.person == CLERK
+        return replace(record.draft, may_edit=may_edit) if key == "1" else None
+
+    slices = [SimpleNamespace(papers={"sample": load}), SLICE]
+    monkeypatch.setattr(drafts, "active_slices", lambda: slices)
+    return record

@@ -1,0 +1,100 @@
+"""A paper that replaces another names it."""
+
+import pytest
+from msgspec.structs import replace
+
+from hub.auth.audit import ActingUser
+from office.kit.changes import change
+from office.paperwork.corrections import CORRECTED
+from office.paperwork.drafts import paper_path
+from office.paperwork.secrecy import withhold_paper
+from office.paperwork.tables import texts
+from tests.hub.auth.hall import CLERK, SON
+from tests.office.paperwork.issuing import annul_paper, issue_paper
+from tests.office.paperwork.test_pages import PATH, SUBJECT
+from tests.office.secretariat import read_pdf
+from tests.office.supervision.test_pages import said
+
+pytestmark = pytest.mark.slow
+
+
+def begin(house, subject):
+    path = paper_path(subject)
+    house.clerk.open(path)
+    location = house.clerk.fill_in(f"{path}/correct").headers["location"]
+    return location.removeprefix("/office/papers/").replace("/", ":")
+
+
+def printed(house, subject):
+    return " ".join(read_pdf(house.clerk.open(f"{paper_path(subject)}/file").content).split())
+
+
+def corrected(house):
+    with house.office.connect() as connection:
+        return set(connection.scalars(CORRECTED))
+
+
+@pytest.mark.both_databases
+def test_a_correction_keeps_the_edits_follows_the_record_and_names_the_paper(backoffice, record):
+    clerk, submitted = backoffice.clerk, []
+    record.draft = replace(record.draft, on_submit=lambda tx, id: submitted.append(id))
+    clerk.open(f"{PATH}/text")
+    clerk.fill_in(f"{PATH}/text", text="Giao Văn phòng theo dõi.")
+    first = issue_paper(backoffice, SUBJECT)
+    assert clerk.open(f"/office/papers/correction/{first.id}").status_code == 404
+    record.draft = replace(record.draft, facts="Có 2 phiếu tán thành.")
+    subject = begin(backoffice, SUBJECT)
+    assert "Đang có bản sửa đổi" in said(clerk, PATH)
+    assert corrected(backoffice) == set()
+
+    second = issue_paper(backoffice, subject)
+    assert (
+        "Có 2 phiếu tán thành. Giao Văn phòng theo dõi. Thông báo này thay thế Thông báo số "
+        "01/TB-TTHĐND ngày"
+    ) in printed(backoffice, subject)
+    page = said(clerk, PATH)
+    assert "thay thế bằng văn bản số 02/TB-TTHĐND" in page
+    assert "Có 3 phiếu" in page
+    assert (corrected(backoffice), submitted) == ({first.id}, [first.id])
+
+    again = begin(backoffice, subject)
+    issue_paper(backoffice, again)
+    assert "số 02/TB-TTHĐND" in printed(backoffice, again)
+    assert corrected(backoffice) == {first.id, second.id}
+    annul_paper(backoffice, again)
+    assert corrected(backoffice) == {first.id}
+
+
+def test_a_correction_is_discarded_and_has_the_rights_of_its_paper(backoffice, record):
+    clerk = backoffice.clerk
+    issue_paper(backoffice, SUBJECT)
+    path = paper_path(begin(backoffice, SUBJECT))
+    [member] = backoffice.committee(SON)
+    assert (member.open(path).status_code, member.open(f"{path}/text").status_code) == (200, 404)
+    clerk.open(path)
+    assert clerk.fill_in(f"{path}/correct").headers["location"] == PATH
+    assert clerk.open(path).status_code == 404
+    assert "Soạn bản sửa đổi" in said(clerk, PATH)
+
+
+def test_an_annulled_paper_is_not_corrected_but_named_by_its_next_edition(backoffice, record):
+    record.draft = replace(record.draft, recipients=("Sở Y tế",))
+    issue_paper(backoffice, SUBJECT)
+    path = paper_path(begin(backoffice, SUBJECT))
+    annul_paper(backoffice, SUBJECT)
+    assert f"{path}/submit" not in backoffice.clerk.open(path).text
+    issue_paper(backoffice, SUBJECT)
+    assert "thay thế Thông báo số 01/TB-TTHĐND" in printed(backoffice, SUBJECT)
+
+
+def test_a_secret_withholds_the_corrections_too(backoffice, record):
+    issue_paper(backoffice, SUBJECT)
+    second = issue_paper(backoffice, subject := begin(backoffice, SUBJECT))
+    begin(backoffice, subject)
+    with change(backoffice.office, ActingUser(CLERK, ""), backoffice.now) as tx:
+        withhold_paper(tx, SUBJECT)
+    assert backoffice.rows(texts, "subject") == []
+    assert backoffice.clerk.open(f"/office/signing/{second.id}/pdf").status_code == 404
+    for path in (PATH, paper_path(subject)):
+        assert "Có 3 phiếu" not in said(backoffice.clerk, path)
+        assert backoffice.clerk.open(f"{path}/file").status_code == 400
