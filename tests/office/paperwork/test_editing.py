@@ -65,7 +65,7 @@ def test_the_released_form_with_only_a_text_is_saved(backoffice, record):
 
 
 def test_a_body_that_the_text_names_is_proposed_once(backoffice, record):
-    clerk, health = backoffice.clerk, Workshop(backoffice).health.name
+    clerk, health = backoffice.clerk, Workshop(backoffice).health.body
     record.draft = replace(record.draft, text=f"Giao {health} và Ủy ban nhân dân tỉnh thực hiện.")
     assert f"chưa có trong nơi nhận: {health}; UBND tỉnh." in said(clerk, PATH)
     clerk.fill_in(f"{PATH}/recipients")
