@@ -8,7 +8,7 @@ from office.draft_board.queries import ASSIGNED, CORRECTABLE
 from office.kit.hooks import Section, Slot
 from office.kit.roles import ORGANIZERS, ORGANIZERS_AND_CHAIR
 from office.kit.slice import Area, Entry, Page, Period, Slice
-from office.record.life.rules import DRAFTS, LIBRARY
+from office.record.life.rules import DRAFTS
 from office.tasks.doing.links import LINKS
 from office.tasks.doing.pages import work_pages
 
@@ -43,10 +43,10 @@ SLICE = Slice(
             keywords="draft_board.keywords",
         ),
         Entry(
-            Area.DOCUMENTS,
+            Area.MEETINGS,
             "draft_board.every",
             DRAFTS,
-            parent=LIBRARY,
+            order=4,
             keywords="draft_board.every_keywords",
         ),
     ],

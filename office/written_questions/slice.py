@@ -35,9 +35,9 @@ SLICE = Slice(
     entries=[
         Entry(
             Area.FOLLOW_UP,
-            "written_questions.title",
+            "office.way_questioning",
             PATH,
-            parent="/office/tasks/board",
+            order=4,
             keywords="written_questions.keywords",
         )
     ],

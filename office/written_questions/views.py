@@ -10,6 +10,7 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from hub.meeting.base import NotFound, UserError
 from hub.meeting.questioning.written_answers import ReceiveAnswer
+from hub.meeting.sitting.schedule import Timing
 from hub.web.rendering import may_see
 from office.kit.acts import is_resubmission, run_idempotent
 from office.kit.files.evidence import send_attachment
@@ -63,9 +64,22 @@ def index(request: PageRequest) -> Response:
         questions=listed,
         owed=owed,
         paginator=paginator,
+        sessions=_questioning_pages(request),
         keeps=queries.keeps(request),
         today=request.today,
     )
+
+
+def _questioning_pages(request: PageRequest) -> dict[str, str]:
+    """Return the names of the unclosed meetings and the last session, by their questioning page."""
+    schedule = request.site.sessions.schedule()
+    last = schedule.last_opened(schedule.plenary)
+    names = {
+        f"/office/sessions/{number}/questioning": schedule.outlines[number].session.name
+        for number in schedule.latest_first
+        if number == last or schedule.timing[number] is not Timing.CLOSED
+    }
+    return {path: name for path, name in names.items() if may_see(request.site, request.user, path)}
 
 
 def new(request: PageRequest) -> Response:
