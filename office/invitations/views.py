@@ -50,7 +50,6 @@ def index(request: PageRequest) -> Response:
         "invitations/list.html",
         **_listing(request),
         organizes=bool(organized_bodies(request)),
-        sections=load_sections(request, Slot.MEETINGS, ""),
     )
 
 

@@ -32,7 +32,6 @@ class Slot(Enum):
     DISPLAYS = auto()  # no subject; the macro is called for each paired display, and gets it
     MEETING = auto()  # session:3; on the page of a body's meeting, for all who know of it
     INVITATION = auto()  # session:3; on a member's or guest's own page of such a meeting
-    MEETINGS = auto()  # no subject; above the list of the bodies' meetings
     PETITION = auto()  # petition:12
     SUBMISSION = auto()  # submission:12, in the citizens' inbox
     LETTER = auto()  # letter:12

@@ -17,14 +17,13 @@ from office.opinions.tables import answers, forms
 from office.roster.in_office import Mandates
 
 SENT = forms.c.sent_at.is_not(None) & forms.c.withdrawn_at.is_(None)
-PAGE = 50
 
 
 def inquiries(
-    connection: Connection, today: date, *conditions: ColumnElement[bool]
+    connection: Connection, today: date, *conditions: ColumnElement[bool], limit: int | None = 50
 ) -> list[Inquiry]:
-    """Return a page of forms, the newest first."""
-    query = select(forms).where(*conditions).order_by(forms.c.id.desc()).limit(PAGE)
+    """Return the newest forms first."""
+    query = select(forms).where(*conditions).order_by(forms.c.id.desc()).limit(limit)
     found = [convert(row, Inquiry, from_attributes=True) for row in connection.execute(query)]
     mandates = Mandates(connection)
     return [_without_leavers(inquiry, mandates, today) for inquiry in found]

@@ -2,7 +2,8 @@
 
 from hub.web.access import SEAT_DOOR
 from office.kit.roles import DELEGATES, ORGANIZERS
-from office.kit.slice import MY, Area, Entry, Page, Slice
+from office.kit.shortcuts import redirect_to
+from office.kit.slice import MY, Page, Slice
 from office.opinions import delegate_views, mail, views
 from office.opinions.decisions.rules import OFFICE_PATH
 from office.opinions.today import today
@@ -12,7 +13,7 @@ ONE, OWN = f"{PATH}/{{form}}", f"{MY}/opinions"
 
 SLICE = Slice(
     pages=[
-        Page(PATH, ORGANIZERS, get=views.every),
+        Page(PATH, ORGANIZERS, get=redirect_to(OFFICE_PATH)),
         Page(f"{PATH}/new", ORGANIZERS, get=views.new, post=views.new),
         Page(ONE, ORGANIZERS, get=views.one, post=views.act),
         Page(f"{ONE}/edit", ORGANIZERS, get=views.edit, post=views.save),
@@ -20,17 +21,6 @@ SLICE = Slice(
         Page(OWN, DELEGATES, get=delegate_views.every, doors=SEAT_DOOR),
         Page(
             f"{OWN}/{{form}}", DELEGATES, delegate_views.one, delegate_views.answer, doors=SEAT_DOOR
-        ),
-    ],
-    entries=[
-        Entry(Area.MEETINGS, "opinions.title", PATH, also=OFFICE_PATH, order=4),
-        Entry(
-            Area.MEETINGS,
-            "opinions.new",
-            f"{PATH}/new",
-            parent=PATH,
-            action=True,
-            keywords="opinions.keywords",
         ),
     ],
     jobs=[mail.LETTERS, mail.REMIND],

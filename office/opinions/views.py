@@ -6,7 +6,6 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from msgspec import to_builtins
-from sqlalchemy import select
 
 from hub.clock import localtime
 from hub.meeting.base import NotFound, UserError
@@ -14,13 +13,12 @@ from office.kit.acts import run_idempotent
 from office.kit.changes import change
 from office.kit.download import download, make_file
 from office.kit.formats import parse_id
-from office.kit.paging import paginate
 from office.kit.rendering import render
 from office.members.mail import reminder_of
 from office.members.rules import roster_of
 from office.official.files import official_docx
 from office.opinions import mail, queries
-from office.opinions.decisions.access import Access
+from office.opinions.decisions.rules import OFFICE_PATH
 from office.opinions.forms import InquiryForm, as_typed
 from office.opinions.paper import result_sheet
 from office.opinions.rules import Inquiry, Stage, result_of
@@ -39,22 +37,6 @@ if TYPE_CHECKING:
     from office.members.rules import Delegate
 
 PATH = "/office/opinions"
-DECISIONS_SHOWN = 5
-
-
-def every(request: PageRequest) -> Response:
-    query = select(forms.c.id).order_by(forms.c.id.desc())
-    if before := parse_id(request.query.get("before", "")):  # in released addresses
-        query = query.where(forms.c.id < before)
-    with request.site.office.connect() as connection:
-        rows, paginator = paginate(connection, request, query, queries.PAGE)
-        inquiries = queries.inquiries(
-            connection, request.today, forms.c.id.in_([row.id for row in rows])
-        )
-        counts = queries.count_answers(connection, inquiries)
-        decisions = Access(connection, request).readable()[:DECISIONS_SHOWN]
-    values = {"inquiries": inquiries, "counts": counts, "decisions": decisions}
-    return page(request, "list", paginator=paginator, **values)
 
 
 def new(request: PageRequest) -> Response:
@@ -115,7 +97,7 @@ def act(request: PageRequest) -> Response:
             step(tx, request, inquiry)
     except UserError as error:
         return one(request, error)
-    return request.redirect(PATH if name == "delete" else request.user.path)
+    return request.redirect(OFFICE_PATH if name == "delete" else request.user.path)
 
 
 def as_file(request: PageRequest) -> Response:

@@ -35,6 +35,8 @@ JOBS = {
     "tôi muốn thêm đại biểu": "/office/roster",
     "quên mã PIN": "/office/roster",
     "ghép màn hình": "/office/displays",
+    "kế hoạch chất vấn": "/office/written-questions",
+    "soạn phiếu xin ý kiến": "/office/decisions",
     "xin vắng": f"{SESSION}/convening/answers",
     "nghỉ Tết": "/office/deadlines",
     "bật phân hệ": "/office/council",
@@ -60,6 +62,19 @@ def test_the_menu_has_at_most_eight_areas_and_forty_entries():
 
 def test_every_tab_belongs_to_a_menu_entry():
     assert {entry.parent for entry in ENTRIES if entry.parent} <= {entry.path for entry in MENU}
+
+
+@pytest.mark.slow
+def test_drafts_questioning_and_asking_in_writing_have_one_entry_each(backoffice):
+    menu = menu_of(backoffice.clerk)
+    assert {"/office/drafts", "/office/written-questions", "/office/decisions"} <= menu
+    assert "/office/opinions" not in menu
+
+
+@pytest.mark.slow
+def test_questioning_leads_to_the_sessions_page(office):
+    clerk = office.opens().visitor("C1")
+    assert f"{SESSION}/questioning" in links(clerk, "/office/written-questions", "//main")
 
 
 def test_a_commune_sees_fewer_entries(backoffice):

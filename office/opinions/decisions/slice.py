@@ -4,11 +4,10 @@ from functools import partial
 
 from hub.auth.service import Door
 from hub.web.access import ACCOUNT_HOLDERS, SEAT_DOOR, STAFF_DOOR, Allowed
-from office.kit.hooks import Section, Slot
 from office.kit.rights import INSIDE
 from office.kit.rights.groups import LEADERS, OFFICE
 from office.kit.search.sources import ListSearch
-from office.kit.slice import MEETINGS, Area, Entry, Page, Slice
+from office.kit.slice import Area, Entry, Page, Slice
 from office.opinions.decisions import mail, papers, step_views, views
 from office.opinions.decisions.rules import OFFICE_PATH, OWN_PATH, RESOLUTION_PAPER, RESULT_PAPER
 from office.opinions.decisions.today import today
@@ -37,14 +36,13 @@ SLICE = Slice(
     entries=[
         Entry(
             Area.MEETINGS,
-            "decisions.title",
+            "decisions.in_writing",
             OFFICE_PATH,
-            parent=MEETINGS,
-            action=True,
+            also="/office/opinions",
+            order=5,
             keywords="decisions.keywords",
         )
     ],
-    sections=[Section(Slot.MEETINGS, "decisions/parts.html", "list_link", views.list_link)],
     search=[ListSearch("decisions.title", views.search_hits)],
     papers={kind: partial(papers.load_draft, kind) for kind in (RESULT_PAPER, RESOLUTION_PAPER)},
     jobs=[mail.LETTERS],

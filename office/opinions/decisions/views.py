@@ -23,8 +23,11 @@ from office.opinions.decisions.forms import DecisionForm
 from office.opinions.decisions.queries import FILES
 from office.opinions.decisions.rules import OFFICE_PATH, OWN_PATH, Decision, Stage
 from office.opinions.decisions.tables import decisions
-from office.opinions.queries import deadline_told
+from office.opinions.queries import count_answers, deadline_told, inquiries
+from office.opinions.rules import Inquiry
 from office.paperwork.store import last_editions
+
+NEW_POLL = "/office/opinions/new"
 
 
 def base_path(request: PageRequest) -> str:
@@ -32,13 +35,21 @@ def base_path(request: PageRequest) -> str:
 
 
 def index(request: PageRequest) -> Response:
+    """List the votes and, for those who send them, the opinion forms, the latest deadline first."""
+    polls = base_path(request) == OFFICE_PATH and may_see(request.site, request.user, NEW_POLL)
     with request.site.office.connect() as connection:
         access = Access(connection, request)
-        readable = access.readable()
+        asked = inquiries(connection, request.today, limit=None) if polls else []
+        every: list[Decision | Inquiry] = [*access.readable(), *asked]
+        every.sort(key=lambda item: item.deadline, reverse=True)
+        paginator = Paginator(request, len(every))
+        listed = paginator.slice(every)
+        answered = count_answers(connection, [item for item in listed if isinstance(item, Inquiry)])
         organizes = bool(access.organized_bodies())
-    paginator = Paginator(request, len(readable))
-    values = {"listed": paginator.slice(readable), "paginator": paginator, "organizes": organizes}
-    return render(request, "decisions/list.html", **_context(request), **values)
+    values = {"listed": listed, "answered": answered, "organizes": organizes, "polls": polls}
+    return render(
+        request, "decisions/list.html", paginator=paginator, **_context(request), **values
+    )
 
 
 def edit(request: PageRequest) -> Response:
@@ -140,10 +151,6 @@ def search_hits(request: PageRequest) -> Iterator[Hit]:
         readable = Access(connection, request).readable()
     for decision in readable:
         yield Hit(decision.question, f"{OFFICE_PATH}/{decision.id}", decision.body.name)
-
-
-def list_link(request: PageRequest, _subject: str) -> str | None:
-    return OFFICE_PATH if may_see(request.site, request.user, OFFICE_PATH) else None
 
 
 def _context(request: PageRequest) -> dict[str, Any]:

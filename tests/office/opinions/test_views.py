@@ -69,7 +69,7 @@ def test_a_form_is_answered_locked_and_passed_on_outside_the_journal(office):
         assert words in page(clerk, FORM)
     pass_on(clerk, chair, four)
     assert "Đã khóa" in page(four, "/my")
-    assert "Đã khóa" in page(clerk, "/office/opinions")
+    assert "Đã khóa" in page(clerk, "/office/decisions")
     assert office.meeting().number == journal
 
 

@@ -117,7 +117,7 @@ def test_a_leavers_opinion_does_not_count(office, engine):
     assert "2 trong 7" in clerk.open(form).text
     end(engine, "A5", today())
     assert "1 trong 6" in clerk.open(form).text
-    assert "1 trong 6" in clerk.open("/office/opinions").text
+    assert "1 trong 6" in clerk.open("/office/decisions").text
 
 
 @pytest.mark.slow

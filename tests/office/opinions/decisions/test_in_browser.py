@@ -54,6 +54,13 @@ def vote_and_declare(page, bodies):
     press(page, ".gold")
     yield "resolution"
     page.goto("/office/opinions")
+    press(page, ".gold")
+    press(page, ".views a[href$='opinions/new']")
+    yield "opinion-form"
+    page.fill("[name=question]", "Nên họp kỳ tới vào ngày nào?")
+    page.fill("[name=day]", bodies.day(5))
+    press(page, ".gold")
+    page.goto("/office/decisions")
     yield "list"
 
 

@@ -26,6 +26,8 @@ from tests.office.opinions.decisions.bodies import (
 )
 from tests.office.profile.test_profile import save_profile
 
+POLL = "/office/opinions/new"
+
 ARTICLE = "Điều 1. Phê chuẩn ông Lê Văn An."
 
 
@@ -65,7 +67,7 @@ def test_a_tie_is_decided_by_the_chair_and_becomes_a_resolution(bodies):
     notice = said(clerk, "/office/papers/written_result/1")
     assert "Đỗ Văn Nam, Ủy viên Không tán thành Phiếu giấy" in notice
     assert "Cao Đình Quốc Sơn: Nhất trí / <b>cao" in notice
-    assert "Phê chuẩn kết quả bầu" in said(clerk, "/office/opinions")
+    assert "Phê chuẩn kết quả bầu" in said(clerk, "/office/decisions")
 
 
 @pytest.mark.slow
@@ -180,6 +182,7 @@ def test_a_commune_finds_it_and_a_head_starts_it_with_a_pin(bodies):
     assert "Chủ tịch HĐND cấp xã" in said(clerk, NEW)
     save_profile(clerk)
     assert clerk.open("/office/opinions").status_code == 404
+    assert POLL not in clerk.open(NEW).text
     assert "Chủ tịch HĐND cấp xã" not in said(clerk, NEW)
     for query in ("xin ý kiến bằng văn bản", "biểu quyết bằng văn bản"):
         assert 'href="/office/decisions"' in clerk.open(f"/office/search?q={query}").text
@@ -208,3 +211,27 @@ def test_somebody_who_has_left_the_body_is_no_longer_asked_to_vote(bodies):
     assert f'href="{path}"' not in phone.open("/my").text
     assert 'id="ballot"' not in phone.open(path).text
     assert "không còn là thành viên" in phone.page
+
+
+@pytest.mark.slow
+def test_votes_and_opinion_forms_share_one_list_and_one_start(bodies):
+    clerk = bodies.clerk
+    bodies.draft(question="Việc sớm", day=bodies.day(2))
+    bodies.draft(question="Việc muộn", day=bodies.day(6))
+    bodies.draft(new=POLL, question="Họp ngày nào?", day=bodies.day(4))
+
+    assert clerk.open("/office/opinions").headers["location"] == "/office/decisions"
+    shown = said(clerk, "/office/decisions")
+    assert shown.index("Việc muộn") < shown.index("Họp ngày nào?") < shown.index("Việc sớm")
+    assert 'href="/office/opinions/1"' in clerk.page
+    assert f'class="key gold" href="{NEW}"' in clerk.page
+    assert f'href="{POLL}"' in clerk.open(NEW).text
+    assert f'href="{NEW}"' in clerk.open(POLL).text
+    assert NEW not in clerk.open("/office/opinions/1/edit").text
+
+    assert "Họp ngày nào?" not in said(clerk, "/my/decisions")
+    head = bodies.house.signed_in(LAN, Door.DESK)
+    bodies.draft(head, question="Việc của Ban")
+    assert "Việc của Ban" in said(head, "/office/decisions")
+    assert "Họp ngày nào?" not in head.page
+    assert POLL not in head.open(NEW).text
