@@ -1,6 +1,7 @@
 """Serves a data folder's pages in this process, and runs its jobs only when asked."""
 
 from contextlib import ExitStack, closing, contextmanager
+from functools import cache
 
 from lxml import html
 from sqlalchemy import select
@@ -35,13 +36,14 @@ class Office:
         self.app, self.office, self.settings = app, app.site.office, app.settings
         self._stack, self._asgi = stack, ASGIApplication(app, stop=lambda: None)
         self._loop = stack.enter_context(TestClient(self._asgi)).portal
+        self.visitor = cache(self._sign_in)  # a second sign-in would end the first
         self.clerk = self.visitor(CLERK)
 
     @property
     def now(self):
         return self.app.clock.now()
 
-    def visitor(self, person):
+    def _sign_in(self, person):
         """Return somebody who is signed in at a desk."""
         with write(self.app.engine) as connection:
             client = at(person, Door.DESK)
@@ -72,8 +74,7 @@ class Office:
 
     def read(self, path, reader=CLERK):
         """Return the words of a page, or of the page that it leads to."""
-        visitor = self.clerk if reader == CLERK else self.visitor(reader)
-        answer = visitor.browser.get(path, follow_redirects=True).raise_for_status()
+        answer = self.visitor(reader).browser.get(path, follow_redirects=True).raise_for_status()
         return " ".join(" ".join(html.fromstring(answer.text).itertext()).split())
 
     def send(self, page, action="", **fields):

@@ -1,4 +1,4 @@
-"""Papers that a release left at any stage of signing open today, and can be finished."""
+"""Papers that a release left at any stage of signing open today."""
 
 import json
 import tarfile
@@ -7,14 +7,9 @@ from io import BytesIO
 
 import pytest
 
-from hub.clock import machine_time
 from nghitruong.__main__ import main
-from office.kit.files.content import read_stored_file
 from office.outgoing.operations import State
-from office.signing.report import Verdict
-from office.signing.verification import check_pdf
-from tests.office.signing.bureau import shown
-from tests.releases.serving import CLERK, served
+from tests.releases.serving import served
 from tests.releases.test_opening import (
     archive_of,
     assert_rows_survive,
@@ -22,7 +17,6 @@ from tests.releases.test_opening import (
     opened,
     unpack,
 )
-from tests.releases.writing import signing
 
 RELEASE = "f0fb27ca"
 SHOWN = (
@@ -120,34 +114,3 @@ def test_a_withheld_paper_stays_withheld(stage, tmp_path, bundled):
 
         assert status(papers_at("submitted")["topics_call"]) == 200
         assert [kind for kind, paper in papers_at(stage).items() if status(paper) != 404] == []
-
-
-@pytest.mark.slow
-@pytest.mark.no_cover
-@pytest.mark.timeout(120)
-def test_minutes_with_one_of_two_signatures_are_signed_and_issued(tmp_path, bundled):
-    id = papers_at("partly_signed")["minutes"]["paper"]
-    # A test certificate is dated by the machine.
-    with council_at("partly_signed", tmp_path, machine_time()) as office:
-        before = read_stored_file(office.settings, office.paper(id).pdf)
-        [chair] = signing.missing_signers(office, id)
-        for person, step in ((chair.person, "sign"), (CLERK, "issue")):
-            visitor, path = office.visitor(person), f"/office/signing/{step}?paper={id}"
-            visitor.open(path)
-            answer = visitor.hand_in(path, "", b"", way="trial", paper=shown(visitor))
-            assert answer.is_redirect, visitor.text()
-        issued = office.paper(id)
-        assert (issued.state, issued.by_hand) == (State.ISSUED, False)
-        pdf = read_stored_file(office.settings, issued.pdf)
-        assert pdf.startswith(before)  # so the secretary's signature still holds
-        assert check_pdf(pdf, office.settings).verdict is Verdict.TEST
-
-
-@pytest.mark.slow
-@pytest.mark.no_cover
-@pytest.mark.timeout(120)
-def test_every_submitted_paper_can_be_issued_in_ink(tmp_path, bundled):
-    with council_at("submitted", tmp_path) as office:
-        for kind, paper in papers_at("submitted").items():
-            signing.issue(office, paper["paper"])
-            assert office.paper(paper["paper"]).state == State.ISSUED, kind

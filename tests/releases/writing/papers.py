@@ -163,11 +163,16 @@ def _issue_newest(office):
     return paper
 
 
-def _withhold(office, papers):
-    """Mark the items that papers tell of as state secrets."""
+def secret_items(office):
+    """Return the session and the id of each item that a paper in `WITHHELD` tells of."""
     drafted = (item for item in office.meeting(COMING).items.values() if "bán trú" in item.title)
     marked = [(session, item) for session, items in SECRET_ITEMS.items() for item in items]
-    for session, item in (*marked, (COMING, next(drafted).id)):
+    return [*marked, (COMING, next(drafted).id)]
+
+
+def _withhold(office, papers):
+    """Mark the items that papers tell of as state secrets."""
+    for session, item in secret_items(office):
         meeting = office.meeting(session)
         with office.change() as tx:
             mark_paper_item(tx, session, meeting, item)

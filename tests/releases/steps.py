@@ -1,0 +1,182 @@
+"""Takes a paper through each step of its life, with the forms and links that its page offers."""
+
+from functools import cache
+
+from lxml import html
+
+from office.documents.dossiers.paths import item_path
+from office.documents.pipeline.erasure import FINISH_ERASING
+from office.kit.files.content import read_stored_file
+from office.outgoing.operations import State
+from office.outgoing.paper import RECEIVE
+from office.questioning_plan import secrecy
+from tests.hub.web.guests import forms_of
+from tests.office.forms import filled
+from tests.office.kit.files.sending import patch
+from tests.office.record.minutes.desk import write
+from tests.office.registers.desk import OUT, pdf_of
+from tests.office.secretariat import read_pdf
+from tests.office.signing.bureau import shown
+from tests.releases.serving import CLERK
+from tests.releases.writing import matters, signing
+
+
+class NotOfferedError(Exception):
+    """The paper's page has no form or link for the step."""
+
+
+def open_page(visitor, path):
+    """Open a page, and return the address to which it led."""
+    while (answer := visitor.open(path)).is_redirect:
+        path = answer.headers["location"]
+    return answer.raise_for_status().url.path
+
+
+def links_of(visitor):
+    return html.fromstring(visitor.page).xpath("//a/@href")
+
+
+def send(visitor, action, **fields):
+    answer = visitor.fill_in(action, **fields)
+    assert answer.is_redirect, (action, visitor.refusal() or answer.status_code)
+    return answer.headers["location"]
+
+
+def text_of(office, id):
+    pdf = read_stored_file(office.settings, office.paper(id).pdf)
+    return " ".join(read_pdf(pdf).split())
+
+
+def edit(office, kind, words):
+    """Add words to a draft."""
+    if not kind.page:
+        raise NotOfferedError
+    visitor = office.visitor(kind.reader)
+    page = open_page(visitor, kind.page)
+    if (editor := f"{page}/text") in links_of(visitor):
+        open_page(visitor, editor)
+        send(visitor, editor, text=f"{filled(visitor.page, editor)['text']}\n{words}")
+    elif kind.name == "minutes":
+        assert write(visitor, "part:who", words, "insert", path=page).is_redirect
+    elif kind.name.startswith("proceedings/"):
+        _edit_line(visitor, page, words)
+    elif kind.name.startswith("resolution/"):
+        details = f"{page}#details"
+        send(visitor, details, title=f"{filled(visitor.page, details)['title']} {words}")
+    else:
+        raise NotOfferedError
+
+
+def _edit_line(visitor, page, words):
+    for link in (link for link in links_of(visitor) if "?line=" in link):
+        visitor.open(link)
+        if f"{page}/line" in forms_of(visitor.page):  # a note has another form
+            break
+    send(visitor, f"{page}/line", text=words)
+
+
+def submit(office, kind):
+    """Return the id of the new paper."""
+    before = signing.newest_paper(office)
+    kind.submit()
+    assert signing.newest_paper(office) == before + 1
+    return before + 1
+
+
+def take_back(office, id, reader=CLERK):
+    visitor = office.visitor(reader)
+    own = f"{open_page(visitor, f'{OUT}/{id}')}/take-back"
+    if own in forms_of(visitor.page):
+        send(visitor, own)
+    else:
+        entered = office.paper(id).state == State.ENTERED
+        page = f"{OUT}/{id}/withdraw" if entered else f"/office/signing/{id}/return"
+        open_page(visitor, page)
+        send(visitor, page, reason="Cần sửa nơi nhận")
+    assert office.paper(id).state == State.RETURNED
+
+
+def sign_with_keys(office, id):
+    """Add the missing signatures, the number and the seal, with test certificates."""
+    signers = [(signer.person, "sign") for signer in signing.missing_signers(office, id)]
+    for person, step in (*signers, (CLERK, "issue")):
+        visitor, path = office.visitor(person), f"/office/signing/{step}?paper={id}"
+        visitor.open(path).raise_for_status()
+        answer = visitor.hand_in(path, "", b"", way="trial", paper=shown(visitor))
+        assert answer.is_redirect, visitor.refusal()
+    issued = office.paper(id)
+    assert (issued.state, issued.by_hand) == (State.ISSUED, False)
+
+
+def sign_in_ink(office, id):
+    """Print a paper, number it and upload its scan. One that was signed outside needs no scan."""
+    clerk, own = office.clerk, f"{OUT}/{id}"
+    open_page(clerk, own)
+    if office.paper(id).state in (State.SIGNING, State.SIGNED):
+        assert (printed := f"/office/signing/{id}/pdf") in links_of(clerk)
+        assert clerk.browser.get(printed).content.startswith(b"%PDF")
+    if office.paper(id).state != State.NUMBERED:
+        open_page(clerk, send(clerk, f"{own}/do/number"))
+    if (row := office.paper(id)).state == State.NUMBERED:
+        scan = _blank_scan() + f"%{row.id}\n%%EOF\n".encode()
+        _upload(office, f"{own}/files", scan)
+        open_page(clerk, own)
+        send(clerk, f"{own}/do/scan")
+        assert read_stored_file(office.settings, office.paper(id).pdf) == scan
+    issued = office.paper(id)
+    assert (issued.state, issued.by_hand) == (State.ISSUED, True)
+    assert issued.notation in office.read(own)
+
+
+@cache
+def _blank_scan():
+    return pdf_of()
+
+
+def _upload(office, action, content):
+    clerk = office.clerk
+    assert action in clerk.page
+    token = html.fromstring(clerk.page).xpath("//input[@name='token']/@value")[0]
+    file = {"token": token, "name": "Bản quét.pdf", "size": len(content), "modified": "1"}
+    address = clerk.browser.post(action, data=file).headers["location"]
+    assert patch(clerk, address, 0, content).status_code == 204
+    office.work(RECEIVE.name)
+
+
+def correct(office, kind, id, words):
+    """Submit a paper that corrects an issued one, and return its id."""
+    visitor = office.visitor(kind.reader)
+    page = open_page(visitor, f"{OUT}/{id}")
+    if f"{page}/correct" in forms_of(visitor.page):
+        page = send(visitor, f"{page}/correct")
+        kind = kind._replace(page=page, submit=lambda: matters.submit_worded(office, page))
+    elif kind.name.startswith("proceedings/"):
+        page = next(link for link in links_of(visitor) if "/correct-" in link)
+        kind = kind._replace(
+            page=page, submit=lambda: office.send(page, f"{page}/submit", confirmed="1")
+        )
+    elif kind.name != "minutes":
+        raise NotOfferedError
+    edit(office, kind, words)
+    return submit(office, kind)
+
+
+def annul(office, id):
+    office.send(f"{OUT}/{id}/annul", reason="Ghi sai số liệu")
+    assert office.paper(id).state == State.ANNULLED
+    assert "Ghi sai số liệu" in office.read(f"{OUT}/{id}")
+
+
+def mark_items_secret(office, items):
+    for session, item in items:
+        page = f"{item_path(session, item)}/paper"
+        office.send(page, act="mark")
+    office.work(secrecy.ERASE.name, FINISH_ERASING.name)
+
+
+def erase_entry(office, id):
+    """Erase a paper from the register as a state secret."""
+    open_page(office.clerk, f"{OUT}/{id}")
+    if (page := f"{OUT}/{id}/secret") not in links_of(office.clerk):
+        raise NotOfferedError
+    office.send(page)

@@ -1,0 +1,188 @@
+"""Every kind of paper goes through its whole life, from wherever a release left it.
+
+The kinds share one council for each stage. `-k bill` runs one kind alone.
+"""
+
+from contextlib import contextmanager
+
+import pytest
+
+from hub.clock import machine_time
+from hub.meeting.base import UserError
+from office.kit.files.content import read_stored_file
+from office.outgoing.operations import UNISSUED, State
+from office.outgoing.tables import outgoing
+from office.signing.report import Verdict
+from office.signing.verification import check_pdf
+from tests.machine import needs
+from tests.releases import steps
+from tests.releases.serving import served
+from tests.releases.test_opening import NOW, unpack
+from tests.releases.test_papers import council_at, papers_at
+from tests.releases.writing.kinds import list_kinds
+from tests.releases.writing.papers import WITHHELD, secret_items
+
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
+
+FROZEN = list(papers_at("submitted"))
+KINDS = [*FROZEN]  # add those of `list_kinds` that no release holds yet
+SIGNED_OUTSIDE = ("convening", "voter-meeting", "letter", "typed")
+# What a kind cannot do, and why. A name stands also for the kinds that begin with it and a slash.
+# A test fails if a listed kind can take the step, so remove it here when it does.
+EXCEPTIONS = {
+    "edit": {
+        "it is worded in the form that submits it": ("escalation", "petitions"),
+        "it quotes issued minutes": ("extract",),
+        "it is written outside, and the register only numbers it": SIGNED_OUTSIDE,
+    },
+    "submit again": {"the letter stays filed when its slip is withdrawn": ("letter/file",)},
+    "correct": {
+        "it is annulled and issued again": ("resolution", "extract", *SIGNED_OUTSIDE),
+        "it does not go through `paperwork` yet": ("supervision", "escalation", "petitions"),
+    },
+    "mark secret": {
+        "it quotes no agenda item, and only an item can be marked": tuple(
+            kind for kind in KINDS if not kind.startswith((*WITHHELD, *SIGNED_OUTSIDE))
+        ),
+    },
+}
+ADDED, CORRECTED = "Đề nghị phúc đáp trước Tết", "Đính chính số liệu trồng rừng"
+
+
+def exception_for(kind, step):
+    names = {kind, kind.partition("/")[0]}
+    return next((why for why, kinds in EXCEPTIONS[step].items() if names & set(kinds)), None)
+
+
+@contextmanager
+def unless_excepted(kind, step):
+    """Require that the block succeeds, or that it is not offered if `EXCEPTIONS` says so."""
+    why = exception_for(kind, step)
+    try:
+        yield
+    except steps.NotOfferedError:
+        assert why, f"{kind} does not offer to {step}"
+    else:
+        assert not why, f"{kind} can {step} now: remove it from EXCEPTIONS"
+
+
+@pytest.fixture(autouse=True)
+def unread_scans(monkeypatch):
+    """Looking for a stamp of secrecy takes a second for each scan, and has its own tests."""
+    monkeypatch.setattr("office.registers.secrecy.is_stamped", lambda *_: False)
+
+
+@pytest.fixture(scope="module")
+def drafts(tmp_path_factory, bundled):
+    with council_at("draft", tmp_path_factory.mktemp("draft")) as office:
+        yield office, {kind.name: kind for kind in list_kinds(office)}
+
+
+@pytest.fixture(scope="module")
+def council(request, tmp_path_factory, bundled):
+    """The council at the stage that the parameter names."""
+    stage = request.param
+    now = machine_time() if "signed" in stage else None  # the machine dates a test certificate
+    with council_at(stage, tmp_path_factory.mktemp(stage), now) as office:
+        yield office, papers_at(stage)
+
+
+def at_stages(*stages):
+    """Parametrise by stage and kind. CI takes the first stage whole, and the others' minutes."""
+    cases = [
+        pytest.param(
+            stage, kind, marks=() if stage == stages[0] or kind == "minutes" else pytest.mark.long
+        )
+        for stage in stages
+        for kind in papers_at(stage)
+    ]
+    return pytest.mark.parametrize(("council", "name"), cases, indirect=["council"], scope="module")
+
+
+def test_every_kind_is_tested(drafts):
+    assert sorted(drafts[1]) == sorted(KINDS)
+
+
+@needs("pdftotext")
+@pytest.mark.parametrize("name", KINDS)
+def test_a_draft_goes_through_its_whole_life(name, drafts):
+    office, kind = drafts[0], drafts[1][name]
+    first = steps.submit(office, kind)
+    steps.take_back(office, first, kind.reader)
+    with unless_excepted(name, "edit"):
+        steps.edit(office, kind, ADDED)
+    if exception_for(name, "submit again"):
+        with pytest.raises(UserError, match="moved_on"):
+            kind.submit()
+        return
+    id = steps.submit(office, kind)
+    if not exception_for(name, "edit"):
+        assert ADDED not in steps.text_of(office, first)
+        assert ADDED in steps.text_of(office, id)
+    steps.sign_in_ink(office, id)
+    with unless_excepted(name, "correct"):
+        correction = steps.correct(office, kind, id, CORRECTED)
+        assert CORRECTED in (text := steps.text_of(office, correction))
+        assert office.paper(id).notation in text
+        steps.sign_in_ink(office, correction)
+        steps.annul(office, correction)
+    steps.annul(office, id)
+
+
+@at_stages("submitted", "numbered")
+def test_a_waiting_paper_is_issued_in_ink(council, name):
+    office, papers = council
+    steps.sign_in_ink(office, papers[name]["paper"])
+
+
+@at_stages("partly_signed", "signed")
+def test_a_paper_with_signatures_is_sealed(council, name):
+    office, papers = council
+    id = papers[name]["paper"]
+    before = read_stored_file(office.settings, office.paper(id).pdf)
+    steps.sign_with_keys(office, id)
+    pdf = read_stored_file(office.settings, office.paper(id).pdf)
+    assert pdf.startswith(before)  # so the earlier signatures still hold
+    assert check_pdf(pdf, office.settings).verdict is Verdict.TEST
+
+
+@pytest.fixture(scope="module", params=["partly_signed", "issued"])
+def marked(request, tmp_path_factory, bundled):
+    """A council whose items have just become state secrets."""
+    with council_at(request.param, tmp_path_factory.mktemp("marked")) as office:
+        assert all(has_pdf(office, name) == (not is_signed_outside(name)) for name in FROZEN)
+        steps.mark_items_secret(office, secret_items(office))
+        yield office
+
+
+def is_signed_outside(name):
+    return name.partition("/")[0] in SIGNED_OUTSIDE
+
+
+def has_pdf(office, name):
+    paper = papers_at("submitted")[name]
+    path = f"/office/signing/{paper['paper']}/pdf"
+    return office.visitor(paper["reader"]).browser.get(path).is_success
+
+
+@pytest.mark.parametrize("name", FROZEN)
+def test_a_paper_becomes_a_state_secret(name, marked):
+    paper = papers_at("submitted")[name]
+    with unless_excepted(name, "mark secret"):
+        if is_signed_outside(name):
+            steps.erase_entry(marked, paper["paper"])
+            assert paper["title"] not in marked.paper(paper["paper"]).title
+        elif has_pdf(marked, name):
+            raise steps.NotOfferedError
+
+
+@pytest.mark.parametrize("release", ["80af6fd7", "0e26858e"])
+def test_an_older_releases_waiting_papers_are_issued_and_annulled(release, tmp_path, bundled):
+    with served(unpack(release, "demo", tmp_path), NOW) as office:
+        with office.office.connect() as connection:
+            query = outgoing.select().where(outgoing.c.state.in_(UNISSUED))
+            waiting = connection.execute(query).all()
+        assert {paper.state for paper in waiting} == {State.ENTERED, State.SIGNING}
+        for paper in waiting:
+            steps.sign_in_ink(office, paper.id)
+            steps.annul(office, paper.id)
