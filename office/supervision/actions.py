@@ -14,7 +14,7 @@ from office.kit.tables.cells import format_value
 from office.supervision import hooks, store
 from office.supervision.permissions import PATH, delegation_of, get_supervision, holds, managed_by
 from office.supervision.rules import Kind
-from office.supervision.tables import bodies, members, papers, supervisions
+from office.supervision.tables import bodies, members, supervisions
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.kit.changes import Change, Revision
 
-OWN_TABLES = {table.name for table in (supervisions, members, bodies, papers)}
+OWN_TABLES = {table.name for table in (supervisions, members, bodies)}
 
 
 def action_summary(connection: Connection, request: PageRequest) -> ActionSummary | None:

@@ -11,8 +11,8 @@ from office.kit.formats import parse_id
 from office.kit.hooks import Dependent, Origin, Passage
 from office.kit.tables.cells import format_value
 from office.official.prose import demands_in
+from office.paperwork.drafts import say
 from office.supervision import store
-from office.supervision.dossier import say
 from office.supervision.permissions import PATH, holds, managed_by
 from office.supervision.rules import Kind, conclusion_subject, outline_subject
 from office.supervision.visits.rules import State

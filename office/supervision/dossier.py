@@ -3,27 +3,25 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from functools import partial
+from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
-from sqlalchemy import Connection, Row, RowMapping
+from sqlalchemy import Connection, RowMapping
 
-from hub.catalogue import LANGUAGES, text
+from hub.catalogue import text
 from office.deadlines.calculator import Deadlines
 from office.kit.tables.cells import format_value
-from office.official.document import Annex, Official
-from office.official.files import place_of
-from office.official.prose import blocks_of
+from office.official.document import Annex
+from office.paperwork.drafts import Draft, Settled, own_issuer, say
+from office.paperwork.paper import build_paper
 from office.supervision import store
-from office.supervision.permissions import delegation_of
-from office.supervision.rules import DELEGATE, Kind
+from office.supervision.permissions import PATH, delegation_of
+from office.supervision.rules import DELEGATE, Kind, paper_subject
 
 if TYPE_CHECKING:
-    from datetime import date
+    from office.paperwork.paper import Paper
 
-
-say = partial(text, LANGUAGES[0])  # papers are in Vietnamese, whoever makes them
 WITH_FACTS = (Kind.PLAN, Kind.NOTICE)
 # These words speak of a team, and have another form for a delegate who supervises alone.
 OF_A_TEAM = (
@@ -45,8 +43,16 @@ class Dossier(Struct, frozen=True):
     row: RowMapping
     people: Sequence[RowMapping]
     bodies: list[str]
-    papers: Mapping[str, Row[Any]]
-    answer_by: str
+    papers: Mapping[str, store.PaperRecord]
+    written: frozenset[Kind]  # those whose usual text somebody has replaced
+    today: date
+
+    @property
+    def path(self) -> str:
+        return f"{PATH}/{self.row['id']}"
+
+    def subject(self, kind: Kind) -> str:
+        return paper_subject(self.row["id"], kind)
 
     def say(self, key: str, **values: object) -> str:
         alone = self.row["kind"] == DELEGATE and key in OF_A_TEAM
@@ -55,43 +61,65 @@ class Dossier(Struct, frozen=True):
     def is_locked(self, kind: Kind) -> bool:
         return store.is_locked(self.papers.get(issued_as(kind)))
 
-    def own_words(self, kind: Kind) -> str:
-        """What people write of a paper; the usual wording until they do."""
-        paper = self.papers.get(kind)
-        return str(paper.text if paper and paper.text else self.say(f"usual_{kind}"))
-
-    def words(self, kind: Kind) -> str:
-        if self.is_locked(kind):
-            return str(self.papers[kind].fixed)
-        facts = self._facts() if kind in WITH_FACTS else ()
-        return "\n".join(filter(None, (*facts, self.own_words(kind))))
+    def is_issued(self, kind: Kind) -> bool:
+        paper = self.papers.get(issued_as(kind))
+        return bool(paper and paper.day)
 
     def lacks(self, kind: Kind) -> str:
-        """Return the key of what must be done before a paper can be issued."""
+        """Return the key of what keeps a paper from being issued."""
+        if kind is Kind.OUTLINE:
+            return "supervision.then_outline"
         if not self.people:
             return "supervision.lacks_delegation"
         if kind in WITH_FACTS:
             return "" if self.bodies else "supervision.lacks_bodies"
-        return "supervision.lacks_text" if self.is_unwritten(kind) else ""
+        return "" if kind in self.written else "supervision.lacks_text"
 
-    def is_unwritten(self, kind: Kind) -> bool:
-        bare = kind in (Kind.REPORT, Kind.CONCLUSION)
-        return bare and self.own_words(kind) == say(f"supervision.usual_{kind}")
-
-    def official(self, kind: Kind, council: str) -> Official:
-        outline = Annex(say("supervision.annex"), blocks_of(self.words(Kind.OUTLINE)))
-        return Official(
-            kind=say(f"supervision.kind_{kind}").upper(),
+    def draft(self, connection: Connection, kind: Kind) -> Draft:
+        """Return a paper's draft as a reader gets it."""
+        facts, same_facts = self._wordings(connection) if kind in WITH_FACTS else ("", "")
+        annexes = []
+        if kind is Kind.NOTICE:
+            outline = self.paper(connection, Kind.OUTLINE)
+            annexes = [Annex(say("outgoing.type_outline"), outline.body)]
+        return Draft(
+            type=kind.value,
             title=say(f"supervision.heading_{kind}", title=self.row["title"]),
-            council=council,
-            place=place_of(council),
-            blocks=blocks_of(self.words(kind)),
-            annexes=(outline,) if kind is Kind.NOTICE else (),
+            issuer=own_issuer(),
+            facts=facts,
+            same_facts=same_facts,
+            text=self.say(f"usual_{kind}"),
+            annexes=tuple(annexes),
             recipients=(*self.bodies, *self.say("recipients").splitlines()),
-            numbered=kind is not Kind.OUTLINE,
+            parent=(self.row["title"], self.path),
+            may_edit=False,
+            lacks=self.lacks(kind),
+            settled=self._settled(kind),
         )
 
-    def _facts(self) -> Iterator[str]:
+    def paper(self, connection: Connection, kind: Kind, council: str = "") -> Paper:
+        return build_paper(connection, self.subject(kind), self.draft(connection, kind), council)
+
+    def _settled(self, kind: Kind) -> Settled | None:
+        """Return the words of a paper with a typed number, or of a submitted notice's outline."""
+        paper = self.papers.get(issued_as(kind))
+        if paper and (paper.is_typed or (kind is Kind.OUTLINE and store.is_locked(paper))):
+            return Settled(self.papers[kind].fixed, paper.notation, paper.day)
+        return None
+
+    def _wordings(self, connection: Connection) -> tuple[str, str]:
+        """Return the facts, and how they read before the notice's issue turned days into a date."""
+        notice, due = self.papers.get(Kind.NOTICE), self.row["answers_due"]
+        issued = notice.day if notice else None
+        usual = Deadlines(connection).due("supervision_answer", issued or self.today)
+        key = "paper_by_working_days" if usual.rule.working else "paper_by_days"
+        in_days = "\n".join(filter(None, self._facts(self.say(key, count=usual.rule.days))))
+        if due is None:
+            return in_days, ""
+        by_day = self._facts(self.say("paper_by_day", day=format_value(due)))
+        return "\n".join(filter(None, by_day)), in_days if due == usual.day else ""
+
+    def _facts(self, answer_by: str) -> Iterator[str]:
         row = self.row
         yield row["basis"] and say("supervision.paper_basis", basis=row["basis"].rstrip(".;,"))
         yield say("supervision.paper_subject", by=overseer_of("vi", row), title=row["title"])
@@ -102,7 +130,7 @@ class Dossier(Struct, frozen=True):
             rank = self.say(f"rank_{person['rank']}")
             yield f"{at}. {who}: {rank}."
         first, last = format_value(row["first_day"]), format_value(row["last_day"])
-        yield self.say("paper_time", first=first, last=last, by=self.answer_by)
+        yield self.say("paper_time", first=first, last=last, by=answer_by)
 
 
 def issued_as(kind: Kind) -> Kind:
@@ -112,13 +140,5 @@ def issued_as(kind: Kind) -> Kind:
 def dossier_of(connection: Connection, row: RowMapping, today: date) -> Dossier:
     id = row["id"]
     names = [body["body"] for body in store.bodies_of(connection, id)]
-    by = _answer_by(connection, row["answers_due"], today)
-    return Dossier(row, delegation_of(connection, id), names, store.papers_of(connection, id), by)
-
-
-def _answer_by(connection: Connection, due: date | None, today: date) -> str:
-    if due:
-        return say("supervision.paper_by_day", day=format_value(due))
-    rule = Deadlines(connection).due("supervision_answer", today).rule
-    key = "supervision.paper_by_working_days" if rule.working else "supervision.paper_by_days"
-    return say(key, count=rule.days)
+    papers, written = store.papers_of(connection, id), store.written_kinds(connection, id)
+    return Dossier(row, delegation_of(connection, id), names, papers, written, today)

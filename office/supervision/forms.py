@@ -7,7 +7,6 @@ from office.kit.formats import parse_list
 from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, LongTextField, TextField
 
 MOST_BODIES, LONGEST_NAME = 150, 200
-LONGEST_TEXT = 120_000
 DAYS = ("formed_on", "first_day", "answers_due", "report_due", "last_day")
 
 
@@ -73,10 +72,6 @@ class SupervisionForm(Form):
 
 class ProgrammeForm(Form):
     basis = TextField("supervision.programme_basis", width=6)
-
-
-class TextForm(Form):
-    text = LongTextField("supervision.text", required=True, longest=LONGEST_TEXT)
 
 
 class IssuedForm(Form):

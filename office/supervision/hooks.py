@@ -13,8 +13,10 @@ from office.kit.hooks import Origin
 from office.kit.notices import notify
 from office.kit.rights.bodies import Body
 from office.kit.rights.departures import owner_or_clerks
+from office.official.prose import words_of
+from office.paperwork.drafts import say
 from office.supervision import replies, store
-from office.supervision.dossier import issued_as, say
+from office.supervision.dossier import issued_as
 from office.supervision.permissions import PATH, delegation_of
 from office.supervision.rules import Kind, outline_subject
 from office.supervision.tables import papers, supervisions
@@ -37,10 +39,11 @@ if TYPE_CHECKING:
 
 
 def fix(tx: Change, dossier: Dossier, kind: Kind, outgoing: int | None) -> None:
-    """Keep the words as they go out, since the facts may change later."""
+    """Keep a paper's words as they go out, for the search, the tasks and the portal."""
     for entry in (element for element in Kind if issued_as(element) is kind):
+        words = words_of(dossier.paper(tx.connection, entry).body)
         edition = outgoing if entry is kind else None
-        store.set_paper(tx, dossier.row["id"], entry, fixed=dossier.words(entry), outgoing=edition)
+        store.set_paper(tx, dossier.row["id"], entry, fixed=words, outgoing=edition)
 
 
 def issued(tx: Change, paper: Row[Any]) -> None:

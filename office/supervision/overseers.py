@@ -11,8 +11,8 @@ from office.kit.council.workspace import for_delegation
 from office.kit.rights import actor_of, may
 from office.kit.rights.tables import unit
 from office.kit.workspaces import delegation_unit
+from office.paperwork.drafts import say
 from office.session.membership.queries import council_on
-from office.supervision.dossier import say
 from office.supervision.permissions import KEEP, delegation_of
 from office.supervision.rules import COUNCIL, DELEGATE, STANDING_COMMITTEE
 from office.supervision.tables import members

@@ -1,127 +1,125 @@
-"""Takes a paper's words, typed or from a Word file, and the number of one issued elsewhere."""
+"""Takes the number of a paper that was issued elsewhere, and sends a body the notice."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from msgspec.structs import replace
+
 from hub.catalogue import text
 from hub.meeting.base import NotFound, UserError
-from office.kit.acts import run_idempotent, submission_key
+from office.kit.acts import run_idempotent
 from office.kit.confirm import confirm_action
-from office.kit.processes import apart
+from office.kit.download import download, make_file
+from office.kit.files.content import send_file
+from office.kit.formats import parse_id
 from office.kit.rendering import render
-from office.official.document import Block, Picture
-from office.official.files import read_blocks
-from office.official.prose import words_of
+from office.kit.rights import actor_of
+from office.official.files import official_pdf
 from office.outgoing.series import check_typed_number, own_series
+from office.paperwork.corrections import latest_issued
+from office.paperwork.drafts import paper_path, say
 from office.supervision import hooks, store
-from office.supervision.dossier import WITH_FACTS
-from office.supervision.forms import IssuedForm, TextForm
-from office.supervision.paper import get_editable_draft, get_paper
+from office.supervision.dossier import dossier_of
+from office.supervision.forms import IssuedForm
+from office.supervision.permissions import get_supervision, managed_by
+from office.supervision.rules import Kind, paper_subject
+from office.tasks.doing.drafts import get_reports
+from office.tasks.rules import Source, Status
 
 if TYPE_CHECKING:
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
-    from office.supervision.paper import PaperContext
+    from office.supervision.dossier import Dossier
 
 
-def edit(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        paper_context = get_editable_draft(connection, request)
-    form = _form(request, paper_context)
-
-    def save(tx: Change) -> bool | None:
-        nonlocal form
-        form = _form(request, get_editable_draft(tx.connection, request))
-        if not form.accepted():
-            return None
-        store.set_paper(tx, paper_context.dossier.row["id"], paper_context.kind, **form.data)
-        return True
-
-    saved = run_idempotent(request, save) if request.form else None
-    if saved:
-        return request.redirect(f"{paper_context.path}?done={submission_key(request)}")
-    return _editor(request, paper_context, form)
+def subject_of(request: PageRequest) -> str:
+    return paper_subject(parse_id(request.path["id"]), _get_kind(request))
 
 
-def _form(request: PageRequest, paper_context: PaperContext) -> TextForm:
-    stored = {"text": paper_context.dossier.own_words(paper_context.kind)}
-    return TextForm(request.user.language, request.form if "text" in request.form else None, stored)
+def _get_kind(request: PageRequest) -> Kind:
+    if request.path["kind"] not in tuple(Kind):
+        raise NotFound
+    return Kind(request.path["kind"])
 
 
-def _editor(
-    request: PageRequest, paper_context: PaperContext, form: TextForm, **more: object
-) -> Response:
-    more |= {
-        "row": paper_context.dossier.row,
-        "kind": paper_context.kind,
-        "has_facts": paper_context.kind in WITH_FACTS,
-    }
-    return render(request, "supervision/text.html", form=form, path=paper_context.path, **more)
+def _get_dossier(connection: Connection, request: PageRequest) -> Dossier:
+    """Return the open supervision of the address, if the user keeps it."""
+    row = get_supervision(connection, request, managed_by(actor_of(request)))
+    store.check_open(row)
+    return dossier_of(connection, row, request.today)
 
 
-def read_word(request: PageRequest) -> Response:
-    """Put a file's words into the form, to be read before they are saved."""
-    with request.site.office.connect() as connection:
-        paper_context = get_editable_draft(connection, request)
-    form = _form(request, paper_context)
-    try:
-        blocks: list[Block] = apart(
-            list[Block], read_blocks, request.upload.content if request.upload else b""
-        )
-        if not (words := words_of(blocks)):
-            raise UserError("supervision.file_empty")
-    except UserError as error:
-        return _editor(request, paper_context, form, refusal=error)
-    form.text.data = words
-    pictures = sum(isinstance(block, Picture) for block in blocks)
-    return _editor(request, paper_context, form, was_read=True, pictures=pictures)
+def _get_ready_dossier(connection: Connection, request: PageRequest, kind: Kind) -> Dossier:
+    dossier = _get_dossier(connection, request)
+    if dossier.is_locked(kind):
+        raise UserError("supervision.locked")
+    if reason := dossier.lacks(kind):
+        raise UserError(reason)
+    return dossier
 
 
 def record(request: PageRequest) -> Response:
-    form = IssuedForm(request.user.language, request.form or None)
+    """Take the number and day of a paper that was issued outside the register."""
+    kind, form = _get_kind(request), IssuedForm(request.user.language, request.form or None)
 
-    def save(tx: Change) -> str | None:
-        result = get_editable_draft(tx.connection, request, complete=True)
+    def save(tx: Change) -> bool | None:
+        dossier = _get_ready_dossier(tx.connection, request, kind)
         try:
-            check_typed_number(
-                tx.connection, own_series(result.kind), form.notation.data, form.day.data
-            )
+            check_typed_number(tx.connection, own_series(kind), form.notation.data, form.day.data)
         except UserError as error:
             form.notation.errors = [text(form.language, error.reason, **error.values)]
             return None
-        hooks.fix(tx, result.dossier, result.kind, None)
-        hooks.note_issue(tx, result.dossier.row["id"], result.kind, **form.data, owner=tx.by.actor)
-        return result.path
+        hooks.fix(tx, dossier, kind, None)
+        hooks.note_issue(tx, dossier.row["id"], kind, **form.data, owner=tx.by.actor)
+        return True
 
     if request.form and form.accepted():
         if form.data["day"] > request.today:
             form.fields["day"].errors = [text(request.user.language, "supervision.day_to_come")]
-        elif path := run_idempotent(request, save):
-            return request.redirect(path)
+        elif run_idempotent(request, save):
+            return request.redirect(paper_path(subject_of(request)))
     with request.site.office.connect() as connection:
-        paper_context = get_editable_draft(connection, request, complete=True)
-    values = {"row": paper_context.dossier.row, "kind": paper_context.kind, "form": form}
-    return render(request, "supervision/issued.html", **values)
+        row = _get_ready_dossier(connection, request, kind).row
+    return render(request, "supervision/issued.html", row=row, kind=kind, form=form)
 
 
 def unrecord(request: PageRequest) -> Response:
     """Take back a number that was typed. One of the register is annulled there."""
+    kind = _get_kind(request)
 
     def take_back(tx: Change, _: str) -> None:
-        dossier, kind, keeps = get_paper(tx.connection, request)
+        dossier = _get_dossier(tx.connection, request)
         paper = dossier.papers.get(kind)
-        if not (keeps and paper and paper.day) or paper.outgoing:
+        if not (paper and paper.is_typed):
             raise NotFound
-        store.check_open(dossier.row)
         hooks.note_annulment(tx, dossier.row["id"], kind, paper.notation)
 
     with request.site.office.connect() as connection:
-        dossier, kind, _ = get_paper(connection, request)
-    about = dossier.row["title"]
-    subjects = [f"supervision:{dossier.row['id']}:{kind}"]
+        about = _get_dossier(connection, request).row["title"]
+    subjects = [subject_of(request)]
     return confirm_action(
         request, "supervision.unrecord", about, take_back, needs_reason=False, subjects=subjects
     )
+
+
+def notice_of_task(request: PageRequest) -> Response:
+    """Send the issued notice, or its correction, to a body that it asks for a report."""
+    with request.site.office.connect() as connection:
+        hold = get_reports(request, connection).who.hold
+        source, _, id = hold.task["subject"].partition(":")
+        if source != Source.OUTLINE or hold.lost or hold.task["status"] == Status.WITHDRAWN:
+            raise NotFound
+        dossier = dossier_of(connection, store.read(connection, int(id)), request.today)
+        if not dossier.is_issued(Kind.NOTICE):
+            raise UserError("supervision.no_valid_notice")
+        paper = dossier.paper(connection, Kind.NOTICE, request.site.council())
+        edition = paper.edition and latest_issued(connection, paper.edition)
+    name = f"{say('outgoing.type_notice')}.pdf"
+    if edition and edition.pdf:
+        return send_file(request, edition.pdf, name)
+    copy = replace(paper.official, mark=say("paperwork.copy"), made_at=request.now)
+    return download(request, make_file(official_pdf, copy), name)

@@ -13,9 +13,9 @@ from office.kit.council.workspace import (
 )
 from office.kit.rendering import render
 from office.kit.rights import actor_of
+from office.paperwork.drafts import say
 from office.petitions.directory import Directory
 from office.supervision import hooks, store
-from office.supervision.dossier import say
 from office.supervision.forms import DAYS, SupervisionForm, names_in
 from office.supervision.overseers import (
     head_of,

@@ -5,9 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.catalogue import text
+from office.paperwork.drafts import paper_path
 from office.supervision.dossier import overseer_of
 from office.supervision.permissions import PATH
-from office.supervision.rules import COUNCIL, Kind, Step, conclusion_subject
+from office.supervision.rules import COUNCIL, Kind, Step, conclusion_subject, paper_subject
 from office.tasks.links import list_link
 from office.tasks.store import PATH as TASKS
 
@@ -81,11 +82,14 @@ class StatusText:
         if status.step is Step.DELEGATION:
             return Next(self.say("do_delegation"), f"{self.path}/delegation")
         if sent := status.at_signer:
-            return Next(self.say("do_see_paper"), f"{self.path}/papers/{sent}", waiting=True)
+            return Next(self.say("do_see_paper"), self._paper_path(sent), waiting=True)
         if status.step is Step.NOTICE and status.lacks_plan:
             kind = Kind.PLAN
         early = status.step in (Step.OUTLINE, Step.VISITS) and not status.days_late
-        return Next(self.say(f"do_{kind}"), f"{self.path}/papers/{kind}", waiting=early)
+        return Next(self.say(f"do_{kind}"), self._paper_path(kind), waiting=early)
+
+    def _paper_path(self, kind: Kind) -> str:
+        return paper_path(paper_subject(self.row["id"], kind))
 
     @property
     def _after_conclusion(self) -> Next:

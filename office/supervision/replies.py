@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select
 
@@ -13,8 +13,8 @@ from office.kit.forms import DateField, Form
 from office.kit.rights import actor_of
 from office.kit.rights.bodies import Body
 from office.kit.tables.cells import format_value
+from office.paperwork.drafts import say
 from office.supervision import store
-from office.supervision.dossier import say
 from office.supervision.permissions import PATH, get_supervision, managed_by
 from office.supervision.rules import Kind, conclusion_subject
 from office.tasks.operations import NewTask
@@ -32,7 +32,7 @@ from office.tasks.tables import tasks
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -100,7 +100,7 @@ def _received_on(request: PageRequest, issued: date) -> date:
 
 
 def _ask_body(
-    tx: Change, paper: Row[Any], addressee: Addressee, limit: str, received: date
+    tx: Change, paper: store.PaperRecord, addressee: Addressee, limit: str, received: date
 ) -> None:
     due = Deadlines(tx.connection).due(limit, received)
     origin = request_origin(

@@ -122,6 +122,10 @@ def share_of_year(day: date, year: int) -> float:
     return round(min(100, max(0, months * 100 / 12)), 2)
 
 
+def paper_subject(id: int, kind: str) -> str:
+    return f"supervision:{id}:{kind}"
+
+
 def outline_subject(id: int) -> str:
     return f"outline:{id}"
 

@@ -1,19 +1,22 @@
 """Registers the programme of supervision and the pages of each."""
 
+from functools import partial
+
 from sqlalchemy import select
 
 from hub.web.access import ANYBODY
 from office.kit.live.sockets import changes_page
 from office.kit.rights.groups import LEADERS, OFFICE
 from office.kit.slice import Area, Entry, Page, Slice
+from office.paperwork.moved import moved
 from office.supervision import (
     actions,
     conclusion,
     delegation,
     detail_views,
+    drafts,
     hooks,
     mergers,
-    paper,
     paper_views,
     plan_views,
     programme,
@@ -29,7 +32,9 @@ from office.tasks.doing.pages import work_pages
 READERS, KEEPERS = READ.allowed, KEEP.allowed
 ONE = f"{PATH}/{{id}}"
 PAPER = f"{ONE}/papers/{{kind}}"
+LINKED_NOTICE = f"{LINKS.keys.path}/{{key}}/notice"
 SHOWN = ("supervision", "field_visit", "task")  # how the names of their tables begin
+former = partial(moved, subject_of=paper_views.subject_of)
 
 SLICE = Slice(
     pages=[
@@ -45,19 +50,16 @@ SLICE = Slice(
         Page(f"{ONE}/remind", KEEPERS, post=actions.remind),
         Page(f"{ONE}/replies", KEEPERS, post=replies.ask, fields=delegation.FIELDS),
         Page(f"{ONE}/undo", KEEPERS, post=actions.undo),
-        Page(PAPER, READERS, paper.page),
-        Page(f"{PAPER}/file", READERS, paper.file),
-        Page(f"{PAPER}/submit", KEEPERS, post=paper.submit_paper),
-        Page(f"{PAPER}/take-back", KEEPERS, post=paper.take_back),
-        # As a form with files, a long text may pass the usual limit of a request.
-        Page(f"{PAPER}/text", KEEPERS, paper_views.edit, paper_views.edit, file=True),
-        Page(f"{PAPER}/word", KEEPERS, post=paper_views.read_word, file=True),
+        Page(PAPER, READERS, former("")),
+        Page(f"{PAPER}/file", READERS, former("file")),
+        Page(f"{PAPER}/submit", KEEPERS, post=former("submit")),
+        Page(f"{PAPER}/take-back", KEEPERS, post=former("take-back")),
+        Page(f"{PAPER}/text", KEEPERS, former("text"), former("text"), file=True),
+        Page(f"{PAPER}/word", KEEPERS, post=former("word"), file=True),
         Page(f"{PAPER}/issued", KEEPERS, paper_views.record, paper_views.record),
         Page(f"{PAPER}/unrecord", KEEPERS, paper_views.unrecord, paper_views.unrecord),
-        *work_pages("/notice", paper.notice_of_task),
-        *LINKS.logged(
-            [Page(f"{LINKS.keys.path}/{{key}}/notice", ANYBODY, paper.notice_of_task, doors=())]
-        ),
+        *work_pages("/notice", paper_views.notice_of_task),
+        *LINKS.logged([Page(LINKED_NOTICE, ANYBODY, paper_views.notice_of_task, doors=())]),
         *detail_views.FILES.pages(),
     ],
     entries=[
@@ -66,6 +68,7 @@ SLICE = Slice(
     ],
     search=today.SEARCH,
     today=today.today,
+    papers={"supervision": drafts.load_draft},
     manual="supervision",
     teams=list_teams,
     merged=mergers.merged,
@@ -75,5 +78,4 @@ SLICE = Slice(
     task_sources={"conclusion": conclusion.passages, "outline": conclusion.outline_passages},
     source_tables=dict.fromkeys(("conclusion", "outline"), ("supervision_paper", "outgoing_paper")),
     dependents=conclusion.dependents,
-    paper_page=paper.paper_page,
 )

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from datetime import date
 from typing import TYPE_CHECKING, Any
 
+from msgspec import Struct, convert
 from sqlalchemy import Select, Text, bindparam, cast, exists, func, select
 
 from hub.meeting.base import UserError
@@ -13,6 +15,7 @@ from office.kit.council.cached_sql import cached_sql
 from office.kit.derived_columns import empty_text_values
 from office.outgoing.operations import UNISSUED
 from office.outgoing.tables import outgoing
+from office.paperwork.tables import texts
 from office.record.life.queries import Life, lives_of
 from office.record.resolutions.effect import Effects
 from office.supervision.rules import (
@@ -21,6 +24,7 @@ from office.supervision.rules import (
     Tally,
     conclusion_subject,
     outline_subject,
+    paper_subject,
 )
 from office.supervision.tables import bodies, members, papers, supervisions
 from office.supervision.time_limits import announced_on, notice_due, too_little_time
@@ -33,9 +37,8 @@ from office.tasks.tables import reports, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
-    from datetime import date
 
-    from sqlalchemy import ColumnElement, Connection, Row, RowMapping
+    from sqlalchemy import ColumnElement, Connection, RowMapping
 
     from office.kit.changes import Change
 
@@ -60,7 +63,7 @@ _SUPERVISED = exists().where(
 )
 # A supervised body whose task was withdrawn has still not reported.
 ASKED = COUNTED | (_SUPERVISED & ~_REPLACED)
-_PAPERS = select(papers, *outgoing.c["state", "reason", "pdf", "docx"]).outerjoin(outgoing)
+_PAPERS = select(papers, *outgoing.c["state", "reason"]).outerjoin(outgoing)
 _IDS = bindparam("ids", expanding=True, type_=supervisions.c.id.type)
 _STATES = _PAPERS.with_only_columns(
     *papers.c["supervision", "kind", "day"], outgoing.c.state
@@ -70,6 +73,23 @@ _SIZES = (
     .where(members.c.supervision.in_(_IDS))
     .group_by(members.c.supervision)
 )
+
+
+class PaperRecord(Struct, frozen=True):
+    """A paper that was submitted or has a typed number. `state` and `reason` are its edition's."""
+
+    supervision: int
+    kind: Kind
+    fixed: str
+    outgoing: int | None
+    notation: str
+    day: date | None
+    state: str | None
+    reason: str | None
+
+    @property
+    def is_typed(self) -> bool:
+        return self.day is not None and self.outgoing is None
 
 
 def load_statuses(
@@ -168,12 +188,20 @@ def bodies_of(connection: Connection, id: int) -> Sequence[RowMapping]:
     return connection.execute(query).mappings().all()
 
 
-def papers_of(connection: Connection, id: int) -> dict[str, Row[Any]]:
-    """Return the papers that were begun, each with the state of its last edition."""
-    return {row.kind: row for row in connection.execute(_PAPERS.where(papers.c.supervision == id))}
+def papers_of(connection: Connection, id: int) -> dict[str, PaperRecord]:
+    rows = connection.execute(_PAPERS.where(papers.c.supervision == id))
+    return {row.kind: convert(row._mapping, PaperRecord) for row in rows}
 
 
-def is_locked(paper: Row[Any] | None) -> bool:
+def written_kinds(connection: Connection, id: int) -> frozenset[Kind]:
+    """Return the papers whose text somebody has typed or uploaded."""
+    kinds = {paper_subject(id, kind): kind for kind in Kind}
+    written = texts.c.subject.in_(kinds), (texts.c.text != "") | (texts.c.upload != "")
+    subjects = connection.scalars(select(texts.c.subject).where(*written))
+    return frozenset(kinds[subject] for subject in subjects)
+
+
+def is_locked(paper: PaperRecord | None) -> bool:
     return paper is not None and bool(paper.day or paper.state in UNISSUED)
 
 

@@ -1,4 +1,4 @@
-"""Supervisions, with their delegations, the supervised bodies and the texts of their papers."""
+"""Supervisions, with their delegations, the supervised bodies and the numbers of their papers."""
 
 from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text, UniqueConstraint
 
@@ -67,7 +67,7 @@ papers = Table(
     office,
     Column("id", Integer, primary_key=True),
     Column("supervision", ForeignKey(supervisions.c.id), nullable=False),
-    *text_columns("kind", "text"),
+    *text_columns("kind", "text"),  # `text` is no longer read: `paperwork_text` has it
     *text_columns("fixed"),  # all its words, as they were last submitted or issued
     Column("outgoing", ForeignKey(outgoing.c.id), index=True),  # none: it was issued elsewhere
     *text_columns("notation"),

@@ -10,10 +10,12 @@ from office.kit.council.workspace_sql import in_workspace
 from office.kit.rights import actor_of
 from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.today import Todo
+from office.paperwork.drafts import paper_path, say
 from office.supervision import store
-from office.supervision.dossier import overseer_of, say
+from office.supervision.dossier import overseer_of
 from office.supervision.permissions import PATH, in_delegation, managed_by, readable
 from office.supervision.progress import StatusText
+from office.supervision.rules import paper_subject
 from office.supervision.tables import papers, supervisions
 
 if TYPE_CHECKING:
@@ -56,8 +58,8 @@ def _hit(row: Any) -> Hit:
 
 
 def _paper_hit(row: Any) -> Hit:
-    title = joined(say(f"supervision.kind_{row.kind}"), row.notation)
-    return Hit(title, f"{PATH}/{row.supervision}/papers/{row.kind}", row.fixed, day=row.day)
+    title = joined(say(f"outgoing.type_{row.kind}"), row.notation)
+    return Hit(title, paper_path(paper_subject(row.supervision, row.kind)), row.fixed, day=row.day)
 
 
 SEARCH = (

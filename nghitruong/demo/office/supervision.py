@@ -16,10 +16,11 @@ from office.kit.changes import change
 from office.kit.derived_columns import empty_text_values
 from office.kit.rights.bodies import Body
 from office.outgoing.series import TYPE_CODES
+from office.paperwork.store import store_text
 from office.petitions.directory import Directory
 from office.supervision import conclusion, hooks, store
 from office.supervision.dossier import WITH_FACTS, dossier_of
-from office.supervision.rules import Kind, outline_subject
+from office.supervision.rules import Kind, outline_subject, paper_subject
 from office.supervision.tables import bodies, members, supervisions
 from office.tasks import extensions, reports
 from office.tasks.operations import NewTask, give
@@ -76,7 +77,7 @@ def _issue(tx: Change, id: int, kind: Kind, payload: dict[str, Any], day: date) 
         ]
         numbered = (f"{at}. {demand}" for at, demand in enumerate(demands, 1))
         lines = ("I. ĐÁNH GIÁ CHUNG", payload["found"], "II. KIẾN NGHỊ", *numbered)
-        store.set_paper(tx, id, kind, text="\n".join(lines))
+        store_text(tx.connection, paper_subject(id, kind), text="\n".join(lines))
     hooks.fix(tx, dossier_of(tx.connection, store.read(tx.connection, id), day), kind, None)
     hooks.note_issue(tx, id, kind, f"{10 + 3 * id}/{TYPE_CODES[kind]}-ĐGS", day, CLERK.actor)
 

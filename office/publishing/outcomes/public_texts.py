@@ -37,7 +37,7 @@ _FIELDS: dict[type, dict[str, str]] = {
     Resolution: {"tasks": ""},
     Conclusion: {
         "title": "supervision.subject",
-        "lines": "supervision.kind_conclusion",
+        "lines": "outgoing.type_conclusion",
         "tasks": "",
     },
     Origin: {"place": _PLACE, "remark": "outcomes.text_remark"},

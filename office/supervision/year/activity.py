@@ -18,8 +18,8 @@ from office.kit.hooks import SupervisionWork
 from office.kit.registry import active_slices
 from office.kit.rights.tables import post, unit
 from office.kit.tables.words import normalize_text
+from office.paperwork.drafts import say
 from office.record.life.tables import drafts
-from office.supervision.dossier import say
 from office.supervision.rules import DELEGATE, STANDING_COMMITTEE, Kind
 from office.supervision.tables import members, papers, supervisions
 from office.supervision.year.dates import opening_of

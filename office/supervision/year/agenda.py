@@ -21,9 +21,9 @@ from office.kit.download import make_file
 from office.kit.files.content import save_file
 from office.kit.fingerprints import fingerprint_of
 from office.official.files import official_pdf
+from office.paperwork.drafts import say
 from office.session.access import get_session_by_number
 from office.session.agenda import agenda_items, insert_item
-from office.supervision.dossier import say
 from office.supervision.rules import COUNCIL
 from office.supervision.year import operations, store
 from office.supervision.year.papers import draft_resolution

@@ -15,10 +15,10 @@ from office.kit.notices import notify
 from office.kit.tables.words import normalize_text
 from office.kit.unit_merge import reassign_rows
 from office.outgoing.operations import active_edition
+from office.paperwork.drafts import say
 from office.record.resolutions.store import subject_of
 from office.supervision import hooks
 from office.supervision import store as supervision_store
-from office.supervision.dossier import say
 from office.supervision.forms import names_in
 from office.supervision.overseers import put_in_charge
 from office.supervision.plan_views import set_bodies
@@ -185,7 +185,8 @@ def _open(tx: Change, row: Mapping[Any, Any], owner: str) -> int:
 def correct_supervision(tx: Change, row: Mapping[Any, Any], values: Mapping[str, Any]) -> None:
     """Correct the supervision that an annulled paper opened, unless it has papers by now."""
     id = row["supervision"]
-    if id and not supervision_store.papers_of(tx.connection, id):
+    begun = (supervision_store.papers_of, supervision_store.written_kinds)
+    if id and not any(find(tx.connection, id) for find in begun):
         copied = ("title", "scope", "kind", "overseer", "unit")
         tx.update(supervisions, id, **{name: values[name] for name in copied})
         set_bodies(tx, id, names_in(values["bodies"]))

@@ -10,8 +10,8 @@ from office.official.document import Official
 from office.official.prose import CELLS, blocks_of
 from office.official.texts import place_of
 from office.outgoing.series import LETTER, OFFICE
-from office.paperwork.drafts import Draft
-from office.supervision.dossier import overseer_of, say
+from office.paperwork.drafts import Draft, say
+from office.supervision.dossier import overseer_of
 from office.supervision.rules import COUNCIL, DELEGATE, STANDING_COMMITTEE
 from office.supervision.year import store
 from office.supervision.year.dates import regular_openings
@@ -92,7 +92,7 @@ def draft_resolution(programme: Programme, council: str) -> Official:
         place=place_of(council),
         blocks=blocks_of("\n".join(words)),
         recipients=tuple(say("year.recipients").splitlines()),
-        mark=say("supervision.draft"),
+        mark=say("paperwork.draft"),
     )
 
 

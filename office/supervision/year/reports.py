@@ -13,9 +13,9 @@ from office.kit.tables.cells import format_value
 from office.outgoing.operations import State as PaperState
 from office.outgoing.operations import active_edition
 from office.outgoing.series import OFFICE
-from office.paperwork.drafts import Draft
+from office.paperwork.drafts import Draft, say
 from office.paperwork.store import last_editions
-from office.supervision.dossier import overseer_of, say
+from office.supervision.dossier import overseer_of
 from office.supervision.permissions import delegation_of
 from office.supervision.rules import COUNCIL, DELEGATE, STANDING_COMMITTEE, Kind, conclusion_subject
 from office.supervision.store import bodies_of, papers_of
@@ -111,7 +111,7 @@ class Record:
         written = papers_of(self._connection, id)
         for kind in (Kind.CONCLUSION, Kind.REPORT, Kind.NOTICE, Kind.PLAN):
             if (paper := written.get(kind)) and paper.day and paper.day <= period.last:
-                name, day = say(f"supervision.kind_{kind}"), format_value(paper.day)
+                name, day = say(f"outgoing.type_{kind}"), format_value(paper.day)
                 return say("year.paper_issued", kind=name, number=paper.notation, day=day)
         return say("year.paper_not_begun")
 

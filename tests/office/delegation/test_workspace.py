@@ -197,7 +197,7 @@ def test_a_supervision_has_the_delegations_number_and_tasks(house) -> None:
     for page, fields in (("edit", {"bodies": "Sở Xây dựng"}), ("delegation", {"head": "QH01"})):
         head.open(path := f"/office/supervision/1/{page}")
         assert head.fill_in(path, **fields).status_code == 303
-    head.open(path := "/office/supervision/1/papers/notice")
+    head.open(path := "/office/papers/supervision/1:notice")
     head.fill_in(f"{path}/submit", signer="QH01")
     issue(house, 1)
     assert house.rows(outgoing, "notation") == [("01/TB-ĐĐBQH",)]

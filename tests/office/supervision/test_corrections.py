@@ -14,8 +14,21 @@ from office.tasks import store
 from office.tasks.tables import extensions, tasks
 from tests.hub.auth.hall import SON
 from tests.office.kit.notices.test_mail import ADDRESS, MailServer
+from tests.office.paperwork.issuing import issue_paper
 from tests.office.secretariat import read_pdf
-from tests.office.supervision.test_pages import HEAD, NOTICE, ONE, form_delegation, plan, said, send
+from tests.office.supervision.test_pages import (
+    HEAD,
+    NOTICE,
+    ONE,
+    OUTLINE,
+    PAPERS,
+    PLAN,
+    form_delegation,
+    numbering,
+    plan,
+    said,
+    send,
+)
 from tests.office.supervision.visits.travelling import plan as plan_visit
 from tests.office.tasks.doing.test_links import deliver, link_in
 from tests.office.tasks.test_missed_deadlines import figures
@@ -59,7 +72,7 @@ def annul(shop):
 
 def record(shop, notation, paper=NOTICE):
     typed = {"notation": notation, "day": format_value(shop.today)}
-    return send(shop.house.clerk, f"{paper}/issued", **typed).status_code
+    return send(shop.house.clerk, numbering(paper), **typed).status_code
 
 
 @pytest.mark.parametrize("step", [close, drop, annul])
@@ -92,7 +105,7 @@ def test_a_second_notice_needs_a_new_number_and_counts_each_body_once(shop):
         assert record(shop, notation) == 400
         assert "Số 01/TB-HĐND đã hủy" in shop.house.clerk.text()
     assert record(shop, "2/TB-HDND") == 303
-    assert record(shop, "02/TB-HĐND", f"{ONE}/papers/plan") == 400
+    assert record(shop, "02/TB-HĐND", PLAN) == 400
     with shop.change() as tx:
         assert next_number(tx.connection, "notice", shop.today).number == 3
     assert shop.read(1, "status", "source_title") == ("not_done", "Thông báo giám sát 2/TB-HDND")
@@ -119,6 +132,49 @@ def test_a_body_opens_the_notice_of_its_own_task_while_it_is_issued(shop):
         assert official.open(f"/office/work/{other}/notice").status_code == 404
     annul(shop)
     assert "đã hủy số" in said(official, "/office/work/1/notice")
+
+
+def test_a_body_reads_the_correction_of_its_notice(shop):
+    issue(shop)
+    clerk = shop.house.clerk
+    clerk.open(NOTICE)
+    correction = clerk.follow(clerk.fill_in(f"{NOTICE}/correct"))
+    send(clerk, f"{correction}/text", text="Báo cáo gửi kèm bản điện tử.")
+    issue_paper(shop.house, "correction:1")
+    printed = read_pdf(shop.official().open("/office/work/1/notice").content)
+    assert all(words in printed for words in ("bản điện tử", "01/TB-HĐND", "TÌNH HÌNH CHUNG"))
+    assert len(shop.house.rows(tasks, "id")) == 3
+
+
+def test_a_typed_number_keeps_the_words_of_its_day(shop):
+    clerk = shop.house.clerk
+    clerk.open(NOTICE)
+    clerk.fill_in(f"{NOTICE}/take-back")
+    send(clerk, f"{OUTLINE}/text", text="Số thuốc còn thiếu.")
+    assert record(shop, "09/TB-ĐGS") == 303
+    send(clerk, f"{ONE}/edit", scope="Cả trạm y tế.")
+    page = said(clerk, NOTICE)
+    assert "Số 09/TB-ĐGS" in page
+    assert not any(words in page for words in ("Cả trạm y tế", "rút về", "Trình ký"))
+    assert [clerk.open(f"{paper}/text").status_code for paper in (NOTICE, OUTLINE)] == [404, 404]
+    printed = read_pdf(shop.official().open("/office/work/1/notice").content)
+    assert all(words in printed for words in ("09/TB-ĐGS", "Số thuốc còn thiếu", "không thay bản"))
+    send(clerk, numbering(NOTICE, "unrecord"))
+    assert "Cả trạm y tế" in said(clerk, NOTICE)
+
+
+def test_the_released_addresses_still_work(shop):
+    clerk, former = shop.house.clerk, f"{ONE}/papers/report"
+    assert clerk.follow(clerk.open(former)) == f"{PAPERS}:report"
+    clerk.open(f"{PAPERS}:report/text")
+    clerk.page = clerk.page.replace(f"{PAPERS}:report", former)
+    clerk.follow(clerk.fill_in(f"{former}/text", text="Còn thiếu thuốc."))
+    clerk.page = clerk.page.replace(f"{PAPERS}:report", former)
+    assert clerk.fill_in(f"{former}/submit").is_redirect
+    assert "Còn thiếu thuốc" in read_pdf(clerk.open(f"{former}/file").content)
+    assert shop.house.rows(outgoing, "subject", "series")[1] == ("supervision:1:report", "report")
+    for key in ("1:minutes", "01:report", "2:report"):
+        assert clerk.open(f"/office/papers/supervision/{key}").status_code == 404
 
 
 def test_a_body_without_an_account_opens_the_notice_on_its_link(shop):

@@ -23,7 +23,10 @@ from tests.office.tasks.workshop import DAY, Workshop
 HEAD = "ban.mai"
 PATH = "/office/supervision"
 ONE = f"{PATH}/1"
-NOTICE, CONCLUSION = f"{ONE}/papers/notice", f"{ONE}/papers/conclusion"
+PAPERS = "/office/papers/supervision/1"
+PLAN, OUTLINE, NOTICE, CONCLUSION = (
+    f"{PAPERS}:{kind}" for kind in ("plan", "outline", "notice", "conclusion")
+)
 CONCLUDED = "I. ĐÁNH GIÁ\nCòn thiếu thuốc.\nII. KIẾN NGHỊ\n1. Sở Y tế mua đủ thuốc trong 30 ngày."
 
 
@@ -59,10 +62,13 @@ def form_delegation(shop: Workshop):
     return send(shop.house.clerk, f"{ONE}/delegation", head=HEAD, guests="Lê An, bác sĩ")
 
 
+def numbering(paper: str, step: str = "issued") -> str:
+    """Return the page that takes a number which was given elsewhere, or takes it back."""
+    return f"{ONE}/papers/{paper.rpartition(':')[2]}/{step}"
+
+
 def record(shop: Workshop, paper: str):
-    return send(
-        shop.house.clerk, f"{paper}/issued", notation="07/ĐGS", day=format_value(shop.today)
-    )
+    return send(shop.house.clerk, numbering(paper), notation="07/ĐGS", day=format_value(shop.today))
 
 
 @pytest.mark.slow
@@ -75,7 +81,7 @@ def test_a_notice_goes_through_the_register_and_makes_the_bodies_report(shop):
     clerk.open(ONE)
     clerk.follow(clerk.fill_in(f"{ONE}/remind"))
     assert shop.notices(HEAD) == ["joined", "late_notice"]
-    send(clerk, f"{ONE}/papers/outline/text", text="I. SỐ THUỐC CÒN THIẾU")
+    send(clerk, f"{OUTLINE}/text", text="I. SỐ THUỐC CÒN THIẾU")
     clerk.open(NOTICE)
     assert clerk.fill_in(f"{NOTICE}/submit", seen="old").status_code == 400
     shown = clerk.page
@@ -84,7 +90,7 @@ def test_a_notice_goes_through_the_register_and_makes_the_bodies_report(shop):
         assert clerk.fill_in(f"{NOTICE}/submit").status_code == 303
     printed = read_pdf(clerk.open(f"{NOTICE}/file").content)
     assert all(it in printed for it in ("SỐ THUỐC CÒN THIẾU", "Lê An, bác sĩ", "trong 20 ngày"))
-    assert clerk.open(f"{ONE}/papers/outline/text").status_code == 400
+    assert clerk.open(f"{OUTLINE}/text").status_code == 404
     assert send(clerk, f"{ONE}/edit", bodies="Sở Xây dựng").status_code == 400
     follow_the_notice(shop)
 
@@ -96,12 +102,14 @@ def follow_the_notice(shop: Workshop) -> None:
         operations.issue_scan(tx, 1, tx.connection.scalar(select(outgoing.c.pdf)))
     owed = ("outline", "outline:1", CLERK, "I. SỐ THUỐC CÒN THIẾU")
     assert house.rows(tasks, "source", "subject", "owner", "quote") == [owed, owed]
+    assert "Hồ sơ đã thay đổi" not in said(clerk, NOTICE)  # though its days are a date now
     shop.report(1)
     assert "1 trong 2 đã nộp" in said(clerk, ONE)
     assert "Đề cương báo cáo Số 01/TB-HĐND" in clerk.text()
     assert send(clerk, f"{ONE}/edit", answers_due=format_value(shop.today)).status_code == 400
     send(clerk, f"{ONE}/edit", bodies="Sở Y tế\nSở Xây dựng")
     assert house.rows(tasks, "status") == [("not_done",), ("withdrawn",), ("not_done",)]
+    assert "Hồ sơ đã thay đổi" in said(clerk, NOTICE)
     send(clerk, f"{ONE}/close", reason="Nhầm")
     clerk.open(ONE)
     clerk.fill_in(f"{ONE}/reopen")
@@ -118,19 +126,18 @@ def test_a_conclusion_becomes_tasks_and_is_followed_until_closed(shop):
     clerk = shop.house.clerk
     plan(shop)
     form_delegation(shop)
-    assert clerk.open(f"{CONCLUSION}/issued").status_code == 400
-    clerk.open(f"{CONCLUSION}/text")
+    assert clerk.open(numbering(CONCLUSION)).status_code == 400
+    clerk.open(CONCLUSION)
     assert clerk.hand_in(f"{CONCLUSION}/word", "a.docx", b"no").status_code == 400
     word = Official(kind="KẾT LUẬN", title="Về thuốc", council="HĐND", blocks=blocks_of(CONCLUDED))
-    clerk.hand_in(f"{CONCLUSION}/word", "a.docx", official_docx(word))
-    clerk.follow(clerk.fill_in(f"{CONCLUSION}/text"))
+    clerk.follow(clerk.hand_in(f"{CONCLUSION}/word", "a.docx", official_docx(word)))
     assert clerk.open(f"{CONCLUSION}/file?as=docx").content.startswith(b"PK")
-    assert "/papers/conclusion" not in clerk.open("/office/search?q=thiếu+thuốc").text
+    assert CONCLUSION not in clerk.open("/office/search?q=thiếu+thuốc").text
     with shop.house.office.connect() as connection:
         assert passages_of(connection, "conclusion:1", None) == []
-    assert send(clerk, f"{CONCLUSION}/issued", notation="7", day="1/1/2099").status_code == 400
+    assert send(clerk, numbering(CONCLUSION), notation="7", day="1/1/2099").status_code == 400
     record(shop, CONCLUSION)
-    assert "/papers/conclusion" in clerk.open("/office/search?q=thiếu+thuốc").text
+    assert CONCLUSION in clerk.open("/office/search?q=thiếu+thuốc").text
     follow_the_conclusion(shop)
 
 
@@ -151,7 +158,7 @@ def follow_the_conclusion(shop: Workshop) -> None:
     assert clerk.open(f"{ONE}/edit").status_code == 400
     clerk.open(ONE)
     clerk.fill_in(f"{ONE}/reopen")
-    send(clerk, f"{CONCLUSION}/unrecord")
+    send(clerk, numbering(CONCLUSION, "unrecord"))
     assert "Đang soạn" in said(clerk, ONE)
 
 

@@ -91,6 +91,10 @@ def _worded(office):
         "hearing-plan": f"hearing-plan:{HEARING}",
         "survey": "survey:1",
         "periodic-report": "centre-report:1",
+        "supervision/plan": "supervision:5:plan",
+        "supervision/notice": "supervision:5:notice",
+        "supervision/report": "supervision:2:report",
+        "supervision/conclusion": "supervision:4:conclusion",
         "bill": "bill:1",
         "ratification": matter.requests[0].subject,
     }
@@ -103,8 +107,6 @@ def _submitted_by_modules(office):
     def by_form(name, page, step="/submit", **fields):
         return Kind(name, page, partial(office.send, page, page + step, **fields))
 
-    for id, kind in ((5, "plan"), (5, "notice"), (2, "report"), (4, "conclusion")):
-        yield by_form(f"supervision/{kind}", f"/office/supervision/{id}/papers/{kind}")
     for rung, task in zip(Rung, matters.LATE_TASKS, strict=True):
         page = f"/office/tasks/{task}/escalate/steps/{rung}"
         yield Kind(f"escalation/{rung}", page, partial(_escalate, office, page))

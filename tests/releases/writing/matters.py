@@ -121,9 +121,9 @@ def _add_programmes(office):
 
 
 def _add_supervisions(office):
-    for page in ("2/papers/report", "4/papers/conclusion"):
+    for subject in ("supervision:2:report", "supervision:4:conclusion"):
         words = "Việc quản lý còn chậm.\nĐề nghị Sở Tài chính rà soát và báo cáo."
-        office.send(f"/office/supervision/{page}/text", text=words)
+        office.send(f"{paper_path(subject)}/text", text=words)
 
 
 def _add_findings(office):

@@ -21,7 +21,15 @@ from tests.hub.auth.hall import CLERK, SON, THE_HUB
 from tests.office.legal_review import samples
 from tests.office.paperwork.issuing import annul_paper, issue_paper, submit_paper
 from tests.office.secretariat import read_pdf
-from tests.office.supervision.test_pages import CONCLUDED, CONCLUSION, ONE, PATH, said, send
+from tests.office.supervision.test_pages import (
+    CONCLUDED,
+    CONCLUSION,
+    ONE,
+    PATH,
+    numbering,
+    said,
+    send,
+)
 from tests.office.supervision.year.test_pages import COUNCIL, STANDING, WATER, YEAR, decide, propose
 from tests.office.tasks.workshop import Workshop
 from tests.office.written_questions.asking import Asking
@@ -135,7 +143,7 @@ def report_on_the_year(house, shop, key):
     clerk = go_to(house, 2027, 5, 20)
     send(clerk, f"{ONE}/delegation", head=CLERK)
     send(clerk, f"{CONCLUSION}/text", text=f"{CONCLUDED}\n2. Sở Xây dựng sửa trạm trong 90 ngày.")
-    send(clerk, f"{CONCLUSION}/issued", notation="07/KL", day="20/5/2027")
+    send(clerk, numbering(CONCLUSION), notation="07/KL", day="20/5/2027")
     send(clerk, "/office/tasks/new?subject=conclusion:1", act="give")
     shop.judge(shop.report(1))
 

@@ -19,8 +19,10 @@ from tests.office.paperwork.issuing import issue_paper
 from tests.office.supervision.test_pages import (
     CONCLUDED,
     CONCLUSION,
+    NOTICE,
     ONE,
     PATH,
+    numbering,
     plan,
     record,
     said,
@@ -113,7 +115,7 @@ def test_a_delegate_supervises_alone(backoffice):
         (SON, "Cao Đình Quốc Sơn", "head")
     ]
     assert "Thông báo trước 19/2/2027" in said(delegate, OWN)
-    assert "Cao Đình Quốc Sơn: Đại biểu tiến hành giám sát" in said(clerk, f"{ONE}/papers/notice")
+    assert "Cao Đình Quốc Sơn: Đại biểu tiến hành giám sát" in said(clerk, NOTICE)
     assert "Đoàn giám sát" not in clerk.page.partition("<article")[2].partition("</article>")[0]
     assert send(clerk, f"{ONE}/edit", scope="Xã Ưu Lộc").status_code == 303
     assert backoffice.rows(members, "person") == [(SON,)]
@@ -138,7 +140,7 @@ def test_bodies_answer_recommendations_in_fifteen_or_thirty_days(backoffice):
     assert "Trả lời kiến nghị tại Kết luận giám sát 07/ĐGS" in said(
         shop.official(), "/office/work/3"
     )
-    send(clerk, f"{CONCLUSION}/unrecord")
+    send(clerk, numbering(CONCLUSION, "unrecord"))
     assert backoffice.rows(tasks, "status")[2:] == [("withdrawn",), ("withdrawn",)]
 
 

@@ -21,7 +21,7 @@ from office.record.resolutions.tables import resolutions
 from office.tasks import store
 from office.tasks.giving.tables import instructions
 from tests.hub.auth.hall import CLERK
-from tests.office.supervision.test_pages import CONCLUSION, NOTICE, send
+from tests.office.supervision.test_pages import CONCLUSION, NOTICE, numbering, send
 from tests.office.tasks.review import sources
 from tests.office.tasks.workshop import DAY
 
@@ -187,7 +187,7 @@ class Outline(Source):
     def reissue(self):
         self.facts = {"number": f"{next(self.numbers)}/ĐGS"}
         day = format_value(self.shop.today)
-        self.send(f"{NOTICE}/issued", notation=self.facts["number"], day=day)
+        self.send(numbering(NOTICE), notation=self.facts["number"], day=day)
         self.exists = True
 
     def annul(self):

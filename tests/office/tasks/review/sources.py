@@ -37,7 +37,7 @@ from tests.hub.meeting.sentences import ADMIN, CHAIR, SECRETARY
 from tests.office.ledger import hall
 from tests.office.meetings.council import opening
 from tests.office.petitions.likeness.said import raised
-from tests.office.supervision.test_pages import CONCLUSION, form_delegation, plan, send
+from tests.office.supervision.test_pages import CONCLUSION, form_delegation, numbering, plan, send
 
 ARTICLES = ("Điều 1. Tán thành báo cáo.", "Điều 2. Giao Sở Y tế sửa 19 trạm trong quý II năm 2098.")
 ISSUED_ON = date(2025, 7, 10)
@@ -133,7 +133,7 @@ def conclusion(shop, notation, *demands):
     lines = (f"{number}. {words}" for number, words in enumerate(demands, 1))
     clerk = shop.house.clerk
     send(clerk, f"{CONCLUSION}/text", text="\n".join(("II. KIẾN NGHỊ", *lines)))
-    send(clerk, f"{CONCLUSION}/issued", notation=notation, day=format_value(shop.today))
+    send(clerk, numbering(CONCLUSION), notation=notation, day=format_value(shop.today))
     return "conclusion:1"
 
 

@@ -18,7 +18,7 @@ from office.tasks.reminders.reminders import REMINDERS
 from office.tasks.review.rules import closest
 from office.tasks.tables import tasks
 from tests.hub.auth.hall import SON
-from tests.office.supervision.test_pages import CONCLUSION, NOTICE, record, said, send
+from tests.office.supervision.test_pages import CONCLUSION, NOTICE, numbering, record, said, send
 from tests.office.tasks.review import sources
 from tests.office.tasks.review.sources import decide, give_all, marks, sweep
 from tests.office.tasks.workshop import DAY
@@ -88,8 +88,8 @@ def test_a_reissued_conclusion_proposes_its_new_figures(shop):
     houses = "Sở Xây dựng sửa {} căn nhà trong quý {} năm 2098."
     dropped = "Sở Y tế mua đủ thuốc trong 30 ngày."
     give_all(shop, sources.conclusion(shop, "01/KL-HĐND", houses.format(45, "II"), dropped))
-    assert "NV-0002" in said(clerk, f"{CONCLUSION}/unrecord")
-    clerk.fill_in(f"{CONCLUSION}/unrecord")
+    assert "NV-0002" in said(clerk, numbering(CONCLUSION, "unrecord"))
+    clerk.fill_in(numbering(CONCLUSION, "unrecord"))
     assert marks(shop) == ["gone", "gone"]
     sources.conclusion(shop, "02/KL-HĐND", houses.format(54, "III"))
     assert (marks(shop), chased(shop)) == (["words", "dropped"], [1])
@@ -215,7 +215,9 @@ def test_annulling_a_notice_warns_of_the_reports_that_end(shop):
     sources.supervision(shop)
     record(shop, NOTICE)
     shop.report(1)
-    assert said(shop.house.clerk, f"{NOTICE}/unrecord").count("nhiệm vụ này bị thu hồi") == 1
+    assert (
+        said(shop.house.clerk, numbering(NOTICE, "unrecord")).count("nhiệm vụ này bị thu hồi") == 1
+    )
 
 
 @pytest.mark.slow
@@ -254,8 +256,8 @@ def test_a_reissued_conclusion_is_to_be_published_again(shop):
     sources.supervision(shop)
     sources.conclusion(shop, "01/KL-HĐND", "Sở Y tế mua thuốc.")
     publish(clerk, page)
-    assert "Đang công khai" in said(clerk, f"{CONCLUSION}/unrecord")
-    clerk.fill_in(f"{CONCLUSION}/unrecord")
+    assert "Đang công khai" in said(clerk, numbering(CONCLUSION, "unrecord"))
+    clerk.fill_in(numbering(CONCLUSION, "unrecord"))
     sources.conclusion(shop, "02/KL-HĐND", "Sở Y tế mua thuốc.")
     assert "Công khai lại kết luận giám sát 02/KL-HĐND" in said(clerk, "/office")
     publish(clerk, page)

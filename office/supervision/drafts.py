@@ -1,0 +1,109 @@
+"""A supervision's papers as one user gets them from `office.paperwork`."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from hub.catalogue import text
+from office.kit.formats import parse_id
+from office.kit.rights import actor_of, permitted
+from office.official.document import Signer
+from office.paperwork.drafts import own_leaders, paper_path
+from office.paperwork.leaders import leader_names
+from office.supervision import hooks, store
+from office.supervision.dossier import dossier_of
+from office.supervision.permissions import READ, holds, managed_by, worked_on_by
+from office.supervision.rules import Kind, conclusion_subject
+from office.supervision.tables import supervisions
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from sqlalchemy import Connection
+
+    from hub.meeting.base import UserError
+    from hub.web.requests import PageRequest
+    from office.kit.changes import Change
+    from office.paperwork.drafts import Draft
+    from office.supervision.dossier import Dossier
+
+HINTS = {Kind.NOTICE: "supervision.then_notice", Kind.CONCLUSION: "supervision.how_to_conclude"}
+
+
+def load_draft(request: PageRequest, key: str) -> Draft | None:
+    """Return the paper `12:plan`. Its delegation reads a draft, and everybody inside the issued."""
+    number, _, name = key.partition(":")
+    id, actor = parse_id(number), actor_of(request)
+    with request.site.office.connect() as connection:
+        is_readable = holds(connection, id, permitted(actor, READ, supervisions))
+        if not is_readable or number != str(id) or name not in tuple(Kind):
+            return None
+        row, kind = store.read(connection, id), Kind(name)
+        dossier = dossier_of(connection, row, request.today)
+        if not (dossier.is_issued(kind) or holds(connection, id, worked_on_by(actor))):
+            return None
+        signers, signed_for = tuple(_heads(request, dossier)), (own_leaders(),)
+        draft = replace(dossier.draft(connection, kind), signers=signers, signed_for=signed_for)
+        if row["closed_on"] or not holds(connection, id, managed_by(actor)):
+            return draft
+        notes = () if dossier.is_locked(kind) else tuple(_notes(connection, request, id, kind))
+    return replace(
+        draft,
+        may_edit=not draft.settled,
+        notes=notes,
+        links=tuple(_links(dossier, kind)),
+        on_submit=partial(_submitted, request, dossier, kind),
+    )
+
+
+def _heads(request: PageRequest, dossier: Dossier) -> Iterator[Signer]:
+    """Yield the delegation's head and deputies. Those who cannot open signing sign in ink."""
+    leaders = leader_names(request)
+    for member in dossier.people:
+        if member["rank"] != "member":
+            person = member["person"] if member["person"] in leaders else ""
+            yield Signer("chair", dossier.say(f"as_{member['rank']}"), member["name"], person)
+
+
+def _short_notice(connection: Connection, request: PageRequest, id: int) -> UserError | None:
+    status = store.load_status(connection, request.today, id)
+    return store.short_notice(connection, status, request.user.language)
+
+
+def _notes(connection: Connection, request: PageRequest, id: int, kind: Kind) -> Iterator[str]:
+    if kind in HINTS:
+        yield text(request.user.language, HINTS[kind])
+    if kind is Kind.NOTICE and (error := _short_notice(connection, request, id)):
+        yield text(request.user.language, error.reason, **error.values)
+
+
+def _links(dossier: Dossier, kind: Kind) -> Iterator[tuple[str, str]]:
+    if dossier.is_issued(kind):
+        if kind is Kind.CONCLUSION:
+            subject = conclusion_subject(dossier.row["id"])
+            yield "supervision.do_split", f"/office/tasks/new?subject={subject}"
+        if kind in dossier.papers and dossier.papers[kind].is_typed:
+            yield "supervision.unrecord", f"{dossier.path}/papers/{kind}/unrecord"
+    if dossier.is_locked(kind):
+        return
+    if kind is Kind.OUTLINE:
+        yield "supervision.do_notice", paper_path(dossier.subject(Kind.NOTICE))
+    elif kind is Kind.NOTICE:
+        yield "supervision.write_outline", f"{paper_path(dossier.subject(Kind.OUTLINE))}/text"
+    if not dossier.lacks(kind):
+        yield "supervision.record", f"{dossier.path}/papers/{kind}/issued"
+    elif not dossier.people:
+        yield "supervision.do_delegation", f"{dossier.path}/delegation"
+    elif not dossier.bodies:
+        yield "supervision.changing", f"{dossier.path}/edit"
+
+
+def _submitted(
+    request: PageRequest, dossier: Dossier, kind: Kind, tx: Change, edition: int
+) -> None:
+    if kind is Kind.NOTICE and (error := _short_notice(tx.connection, request, dossier.row["id"])):
+        raise error
+    hooks.fix(tx, dossier, kind, edition)
