@@ -161,6 +161,7 @@ SECRECY_SLICES = (
     "office.library",
     "office.paperwork",
     "office.personnel",
+    "office.petitions",
     "office.record.annexes",
     "office.record.group_minutes",
     "office.record.transcripts",

@@ -28,6 +28,7 @@ from office.petitions.answering.evidence import evidence_of
 from office.petitions.answering.tables import declined
 from office.petitions.evaluation.tables import voices
 from office.petitions.likeness.tables import compared, vectors
+from office.petitions.quotes import rewrite_quotes
 from office.petitions.tables import answers, petitions
 from office.petitions.triage.tables import questions
 from office.privacy.detection import flagged_kinds
@@ -132,6 +133,7 @@ def mask_matter(tx: Change, settings: Settings, matter: Matter, mask: Mask) -> N
     given = set(connection.scalars(select(tasks.c.id).where(tasks.c.subject.in_(subjects))))
     ids: dict[str, Collection[object]] = {"subject": subjects, "task": given}
     ids |= {"petition": matter.petitions, "case": matter.cases}
+    rewrite_quotes(connection, matter.petitions, mask)  # while their old wording is still known
     for owner, columns in _LOGGED.items():
         for column, names in columns.items():
             for id in _rows_ever(connection, column, ids[owner]):

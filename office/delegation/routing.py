@@ -31,6 +31,8 @@ from office.outgoing.issuers import Issuer
 from office.outgoing.series import DELEGATION
 from office.outgoing.tables import outgoing
 from office.paperwork.drafts import PATH as PAPERS_PATH
+from office.petitions.report.editions import rounds_by_fingerprint
+from office.petitions.rules import REPORT_PAPER
 from office.petitions.tables import meetings, petitions
 from office.supervision.tables import supervisions
 from office.supervision.visits.tables import visits
@@ -188,6 +190,12 @@ def _workspace_of_rows(page: Page, request: PageRequest) -> str | None:
 def _workspace_of_paper(request: PageRequest) -> str:
     """Return the workspace of a paper's matter, or else of its editions, or else the council's."""
     kind, key = request.path["kind"], request.path["key"]
-    query = PAPERS.get(kind, select(_ISSUER).where(outgoing.c.subject == f"{kind}:{key}"))
+    matter, found = key.partition(":")[0], None
     with request.site.office.connect() as connection:
-        return connection.scalar(query, {"id": parse_id(key.partition(":")[0])}) or COUNCIL_WORK
+        if kind in PAPERS:
+            found = connection.scalar(PAPERS[kind], {"id": parse_id(matter)})
+        elif kind == REPORT_PAPER:
+            rounds = call_in_workspace(DELEGATION_WORK, rounds_by_fingerprint, connection)
+            found = DELEGATION_WORK if matter in rounds else None
+        editions = select(_ISSUER).where(outgoing.c.subject == f"{kind}:{key}")
+        return found or connection.scalar(editions) or COUNCIL_WORK

@@ -38,6 +38,7 @@ class Draft(Struct, frozen=True, kw_only=True):
     issuer: str = "standing"  # a key of `issuing_units`, or "council"
     facts: str | tuple[Block, ...] = ""  # what the record says; the editor does not offer it
     same_facts: str = ""  # another wording of them, which does not outdate a submitted paper
+    snapshot: bool = False  # facts and annexes are those of a day; later ones do not outdate it
     text: str = ""  # proposed, and open to editing; it follows the facts, or holds `FACTS_HERE`
     annexes: tuple[Annex, ...] = ()
     recipients: tuple[str, ...] = ()

@@ -104,7 +104,7 @@ class Paper:
             unchanged = ("", fingerprint_of(self.draft.text))  # a migrated text has no fingerprint
             return bool(edited) and self.stored.proposed not in unchanged
         replaced = self.correction is not None and self.correction.state == State.ISSUED
-        comparable = self.words_kept and not self.stored.old_wording
+        comparable = self.words_kept and not (self.stored.old_wording or self.draft.snapshot)
         same = {self.facts, self.draft.same_facts or self.facts}
         return comparable and not replaced and self.stored.submitted_facts not in same
 
@@ -128,7 +128,7 @@ class Paper:
             place=self.issuer.place,
             blocks=(*blocks, *corrections.replacement_note(self.replaces, blocks)),
             recipients=self.recipients,
-            annexes=self.draft.annexes,
+            annexes=() if self.locked and self.draft.snapshot else self.draft.annexes,
             number=settled.notation if settled else "",
             day=settled.day.isoformat() if settled and settled.day else "",
             numbered=type in TYPE_CODES,

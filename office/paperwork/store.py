@@ -7,20 +7,23 @@ from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import or_, select
 
 from db.engine import chunked
+from office.official.document import ReturnedBody
+from office.official.prose import blocks_of, words_of
 from office.outgoing.operations import STANDING, State, give_back
 from office.outgoing.tables import outgoing
 from office.paperwork.drafts import PATH, say
 from office.paperwork.tables import texts
 
 if TYPE_CHECKING:
-    from collections.abc import Collection
+    from collections.abc import Callable, Collection
 
     from sqlalchemy import ColumnElement, Connection
 
     from office.kit.changes import Change
+    from office.official.document import Block
 
 UNNUMBERED = (State.SIGNING, State.SIGNED)
 CORRECTION = "correction"  # `correction:12` is the subject of the paper that replaces edition 12
@@ -131,3 +134,34 @@ def erase_texts(tx: Change, subjects: Collection[str]) -> None:
     """Delete what was written of these papers and of their corrections."""
     for some in chunked(with_corrections(tx.connection, subjects)):
         tx.connection.execute(texts.delete().where(texts.c.subject.in_(some)))
+
+
+def rewrite_lines(
+    connection: Connection, kinds: Collection[str], rewrite: Callable[[str], str]
+) -> None:
+    """Rewrite each stored line of these kinds of paper, and of their corrections."""
+
+    def rewritten(words: str) -> str:
+        return "\n".join(map(rewrite, words.split("\n")))
+
+    own = or_(*(texts.c.subject.startswith(f"{kind}:") for kind in kinds))
+    submitted = or_(*(outgoing.c.subject.startswith(f"{kind}:") for kind in kinds))
+    corrected = connection.scalars(select(outgoing.c.subject).where(submitted)).all()
+    subjects = set(connection.scalars(select(texts.c.subject).where(own)))
+    for some in chunked(list(subjects.union(with_corrections(connection, corrected)))):
+        for row in connection.execute(select(texts).where(texts.c.subject.in_(some))).all():
+            names = ("title", "text", "submitted_facts", "submitted_text")
+            values = {name: rewritten(getattr(row, name)) for name in names}
+            values["upload"] = row.upload and _rewritten_upload(row.upload, rewritten)
+            if any(value != getattr(row, name) for name, value in values.items()):
+                store_text(connection, row.subject, **values)
+
+
+def _rewritten_upload(upload: str, rewrite: Callable[[str], str]) -> str:
+    """Rewrite the blocks of a Word file. One that changes loses its formatting."""
+    body = msgspec.json.decode(upload, type=ReturnedBody)
+    blocks: list[Block] = []
+    for block in body.blocks:
+        words = words_of([block])
+        blocks += [block] if (new := rewrite(words)) == words else blocks_of(new)
+    return msgspec.json.encode(msgspec.structs.replace(body, blocks=blocks)).decode()

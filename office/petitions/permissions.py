@@ -1,10 +1,12 @@
 """Who may do what to a petition."""
 
+from hub.auth.posts import PostRole
 from office.kit.rights import OUTSIDE, Policy
 from office.kit.rights.groups import COMMITTEES, DELEGATION_STAFF, GROUPS, LEADERS, OFFICE
 
 READ = Policy(all=OFFICE | LEADERS | COMMITTEES | GROUPS, delegation=DELEGATION_STAFF)
 KEEP = Policy(all=OFFICE, delegation=OFFICE)
+READ_PAPERS = Policy(all=OFFICE | LEADERS, delegation=OFFICE | {PostRole.DELEGATION_HEAD})
 EVALUATE = Policy(
     all=OFFICE, unit=COMMITTEES, unit_column="committee_unit", delegation=DELEGATION_STAFF
 )

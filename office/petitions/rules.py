@@ -6,6 +6,8 @@ from enum import StrEnum, auto
 
 from hub.meeting.base import UserError
 
+REPORT_PAPER, LETTER_PAPER = "petition-report", "petitions"  # what their subjects begin with
+
 
 class State(StrEnum):
     RECEIVED = auto()

@@ -11,6 +11,7 @@ from office.petitions import detail_views, edit_views, list_views
 from office.petitions.importing.importer import IMPORTER
 from office.petitions.lists import EXPORTER
 from office.petitions.permissions import KEEP, READ
+from office.petitions.quotes import erase_quotes
 from office.petitions.store import PATH
 from office.petitions.tables import petitions
 from office.petitions.today import today
@@ -46,4 +47,5 @@ SLICE = Slice(
     search=[TableSearch("petitions.title", petitions, _hit, list_views.visible)],
     today=today,
     manual="petitions",
+    subjects_erased=erase_quotes,
 )

@@ -22,7 +22,7 @@ from office.kit.jobs import JobKind, enqueue
 from office.kit.notices.mail import is_closed_address
 from office.kit.notices.rules import DIGEST_HOUR
 from office.kit.notices.sender import Enclosure, deliver_mail, mail_job, send_all
-from office.petitions.report.texts import OFFICIAL
+from office.petitions.report.paper import OFFICIAL
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

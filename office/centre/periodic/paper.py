@@ -13,7 +13,7 @@ from office.kit.formats import format_number
 from office.kit.tables.cells import format_value
 from office.official.document import Annex, Cell, Official, Paragraph, Picture, Signer, Style, Table
 from office.official.files import MAKERS, place_of
-from office.petitions.report.texts import OFFICIAL
+from office.petitions.report.paper import OFFICIAL
 from office.petitions.report.workbook import Sheets, as_workbook
 
 if TYPE_CHECKING:

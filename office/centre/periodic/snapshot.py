@@ -17,7 +17,7 @@ from office.centre.periodic.tables import reports
 from office.centre.rows import oldest
 from office.centre.rules import Count, Klass, Work
 from office.kit.text import gist
-from office.petitions.report.texts import OFFICIAL
+from office.petitions.report.paper import OFFICIAL
 from office.places.tables import KINDS, communes
 
 if TYPE_CHECKING:

@@ -25,7 +25,7 @@ from office.kit.rendering import paper_mark, render
 from office.kit.shortcuts import get_row_or_404
 from office.kit.tables.cells import tidy
 from office.paperwork.store import last_editions
-from office.petitions.report.texts import OFFICIAL
+from office.petitions.report.paper import OFFICIAL
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection

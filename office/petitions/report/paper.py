@@ -1,4 +1,4 @@
-"""The report to the session in the official form: people's passages around counted sentences."""
+"""Words the report to the session: people's passages around counted sentences."""
 
 from __future__ import annotations
 
@@ -8,17 +8,22 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 from sqlalchemy import select
 
-from hub.catalogue import text
-from hub.clock import localtime
+from hub.catalogue import LANGUAGES, text
 from hub.meeting.rules.thresholds import percent as hundredths
+from office.kit.council.workspace import workspace_key
 from office.kit.formats import format_number
 from office.kit.rendering import format_percent
+from office.kit.rights import actor_of, may
 from office.kit.tables.cells import format_value
-from office.official.document import Annex, Block, Official, Paragraph, Style, Table
-from office.official.texts import place_of
+from office.official.document import Annex, Block, Paragraph, Style, Table
+from office.paperwork.drafts import FACTS_HERE, Draft, own_issuer, own_leaders, say
+from office.paperwork.store import stored_text
 from office.petitions.evaluation.queue import DENIED
+from office.petitions.permissions import KEEP, READ_PAPERS
+from office.petitions.report.editions import Reports, figures_path, name_of, rounds_by_fingerprint
 from office.petitions.report.figures import RESULTS, Figures, result_label, sum_of
-from office.petitions.report.texts import OFFICIAL, wording_of
+from office.petitions.report.tables import PASSAGES, wordings
+from office.petitions.rules import REPORT_PAPER
 from office.petitions.tables import petitions
 
 if TYPE_CHECKING:
@@ -26,12 +31,14 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection
 
+    from hub.web.requests import PageRequest
+    from office.paperwork.store import Edition
     from office.petitions.report.figures import ReportRow
 
 ANNEXED = ("level", "body", "place", "committee")
 WIDTHS = (4, 20, 6, *(7,) * len(RESULTS))
 MOST_QUOTED = 50
-_say = partial(text, OFFICIAL)
+OFFICIAL = LANGUAGES[0]  # the paper's language, whichever its reader has chosen
 _figure = partial(format_number, OFFICIAL)
 
 
@@ -39,66 +46,85 @@ def share(part: int, whole: int) -> str:
     return format_percent(hundredths(part, whole))
 
 
-def official_of(connection: Connection, round: str | None, council: str, now: int) -> Official:
-    """Return the paper without annexes, signer and mark."""
-    figures = Figures(connection, round, localtime(now).date(), OFFICIAL)
-    own = wording_of(connection, round)
-    return Official(
-        kind=_say("report.kind"),
-        title=title_of(round),
-        council=council,
-        place=place_of(council),
-        blocks=tuple(_body(figures, own)),
-        recipients=tuple(filter(None, own["recipients"].splitlines())),
-        made_at=now,
+def load_draft(request: PageRequest, key: str) -> Draft | None:
+    if not may(actor_of(request), READ_PAPERS, {}):
+        return None
+    subject, fingerprint = f"{REPORT_PAPER}:{key}", key.partition(":")[0]
+    with request.site.office.connect() as connection:
+        reports, rounds = Reports(connection, fingerprint), rounds_by_fingerprint(connection)
+        was_submitted = any(edition.subject == subject for edition in reports.editions)
+        if not (was_submitted or (fingerprint in rounds and subject == reports.next_subject)):
+            return None
+        draft = word_report(connection, request, rounds.get(fingerprint), reports.before(subject))
+    if fingerprint not in rounds:  # its petitions have all gone to other rounds
+        return replace(draft, facts=(), annexes=(), lacks="report.no_such_round")
+    return replace(draft, lacks="report.under_way") if reports.under_way else draft
+
+
+def word_report(
+    connection: Connection, request: PageRequest, round: str | None, previous: Edition | None
+) -> Draft:
+    """Return a report with today's figures, and what people wrote of the `previous` one."""
+    figures = Figures(connection, round, request.today, OFFICIAL)
+    words, recipients = _proposed(connection, round, previous)
+    return Draft(
+        type="report",
+        title=say("report.paper_title") + (f" ({round})" if round else ""),
+        issuer=own_issuer(),
+        facts=tuple(_facts(figures)),
+        text=words,
+        annexes=tuple(
+            Annex(say(f"report.annex_{name}"), (_table(name, figures.by(name)),))
+            for name in (("round", *ANNEXED) if round is None else ANNEXED)
+        ),
+        recipients=recipients,
+        signed_for=(own_leaders(),),
+        parent=(text(request.user.language, "report.entry"), figures_path(round)),
+        may_edit=may(actor_of(request), KEEP, {}),
+        snapshot=True,
     )
 
 
-def annex_titles(round: str | None) -> dict[str, str]:
-    annexed = ("round", *ANNEXED) if round is None else ANNEXED
-    return {value: _say(f"report.annex_{value}") for value in annexed}
+def _proposed(
+    connection: Connection, round: str | None, previous: Edition | None
+) -> tuple[str, tuple[str, ...]]:
+    """Return a report's text and recipients before anybody has edited them."""
+    if previous and (words := stored_text(connection, previous.subject).submitted_text):
+        return words, previous.recipients
+    query = select(*wordings.c[PASSAGES]).filter_by(round=workspace_key(name_of(round)))
+    row = connection.execute(query).first()
+    passages = row._asdict() if row else {name: say(f"report.usual_{name}") for name in PASSAGES}
+    return text_of(passages), tuple(filter(None, passages["recipients"].splitlines()))
 
 
-def with_annexes(connection: Connection, round: str | None, official: Official) -> Official:
-    figures = Figures(connection, round, localtime(official.made_at).date(), OFFICIAL)
-    titles = annex_titles(round).items()
-    annexes = (Annex(title, (_table(value, figures.by(value)),)) for value, title in titles)
-    return replace(official, annexes=tuple(annexes))
+def text_of(passages: Mapping[str, str]) -> str:
+    """Join an opening, an assessment and proposals into the text around the facts."""
+    lines = [passages.get("opening", ""), FACTS_HERE]
+    filled = (name for name in ("assessment", "proposals") if passages.get(name))
+    for numeral, name in zip(("IV", "V"), filled, strict=False):
+        lines += [_heading(numeral, name).text, passages[name]]
+    return "\n".join((*lines, say("report.paper_end")))
 
 
-def _body(figures: Figures, own: Mapping[str, str]) -> Iterator[Block]:
+def _heading(numeral: str, part: str) -> Paragraph:
+    return Paragraph(f"{numeral}. {say(f'report.part_{part}')}", Style.PART)
+
+
+def _facts(figures: Figures) -> Iterator[Block]:
     summary, fields = figures.summary(), figures.by("field")
-    results = [*_results(summary, fields), _table("field", fields), *_voters(summary, figures)]
-    parts = {
-        "intake": [*_intake(summary, figures.by("level"))],
-        "answers": [*_answers(summary, figures)],
-        "results": results,
-        "assessment": _passage(own["assessment"]),
-        "proposals": _passage(own["proposals"]),
-    }
-    yield from _passage(own["opening"])
-    yield Paragraph(_say("report.paper_as_of", day=format_value(figures.today)))
-    yield from _numbered(parts)
-    yield Paragraph(_say("report.paper_end"))
-
-
-def title_of(round: str | None) -> str:
-    return _say("report.paper_title") + (f" ({round})" if round else "")
-
-
-def _numbered(parts: Mapping[str, Sequence[Block]]) -> Iterator[Block]:
-    filled = (name for name, blocks in parts.items() if blocks)
-    for numeral, name in zip(("I", "II", "III", "IV", "V"), filled, strict=False):
-        yield Paragraph(f"{numeral}. {_say(f'report.part_{name}')}", Style.PART)
-        yield from parts[name]
-
-
-def _passage(raw_value: str) -> list[Block]:
-    return [Paragraph(line) for line in raw_value.splitlines() if line]
+    yield Paragraph(say("report.paper_as_of", day=format_value(figures.today)))
+    yield _heading("I", "intake")
+    yield from _intake(summary, figures.by("level"))
+    yield _heading("II", "answers")
+    yield from _answers(summary, figures)
+    yield _heading("III", "results")
+    yield from _results(summary, fields)
+    yield _table("field", fields)
+    yield from _voters(summary, figures)
 
 
 def _format_summary(key: str, summary: Mapping[str, int], **more: str) -> str:
-    return _say(key, **{name: _figure(count) for name, count in summary.items()}, **more)
+    return say(key, **{name: _figure(count) for name, count in summary.items()}, **more)
 
 
 def _either(sentence: str, summary: Mapping[str, int], *two: str) -> list[str]:
@@ -126,7 +152,7 @@ def _intake(summary: Mapping[str, int], levels: Sequence[ReportRow]) -> Iterator
             f"{level.label}: {_figure(level.total)} ({share(level.total, summary['total'])})"
             for level in levels
         )
-        yield Paragraph(_say("report.paper_levels", levels="; ".join(each)))
+        yield Paragraph(say("report.paper_levels", levels="; ".join(each)))
 
 
 def _answers(summary: Mapping[str, int], figures: Figures) -> Iterator[Block]:
@@ -137,14 +163,14 @@ def _answers(summary: Mapping[str, int], figures: Figures) -> Iterator[Block]:
         )
     ]
     said += _either("timely", summary, "on_time", "late")
-    said += [_say("report.paper_undated", count=_figure(undated))] if undated else []
+    said += [say("report.paper_undated", count=_figure(undated))] if undated else []
     said += [_format_summary("report.paper_unsent", summary)] if summary["unsent"] else []
     yield Paragraph(" ".join(said))
     if summary["owed"]:
         yield Paragraph(_format_summary("report.paper_owed", summary))
     for body, count, overdue in figures.owing():
         key = "report.paper_owes_late" if overdue else "report.paper_owes"
-        yield Paragraph(_say(key, body=body, count=_figure(count), overdue=_figure(overdue)))
+        yield Paragraph(say(key, body=body, count=_figure(count), overdue=_figure(overdue)))
 
 
 def _results(summary: Mapping[str, int], fields: Sequence[ReportRow]) -> Iterator[Block]:
@@ -160,10 +186,11 @@ def _results(summary: Mapping[str, int], fields: Sequence[ReportRow]) -> Iterato
 def _voters(summary: Mapping[str, int], figures: Figures) -> Iterator[Block]:
     yield from map(Paragraph, _either("voters", summary, "confirmed", "denied"))
     denied = select(petitions).where(figures.scope, DENIED).order_by(petitions.c.id)
-    for row in figures.connection.execute(denied.limit(MOST_QUOTED)).mappings():
-        yield Paragraph(_say("report.paper_denied", body=row["body"], text=row["text"]))
+    for row in figures.connection.execute(denied.limit(MOST_QUOTED)):
+        words = " ".join(row.text.split())  # on one line, where an erasure finds it again
+        yield Paragraph(say("report.paper_denied", body=row.body, text=words))
     if (rest := summary["denied"] - MOST_QUOTED) > 0:
-        yield Paragraph(_say("report.paper_more", count=_figure(rest)))
+        yield Paragraph(say("report.paper_more", count=_figure(rest)))
 
 
 def _table(dimension: str, lines: Sequence[ReportRow]) -> Table:
@@ -171,6 +198,6 @@ def _table(dimension: str, lines: Sequence[ReportRow]) -> Table:
         counts = (line.total, *(line.counts[result] for result in RESULTS))
         return (str(place), line.label, *map(_figure, counts))
 
-    heads = (_say("report.ordinal"), _say(f"report.head_{dimension}"), _say("report.total"))
+    heads = (say("report.ordinal"), say(f"report.head_{dimension}"), say("report.total"))
     rows = (*(cells(*line) for line in enumerate(lines, 1)), cells("", sum_of(lines, OFFICIAL)))
     return Table((*heads, *(result_label(OFFICIAL, result) for result in RESULTS)), rows, WIDTHS)

@@ -2,20 +2,27 @@
 
 from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
+from office.paperwork.moved import moved
 from office.petitions.permissions import KEEP, READ
-from office.petitions.report import submission, views
-from office.petitions.report.views import PATH
+from office.petitions.report import paper, released, views
+from office.petitions.report.editions import PATH
+from office.petitions.report.released import current_subject, save_passages
+from office.petitions.rules import REPORT_PAPER
+
+OFFICE = KEEP.allowed
 
 SLICE = Slice(
     pages=[
         Page(f"{PATH}s", READ.allowed, get=redirect_to(PATH)),
         Page(PATH, READ.allowed, get=views.page),
         Page(f"{PATH}/file", READ.allowed, get=views.as_file),
-        Page(f"{PATH}/wording", KEEP.allowed, get=submission.reword, post=submission.reword),
-        Page(f"{PATH}/submit", KEEP.allowed, get=submission.index, post=submission.approve),
+        Page(f"{PATH}/wording", OFFICE, moved("text", current_subject), save_passages),
+        Page(
+            f"{PATH}/submit", OFFICE, moved("", current_subject), moved("submit", current_subject)
+        ),
     ],
     entries=[Entry(Area.REPORTS, "report.entry", PATH, order=3, keywords="report.title")],
-    jobs=[submission.SUBMIT],
+    jobs=[released.SUBMIT],
     manual="petition-report",
-    paper_page=submission.paper_page,
+    papers={REPORT_PAPER: paper.load_draft},
 )

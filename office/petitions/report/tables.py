@@ -1,4 +1,4 @@
-"""The wording of each round's report, where the office has changed it. No figure is stored."""
+"""The passages that release 0.3 kept for a round's report. They are its proposed text."""
 
 from sqlalchemy import Column, Integer, Table, Text
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from functools import partial
 from typing import TYPE_CHECKING
-from urllib.parse import urlencode
 
 from msgspec.structs import replace
 
@@ -16,20 +15,26 @@ from office.kit.rendering import paper_mark, render
 from office.kit.rights import actor_of, may
 from office.official.document import Official, Signer
 from office.official.files import MAKERS
-from office.petitions import store
+from office.official.finishing import finish
+from office.paperwork.drafts import paper_path, say
+from office.paperwork.paper import build_paper
 from office.petitions.links import NONE, list_link, whole_link
-from office.petitions.permissions import KEEP
-from office.petitions.report import figures, paper, texts, workbook
+from office.petitions.permissions import KEEP, READ_PAPERS
+from office.petitions.report import figures, paper, workbook
+from office.petitions.report.editions import (
+    EVERY_ROUND,
+    Reports,
+    fingerprint_of_round,
+    name_of,
+    query_of,
+)
 from office.petitions.report.figures import DIMENSIONS, Figures
-from office.petitions.report.texts import EVERY_ROUND, OFFICIAL
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
-
-PATH = f"{store.PATH}/report"
 
 
 def get_round(connection: Connection, request: PageRequest) -> str | None:
@@ -43,10 +48,6 @@ def get_round(connection: Connection, request: PageRequest) -> str | None:
     return round
 
 
-def query_of(round: str | None) -> str:
-    return urlencode({"round": texts.name_of(round) or NONE})
-
-
 def round_told(language: str, round: str | None) -> str:
     return round or text(language, "report.every_round" if round is None else "report.no_round")
 
@@ -57,14 +58,14 @@ def page(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         round = get_round(connection, request)
         counted = Figures(connection, round, localtime(request.now).date(), language)
-        lines, last = counted.by(by), texts.last_paper(connection, round)
+        lines, reports = counted.by(by), Reports(connection, fingerprint_of_round(round))
         values: dict[str, object] = {"summary": counted.summary()}
         values["rounds"] = [*figures.rounds(connection), None]
     values |= {"by": by, "lines": lines, "whole": figures.sum_of(lines, language), "round": round}
+    values |= {"reports": reports, "draft_path": paper_path(reports.current_subject)}
     values |= {
-        "paper": last,
-        "under_way": texts.is_under_way(last),
         "note": _note(request, round),
+        "reads_papers": may(actor_of(request), READ_PAPERS, {}),
     }
     values |= {"keeps": may(actor_of(request), KEEP, {}), **_drawing(language, round)}
     return render(request, "report/figures.html", 200, **values)
@@ -81,7 +82,7 @@ def _drawing(language: str, round: str | None) -> dict[str, object]:
         "results": {result: figures.result_label(language, result) for result in figures.RESULTS},
         "dimensions": DIMENSIONS,
         "query": query_of(round),
-        "address_of": lambda entry: texts.name_of(entry) or NONE,
+        "address_of": lambda entry: name_of(entry) or NONE,
         "round_told": partial(round_told, language),
         "share": paper.share,
     }
@@ -107,13 +108,16 @@ def _workbook(request: PageRequest) -> bytes:
 
 
 def _draft(request: PageRequest) -> Official:
+    """Return the report with today's figures, also for those who may not open its page."""
     with request.site.office.connect() as connection:
         round = get_round(connection, request)
-        official = paper.official_of(connection, round, request.site.council(), request.now)
-        official = paper.with_annexes(connection, round, official)
-    mark = paper_mark(request.site.at_hand(), OFFICIAL) or text(OFFICIAL, "report.draft")
-    unsigned = Signer("chair", text(OFFICIAL, "report.on_behalf"), "")
-    return replace(official, mark=mark, signers=(unsigned,))
+        reports = Reports(connection, fingerprint_of_round(round))
+        subject = reports.open_subject
+        draft = paper.word_report(connection, request, round, reports.before(subject))
+        official = finish(build_paper(connection, subject, draft, request.site.council()).official)
+    mark = paper_mark(request.site.at_hand(), paper.OFFICIAL) or say("paperwork.draft")
+    unsigned = Signer("chair", say("report.on_behalf"), "")
+    return replace(official, mark=mark, signers=(unsigned,), made_at=request.now)
 
 
 def _note(request: PageRequest, round: str | None) -> str:

@@ -9,9 +9,10 @@ from office.letters import operations as letters
 from office.letters.rules import Act
 from office.paperwork.drafts import paper_path
 from office.personnel.queries import Business
+from office.petitions.report.editions import Reports, fingerprint_of_round
+from office.petitions.report.figures import usual_round
 from office.record.resolutions.store import path_of
 from office.tasks.escalation.rules import Rung
-from tests.hub.web.guests import forms_of
 from tests.office.forms import filled
 from tests.office.registers import desk
 from tests.releases.serving import CLERK
@@ -29,7 +30,6 @@ from tests.releases.writing.sessions import (
 )
 
 TOPIC_PAPERS = ("topics_call", "topics_compile", "topics_reports", "topics_programme")
-REPORT = "/office/petitions/report/submit"
 ANNEXES = f"/office/sessions/{FIRST}/annexes"
 BODIES_PAPERS = {
     "minutes": STANDING_HELD,
@@ -69,6 +69,7 @@ def _worded(office):
     year = matters.today_of(office).year
     with office.office.connect() as connection:
         [matter] = Business(connection, SECOND_HELD, office.meeting(SECOND_HELD)).matters
+        reports = Reports(connection, fingerprint_of_round(usual_round(connection)))
     subjects = {
         "appraisers": f"appraisers:{COMING}-1",
         **{step: f"{step}:{COMING}" for step in TOPIC_PAPERS},
@@ -96,6 +97,7 @@ def _worded(office):
         "supervision/report": "supervision:2:report",
         "supervision/conclusion": "supervision:4:conclusion",
         "bill": "bill:1",
+        "petitions/report": reports.last.subject if reports.last else reports.next_subject,
         "ratification": matter.requests[0].subject,
     }
     for name, subject in subjects.items():
@@ -112,7 +114,6 @@ def _submitted_by_modules(office):
         yield Kind(f"escalation/{rung}", page, partial(_escalate, office, page))
     for kind, petition in (("transfer", 23), ("urging", 17)):
         yield by_form(f"petitions/{kind}", f"/office/petitions/sending/new/{kind}/{petition}", "")
-    yield Kind("petitions/report", REPORT, partial(_submit_report, office))
     for name, session in BODIES_PAPERS.items():
         page = f"/office/meetings/{session}/papers/{name}"
         yield by_form(f"proceedings/{name.partition('-')[0]}", page, confirmed="1")
@@ -121,13 +122,6 @@ def _submitted_by_modules(office):
 def _escalate(office, page):
     office.clerk.open(page)
     office.send(page, text=re.sub("…{2,}", "kỳ họp tới", filled(office.clerk.page, page)["text"]))
-
-
-def _submit_report(office):
-    office.clerk.open(REPORT)
-    [action] = (action for action in forms_of(office.clerk.page) if action.startswith(REPORT))
-    office.send(REPORT, action)
-    office.work("report.submitting")
 
 
 def _of_sessions(office):

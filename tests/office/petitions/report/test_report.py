@@ -6,17 +6,29 @@ import re
 from html import unescape
 
 import pytest
+from docx import Document
 from openpyxl import load_workbook
 
-from hub.meeting.people import Person, Role
-from hub.meeting.state.meeting import Meeting
+from office.citizen_inbox.matters import Matter
+from office.citizen_inbox.mentions import Mask, mask_matter
 from office.kit.files.content import read_stored_file
+from office.kit.jobs import enqueue
+from office.kit.jobs.tables import jobs
+from office.kit.notices.tables import notice
+from office.letters.earlier_petitions import erase_secret_petition
 from office.official.files import read_blocks
 from office.outgoing.tables import outgoing, signers
+from office.paperwork.drafts import FACTS_HERE, say
+from office.paperwork.tables import texts
+from office.petitions import store
 from office.petitions.report.figures import DIMENSIONS, Figures
-from office.petitions.report.submission import signers_in
+from office.petitions.report.released import SUBMIT
+from office.petitions.report.tables import wordings
+from office.privacy.redaction import Writer
+from tests.hub.auth.hall import CLERK
 from tests.nghitruong.cli.typed import asked, done, stopped
 from tests.office.official.papers import pages_of
+from tests.office.paperwork.issuing import issue_paper
 from tests.office.petitions.evaluation.province import DAY, Province
 
 REPORT, ROUND, QUERY = "/office/petitions/report", "Kỳ 3", "round=K%E1%BB%B3+3"
@@ -93,14 +105,24 @@ def test_each_number_opens_a_list_of_as_many(province):
     assert "Không có kiến nghị nào thuộc" in clerk.open(f"{REPORT}?round=9").text
 
 
+def open_report(clerk) -> str:
+    """Follow the button on the page of the figures, and return the report's page."""
+    [path] = re.findall(r'class="key gold" href="([^"]+)"', clerk.open(f"{REPORT}?{QUERY}").text)
+    assert clerk.open(path).status_code == 200
+    return path
+
+
+def subject_at(path: str) -> str:
+    return ":".join(path.split("/")[-2:])
+
+
 @pytest.mark.slow
 def test_the_paper_has_the_office_s_words_and_is_submitted_once(province):
     house, clerk = province.house, province.house.clerk
-    clerk.open(wording := f"{REPORT}/wording?{QUERY}")
-    assert clerk.fill_in(wording, opening="").status_code == 400
-    for opening in ("Nháp.", "Kính gửi kỳ họp."):
-        clerk.open(wording)
-        submit = clerk.follow(clerk.fill_in(wording, opening=opening, assessment=""))
+    with province.change() as tx:  # as release 0.3 kept them
+        passages = {"opening": "Kính gửi kỳ họp.", "proposals": "Giải quyết sớm.", "assessment": ""}
+        tx.insert(wordings, round=ROUND, recipients="Đại biểu", **passages)
+    submit = f"{(path := open_report(clerk))}/submit"
     assert "Cần cho biết người ký" in clerk.fill_in(submit).text
     province.petition(round=ROUND)
     assert "vừa thay đổi" in clerk.fill_in(submit, signer="Lê An").text
@@ -108,7 +130,6 @@ def test_the_paper_has_the_office_s_words_and_is_submitted_once(province):
     clerk.fill_in(submit, signer="Lê An")
     clerk.page = page
     clerk.fill_in(submit, signer="Lê Bình")
-    house.work()
 
     ((series, docx, pdf),) = house.rows(outgoing, "series", "docx", "pdf")
     assert (series, house.rows(signers, "name")) == ("report", [("Lê An",)])
@@ -116,10 +137,78 @@ def test_the_paper_has_the_office_s_words_and_is_submitted_once(province):
     said = "\n".join(getattr(block, "text", "") for block in blocks)
     assert [words for words in SAID if words not in said] == []
     assert "Xã Khe Sến" in " ".join(pages_of(read_stored_file(house.doors.settings, pdf)))
-    assert "In để ký" in clerk.open(submit).text
-    assert "/report/submit?" in clerk.follow(clerk.open("/office/outgoing/1"))
-    assert "In để ký" in clerk.text()
-    assert 'name="signer"' not in clerk.page
+    province.petition(round=ROUND)
+    assert clerk.follow(clerk.open("/office/outgoing/1")) == path == open_report(clerk)
+    assert "tiếp nhận 8 ý kiến" in clerk.text()
+    assert say("paperwork.outdated_unissued") not in clerk.text()
+    assert province.visitor("ban").open(path).status_code == 404
+
+
+@pytest.mark.slow
+def test_the_next_report_on_a_round_starts_from_the_issued_one(province):
+    house, clerk = province.house, province.house.clerk
+    clerk.open(editor := f"{(first := open_report(clerk))}/text")
+    clerk.fill_in(editor, text=f"Lời mở riêng.\n{FACTS_HERE}", recipients="Sở Y tế\nLưu: VT")
+    issue_paper(house, subject_at(first))
+    province.petition(round=ROUND)
+    second = open_report(clerk)
+    assert second != first
+    assert "Lời mở riêng. Số liệu tính đến" in clerk.text()
+    assert "tiếp nhận 8 ý kiến" in clerk.text()
+    edition = issue_paper(house, subject_at(second))
+    assert (edition.notation, edition.recipients) == ("02/BC-HĐND", ("Sở Y tế", "Lưu: VT"))
+    assert clerk.open(f"{second}9").status_code == 404
+
+
+@pytest.mark.slow
+def test_the_form_and_the_job_of_release_0_3_still_work(province):
+    house, clerk = province.house, province.house.clerk
+    editor = clerk.follow(clerk.open(wording := f"{REPORT}/wording?{QUERY}")).partition("?")[0]
+    clerk.page = clerk.page.replace(f'action="{editor}"', f'action="{wording}"')
+    clerk.page = clerk.page.replace('name="text"', 'name="opening"')
+    clerk.follow(clerk.fill_in(wording, opening="Lời mở cũ."))
+    assert "Lời mở cũ. Số liệu tính đến" in clerk.text()
+    with province.change() as tx:
+        enqueue(tx.connection, SUBMIT, {"paper": {"round": ROUND, "seen": "old"}}, owner=CLERK)
+    house.work()
+    assert house.rows(outgoing, "id") == []
+    assert house.rows(notice, "person") == [(CLERK,)]
+    assert "report.submit_again" in str(house.rows(jobs, "outcome"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("what", ["text", "sender"])
+def test_an_erasure_reaches_the_quotes_that_a_report_keeps(province, what):
+    house, clerk = province.house, province.house.clerk
+    with province.change() as tx:
+        store.amend(tx, 1, text="Ông Trương Đình Khuê ở thôn Đông\nxin sửa cầu treo đã mục ván.")
+    path = open_report(clerk)
+    edited = docx_with(clerk.open(f"{path}/file?as=docx").content, "mục ván", "mục hết ván")
+    clerk.open(path)
+    clerk.follow(clerk.hand_in(f"{path}/word", "bao-cao.docx", edited))
+    issue_paper(house, subject_at(path))
+    clerk.open(path)
+    clerk.follow(clerk.fill_in(f"{path}/correct"))
+    assert str(house.rows(texts, "submitted_facts", "upload")).count("Khuê") >= 3
+    with province.change() as tx:
+        store.amend(tx, 1, text="Xin làm đường.")
+        if what == "text":
+            erase_secret_petition(tx, 1)
+        else:
+            mask = Mask([Writer(name="Trương Đình Khuê")])
+            mask_matter(tx, house.doors.settings, Matter({1}, set(), set(), set()), mask)
+    kept = str(house.rows(texts, "submitted_facts", "upload"))
+    assert "Khuê" not in kept
+    assert kept.count("cầu treo") == (0 if what == "text" else 3)
+    assert kept.count("TIẾP NHẬN, PHÂN LOẠI") >= 3
+
+
+def docx_with(content: bytes, old: str, new: str) -> bytes:
+    document, result = Document(io.BytesIO(content)), io.BytesIO()
+    [paragraph] = (it for it in document.paragraphs if old in it.text)
+    paragraph.text = paragraph.text.replace(old, new)
+    document.save(result)
+    return result.getvalue()
 
 
 @pytest.mark.slow
@@ -131,18 +220,6 @@ def test_the_files_hold_the_figures_and_no_formula(province):
     assert (rows[1][0].value, rows[1][0].data_type) == ("=1+1", "s")
     assert member.open(f"{REPORT}/file?kind=pdf&round=*").content.startswith(b"%PDF")
     assert member.open(f"{REPORT}/file?kind=exe").status_code >= 400
-
-
-def test_the_chair_or_a_deputy_signs_before_any_other_of_the_presidium():
-    people = [
-        Person(id="a", name="An", roles=(Role.PRESIDIUM,)),
-        Person(id="b", name="Bình", roles=(Role.PRESIDIUM,), title="Phó Chủ tịch HĐND tỉnh"),
-        Person(id="d", name="Dư", title="Chủ tịch HĐND xã"),
-        Person(id="c", name="Cúc", roles=(Role.PRESIDIUM,), title="Chủ tịch HĐND tỉnh"),
-    ]
-    found = signers_in(Meeting(people={one.id: one for one in people}))
-    assert list(found) == ["c", "b", "a"]
-    assert found["b"].capacity.endswith("KT. CHỦ TỊCH\nPHÓ CHỦ TỊCH")
 
 
 def test_the_command_s_shares_add_up(tmp_path):

@@ -1,0 +1,52 @@
+"""Erases or masks a petition's words where the stored text of a report or letter quotes them."""
+
+from __future__ import annotations
+
+import re
+from itertools import pairwise
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from office.kit.changes import history
+from office.kit.formats import parse_id
+from office.paperwork.drafts import say
+from office.paperwork.store import rewrite_lines
+from office.petitions.rules import LETTER_PAPER, REPORT_PAPER
+from office.petitions.tables import petitions
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Collection
+
+    from sqlalchemy import Connection
+
+    from office.kit.changes import Change
+
+LEAST_SHARED = 0.7  # of a petition's pairs of words, since a clerk may have corrected a quote
+
+
+def erase_quotes(tx: Change, subjects: Collection[str]) -> None:
+    ids = [parse_id(it.partition(":")[2]) for it in subjects if it.startswith("petition:")]
+    rewrite_quotes(tx.connection, ids, lambda _line: say("triage.erased"))
+
+
+def rewrite_quotes(
+    connection: Connection, ids: Collection[int], rewrite: Callable[[str], str]
+) -> None:
+    """Rewrite each line that quotes these petitions, in any wording that they have had."""
+    wordings = set(connection.scalars(select(petitions.c.text).where(petitions.c.id.in_(ids))))
+    for id in ids:
+        wordings |= {str(it.after["text"]) for it in history(connection, petitions, id) if it.after}
+    quotes = [pairs for pairs in map(_word_pairs, wordings) if pairs]
+
+    def rewrite_quote(line: str) -> str:
+        pairs = _word_pairs(line)
+        is_quote = any(len(quote & pairs) >= LEAST_SHARED * len(quote) for quote in quotes)
+        return rewrite(line) if is_quote else line
+
+    if quotes:
+        rewrite_lines(connection, (REPORT_PAPER, LETTER_PAPER), rewrite_quote)
+
+
+def _word_pairs(words: str) -> set[tuple[str, str]]:
+    return set(pairwise(re.findall(r"\w+", words.casefold())))

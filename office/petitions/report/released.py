@@ -1,0 +1,43 @@
+"""Serves the addresses, forms and job that the report had before it moved to paperwork."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from hub.meeting.base import UserError
+from office.kit.jobs import JobKind
+from office.paperwork.moved import moved
+from office.petitions.report import paper
+from office.petitions.report.editions import Reports, fingerprint_of_round
+from office.petitions.report.views import get_round
+
+if TYPE_CHECKING:
+    from starlette.responses import Response
+
+    from hub.web.requests import PageRequest
+    from office.kit.jobs import Job
+
+
+def current_subject(request: PageRequest) -> str:
+    with request.site.office.connect() as connection:
+        round = get_round(connection, request)
+        return Reports(connection, fingerprint_of_round(round)).current_subject
+
+
+def save_passages(request: PageRequest) -> Response:
+    """Save the form that had a field for each passage as the report's text."""
+    form = request.form | {"text": paper.text_of(request.form)}
+    return moved("text", current_subject)(replace(request, form=form))
+
+
+def _ask_to_submit_again(job: Job) -> None:
+    """Give up, and so tell the clerk. The job's fingerprint is of words that have changed."""
+    with job.office.connect() as connection:
+        reports = Reports(connection, fingerprint_of_round(job.args["paper"]["round"]))
+    if not reports.under_way:  # else an earlier attempt has submitted it
+        raise UserError("report.submit_again")
+
+
+SUBMIT = JobKind("report.submitting", _ask_to_submit_again)
