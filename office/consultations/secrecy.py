@@ -16,7 +16,7 @@ from office.documents.rules import State
 from office.documents.tables import documents, renditions, versions
 from office.kit.jobs import enqueue
 from office.kit.jobs.args import FilesArgs
-from office.record.resolutions.secrecy import ERASE
+from office.paperwork.secrecy import ERASE
 from office.record.resolutions.sources import KEPT
 from office.submissions.retention import erase_content
 

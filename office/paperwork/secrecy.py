@@ -1,23 +1,23 @@
-"""Withholds a paper that tells of an item which has become a state secret."""
+"""Withholds the papers that tell of an item which has become a state secret."""
+
+from collections.abc import Collection, Iterable
 
 from sqlalchemy import Connection, select
 
-from office.documents.pipeline.erasure import FINISH_ERASING, ErasedFiles
+from office.documents.pipeline.erasure import FINISH_ERASING, ErasedFiles, discard
+from office.documents.pipeline.traces import NO_NAME, forget_name, overwrite_deleted
 from office.kit.changes import Change, history
-from office.kit.jobs import enqueue
+from office.kit.jobs import Job, JobKind, enqueue
+from office.kit.jobs.args import FilesArgs
 from office.kit.redaction import redact_rows
+from office.outgoing.operations import give_back
 from office.outgoing.tables import outgoing
 from office.paperwork.drafts import say
-from office.paperwork.store import (
-    Edition,
-    erase_texts,
-    load_editions,
-    with_corrections,
-    withdraw_paper,
-)
+from office.paperwork.store import UNNUMBERED, Edition, erase_texts, load_editions, with_corrections
 from office.paperwork.tables import withheld
 
 WITHHELD = select(withheld.c.paper)
+IS_WITHHELD = outgoing.c.id.in_(WITHHELD)
 
 
 def is_withheld(connection: Connection, edition: Edition) -> bool:
@@ -25,17 +25,62 @@ def is_withheld(connection: Connection, edition: Edition) -> bool:
     return edition.stands and connection.scalar(query) is not None
 
 
-def withhold_paper(tx: Change, subject: str) -> None:
-    """Erase its words and its unnumbered files. A numbered edition stays, and nobody gets it."""
+def withhold_editions(tx: Change, ids: Collection[int]) -> None:
+    """Let nobody get these editions. Take back those without a number, and erase their files.
+
+    A numbered edition stays in the register, because only its annulment ends it.
+    """
     connection = tx.connection
-    erase_texts(tx, [subject])
-    withdraw_paper(tx, subject, say("minutes.recalled"))
-    own = outgoing.c.subject.in_(with_corrections(connection, [subject]))
-    for edition in load_editions(connection, own, outgoing.c.id.not_in(WITHHELD)):
+    for edition in load_editions(connection, outgoing.c.id.in_(ids), ~IS_WITHHELD):
         connection.execute(withheld.insert().values(paper=edition.id))
         if edition.number:
             continue
-        rows = [revision.after or {} for revision in history(connection, outgoing, edition.id)]
-        files = {str(row[kind]) for row in rows for kind in ("pdf", "docx") if row[kind]}
+        files = _files_of(connection, [edition])
         redact_rows(tx, outgoing.c.id, [edition.id], pdf=None, docx=None)
-        enqueue(connection, FINISH_ERASING, ErasedFiles(tuple(sorted(files))))
+        if edition.state in UNNUMBERED:
+            give_back(tx, edition.id, say("paperwork.why_secret"))
+        if files:
+            enqueue(connection, FINISH_ERASING, ErasedFiles(files))
+
+
+def withhold_paper(tx: Change, subject: str) -> None:
+    """Erase a paper's words, and withhold its editions and their corrections."""
+    erase_texts(tx, [subject])
+    withhold_editions(tx, [edition.id for edition in _editions_of(tx.connection, [subject])])
+
+
+def erase_papers(tx: Change, subjects: Collection[str]) -> None:
+    """Withhold papers that are on the secret alone. Numbered ones lose title and files too."""
+    connection = tx.connection
+    editions = _editions_of(connection, subjects)
+    ids = [edition.id for edition in editions]
+    enqueue(connection, ERASE, FilesArgs(_files_of(connection, editions)))
+    for title in {edition.title for edition in editions} - {NO_NAME}:
+        forget_name(connection, title, None)
+    redact_rows(tx, outgoing.c.id, ids, title=NO_NAME, note="", reason="", pdf=None, docx=None)
+    withhold_editions(tx, ids)
+
+
+def _editions_of(connection: Connection, subjects: Collection[str]) -> list[Edition]:
+    return load_editions(connection, outgoing.c.subject.in_(with_corrections(connection, subjects)))
+
+
+def _files_of(connection: Connection, editions: Iterable[Edition]) -> tuple[str, ...]:
+    """Return every file that the editions ever had. Each signature makes a new PDF."""
+    rows = [
+        revision.after or {}
+        for edition in editions
+        for revision in history(connection, outgoing, edition.id)
+    ]
+    return tuple(
+        sorted({str(row[kind]) for row in rows for kind in ("pdf", "docx") if row.get(kind)})
+    )
+
+
+def _erase(job: Job[FilesArgs]) -> None:
+    """Delete the unused files. A dossier that holds a signed file hides and erases it itself."""
+    discard(job.office, job.settings, job.args.files)
+    overwrite_deleted(job.office)
+
+
+ERASE = JobKind("resolutions.erasing", _erase, args=FilesArgs, attempts=30)

@@ -21,6 +21,7 @@ SLICE = Slice(
         Page(f"{ONE}/take-back", READERS, post=views.take_back),
         Page(f"{ONE}/correct", READERS, post=views.correct),
     ],
+    jobs=[secrecy.ERASE],
     papers={store.CORRECTION: corrections.load_correction},
     for_macros={"paperwork_path": paper_path},
     manual="signing",

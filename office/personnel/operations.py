@@ -20,12 +20,12 @@ from office.kit.jobs import Job, JobKind, enqueue
 from office.official.files import official_pdf
 from office.outgoing.tables import outgoing
 from office.paperwork.drafts import say
+from office.paperwork.secrecy import erase_papers
 from office.paperwork.store import erase_texts
 from office.personnel.papers import build_resolution
 from office.personnel.queries import SUBJECT, Business, matter_key
 from office.personnel.rules import Decision
 from office.personnel.tables import filings
-from office.record.resolutions.secrecy import forget_papers
 
 RATIFIERS = ("council", "executive", "other")
 
@@ -81,7 +81,7 @@ def made_secret(tx: Change, session: int, items: Collection[str]) -> None:
     erase_texts(tx, subjects)
     papers = outgoing.c.subject.in_(subjects)
     if tx.connection.scalar(select(outgoing.c.id).where(papers).limit(1)):
-        forget_papers(tx, papers)
+        erase_papers(tx, subjects)
     secret = (filings.c.session == session) & filings.c.source.in_(items)
     elsewhere = select(filings.c.rendition).where(secret, filings.c.item.not_in(items))
     if renditions := tx.connection.scalars(elsewhere).all():

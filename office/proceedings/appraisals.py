@@ -19,6 +19,7 @@ from office.kit.jobs.queue import queue_time
 from office.official.texts import dated
 from office.outgoing.operations import State
 from office.outgoing.tables import outgoing
+from office.paperwork.secrecy import IS_WITHHELD
 from office.proceedings.papers import (
     EDITIONS,
     IS_IN_FORCE,
@@ -155,7 +156,7 @@ def _file(job: Job[PaperArgs]) -> None:
     with change(job.office, HUB, job.now) as tx:
         connection = tx.connection
         job.require_lease(connection)
-        paper = connection.execute(query.where(~editions.c.withheld)).first()
+        paper = connection.execute(query.where(~IS_WITHHELD)).first()
         if paper is None or not (target := targets_of(connection, paper.session).get(paper.item)):
             return
         document = paper.document or _add_document(tx, paper, target)

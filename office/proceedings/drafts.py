@@ -315,7 +315,6 @@ def submit_draft(tx: Change, draft: Draft, files: Typeset) -> int:
         body=draft.host.bodies[0].name,
         held_on=draft.held_on,
         lines=msgspec.to_builtins(draft.lines),
-        withheld=False,
     )
     tx.connection.execute(edition)
     for note in draft.duties:

@@ -15,6 +15,7 @@ from office.meetings.operations import host_of
 from office.outgoing.operations import STANDING, State
 from office.outgoing.series import MINUTES, NOTICE
 from office.outgoing.tables import outgoing
+from office.paperwork.secrecy import IS_WITHHELD
 from office.proceedings.agenda import task_code
 from office.proceedings.tables import editions, targets
 from office.record.account_builder import with_children
@@ -24,7 +25,8 @@ OWN_FILE = "/my/papers/{session}/{name}"  # a delegate's PIN opens no page under
 EDITIONS = select(
     outgoing,
     editions.c.kind.label("paper_kind"),
-    *editions.c["item", "body", "held_on", "lines", "withheld", "document"],
+    *editions.c["item", "body", "held_on", "lines", "document"],
+    IS_WITHHELD.label("withheld"),
 ).join_from(outgoing, editions)
 _later = EDITIONS.where(outgoing.c.state == State.ISSUED).subquery()
 IS_IN_FORCE = (outgoing.c.state == State.ISSUED) & ~exists().where(

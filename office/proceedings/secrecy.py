@@ -5,17 +5,15 @@ from typing import Any
 
 from sqlalchemy import Row, select
 
-from hub.catalogue import text
-from office.documents.pipeline.erasure import FINISH_ERASING, ErasedFiles, erase
+from office.documents.pipeline.erasure import erase
 from office.documents.pipeline.traces import NO_NAME
 from office.documents.tables import documents, renditions, versions
-from office.kit.changes import Change, history
+from office.kit.changes import Change
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import RenditionArgs
 from office.kit.redaction import redact_rows
-from office.outgoing.operations import State, give_back
 from office.outgoing.tables import outgoing
-from office.paperwork.secrecy import withhold_paper
+from office.paperwork.secrecy import withhold_editions, withhold_paper
 from office.proceedings.appraisals import withdraw_copy
 from office.proceedings.issuing import withdraw
 from office.proceedings.papers import EDITIONS
@@ -48,20 +46,12 @@ def _forget_items(tx: Change, session: int, items: Collection[str]) -> None:
 
 
 def _withhold(tx: Change, paper: Row[Any]) -> None:
-    """As with the council's minutes, a numbered paper stays in the register and nobody gets it."""
-    connection = tx.connection
-    connection.execute(editions.update().filter_by(paper=paper.id).values(lines=[], withheld=True))
+    """Withhold an edition, and erase its lines and its copies among the documents."""
+    tx.connection.execute(editions.update().filter_by(paper=paper.id).values(lines=[]))
     if paper.item:  # its title names the item
         redact_rows(tx, outgoing.c.id, [paper.id], title=NO_NAME)
     _erase_copies(tx, paper)
-    if paper.number:
-        return
-    revisions = [revision.after or {} for revision in history(connection, outgoing, paper.id)]
-    files = {str(row[kind]) for row in revisions for kind in ("pdf", "docx") if row[kind]}
-    redact_rows(tx, outgoing.c.id, [paper.id], pdf=None, docx=None)
-    if paper.state != State.RETURNED:
-        give_back(tx, paper.id, text("vi", "minutes.recalled"))
-    enqueue(connection, FINISH_ERASING, ErasedFiles(tuple(sorted(files))))
+    withhold_editions(tx, [paper.id])
 
 
 def _erase_copies(tx: Change, paper: Row[Any]) -> None:

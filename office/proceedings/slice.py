@@ -19,7 +19,7 @@ from office.proceedings import (
 from office.proceedings.corrections import CORRECTED
 from office.proceedings.papers import OWN_FILE, PATH
 from office.proceedings.preparation_views import SURVEYS, edit_survey, remove_survey
-from office.proceedings.tables import duties, editions, targets
+from office.proceedings.tables import duties, targets
 from office.proceedings.today import today
 
 ONE = f"{PATH}/{{name}}"
@@ -57,5 +57,4 @@ SLICE = Slice(
     source_tables={"meeting": [duties.name]},
     dependents=issuing.dependents,
     made_secret=secrecy.made_secret,
-    withheld_papers=select(editions.c.paper).where(editions.c.withheld),
 )

@@ -47,7 +47,7 @@ editions = Table(
     *text_columns("kind", "item", "body"),
     Column("held_on", Date, nullable=False),
     Column("lines", JSON, nullable=False),
-    Column("withheld", Boolean, nullable=False),  # it tells of an item that is secret now
+    Column("withheld", Boolean, nullable=False, default=False),  # unused: see `paperwork_withheld`
     Column("document", Integer),  # an appraisal's copy in the council's dossier
 )
 

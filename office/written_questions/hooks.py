@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import Text, cast, select
+from sqlalchemy import select
 
 from office.kit.formats import parse_id
 from office.kit.registry import erase_subjects
 from office.kit.unit_merge import reassign_rows
-from office.outgoing.tables import outgoing
 from office.paperwork.drafts import say
 from office.paperwork.secrecy import withhold_paper
 from office.registers.secrecy import erase_entry
@@ -37,11 +36,6 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
 
     from office.kit.changes import Change
-
-_ERASED = select(f"{RULING}:" + cast(answers.c.id, Text)).join_from(answers, questions)
-WITHHELD = select(outgoing.c.id).where(
-    outgoing.c.subject.in_(_ERASED.where(questions.c.stage == Stage.ERASED))
-)
 
 
 def question_of(connection: Connection, subject: str) -> Question | None:

@@ -52,5 +52,4 @@ SLICE = Slice(
     changed=hooks.changed,
     merged=hooks.merged,
     made_secret=hooks.made_secret,
-    withheld_papers=hooks.WITHHELD,
 )

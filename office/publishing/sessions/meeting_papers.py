@@ -21,8 +21,8 @@ from office.kit.jobs.queue import queue_time
 from office.meetings.operations import host_of
 from office.outgoing.operations import State
 from office.outgoing.tables import outgoing
+from office.paperwork.secrecy import IS_WITHHELD
 from office.proceedings.papers import EDITIONS
-from office.proceedings.tables import editions
 from office.publishing.sessions.jobs import page_of
 from office.session.access import get_session
 
@@ -41,7 +41,7 @@ def issued_papers(connection: Connection, session: int) -> Sequence[Row[Any]]:
         versions.c.state != rules.State.WITHDRAWN,
     )
     query = EDITIONS.add_columns(copy.label("copy")).where(
-        outgoing.c.session == session, outgoing.c.state == State.ISSUED, ~editions.c.withheld
+        outgoing.c.session == session, outgoing.c.state == State.ISSUED, ~IS_WITHHELD
     )
     return connection.execute(query).all()
 

@@ -18,11 +18,11 @@ from office.official.files import place_of
 from office.outgoing.operations import State, active_edition, give_back
 from office.outgoing.series import EXTRACT
 from office.outgoing.tables import outgoing
+from office.paperwork.secrecy import erase_papers
 from office.paperwork.submitting import submit_typeset, typesetting
 from office.record.annexes.extracts import SUBJECT, extract_of, source_of, subject_of
 from office.record.loader import account_in
 from office.record.minutes.files import final_lines
-from office.record.resolutions.secrecy import forget_papers
 
 if TYPE_CHECKING:
     from collections.abc import Collection
@@ -66,8 +66,9 @@ def take_back(tx: Change, session: int) -> None:
 
 def forget(tx: Change, session: int, items: Collection[str]) -> None:
     for item in items:
-        if tx.connection.scalar(select(outgoing.c.id).where(of_session(session, item)).limit(1)):
-            forget_papers(tx, of_session(session, item))
+        query = select(outgoing.c.subject).where(of_session(session, item))
+        if subjects := set(tx.connection.scalars(query)):
+            erase_papers(tx, subjects)
 
 
 def _submit_all(job: Job[SubmitArgs]) -> Outcome:

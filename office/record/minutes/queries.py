@@ -13,6 +13,7 @@ from hub.catalogue import text
 from hub.meeting.rules.time_limits import usual_days
 from office.outgoing.operations import STANDING, State
 from office.outgoing.tables import outgoing
+from office.paperwork.secrecy import IS_WITHHELD
 from office.record.account import Account, Part
 from office.record.drafting import Wording, draft
 from office.record.minutes.rules import Entry, ManualEdit, of_closed_sittings, with_hands
@@ -97,7 +98,7 @@ class Minutes(Struct, frozen=True):
 def course_of(connection: Connection, session: int) -> Course:
     subject = outgoing.c.subject
     own = (subject == f"minutes:{session}") | subject.startswith(f"minutes:{session}:")
-    query = select(outgoing, editions.c.withheld).join_from(outgoing, editions)
+    query = select(outgoing, IS_WITHHELD.label("withheld")).join_from(outgoing, editions)
     query = query.where(outgoing.c.session == session, own).order_by(outgoing.c.id)
     return Course(session, tuple(connection.execute(query)))
 

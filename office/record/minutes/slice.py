@@ -1,14 +1,11 @@
 """Registers the minutes: the open part, the part of closed sittings, and the office's wording."""
 
-from sqlalchemy import select
-
 from office.kit.roles import CLOSED_RECORD_READERS, RECORD_KEEPERS, RECORD_READERS
 from office.kit.slice import Area, Entry, Page, Period, Slice
 from office.record.minutes import next_session, settings_views, submission, views, word_views
 from office.record.minutes.access import CLOSED, OPEN, SECRETARY
 from office.record.minutes.checklist import checklist
 from office.record.minutes.secrecy import forget
-from office.record.minutes.tables import editions
 from office.record.minutes.today import today
 
 FIELDS = word_views.MOST_CHANGES + 10
@@ -51,6 +48,4 @@ SLICE = Slice(
     made_secret=forget,
     checklist=checklist,
     manual="minutes",
-    # Issued minutes outlast the marking of one of their items as a state secret; nobody gets them.
-    withheld_papers=select(editions.c.paper).where(editions.c.withheld),
 )

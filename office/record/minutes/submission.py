@@ -155,7 +155,7 @@ def _lock(tx: Change, job: Job[SubmitArgs], minutes: Minutes, files: Typeset) ->
         title=f"{official.kind.capitalize()} {official.title}",
     )
     entries = msgspec.to_builtins(minutes.entries)
-    tx.connection.execute(editions.insert().values(paper=id, entries=entries, withheld=False))
+    tx.connection.execute(editions.insert().values(paper=id, entries=entries))
 
 
 SUBMIT = JobKind("minutes.submitting", _submit, args=SubmitArgs, quiet=True)

@@ -66,7 +66,7 @@ editions = Table(
     office,
     Column("paper", ForeignKey(outgoing.c.id), primary_key=True, autoincrement=False),
     Column("entries", JSON, nullable=False),
-    Column("withheld", Boolean, nullable=False),  # its files tell of an item that is secret now
+    Column("withheld", Boolean, nullable=False, default=False),  # unused: see `paperwork_withheld`
 )
 
 # What a DOCX held when it went out: keys and marks, no words. Not logged.

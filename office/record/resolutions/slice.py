@@ -3,7 +3,7 @@
 from office.kit.slice import Area, Entry, Page, Period, Slice
 from office.record.resolutions import actions, issued_views, source_views, sync, views
 from office.record.resolutions.checklist import checklist
-from office.record.resolutions.secrecy import ERASE, forget_items, forget_secrets
+from office.record.resolutions.secrecy import forget_items, forget_secrets
 from office.record.resolutions.signature_checks import check_signing, signing_notes
 from office.record.resolutions.store import ISSUED, LIST, ONE, READERS, WRITERS
 from office.record.resolutions.submission import FILE, SUBMIT, on_annulled, on_issued
@@ -28,7 +28,7 @@ SLICE = Slice(
             order=14,
         ),
     ],
-    jobs=[sync.WATCH, sync.FOLLOW, sync.READ, SUBMIT, FILE, ERASE],
+    jobs=[sync.WATCH, sync.FOLLOW, sync.READ, SUBMIT, FILE],
     paper_page=views.paper_page,
     today=today,
     checklist=checklist,

@@ -11,7 +11,7 @@ from office.kit.notices.tables import notice
 from office.outgoing.operations import annul, issue
 from office.outgoing.series import next_number
 from office.outgoing.tables import outgoing
-from office.record.minutes.tables import editions
+from office.paperwork.tables import withheld
 from office.signing.verification import check_pdf
 from tests.hub.auth.hall import ADMIN, HA
 from tests.hub.web.guests import where
@@ -161,11 +161,11 @@ def test_papers_of_other_sessions_and_state_secrets_stay_hidden(bureau, withdraw
     secret = bureau.submit(CHAIR)
     assert bureau.chair.browser.get(f"/office/signing/{secret}/pdf").status_code == 200
     with change(bureau.office, ActingUser("C1", ""), 1) as tx:
-        tx.connection.execute(editions.insert().values(paper=secret, entries=[], withheld=True))
+        tx.connection.execute(withheld.insert().values(paper=secret))
     for paper in (other, secret, "x"):
         assert bureau.chair.browser.get(f"/office/signing/{paper}/pdf").status_code == 404
     assert bureau.secretary.browser.get(f"/office/signing/{other}/pdf").status_code == 200
-    withdraw_slices("office.record.minutes")
+    withdraw_slices("office.paperwork")
     assert bureau.chair.browser.get(f"/office/signing/{secret}/pdf").status_code == 404
 
 

@@ -257,7 +257,7 @@ def marked_secret_later(secretary, clerk, papers):
     page(clerk, at := f"{ONE}/documents/items/2/paper")
     clerk.follow(clerk.fill_in(at))
     until_worked(papers)
-    assert "đã được đánh dấu mật" in page(secretary)
+    assert "Bản trình ký đã bị xóa" in page(secretary)
     data = papers.settings.data_dir
     assert not any(b"KHODAN" in file.read_bytes() for file in data.glob("office*"))
     assert not list(papers.settings.files_dir.rglob(pdf))
