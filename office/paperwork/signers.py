@@ -1,4 +1,8 @@
-"""The rule for who may sign a paper, and in which capacity."""
+"""The rule for who may sign a paper, and in which capacity.
+
+A meeting's papers are signed by people of that meeting, and any other paper by the heads of its
+issuer. A signer with a `person` can open the page for signing. The others sign in ink.
+"""
 
 from __future__ import annotations
 
@@ -8,18 +12,30 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.auth import accounts
+from hub.catalogue import text
 from hub.meeting.base import UserError
 from hub.meeting.people import Role
+from hub.meeting.personnel.offices import Office, offices_in
 from office.kit.tables.words import normalize_text
 from office.official.document import Signer
-from office.outgoing.issuers import get_issuer
+from office.outgoing.issuers import get_issuer, issuer_of
 from office.outgoing.series import COUNCIL, DELEGATION, OFFICE, issuing_units
 from office.paperwork.drafts import say
 from office.roster.queries import members_on
 
 if TYPE_CHECKING:
+    from collections.abc import Collection, Iterable, Mapping
+
+    from hub.meeting.state.host_state import Host
+    from hub.record.shapes import Export, PersonRecord
     from hub.web.requests import PageRequest
     from office.paperwork.drafts import Draft
+
+# Who may sign in each signature field, in the order of signing. The usual one comes first.
+Places = dict[str, list[Signer]]
+
+CAPACITIES = ("chair", "vice_chair", "deputy", "presiding")  # in which a resolution is certified
+_BY_OFFICE = {Office.CHAIR: "chair", Office.VICE_CHAIR: "deputy"}
 
 
 class Candidate(Struct, frozen=True):
@@ -100,3 +116,110 @@ def choose_signer(request: PageRequest, draft: Draft, chosen: str, other: str = 
         if chosen and chosen in (candidate.account, f"{candidate.body}:{candidate.account}"):
             return candidate.signer
     raise UserError("report.no_signer")
+
+
+def secretaries(export: Export, usual: Collection[str] = ()) -> list[PersonRecord]:
+    people = (person for person in export.people if Role.SECRETARY in person.roles)
+    return sorted(people, key=lambda person: person.id not in usual)
+
+
+def presiders(export: Export, chair: str) -> list[PersonRecord]:
+    """Return whoever presided over a session, and then the rest of its presidium."""
+    people = (one for one in export.people if Role.PRESIDIUM in one.roles or one.id == chair)
+    return sorted(people, key=lambda person: person.id != chair)
+
+
+def _place(field: str, capacity: str, people: Iterable[PersonRecord]) -> list[Signer]:
+    """Return the people as signers. Without any, a draft shows the capacity alone."""
+    signers = [Signer(field, capacity, person.name, person.id) for person in people]
+    return signers or [Signer(field, capacity, "")]
+
+
+def minutes_signers(export: Export, chair: str, language: str) -> Places:
+    """Return the signers of a session's minutes: a secretary, then whoever presided."""
+    places = {"secretary": secretaries(export), "chair": presiders(export, chair)}
+    return {
+        field: _place(field, text(language, f"minutes.capacity_{field}"), people)
+        for field, people in places.items()
+    }
+
+
+def extract_signers(export: Export, signed: Collection[str], language: str) -> Places:
+    """Return who certifies an extract: a secretary, usually one who `signed` the minutes."""
+    capacity = text(language, "annexes.extract_capacity")
+    return {"secretary": _place("secretary", capacity, secretaries(export, signed))}
+
+
+def meeting_signers(export: Export, chair: str, host: Host, *, minutes: bool) -> Places:
+    """Return the signers of a paper of a body's meeting: whoever presided, or one of its heads.
+
+    A secretary signs the minutes first. In the other papers, a head signs for the body.
+    """
+    names = {person.id: person.name for person in export.people}
+    heads = host.bodies[0].heads
+    # A team's head signs for the team, also on the delegation's letterhead.
+    issuer = issuer_of(host.bodies[0], export.session.council)
+
+    def signer(field: str, person: str) -> Signer:
+        name = names.get(person, person)
+        if minutes or person not in heads:
+            return Signer(field, say(f"proceedings.text_capacity_{field}"), name, person)
+        return issuer.signer(name, person, deputy=person != heads[0])
+
+    places = {"chair": list(dict.fromkeys((chair, *heads)))}
+    if minutes:
+        writers = [person.id for person in secretaries(export, [host.secretary])]
+        places = {"secretary": writers or places["chair"], **places}
+    return {field: [signer(field, id) for id in people] for field, people in places.items()}
+
+
+def choose_signers(places: Places, chosen: Mapping[str, str]) -> tuple[Signer, ...]:
+    """Return for each field the person that a form chose, or else the usual one."""
+    signers = []
+    for field, candidates in places.items():
+        person = chosen.get(field) or candidates[0].person
+        signer = next((signer for signer in candidates if signer.person == person), None)
+        if signer is None:
+            raise UserError("proceedings.may_not_sign")
+        signers.append(signer)
+    return tuple(signers)
+
+
+def certifier(export: Export, chair: str, chosen: str | None, capacity: str | None) -> Signer:
+    """Return who certifies a resolution, unless another of the presidium was chosen.
+
+    It is the council's chair, whoever presides: Law 72/2025/QH15, Article 32(5).
+    """
+    people = {person.id: person for person in presiders(export, chair)}
+    posts = {id: _post_of(export, person) for id, person in people.items()}
+    usual = next((id for id, post in posts.items() if post == "chair"), chair)
+    id = chosen if chosen and chosen in people else usual
+    if not capacity or (chosen and chosen != id):
+        post = posts.get(id, "presiding")
+        # By law a vice-chair certifies while the post is vacant, so not on the chair's behalf.
+        capacity = "vice_chair" if post == "deputy" else post
+    name = people[id].name if id in people else ""
+    return Signer("chair", say(f"resolutions.as_{capacity}"), name, id)
+
+
+def is_council_chair(signer: Signer) -> bool:
+    return signer.capacity == say("resolutions.as_chair")
+
+
+def capacity_by_post(title: str) -> str:
+    return next((_BY_OFFICE[each] for each in offices_in(title) if each in _BY_OFFICE), "presiding")
+
+
+def _post_of(export: Export, person: PersonRecord) -> str:
+    """Return a person's capacity, by the session's own elections or else by their title."""
+    elected = {
+        candidate.person: capacity_by_post(post.name)
+        for election in export.elections
+        for candidate in election.candidates
+        for post in election.posts
+        if candidate.id in election.elected and post.id == candidate.post
+    }
+    if elected.get(person.id, "presiding") != "presiding":
+        return elected[person.id]
+    listed = capacity_by_post(person.title)
+    return "presiding" if listed == "chair" and "chair" in elected.values() else listed

@@ -11,7 +11,6 @@ from msgspec.structs import replace
 from sqlalchemy import Connection, Row, select
 
 from hub.meeting.base import UserError
-from hub.meeting.people import Role
 from hub.meeting.state.host_state import Host, Note, NoteKind
 from office.documents.tables import paper_items
 from office.kit.changes import Change
@@ -23,6 +22,7 @@ from office.outgoing.issuers import Issuer, get_issuer, issuer_of
 from office.outgoing.operations import STANDING, State
 from office.outgoing.recipients import addressees
 from office.outgoing.series import DELEGATION, symbol_of
+from office.paperwork.signers import Places, choose_signers, meeting_signers
 from office.paperwork.submitting import Typeset, submit_typeset
 from office.petitions.directory import Directory, body_key
 from office.proceedings import corrections
@@ -138,15 +138,11 @@ class Draft:
         return ""
 
     @property
-    def candidates(self) -> dict[str, list[str]]:
-        """Who may sign in each place, in the order of signing. The usual one comes first."""
-        people = self.account.people
-        chairs = list(dict.fromkeys((self.account.chair, *self.host.bodies[0].heads)))
-        if self.paper.kind is not Kind.MINUTES:
-            return {"chair": chairs}
-        secretaries = [key for key, person in people.items() if Role.SECRETARY in person.roles]
-        secretaries.sort(key=lambda key: key != self.host.secretary)
-        return {"secretary": secretaries or chairs, "chair": chairs}
+    def places(self) -> Places:
+        is_minutes = self.paper.kind is Kind.MINUTES
+        return meeting_signers(
+            self.account.export, self.account.chair, self.host, minutes=is_minutes
+        )
 
     @property
     def recipients(self) -> list[str]:
@@ -166,22 +162,8 @@ class Draft:
 
     def signers(self, chosen: Mapping[str, str]) -> tuple[Signer, ...]:
         """Return the chosen or usual signers. A chair who also took the minutes signs once."""
-        signers = {}
-        for field, people in self.candidates.items():
-            person = chosen.get(field) or people[0]
-            if person not in people:
-                raise UserError("proceedings.may_not_sign")
-            signers[person] = self._signer(field, person)
-        return tuple(signers.values())
-
-    def _signer(self, field: str, person: str) -> Signer:
-        name = self.account.name_of(person)
-        heads = self.host.bodies[0].heads
-        if self.paper.kind is Kind.MINUTES or person not in heads:
-            return Signer(field, say(f"capacity_{field}"), name, person)
-        # A team's head signs for the team, also on the delegation's letterhead.
-        body = issuer_of(self.host.bodies[0], self.issuer.council)
-        return body.signer(name, person, deputy=person != heads[0])
+        signers = choose_signers(self.places, chosen)
+        return tuple({signer.person: signer for signer in signers}.values())
 
     def official(self, chosen: Mapping[str, str], recipients: Sequence[str], now: int) -> Official:
         title, *body = self.lines

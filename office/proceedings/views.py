@@ -236,11 +236,11 @@ def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
 def _choices(draft: Draft, language: str) -> dict[str, dict[str, str]]:
     """Return the options of the page's lists, by field."""
     account = draft.account
-    people = {**draft.candidates, "speaker": list(account.people)}
     return {
         "kind": {kind: text(language, f"proceedings.note_{kind}") for kind in NoteKind},
         "item": {key: item.title for key, item in account.items.items() if item.title},
-        **{field: {key: account.name_of(key) for key in keys} for field, keys in people.items()},
+        "speaker": {key: person.name for key, person in account.people.items()},
+        **{field: {one.person: one.name for one in some} for field, some in draft.places.items()},
     }
 
 

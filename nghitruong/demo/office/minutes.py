@@ -10,8 +10,9 @@ from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import SessionArgs
 from office.official.document import Paragraph
+from office.paperwork.signers import secretaries
 from office.record.loader import account_in
-from office.record.minutes import operations, paper
+from office.record.minutes import operations
 from office.record.minutes.queries import minutes_of
 from office.record.minutes.word import Wish
 
@@ -32,7 +33,7 @@ def add_demo_edits(site: Site) -> None:
 
 def _edit(job: Job[SessionArgs]) -> None:
     account = account_in(job.settings, job.office, job.args.session)
-    secretary = next((person.id for person in paper.candidates(account)["secretary"]), "")
+    secretary = next((person.id for person in secretaries(account.export)), "")
     with change(job.office, ActingUser(secretary, ""), job.now) as tx:
         minutes = minutes_of(tx.connection, account, job.settings.language)
         for start, words, reason in ADDED:

@@ -12,8 +12,8 @@ from office.kit.council.workspace import (
 )
 from office.official.document import Signer
 from office.outgoing.issuers import delegation_signers
+from office.paperwork.signers import CAPACITIES, capacity_by_post
 from office.petitions.report.paper import OFFICIAL
-from office.record.resolutions.signer import CAPACITIES, capacity_by_post
 
 if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting

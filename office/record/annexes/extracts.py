@@ -9,11 +9,11 @@ from msgspec.structs import replace
 from sqlalchemy import Row, select
 
 from hub.catalogue import text
-from hub.meeting.people import Role
 from office.official.document import Paragraph, Signer, Style
 from office.official.texts import dated
 from office.outgoing.operations import State
 from office.outgoing.tables import outgoing, signers
+from office.paperwork.signers import Places, choose_signers, extract_signers
 from office.record.annexes.files import sheet_of
 from office.record.drafting.lines import as_clause
 
@@ -81,7 +81,7 @@ def extract_of(
         listed = text(language, "annexes.extract_listed", place=account.places[decision.item])
         blocks += (Paragraph(listed, Style.BASIS),)
     paper = sheet_of(account, language, text(language, "annexes.extract_kind"), blocks)
-    paper = replace(paper, signers=(_certifier(account, source, language),))
+    paper = replace(paper, signers=choose_signers(places_of(account, source, language), {}))
     if source.paper is None:
         marks = text(language, "annexes.extract_draft"), paper.mark
         return replace(paper, mark=" · ".join(filter(None, marks)))
@@ -94,13 +94,8 @@ def extract_of(
     return replace(paper, kind=text(language, "annexes.extract_true"), title=title, blocks=blocks)
 
 
-def _certifier(account: Account, source: Source, language: str) -> Signer:
-    """The secretary who signed the minutes, while they still are one."""
-    signed = {signer.person for signer in source.signers}
-    people = [entry for entry in account.export.people if Role.SECRETARY in entry.roles]
-    one = min(people, key=lambda entry: entry.id not in signed, default=None)
-    name, person = (one.name, one.id) if one else ("", "")
-    return Signer("secretary", text(language, "annexes.extract_capacity"), name, person)
+def places_of(account: Account, source: Source, language: str) -> Places:
+    return extract_signers(account.export, {signer.person for signer in source.signers}, language)
 
 
 def _opening(account: Account, decision: Decision, source: Source, language: str) -> Paragraph:

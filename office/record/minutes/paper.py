@@ -10,9 +10,9 @@ from msgspec.structs import replace
 
 from hub.catalogue import text
 from hub.meeting.agenda.purposes import plain
-from hub.meeting.people import Role
-from office.official.document import Official, Paragraph, Signer, Style
+from office.official.document import Official, Paragraph, Style
 from office.official.files import official_pdf, place_of
+from office.paperwork.signers import Places, choose_signers, minutes_signers
 from office.record.annexes import annexes_of
 from office.record.minutes.rules import lines_of, tidy
 from office.roster.rules import parse_term
@@ -20,31 +20,13 @@ from office.roster.rules import parse_term
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
-    from hub.record.shapes import PersonRecord
     from office.record.account import Account
     from office.record.minutes.queries import Minutes
     from office.record.minutes.rules import Entry
 
 
-def candidates(account: Account) -> dict[str, list[PersonRecord]]:
-    """Return who may sign in each place, in the order of signing; the usual one comes first."""
-    people = account.export.people
-    chairs = [
-        person for person in people if Role.PRESIDIUM in person.roles or person.id == account.chair
-    ]
-    return {
-        "secretary": [person for person in people if Role.SECRETARY in person.roles],
-        "chair": sorted(chairs, key=lambda person: person.id != account.chair),
-    }
-
-
-def signers_of(minutes: Minutes, chosen: dict[str, str]) -> tuple[Signer, ...]:
-    signers = []
-    for field, people in candidates(minutes.account).items():
-        person = chosen.get(field) or (people[0].id if people else "")
-        capacity = text(minutes.language, f"minutes.capacity_{field}")
-        signers.append(Signer(field, capacity, minutes.account.name_of(person), person))
-    return tuple(signers)
+def places_of(minutes: Minutes) -> Places:
+    return minutes_signers(minutes.account.export, minutes.account.chair, minutes.language)
 
 
 def recipients_in(raw_value: str) -> tuple[str, ...]:
@@ -72,7 +54,7 @@ def official_of(minutes: Minutes, entries: Sequence[Entry], recipients: str, now
         council=export.session.council,
         place=place_of(export.session.council),
         blocks=tuple(line.paragraph for line in lines_of(entries)),
-        signers=signers_of(minutes, {}),
+        signers=choose_signers(places_of(minutes), {}),
         recipients=() if minutes.closed else recipients_in(recipients),
         mark=export.mark,
         made_at=now,

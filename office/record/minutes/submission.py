@@ -14,6 +14,7 @@ from office.kit.acts import run_idempotent
 from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
 from office.outgoing.series import MINUTES
+from office.paperwork.signers import choose_signers
 from office.paperwork.submitting import Typeset, submit_typeset, typesetting
 from office.record.loader import account_in
 from office.record.minutes import paper
@@ -59,7 +60,7 @@ def approval_context(
         "unconfirmed": [
             entry for entry in minutes.entries if entry.line.key in unsure and not entry.hand
         ],
-        "candidates": paper.candidates(context.account),
+        "candidates": paper.places_of(minutes),
         "recipients": "\n".join(papers[-1].recipients) if papers else usual,
         "seen": mark_of_all(minutes.entries),
         "resolutions": [
@@ -88,9 +89,9 @@ def queue(request: PageRequest, context: MinutesContext) -> int | None:
 def _chosen(request: PageRequest, minutes: Minutes) -> tuple[dict[str, str], str]:
     """Return the signers and the recipients that the form names."""
     signers, recipients = {}, request.form.get("recipients", "")
-    for field, people in paper.candidates(minutes.account).items():
+    for field, candidates in paper.places_of(minutes).items():
         signers[field] = request.form.get(field, "")
-        if signers[field] not in (person.id for person in people):
+        if signers[field] not in (signer.person for signer in candidates if signer.person):
             raise UserError(f"minutes.no_{field}")
     if len(recipients) > RECIPIENTS_LETTERS:
         raise UserError("parts.too_long", count=len(recipients), limit=RECIPIENTS_LETTERS)
@@ -134,7 +135,7 @@ def _submit(job: Job[SubmitArgs]) -> Outcome:
 
 def _official(job: Job[SubmitArgs], minutes: Minutes) -> Official:
     official = paper.official_of(minutes, minutes.entries, job.args.recipients, job.now)
-    official = replace(official, signers=paper.signers_of(minutes, job.args.signers))
+    official = replace(official, signers=choose_signers(paper.places_of(minutes), job.args.signers))
     if minutes.course.issued:
         return paper.correction_of(minutes, official)
     official = record_export(job.office, minutes.account, official, job.now)

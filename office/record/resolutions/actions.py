@@ -15,12 +15,12 @@ from office.kit.formats import parse_id, parse_list, to_iso_date
 from office.kit.jobs import enqueue
 from office.kit.jobs.args import SessionArgs
 from office.outgoing.recipients import MOST_RECIPIENTS
+from office.paperwork.signers import CAPACITIES, presiders
 from office.record.resolutions import views
 from office.record.resolutions.access import visit
 from office.record.resolutions.annexes import AttachedAnnex, available_annexes
 from office.record.resolutions.checks import FORBIDDEN
 from office.record.resolutions.effect import KINDS, name_in
-from office.record.resolutions.signer import CAPACITIES, may_certify
 from office.record.resolutions.store import store_text
 from office.record.resolutions.sync import READ
 from office.record.resolutions.tables import relations, resolutions, usual_recipients
@@ -143,7 +143,8 @@ def _details(tx: Change, request: PageRequest, resolution: Resolution, row: Any)
 
 def _signer(request: PageRequest, resolution: Resolution) -> dict[str, str | None]:
     person, capacity = request.form.get("signer") or None, request.form.get("capacity") or None
-    if person not in (None, *(entry.id for entry in may_certify(resolution.account))):
+    people = presiders(resolution.account.export, resolution.account.chair)
+    if person not in (None, *(entry.id for entry in people)):
         raise UserError("resolutions.signer_needed")
     if capacity not in (None, *CAPACITIES):
         raise UserError("doors.form_expired")

@@ -15,6 +15,7 @@ from office.kit.council.profile import current_profile
 from office.official.document import Official, Signer
 from office.official.files import place_of
 from office.outgoing.operations import STANDING, State
+from office.paperwork.signers import certifier, is_council_chair
 from office.record.resolutions.annexes import AttachedAnnex, attached_to, is_unread
 from office.record.resolutions.checks import (
     FORBIDDEN,
@@ -26,7 +27,6 @@ from office.record.resolutions.checks import (
     replacement_checks,
 )
 from office.record.resolutions.decided import draft_decisions, seems_normative
-from office.record.resolutions.signer import is_council_chair, signer_of
 from office.record.resolutions.store import lacks_details, path_of, rows_in
 from office.record.resolutions.tables import usual_recipients
 from office.record.resolutions.text.details import Details
@@ -297,7 +297,8 @@ class Resolution:
 
     @property
     def signer(self) -> Signer:
-        return signer_of(self.account, self._kept("signer"), self._kept("capacity"))
+        chosen = self._kept("signer"), self._kept("capacity")
+        return certifier(self.account.export, self.account.chair, *chosen)
 
     @property
     def certified_by_other(self) -> bool:

@@ -14,9 +14,9 @@ from hub.meeting.base import UserError
 from office.kit.slice import SigningNote
 from office.official.document import Signer
 from office.outgoing.operations import State
+from office.paperwork.signers import is_council_chair
 from office.record.loader import whole_account_since
 from office.record.resolutions.resolution import resolutions_of
-from office.record.resolutions.signer import is_council_chair
 from office.record.resolutions.store import path_of, rows_where
 from office.record.resolutions.sync import DECIDING, UNISSUED
 from office.record.resolutions.tables import resolutions

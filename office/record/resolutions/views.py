@@ -24,13 +24,13 @@ from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.roles import CLOSED_RECORD_READERS
 from office.official.files import MAKERS
+from office.paperwork.signers import CAPACITIES, presiders
 from office.record.resolutions import sources
 from office.record.resolutions.access import visit
 from office.record.resolutions.adopted import build_preview
 from office.record.resolutions.annexes import available_annexes
 from office.record.resolutions.checks import NOTICE
 from office.record.resolutions.effect import KINDS, Effects
-from office.record.resolutions.signer import CAPACITIES, may_certify
 from office.record.resolutions.store import list_path, path_of, rows_where
 from office.record.resolutions.submission import SUBMIT, full_title
 from office.record.resolutions.tables import resolutions
@@ -84,7 +84,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
         "found": result,
         "one": resolution,
         **_beside(request, resolution),
-        "certifiers": may_certify(resolution.account),
+        "certifiers": presiders(resolution.account.export, resolution.account.chair),
         "earliest": resolution.decided.day + NOTICE,
         "capacities": CAPACITIES,
         "dossier": item_path(result.held.number, resolution.item),

@@ -20,8 +20,8 @@ from hub.meeting.votes.hands import EnterHands
 from hub.meeting.votes.vote_results import AnnulVote
 from office.kit.changes import change
 from office.kit.council.store import save
+from office.paperwork.signers import certifier, is_council_chair
 from office.record.loader import account_in
-from office.record.resolutions.signer import is_council_chair, signer_of
 from office.roster.operations import begin_term, save_list
 from office.roster.queries import roster_on
 from office.roster.rules import Delegate
@@ -195,7 +195,8 @@ def test_from_the_form_to_the_next_session(office, chromium):
 
     wait_until(lambda: "được lập từ kết quả bầu" in resolution(), PATIENCE)
     assert "Chủ tịch HĐND xã khóa II đối với ông (bà) Trần Thị Bình, đại biểu" in resolution()
-    signer = signer_of(account_of(office), None, None)
+    account = account_of(office)
+    signer = certifier(account.export, account.chair, None, None)
     assert (signer.name, is_council_chair(signer)) == (DELEGATES[NEW], True)
 
     clerk.open("/office/next-session")

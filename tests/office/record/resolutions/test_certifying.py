@@ -9,7 +9,7 @@ from office.documents.pipeline import erase
 from office.documents.rules import Kind
 from office.documents.tables import documents
 from office.kit.files.content import read_stored_file
-from office.record.resolutions.signer import capacity_by_post, signer_of
+from office.paperwork.signers import capacity_by_post, certifier
 from office.record.resolutions.tables import resolutions
 from tests.hub.record.records import Recorded
 from tests.office.record.accounts import account_of
@@ -49,8 +49,7 @@ def test_the_chair_certifies_even_if_a_vice_chair_presides():
     chair = replace(member, id="chair", title="Chủ tịch HĐND xã")
 
     def signs(people, chosen=None, capacity=None):
-        session = replace(account, chair="vice", export=replace(account.export, people=people))
-        signer = signer_of(session, chosen, capacity)
+        signer = certifier(replace(account.export, people=people), "vice", chosen, capacity)
         return signer.person, signer.capacity
 
     assert signs((vice, chair)) == ("chair", "CHỦ TỊCH")
