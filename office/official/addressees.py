@@ -22,6 +22,7 @@ if TYPE_CHECKING:
 
 SALUTATION = "Kính gửi:"
 _SEPARATOR = re.compile(r";(?![^(]*\))")  # not within an address in brackets
+_GROUP = re.compile(r"các (ban|tổ đại biểu)\b")
 _DASHES = ("-", "–")
 
 
@@ -47,21 +48,19 @@ def join_addressees(blocks: Sequence[Block]) -> list[Block]:
 def recipient_lines(official: Official) -> list[str]:
     """Return the lines under `Nơi nhận:`. `Như trên` stands for the addressees; `Lưu` is last."""
     names = sorted(_names(official.recipients), key=lambda name: name.startswith("Lưu:"))
-    if names and (addressed := _addressed(official.blocks)):
+    if names and _addressed(official.blocks):
         above = text(official.language, "official.as_above")
-        covered = {name.casefold() for name in (above, *addressed)}
-        names = [above, *(name for name in names if name.casefold() not in covered)]
+        covered = {above, *_addressed_recipients(official)}
+        names = [above, *(name for name in names if name not in covered)]
     return list_lines(names)
 
 
 def expand_recipients(returned: ReturnedBody, sent: Official) -> tuple[str, ...]:
-    """Return the recipients of a file that was made from `sent`, with names for `Như trên`.
-
-    An addressee that was no recipient, such as `Các Ban` for a list of them, does not become one.
-    """
+    """Return the recipients of a file that was made from `sent`, with names for `Như trên`."""
     above = text(sent.language, "official.as_above")
-    groups = set(_addressed(sent.blocks)) - set(sent.recipients)
-    addressed = [name for name in _addressed(returned.blocks) if name not in groups]
+    addressed = _addressed(returned.blocks)
+    if addressed == _addressed(sent.blocks):
+        addressed = _addressed_recipients(sent)
     lists = (addressed if name == above else [name] for name in _names(returned.recipients))
     return tuple(dict.fromkeys(chain.from_iterable(lists)))
 
@@ -73,6 +72,19 @@ def list_lines(names: Sequence[str]) -> list[str]:
 
 def _addressed(blocks: Sequence[Block]) -> list[str]:
     return next(filter(None, map(addressees_in, blocks[:2])), [])
+
+
+def _addressed_recipients(official: Official) -> list[str]:
+    """Return the recipients that the salutation names. `Các Ban` names the committees on top."""
+    addressed = list(map(_abbreviated, _addressed(official.blocks)))
+    groups = tuple(_GROUP.findall("; ".join(addressed)))
+    names = _names(official.recipients)
+    members = list(takewhile(lambda name: name.casefold().startswith(groups), names))
+    return [name for name in names if name in members or _abbreviated(name) in addressed]
+
+
+def _abbreviated(name: str) -> str:
+    return name.casefold().replace("hội đồng nhân dân", "hđnd").replace("ủy ban nhân dân", "ubnd")
 
 
 def _names(lines: Iterable[str]) -> list[str]:

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from office.kit.fonts import clean_for_print
 from office.official.document import Paragraph, Style
-from office.official.texts import pad_row, pieces
+from office.official.texts import ARTICLE, pad_row, pieces
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -39,7 +39,11 @@ def display_block(block: Block) -> Block:
 
 
 def runs_of(paragraph: Paragraph) -> Runs:
-    cut = pieces(clean_for_print(paragraph.text), tuple(map(clean_for_print, paragraph.bold)))
+    """Return a paragraph's words with their looks. An article's number is bold by default."""
+    # A keyed paragraph must come back from Word as it went out.
+    article = None if paragraph.key else ARTICLE.match(paragraph.text)
+    bold = paragraph.bold or ((article[0],) if article else ())
+    cut = pieces(clean_for_print(paragraph.text), tuple(map(clean_for_print, bold)))
     return paragraph.runs or tuple((words, "b" * strong) for words, strong in cut)
 
 

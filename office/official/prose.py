@@ -7,10 +7,10 @@ from itertools import groupby, pairwise
 from office.kit.tables.words import normalize_text, split_marker
 from office.official.addressees import SALUTATION, join_addressees
 from office.official.document import Block, Paragraph, Style, Table
+from office.official.texts import ARTICLE
 
 CELLS = " | "
 _PART = re.compile(r"[IVX]{1,5}[.)]\s")
-_ARTICLE = re.compile(r"Điều \d+[a-zđ]?\.(?=\s)")
 _CLAUSE = re.compile(r"\d{1,2}\.\s")
 _ENACTS = ("QUYẾT NGHỊ:", "QUYẾT ĐỊNH:")
 _GROUNDS = ("Căn cứ ", "Xét ", "Theo đề nghị ", "Thực hiện ")
@@ -63,7 +63,7 @@ def _paragraph(line: str, following: str, preamble: list[str]) -> Paragraph:
         return Paragraph(line, Style.PART)
     if _is_title(line, following):
         return Paragraph(line, Style.HEADING)
-    if article := _ARTICLE.match(line):
+    if article := ARTICLE.match(line):
         return Paragraph(line, bold=(article[0],))
     is_ground = line.startswith(_GROUNDS if line in preamble else _GROUNDS[0])
     return Paragraph(line, Style.BASIS if is_ground and not line.endswith(":") else Style.BODY)
@@ -76,7 +76,7 @@ def _is_part(line: str) -> bool:
 
 def _is_title(line: str, following: str) -> bool:
     """Whether a line is the title of an article or a clause: no sentence, and with text below."""
-    mark = _ARTICLE if _ARTICLE.match(line) else _CLAUSE
+    mark = ARTICLE if ARTICLE.match(line) else _CLAUSE
     if not mark.match(line) or len(line) > LONGEST_HEADING or line[-1] in ".,;:?!":
         return False
     return bool(following) and not (mark.match(following) or _is_part(following))

@@ -11,6 +11,7 @@ from hub.catalogue import text
 from office.kit.council.profile import current_profile
 from office.kit.text import capfirst
 from office.official.document import Paragraph
+from office.official.placeholders import BRACKETS
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -21,6 +22,7 @@ _COUNCIL = re.compile(r"(hội đồng nhân dân|hđnd|đoàn đại biểu qu�
 _LEVEL = re.compile(
     r"(tỉnh|thành phố|tp\.?|thị xã|thị trấn|xã|phường|đặc khu|huyện|quận) (.+)", re.I
 )
+ARTICLE = re.compile(r"Điều \d+[a-zđ]?\.(?=\s)")
 _ABOUT = re.compile(r"^(v/v|về việc|về)[:.]? ", re.IGNORECASE)
 _ANNEXED = re.compile(r"(^|\()(ban hành )?kèm theo ")
 _ROMAN = ("", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX")
@@ -97,8 +99,9 @@ def letter_subject(official: Official) -> str:
 
 def rule_length(lines: Iterable[str], room: float) -> float:
     """Return the millimetres of the rule below a name or title: about 2/5 of its longest line."""
-    widths = (len(line) * (2.8 if line.isupper() else 2.2) for line in lines)
-    return 0.4 * min(room, max(widths))
+    longest = max(lines, key=len)
+    width = len(longest) * (2.8 if longest.isupper() else 2.2)
+    return 0.4 * min(room, 0.75 * room if BRACKETS.search(longest) else width)
 
 
 def roman(number: int) -> str:

@@ -99,7 +99,7 @@ def ask_for_answer(tx: Change, question: Question, paper: Row[Any]) -> None:
     today = localtime(tx.now).date()
     bodies = Bodies(tx.connection, today)
     lead = Body(**bodies.directory.body(bodies.name_of(question.body)))
-    names = {"code": question.code, "asker": question.asker}
+    names = {"asker": question.asker}
     if question.answers:
         title = say("written_questions.task_clarify", **names)
         quote = question.answers[-1].ruling_text

@@ -20,6 +20,7 @@ from office.official.addressees import SALUTATION, addressees_in, list_lines, re
 from office.official.document import Paragraph, Printout, Table
 from office.official.inline_styles import PlacedCell, cells_of, display_block, runs_of
 from office.official.pictures import fit_size
+from office.official.placeholders import BRACKETS
 from office.official.word import keys, styles
 from office.official.word import markup as xml
 from office.official.word.markup import KEEP, LINE, line
@@ -96,7 +97,9 @@ def _set_styles(file: Document, official: Official) -> None:
 def _letterhead(official: Official) -> str:
     language = official.language
     issuer = texts.issuer(official.council)
-    left = "".join(line(styles.ISSUER, name) for name in issuer)
+    # A template's placeholder becomes a whole name, which should break before "TỈNH".
+    inset = '<w:ind w:left="260" w:right="260"/>' if BRACKETS.search(official.council) else ""
+    left = "".join(line(styles.ISSUER, name, inset) for name in issuer)
     left += xml.rule(HALVES[0], texts.rule_length(issuer, HALVES[0]))
     if superior := texts.superior(official.council):
         left = line(styles.SUPERIOR, superior) + left

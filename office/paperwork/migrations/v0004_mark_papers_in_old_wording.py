@@ -1,9 +1,16 @@
-"""Mark the submitted papers whose facts no longer name internal codes."""
+"""Mark the submitted papers whose facts are now worded otherwise."""
 
 import sqlalchemy as sa
 from alembic import op
 
-REWORDED = ("question-letter:", "question-ruling:", "supervision_report:")
+REWORDED = (
+    "question-letter:",
+    "question-ruling:",
+    "supervision_report:",
+    "coordination:",
+    "programme_letter:",
+    "written_result:",
+)
 
 
 def upgrade() -> None:

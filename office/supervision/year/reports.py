@@ -69,6 +69,7 @@ class Record:
     def of_coordination(self) -> Iterator[str]:
         year = year_of(self._programme.year)
         programmes = store.load_programmes(self._connection, self._programme.year).values()
+        yield say("year.paper_to_standing")
         yield say("year.paper_coordination")
         for programme in (found := [one for one in programmes if one.lines]):
             yield from self._fulfilment(programme, year)
@@ -201,7 +202,7 @@ def report_paper(request: PageRequest, key: str) -> Draft | None:
         if not (keeps or _is_issued(connection, programme.subject("supervision_report", month))):
             return None
         record = Record(connection, request, programme)
-        facts = "\n".join(record.of_month(month) if month else record.of_year())
+        lines = list(record.of_month(month) if month else record.of_year())
     body = programme.body
     by = body.name("vi") if body.unit else say("year.paper_everybody")
     heading = "year.heading_month" if month else "year.heading_year"
@@ -210,7 +211,7 @@ def report_paper(request: PageRequest, key: str) -> Draft | None:
         type="report",
         title=say(heading, month=month, year=programme.year, by=by),
         issuer=body.issuer,
-        facts=facts,
+        facts="\n".join([say("year.paper_to_standing"), *lines] if body.unit else lines),
         text=say("year.usual_month" if month else "year.usual_year"),
         recipients=tuple(say(recipients).splitlines()),
         parent=parent_of(request, programme),

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 def ways_on(request: PageRequest, ladder: Ladder) -> dict[str, str]:
     """Return the page of each such step that was begun, if the visitor may open it."""
     task, session = ladder.task, request.site.sessions.schedule().council
-    title = say("escalation.supervised_again", code=task["code"], title=task["title"])
+    title = say("escalation.supervised_again", title=task["title"])
     begun = {"title": title[:300], "bodies": task["body"]}
     ways = {
         Rung.HEARING: "/office/import",

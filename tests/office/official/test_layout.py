@@ -77,6 +77,13 @@ def test_the_recipients_refer_to_the_addressees_and_end_with_the_file_copy():
     assert recipient_lines(letter("Đề nghị trả lời."))[0] == "- Sở Y tế;"
 
 
+def test_a_salutation_covers_abbreviated_names_and_the_members_of_a_group():
+    names = ("Ban Pháp chế", "Ban Dân tộc", "Sở Y tế", "Thường trực HĐND", "Ban Dân vận")
+    paper = letter("Kính gửi: Các Ban; Thường trực Hội đồng nhân dân\nĐề nghị.", recipients=names)
+    assert recipient_lines(paper) == ["- Như trên;", "- Sở Y tế;", "- Ban Dân vận."]
+    assert set(expand_recipients(read_returned(official_docx(paper)), paper)) == set(names)
+
+
 @pytest.mark.parametrize("salutation", [ONE, SEVERAL])
 def test_a_letter_comes_back_from_word_without_its_subject(salutation):
     paper = letter(f"{salutation}\nĐề nghị trả lời.", annexes=(Annex("Danh sách", ()),))
@@ -103,6 +110,7 @@ def test_grounds_are_italic_and_articles_bold():
         "Căn cứ Luật A;\nXét Tờ trình số 1;\nQUYẾT ĐỊNH:\nĐiều 1. Mức thu\n1. Mầm non\n"
         "2. Tiểu học\nXét theo vùng.\nĐiều 2. Sở thi hành."
     )
+    assert placed(letter(blocks=(Paragraph("Điều 2. Thu phí."),)))["Điều 2."].face.bold
     assert [(block.style, *block.bold) for block in blocks_of(words)] == [
         (Style.BASIS,),
         (Style.BASIS,),

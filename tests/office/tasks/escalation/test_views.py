@@ -132,7 +132,7 @@ def then_it_climbs(shop, task, clerk):
             )
     assert upcoming(shop, task) == ""
     way = re.search(r'href="(/office/supervision/new[^"]+)', clerk.open(path_of(task)).text)
-    assert "Giám sát lại nhiệm vụ NV-0001" in clerk.open(unescape(way[1])).text
+    assert "Giám sát lại nhiệm vụ: Bố trí" in clerk.open(unescape(way[1])).text
     with shop.change() as tx:
         with pytest.raises(UserError, match="entered_already"):
             escalation_operations.enter(
