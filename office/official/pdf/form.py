@@ -116,7 +116,9 @@ def _blank(
 def _title(setter: Setter, kind: str, title: str, reference: str = "") -> list[Strip]:
     lines = add_gap(_balanced(setter, f"{kind}\n{title}", TITLE, Frame()), 3 * GAP)
     lines += _balanced(setter, reference, Face(13, italic=True), Frame()) if reference else []
-    return keep_together([*lines, _rule(Frame(), texts.rule_length([title or kind], WIDTH))])
+    return keep_together(
+        [*lines, _rule(Frame(), texts.rule_length([title or kind, reference], WIDTH))]
+    )
 
 
 def _balanced(setter: Setter, words: str, face: Face, frame: Frame) -> list[Strip]:

@@ -123,7 +123,7 @@ def _letterhead(official: Official) -> str:
 def _title(look: styles.Look, kind: str, title: str, reference: str = "") -> str:
     lines = line(look, kind) + line(styles.TITLE, title)
     lines += line(styles.ANNEX_TO, reference) if reference else ""
-    return lines + xml.rule(LINE, texts.rule_length([title or kind], LINE))
+    return lines + xml.rule(LINE, texts.rule_length([title or kind, reference], LINE))
 
 
 def _body(file: Document, blocks: Sequence[Block], keyed: list[Paragraph] | None) -> Iterator[str]:
