@@ -125,7 +125,7 @@ class SigningNote(Struct, frozen=True):
 
 
 class Slice(Struct, frozen=True, kw_only=True):
-    """What a package adds to the office. For the hooks, see `docs/contribute/office-kit.md`."""
+    """What a package adds to the office. Hooks: see `docs/contribute/office/use-a-hook.md`."""
 
     pages: Sequence[Page] = ()
     entries: Sequence[Entry] = ()

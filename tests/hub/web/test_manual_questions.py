@@ -50,7 +50,7 @@ ANSWERS = {
     "yeu cau phan cung": "install#cấu-hình",
     # Contributors
     "how do I run the tests": "testing#run-the-tests",
-    "add a database migration": "office-kit#add-a-database",
+    "add a database migration": "store-data#add-a-database",
     "how to add a translation": "CONTRIBUTING#add-or-translate",
     "where is the architecture described": "ARCHITECTURE#",
     "how do I make a release": "CONTRIBUTING#make-a-release",
