@@ -1,9 +1,15 @@
-"""Finds the accounts that can sign a paper of the current workspace with a certificate."""
+"""Finds the leaders who sign for the current workspace: the council or the delegation."""
+
+from msgspec.structs import replace
 
 from hub.meeting.people import Role
 from hub.web.requests import PageRequest
 from office.kit.council.workspace import for_delegation
+from office.kit.tables.words import normalize_text
+from office.official.document import Signer
+from office.outgoing.issuers import Issuer
 from office.outgoing.series import DELEGATION
+from office.paperwork.drafts import own_leaders
 from office.paperwork.signers import heads_of
 
 
@@ -13,3 +19,20 @@ def leader_names(request: PageRequest) -> dict[str, str]:
         return {head.account: head.signer.name for head in heads_of(request, DELEGATION)}
     people = request.site.council_session().people.values()
     return {person.id: person.name for person in people if Role.PRESIDIUM in person.roles}
+
+
+def preferred_signers(request: PageRequest, name: str, capacity: str) -> tuple[Signer, ...]:
+    """Return the leaders who may sign, after the one whom the office's templates name.
+
+    Without a name, that is the head. Without a capacity, a leader signs in their own.
+    """
+    heads = [head.signer for head in heads_of(request, own_leaders())]
+    if not (name := name or next((head.name for head in heads), "")):
+        return ()
+    accounts = {normalize_text(known): id for id, known in leader_names(request).items()}
+    person = accounts.get(normalize_text(name), "")
+    deputy = Issuer(own_leaders(), "", "").signer(name, person, deputy=bool(heads))
+    same = (head for head in heads if normalize_text(head.name) == normalize_text(name))
+    first = next(same, deputy)
+    others = (head for head in heads if head is not first)
+    return (replace(first, capacity=capacity or first.capacity), *others)

@@ -9,6 +9,7 @@ import pytest
 
 from nghitruong.__main__ import main
 from office.outgoing.operations import State
+from office.paperwork.drafts import paper_path
 from tests.releases.serving import served
 from tests.releases.test_opening import (
     archive_of,
@@ -17,6 +18,7 @@ from tests.releases.test_opening import (
     opened,
     unpack,
 )
+from tests.releases.writing import signing
 
 RELEASE = "f0fb27ca"
 SHOWN = (
@@ -101,6 +103,25 @@ def test_each_papers_page_shows_it_at_its_stage(stage, tmp_path, bundled):
     with council_at(stage, tmp_path) as office:
         papers = papers_at(stage).values()
         assert [paper["kind"] for paper in papers if not is_shown(office, paper)] == []
+
+
+@pytest.mark.slow
+@pytest.mark.no_cover
+@pytest.mark.parametrize(
+    ("kind", "words"),
+    [("supervision/report", "Việc quản lý còn chậm."), ("escalation/hearing", "kỳ họp tới")],
+)
+def test_a_paper_that_is_taken_back_keeps_what_people_wrote(kind, words, tmp_path, bundled):
+    paper = papers_at("submitted")[kind]
+    page = paper_path(paper["subject"])
+    with council_at("submitted", tmp_path) as office:
+        assert words in office.read(page)
+        office.send(page, f"{page}/take-back")
+        assert words in office.read(f"{page}/text")
+        assert "Hồ sơ đã thay đổi" not in office.read(page)
+        office.send(page, f"{page}/submit")
+        assert office.paper(signing.newest_paper(office)).subject == paper["subject"]
+        assert office.paper(signing.newest_paper(office)).state == State.SIGNING
 
 
 @pytest.mark.slow

@@ -10,9 +10,9 @@ from sqlalchemy import select
 from hub.clock import localtime
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import change
+from office.paperwork.drafts import say
 from office.tasks.escalation import explanations, operations
 from office.tasks.escalation.rules import EXPLAINING_LIMITS, Rung
-from office.tasks.escalation.texts import say
 from office.tasks.store import overdue
 from office.tasks.tables import tasks
 

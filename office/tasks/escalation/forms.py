@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from datetime import date
 
 from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, LongTextField, TextField
@@ -26,10 +25,6 @@ class PastForm(Form):
 class LetterForm(Form):
     to = TextField("escalation.field_to", required=True, width=6)
     text = LongTextField("escalation.field_text", required=True, longest=12000)
-
-    def validate_text(self, field: Field) -> None:
-        if re.search(r"……|\.{6}", field.data):
-            raise Invalid(field, "escalation.blanks_left")
 
 
 class EnteredForm(PastForm):

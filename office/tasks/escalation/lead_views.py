@@ -6,11 +6,16 @@ from typing import TYPE_CHECKING
 
 from hub.meeting.base import NotFound, UserError
 from office.kit.changes import change
+from office.kit.files.content import send_file
 from office.kit.rendering import render
+from office.kit.shortcuts import or_404
+from office.paperwork.corrections import latest_issued
+from office.paperwork.drafts import say
+from office.paperwork.store import get_edition
 from office.tasks.doing.drafts import get_reports
 from office.tasks.escalation import explanations
 from office.tasks.escalation.forms import ExplainForm
-from office.tasks.escalation.papers import get_step, send_paper
+from office.tasks.escalation.papers import get_step
 from office.tasks.escalation.steps import Ladder, as_lead_sees
 
 if TYPE_CHECKING:
@@ -50,6 +55,10 @@ def _give(request: PageRequest, who: Doer, text: str, notation: str) -> None:
 
 
 def paper(request: PageRequest) -> Response:
+    """Send the lead a step's issued paper, or its correction."""
     with request.site.office.connect() as connection:
         ladder = _lead(request, connection)[1]
-    return send_paper(request, ladder, get_step(request, ladder), "pdf")
+        step = get_step(request, ladder)
+        edition = latest_issued(connection, or_404(get_edition(connection, step.paper or 0)))
+    name = f"{say(f'escalation.rung_{step.rung}')} {ladder.task['code']}.pdf"
+    return send_file(request, or_404(edition.pdf), name)

@@ -7,8 +7,8 @@ from urllib.parse import urlencode
 
 from hub.web.rendering import may_see
 from office.kit.slice import SESSION
+from office.paperwork.drafts import say
 from office.tasks.escalation.rules import Rung
-from office.tasks.escalation.texts import say
 
 if TYPE_CHECKING:
     from hub.web.requests import PageRequest

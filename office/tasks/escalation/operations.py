@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import func, select
+from sqlalchemy import select
 
 from hub.clock import localtime
 from hub.meeting.base import UserError
 from office.deadlines.calculator import Deadlines
-from office.outgoing.operations import Submission, submit
 from office.outgoing.series import check_typed_number, own_series
 from office.tasks import notifications, store
 from office.tasks.escalation.rules import ANSWER_LIMIT, Rung
@@ -23,44 +22,20 @@ if TYPE_CHECKING:
     from sqlalchemy import Row
 
     from office.kit.changes import Change
-    from office.official.document import Official
 
 
 def ladder_in(tx: Change, task: int) -> Ladder:
     return ladder_of(tx.connection, store.read(tx.connection, task), localtime(tx.now).date())
 
 
-def check_free(ladder: Ladder) -> None:
-    """A task has one paper on its way at a time, and only while there is cause."""
-    if ladder.suspended:
-        raise UserError("review.suspended")
-    if not ladder.failing:
-        raise UserError("escalation.no_cause")
-    if ladder.unissued:
-        raise UserError("escalation.paper_on_its_way")
-
-
-def submit_paper(
-    tx: Change, shown: Ladder, rung: Rung, paper: Official, files: tuple[str, str]
-) -> int:
-    """Submit a paper, unless the task has changed while it was typeset; return the step."""
+def add_paper(shown: Ladder, rung: Rung, tx: Change, edition: int) -> None:
+    """Begin the step of a submitted paper, unless the task has changed while it was typeset."""
     ladder = ladder_in(tx, shown.task["id"])
-    check_free(ladder)
+    if ladder.obstacle:
+        raise UserError(ladder.obstacle)
     if ladder.task != shown.task:
         raise UserError("escalation.changed_meanwhile")
-    count = tx.connection.scalar(select(func.max(steps.c.id))) or 0
-    submission = Submission(
-        subject=f"escalation:{ladder.task['id']}:{count + 1}",
-        series=own_series(SERIES[rung]),
-        title=paper.title[:1].lower() + paper.title[1:] if paper.kind else paper.title,
-        place=paper.place,
-        link=ladder.path,
-        pdf=files[0],
-        docx=files[1],
-        signers=paper.signers,
-        recipients=paper.recipients,
-    )
-    return _add(tx, ladder, rung, paper=submit(tx, submission, tx.by.actor), notation="")
+    _add(tx, ladder, rung, paper=edition, notation="")
 
 
 def enter(tx: Change, ladder: Ladder, rung: Rung, day: date, notation: str) -> int:
@@ -88,7 +63,7 @@ def issued(tx: Change, paper: Row[Any]) -> None:
     """Date the step and tell the body. A paper that no longer tells the truth is not issued."""
     if step := tx.connection.execute(select(steps).filter_by(paper=paper.id)).first():
         ladder = ladder_in(tx, step.task)
-        if ladder.is_outdated(step):
+        if any(own.id == step.id and ladder.is_outdated(own) for own in ladder.papers):
             raise UserError("escalation.outdated")
         tx.update(steps, step.id, **_dated(tx, step.rung, paper.day, paper.notation))
         key = f"escalation.notice_{step.rung}"

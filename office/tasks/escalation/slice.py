@@ -8,14 +8,14 @@ from office.kit.rights.groups import OFFICE
 from office.kit.slice import Area, Entry, Page, Slice
 from office.tasks.doing.links import LINKS
 from office.tasks.doing.pages import WITH_PIN
-from office.tasks.escalation import lead_views, lists, operations, papers, views
+from office.tasks.escalation import drafts, lead_views, lists, operations, papers, views
 from office.tasks.escalation.lists import LIST
 from office.tasks.escalation.tables import steps
 from office.tasks.permissions import GIVE, LEAD, READ
 from office.tasks.store import OWN, PATH, WORK
 
 ONE = f"{PATH}/{{id}}/escalate"
-_BELOW = ("", "/{form}", "/steps/{rung}", "/steps/{rung}/entered", "/papers/{step}")
+_BELOW = ("", "/{form}", "/steps/{rung}/entered")
 OWN_PAGES = tuple(ONE + value for value in _BELOW)
 
 
@@ -33,7 +33,7 @@ SLICE = Slice(
         Page(ONE, READ.allowed, views.index, views.act),
         Page(f"{ONE}/ask", GIVE.allowed, views.ask_why, views.ask_why),
         Page(f"{ONE}/explanation", GIVE.allowed, views.enter_explanation, views.enter_explanation),
-        Page(f"{ONE}/steps/{{rung}}", GIVE.allowed, papers.compose, papers.compose),
+        Page(f"{ONE}/steps/{{rung}}", GIVE.allowed, papers.begin, papers.compose),
         Page(f"{ONE}/steps/{{rung}}/entered", GIVE.allowed, views.enter_step, views.enter_step),
         Page(f"{ONE}/papers/{{step}}", GIVE.allowed, papers.paper, papers.withdraw),
         Page(f"{ONE}/papers/{{step}}/{{format}}", READ.allowed, papers.file),
@@ -47,9 +47,9 @@ SLICE = Slice(
         )
     ],
     today=lists.today,
+    papers={"escalation": drafts.load_draft},
     manual="tasks",
     typed_numbers=select(steps.c.notation, steps.c.day).filter_by(paper=None),
     issued=operations.issued,
     annulled=operations.annulled,
-    paper_page=papers.paper_page,
 )

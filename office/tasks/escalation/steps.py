@@ -7,10 +7,11 @@ from collections.abc import Sequence
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
-from msgspec import Struct
-from sqlalchemy import Row, select
+from msgspec import Struct, convert
+from msgspec.structs import replace
+from sqlalchemy import Row, func, select
 
-from office.outgoing.operations import STANDING, UNISSUED
+from office.outgoing.operations import STANDING, UNISSUED, State
 from office.outgoing.tables import outgoing
 from office.tasks.escalation.rules import (
     RUNGS,
@@ -31,11 +32,27 @@ if TYPE_CHECKING:
 
     Task = Mapping[Any, Any]
 
-WITH_PAPERS = select(steps, *outgoing.c["state", "reason", "pdf", "docx"]).outerjoin(outgoing)
+_SUBJECT = func.coalesce(outgoing.c.subject, "").label("subject")
+WITH_PAPERS = select(steps, *outgoing.c["state", "reason"], _SUBJECT).outerjoin(outgoing)
 
 
 def path_of(task: int) -> str:
     return f"{PATH}/{task}/escalate"
+
+
+class Step(Struct, frozen=True):
+    """A row of `steps`. `state`, `reason` and `subject` are those of its `paper`, if it has one."""
+
+    id: int
+    rung: Rung
+    body: str
+    paper: int | None
+    day: date | None
+    notation: str
+    wait_until: date | None
+    state: State | None
+    reason: str | None
+    subject: str
 
 
 class Ladder(Struct, frozen=True):
@@ -43,8 +60,8 @@ class Ladder(Struct, frozen=True):
 
     task: Task
     today: date
-    taken: Sequence[Row[Any]]
-    dropped: Sequence[Row[Any]]
+    taken: Sequence[Step]
+    dropped: Sequence[Step]
     explanations: Sequence[Row[Any]]
 
     @property
@@ -64,7 +81,7 @@ class Ladder(Struct, frozen=True):
         return not self.suspended and is_failing(self.task["status"], self.task["due"], self.today)
 
     @property
-    def of_lead(self) -> list[Row[Any]]:
+    def of_lead(self) -> list[Step]:
         """A new lead begins at the foot of the ladder."""
         return [row for row in self.taken if row.body == self.task["body"]]
 
@@ -73,13 +90,42 @@ class Ladder(Struct, frozen=True):
         return rung_after(row.rung for row in self.of_lead)
 
     @property
-    def rungs(self) -> dict[Rung, list[Row[Any]]]:
+    def rungs(self) -> dict[Rung, list[Step]]:
         """Every step with its papers, those to a former lead included."""
         return {rung: [row for row in self.taken if row.rung == rung] for rung in RUNGS}
 
     @property
-    def unissued(self) -> Row[Any] | None:
+    def unissued(self) -> Step | None:
         return next((row for row in self.taken if row.state in UNISSUED), None)
+
+    @property
+    def papers(self) -> list[Step]:
+        """The steps whose papers were submitted here, the oldest first."""
+        written = (step for step in (*self.taken, *self.dropped) if step.paper)
+        return sorted(written, key=lambda step: step.id)
+
+    @property
+    def obstacle(self) -> str:
+        """The key of why no paper can be submitted: one at a time, and only with cause."""
+        if self.suspended:
+            return "review.suspended"
+        if not self.failing:
+            return "escalation.no_cause"
+        return "escalation.paper_on_its_way" if self.unissued else ""
+
+    def next_subject(self, rung: Rung) -> str:
+        """Return the subject of a step's paper to this lead that is not issued, or a new one."""
+        own = [step for step in self.papers if step.rung == rung]
+        if own and own[-1].state != State.ISSUED and own[-1].body == self.task["body"]:
+            return own[-1].subject
+        return f"escalation:{self.task['id']}:{rung}:{len(own) + 1}"
+
+    def before(self, step: Step | None) -> Ladder:
+        """Return the ladder of which a step's paper tells: its lead, and the steps before it."""
+        if step is None or step.state not in STANDING:
+            return self
+        earlier = [other for other in self.taken if other.id < step.id]
+        return replace(self, task={**self.task, "body": step.body}, taken=earlier)
 
     @property
     def asked(self) -> Row[Any] | None:
@@ -106,7 +152,7 @@ class Ladder(Struct, frozen=True):
         days += [self.asked.due] if self.asked else []
         return max((day for day in days if day >= self.today), default=None)
 
-    def is_outdated(self, step: Row[Any]) -> bool:
+    def is_outdated(self, step: Step) -> bool:
         """Say that a step's paper would no longer tell the truth."""
         return not self.failing or step.body != self.task["body"]
 
@@ -131,9 +177,11 @@ def ladders_of(connection: Connection, rows: Sequence[Task], today: date) -> lis
     ids = [row["id"] for row in rows]
     stepped = WITH_PAPERS.where(steps.c.task.in_(ids)).order_by(steps.c.id)
     query = select(explanations).where(explanations.c.task.in_(ids))
-    taken, dropped, explained = (defaultdict[int, list[Row[Any]]](list) for _ in range(3))
+    taken, dropped = (defaultdict[int, list[Step]](list) for _ in range(2))
+    explained = defaultdict[int, list[Row[Any]]](list)
     for row in connection.execute(stepped):
-        (taken if row.paper is None or row.state in STANDING else dropped)[row.task].append(row)
+        step = convert(row._mapping, Step)
+        (taken if step.paper is None or step.state in STANDING else dropped)[row.task].append(step)
     for row in connection.execute(query.order_by(explanations.c.id.desc())):
         explained[row.task].append(row)
     return [

@@ -2,20 +2,16 @@
 
 from __future__ import annotations
 
-from functools import partial
 from typing import TYPE_CHECKING
 
-from hub.catalogue import LANGUAGES, text
 from office.deadlines.calculator import Deadlines
-from office.kit.council.workspace import (
-    for_delegation,
-)
+from office.kit.council.workspace import for_delegation
 from office.kit.forms import Form, LongTextField, TextField
 from office.kit.tables.cells import format_value
-from office.official.document import Official, Paragraph, Signer, Style
-from office.official.files import place_of
 from office.outgoing.letter_templates import TemplateField, Wording
 from office.outgoing.series import LETTER, NOTICE
+from office.paperwork.drafts import say
+from office.paperwork.leaders import preferred_signers
 from office.tasks.escalation.rules import ANSWER_LIMIT, RUNGS, Rung
 from office.tasks.escalation.tables import wordings
 from office.tasks.rules import status_on
@@ -25,10 +21,10 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection
 
-    from office.outgoing.letters import Sender
+    from hub.web.requests import PageRequest
+    from office.official.document import Signer
     from office.tasks.escalation.steps import Ladder
 
-say = partial(text, LANGUAGES[0])  # it is sent in Vietnamese, whoever makes it
 SLOTS = ("body", "to", "council", "task", "source", "due", "status", "earlier", "limit")
 WORDING = Wording("escalation", wordings, SLOTS, (*RUNGS, "above", "capacity", "recipients"))
 SERIES = dict.fromkeys(RUNGS, LETTER) | {
@@ -53,14 +49,23 @@ class WordingForm(Form):
     recipients = LongTextField("escalation.field_recipients", width=3, longest=1000)
 
 
-def initial_draft(
-    connection: Connection, ladder: Ladder, rung: Rung, sender: Sender
-) -> dict[str, str]:
-    """Return the addressee and the text that the clerk begins with."""
-    task, words = ladder.task, WORDING.read(connection)
-    council = sender.council or say("escalation.the_council")
-    highest = say("delegation.reports_to") if for_delegation() else council
-    to = {Rung.SUPERIOR: words["above"], Rung.COUNCIL: highest}.get(rung) or str(task["body"])
+def usual_signers(request: PageRequest, words: Mapping[str, str]) -> tuple[Signer, ...]:
+    is_usual = words["capacity"] == say("escalation.usual_capacity")
+    return preferred_signers(request, words["signer"], "" if is_usual else words["capacity"])
+
+
+def addressee_of(words: Mapping[str, str], rung: Rung, body: str, council: str) -> str:
+    highest = say("delegation.reports_to") if for_delegation() else _named(council)
+    return {Rung.SUPERIOR: words["above"], Rung.COUNCIL: highest}.get(rung) or body
+
+
+def recipients_of(words: Mapping[str, str], to: str, body: str) -> tuple[str, ...]:
+    return tuple(filter(None, dict.fromkeys((to, body, *words["recipients"].splitlines()))))
+
+
+def proposed_text(connection: Connection, ladder: Ladder, rung: Rung, to: str, council: str) -> str:
+    """Return the salutation and the filled template of a step."""
+    task, council = ladder.task, _named(council)
     rule = Deadlines(connection).due(ANSWER_LIMIT, ladder.today).rule
     unit = say("deadlines.unit_working" if rule.working else "deadlines.unit_calendar")
     status = status_on(task["status"], task["due"], ladder.today)
@@ -68,7 +73,13 @@ def initial_draft(
     title = task["title"].rstrip(".").replace("“", "\u2018").replace("”", "\u2019")
     values |= {"task": f"“{title}”", "due": _due(ladder)}
     values |= {"status": say(f"tasks.status_{status}").lower(), "limit": f"{rule.days} {unit}"}
-    return {"to": to, "text": WORDING.filled(words[rung], values | {"earlier": _earlier(ladder)})}
+    filled = WORDING.filled(WORDING.read(connection)[rung], values | {"earlier": _earlier(ladder)})
+    lines = (say("escalation.dear", body=to), *map(str.strip, filled.splitlines()))
+    return "\n".join(filter(None, lines))
+
+
+def _named(council: str) -> str:
+    return council or say("escalation.the_council")
 
 
 def _due(ladder: Ladder) -> str:
@@ -84,28 +95,3 @@ def _earlier(ladder: Ladder) -> str:
     )
     joined = "; ".join(cited)
     return say("escalation.paper_earlier", papers=joined) if joined else ""
-
-
-def official_of(
-    connection: Connection,
-    ladder: Ladder,
-    rung: Rung,
-    typed: Mapping[str, str],
-    sender: Sender,
-    now: int,
-) -> Official:
-    words, body = WORDING.read(connection), ladder.task["body"]
-    greeting = Paragraph(say("escalation.dear", body=typed["to"]), Style.CENTRED)
-    lines = filter(None, map(str.strip, typed["text"].splitlines()))
-    copies = dict.fromkeys((typed["to"], body, *words["recipients"].splitlines()))
-    return Official(
-        kind="" if SERIES[rung] == LETTER else say(f"outgoing.type_{SERIES[rung]}").upper(),
-        title=say(f"escalation.title_{rung}", body=body),
-        council=sender.council,
-        place=place_of(sender.council),
-        blocks=(greeting, *map(Paragraph, lines)),
-        signers=(Signer("chair", words["capacity"], sender.name, sender.person),),
-        recipients=tuple(filter(None, copies)),
-        mark=sender.mark,
-        made_at=now,
-    )

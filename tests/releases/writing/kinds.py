@@ -120,8 +120,12 @@ def _submitted_by_modules(office):
 
 
 def _escalate(office, page):
-    office.clerk.open(page)
-    office.send(page, text=re.sub("…{2,}", "kỳ họp tới", filled(office.clerk.page, page)["text"]))
+    """Fill in the blanks of the template, and submit it."""
+    page = office.clerk.follow(office.clerk.open(page))
+    office.clerk.open(editor := f"{page}/text")
+    words = filled(office.clerk.page, editor)["text"]
+    office.send(editor, text=re.sub("…{2,}", "kỳ họp tới", words))
+    matters.submit_worded(office, page)
 
 
 def _of_sessions(office):

@@ -11,11 +11,12 @@ from sqlalchemy import select
 from hub.meeting.base import UserError
 from nghitruong.demo.office.tasks_escalation import add_demo_steps
 from office.deadlines.calculator import Deadlines
+from office.kit.fingerprints import fingerprint_of
 from office.kit.rights.bodies import Body
 from office.kit.tables.cells import format_value
 from office.outgoing import operations as papers
 from office.outgoing.series import next_number
-from office.outgoing.tables import outgoing
+from office.outgoing.tables import outgoing, signers
 from office.tasks import operations, store
 from office.tasks.doing.links import LINKS
 from office.tasks.escalation import explanations as escalation_explanations
@@ -26,6 +27,8 @@ from office.tasks.escalation.steps import next_step, path_of
 from office.tasks.escalation.tables import explanations, steps
 from office.tasks.tables import tasks
 from tests.hub.auth.hall import CLERK, SON
+from tests.office.forms import filled
+from tests.office.secretariat import read_pdf
 from tests.office.tasks.workshop import DAY
 
 
@@ -43,6 +46,17 @@ def upcoming(shop, task):
     return key
 
 
+def draft_of(clerk, task, rung):
+    """Open a step's paper, and return its page."""
+    return clerk.follow(clerk.open(f"{path_of(task)}/steps/{rung}"))
+
+
+def submit(clerk, page, **fields):
+    clerk.open(page)
+    typed = {} if '<select id="signer"' in clerk.page else {"signer": "Hồ Văn Ký"}
+    return clerk.fill_in(f"{page}/submit", **typed | fields)
+
+
 def issue(shop, paper):
     with shop.change() as tx:
         row = tx.connection.execute(select(outgoing).filter_by(id=paper)).one()
@@ -57,20 +71,20 @@ def test_a_reworded_paper_is_a_step_from_its_issue_until_its_annulment(shop):
     assert clerk.fill_in(wording, urge="Gửi [Ai đó]").status_code == 400
     clerk.follow(clerk.fill_in(wording, urge="[Cơ quan] chậm [task], đáp trong [Hạn trả lời]."))
     assert "Đôn đốc NV-0001" in clerk.page
-    clerk.open(hearing := f"{path_of(task)}/steps/hearing")
-    assert clerk.fill_in(hearing).status_code == 400
+    hearing = draft_of(clerk, task, "hearing")
+    assert submit(clerk, hearing).status_code == 400
     assert "còn để dấu chấm" in clerk.text()
-    clerk.open(urge := f"{path_of(task)}/steps/urge")
+    page = draft_of(clerk, task, "urge")
     assert "<b>bác" not in clerk.page
-    assert clerk.fill_in(urge, seen="stale").status_code == 400
-    assert clerk.fill_in(urge, preview="yes").status_code == 200
-    first, again = clerk.fill_in(urge), clerk.fill_in(urge)
-    page = clerk.follow(first)
-    assert page == clerk.follow(again)
-    words = ZipFile(io.BytesIO(clerk.open(f"{page}/docx").content)).read("word/document.xml")
+    assert submit(clerk, page, seen="stale").status_code == 400
+    assert submit(clerk, page).is_redirect
+    assert draft_of(clerk, task, "urge") == page
+    docx = clerk.open(f"{path_of(task)}/papers/1/docx").content
+    words = ZipFile(io.BytesIO(docx)).read("word/document.xml")
     assert "Sở Y tế chậm “Bố trí &lt;b&gt;bác sĩ”, đáp trong 10 ngày." in words.decode()
     assert upcoming(shop, task) == "to_paper"
-    assert clerk.open(hearing).status_code == 400
+    assert "đã có một văn bản đang chờ ban hành" in clerk.open(hearing).text
+    assert f"{hearing}/submit" not in clerk.page
     then_it_is_issued_and_annulled(shop, task, clerk, official)
 
 
@@ -81,6 +95,9 @@ def then_it_is_issued_and_annulled(shop, task, clerk, official):
         store.amend(tx, task, due=shop.today)
     with pytest.raises(UserError, match=r"escalation\.outdated"):
         issue(shop, 1)
+    page = draft_of(clerk, task, "urge")
+    assert "không ban hành được" in clerk.text()
+    assert (f"{page}/take-back" in clerk.page, "/do/number" in clerk.page) == (True, False)
     with shop.change() as tx:
         store.amend(tx, task, due=shop.today - DAY)
     issue(shop, 1)
@@ -89,25 +106,76 @@ def then_it_is_issued_and_annulled(shop, task, clerk, official):
     assert sent in official.open(f"/office/work/{task}").text
     assert official.open(sent).content.startswith(b"%PDF")
     assert "Số 01/HĐND" in clerk.open(f"/office/tasks/{task}").text
-    clerk.open(f"{path_of(task)}/steps/urge_again")
+    assert draft_of(clerk, task, "urge") != page
+    draft_of(clerk, task, "urge_again")
     assert f"đã có văn bản số 01/HĐND ngày {format_value(shop.today)}" in clerk.text()
     with shop.change() as tx:
         papers.annul(tx, 1, "Nhầm cơ quan")
     assert (upcoming(shop, task), shop.notices(SON)[-1]) == ("do_urge", "annulled")
     assert "Nhầm cơ quan" in clerk.open(path_of(task)).text
     assert official.open(sent).status_code != 200
+    assert draft_of(clerk, task, "urge") == page
+    assert "thay thế Công văn số 01/HĐND" in clerk.text()
+
+
+@pytest.mark.slow
+def test_the_lead_reads_a_correction_and_others_inside_only_what_is_issued(shop):
+    task, clerk = late(shop), shop.house.clerk
+    shop.found("Tổ đại biểu số 1", SON, "group")
+    official, page = shop.official(), draft_of(clerk, task, "urge")
+    submit(clerk, page)
+    assert official.open(page).status_code == 404
+    issue(shop, 1)
+    assert official.open(page).status_code == 200
+    assert official.open(f"{page}/text").status_code == 404
+    clerk.open(page)
+    correction = clerk.follow(clerk.fill_in(f"{page}/correct"))
+    assert "đã có văn bản số" not in clerk.text()
+    submit(clerk, correction)
+    issue(shop, 2)
+    assert "thay thế" in read_pdf(official.open(f"/office/work/{task}/papers/1").content)
+    assert shop.house.rows(steps, "notation") == [("01/HĐND",)]
+    for key in (f"{task}:urge:9", f"{task}:7", "99:urge:1"):
+        assert clerk.open(f"/office/papers/escalation/{key}").status_code == 404
+
+
+@pytest.mark.slow
+def test_the_released_form_submits_to_the_signer_of_the_templates(shop):
+    task, clerk = late(shop), shop.house.clerk
+    clerk.open(wording := f"{LIST}/wording")
+    clerk.fill_in(wording, signer="Lê Thị Hà", capacity="TL. CHỦ TỊCH\nCHÁNH VĂN PHÒNG")
+    seen = fingerprint_of(
+        [str(value) for value in shop.read(task, "body", "title", "due", "status")]
+    )
+    form = {"token": filled(clerk.open(wording).text, wording)["token"], "to": "Giám đốc Sở Y tế"}
+
+    def post(**fields):
+        data, headers = form | {"text": "Đề nghị báo cáo."} | fields, {"origin": clerk.origin}
+        assert clerk.browser.post(
+            f"{path_of(task)}/steps/urge", data=data, headers=headers
+        ).is_redirect
+        return shop.house.rows(outgoing, "recipients")
+
+    assert post(seen="stale") == post(seen=seen, preview="yes") == []
+    assert post(seen=seen) == post(seen=seen) == [(["Giám đốc Sở Y tế", "Sở Y tế", "Lưu: VT"],)]
+    assert shop.house.rows(signers, "name", "capacity") == [
+        ("Lê Thị Hà", "TL. CHỦ TỊCH\nCHÁNH VĂN PHÒNG")
+    ]
+    clerk.open(wording)
+    assert clerk.browser.post(
+        f"{path_of(task)}/papers/1", data=form, headers={"origin": clerk.origin}
+    ).is_redirect
+    assert shop.house.rows(outgoing, "state") == [("returned",)]
+    draft_of(clerk, task, "urge")
+    assert "Đề nghị báo cáo." in clerk.text()
 
 
 @pytest.mark.slow
 def test_a_paper_is_withdrawn_and_papers_from_elsewhere_climb_to_the_council(shop):
     task, clerk = late(shop), shop.house.clerk
-    with shop.change() as tx:
-        paper = papers.enter(tx, {"series": "letter", "title": "V/v đôn đốc"}, CLERK)
-        tx.insert(
-            steps, task=task, rung="urge", owner=CLERK, body="Sở Y tế", paper=paper, notation=""
-        )
-    clerk.open(page := f"{path_of(task)}/papers/1")
-    clerk.follow(clerk.send(page))
+    submit(clerk, page := draft_of(clerk, task, "urge"))
+    clerk.open(page)
+    clerk.follow(clerk.fill_in(f"{page}/take-back"))
     clerk.open(form := f"{path_of(task)}/steps/urge/entered")
     assert (
         clerk.fill_in(form, notation="7/HĐND", day=format_value(shop.today + DAY)).status_code
@@ -125,7 +193,8 @@ def then_it_climbs(shop, task, clerk):
     for number, rung in enumerate(RUNGS[1:], 8):
         notation = f"{number}/HĐND"
         assert upcoming(shop, task) == f"do_{rung}"
-        assert "[" not in clerk.open(f"{path_of(task)}/steps/{rung}").text.partition("<main")[2]
+        draft_of(clerk, task, rung)
+        assert "[" not in clerk.page.partition("<main")[2]
         with shop.change() as tx:
             escalation_operations.enter(
                 tx, escalation_operations.ladder_in(tx, task), rung, shop.today - 35 * DAY, notation
@@ -146,7 +215,10 @@ def then_it_climbs(shop, task, clerk):
     assert upcoming(shop, task) == "do_urge"
     timely = shop.give()
     assert upcoming(shop, timely) == ""
-    assert clerk.open(f"{path_of(timely)}/steps/urge").status_code == 400
+    assert f"{draft_of(clerk, timely, 'urge')}/submit" not in clerk.page
+    assert "không quá hạn" in clerk.text()
+    clerk.open(f"/office/papers/escalation/{task}:urge:1")
+    assert "cơ quan chủ trì trước đây" in clerk.text()
 
 
 @pytest.mark.slow
