@@ -34,14 +34,21 @@ def read_outline_rows(connection: Connection, meeting: int) -> list[Row]:
 
 
 def read_item_rows(connection: Connection, meeting: int) -> list[Row]:
-    """Return the events that set the text of a session's agenda items, in order."""
+    """Return the events that word a session's agenda items or drop them, in order."""
     query = select(*event.c[Row._fields]).where(
         event.c.meeting == meeting, event.c.name.in_(ITEM_EVENTS)
     )
     return [Row(*row) for row in connection.execute(query.order_by(event.c.number))]
 
 
-ITEM_EVENTS = ("SessionPlanned", "ItemInserted", "ItemChanged")
+ITEM_EVENTS = (
+    "SessionPlanned",
+    "ItemInserted",
+    "ItemChanged",
+    "ItemMoved",
+    "ItemDropped",
+    "ItemReopened",
+)
 # Without the hint, SQLite scans a session backwards until it finds such an event.
 _INDEXES = {"sqlite": "INDEXED BY ix_event_telling", "postgresql": ""}
 _STAGES = "name IN ('SessionPlanned', 'SittingOpened', 'SessionClosed')"

@@ -2958,7 +2958,7 @@ export interface HandOverPresiding {
   readonly room?: string;
 }
 
-/** Put a new item on the programme. */
+/** Put a new item on the programme. Without `item_id`, it is named after its event. */
 export interface InsertItem {
   readonly do: "InsertItem";
   readonly title: string;
@@ -2970,6 +2970,7 @@ export interface InsertItem {
   readonly before?: string;
   readonly resolution?: string;
   readonly reason?: string;
+  readonly item_id?: string;
   readonly room?: string;
 }
 
@@ -4991,7 +4992,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   CastChairBallot: ["presiding"],
   ChangeCaller: ["behalf", "clerk", "delegate", "invitee", "presiding", "presidium", "secretary"],
   ChangeGroup: ["clerk", "presiding", "secretary"],
-  ChangeItem: ["administrator", "clerk", "presiding", "secretary"],
+  ChangeItem: ["administrator", "clerk", "hub", "presiding", "secretary"],
   ChangePerson: ["administrator", "clerk", "secretary"],
   ChangeResumption: ["presiding", "secretary"],
   ChangeRound: ["presiding"],
@@ -5030,7 +5031,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   DropCorrection: ["clerk", "presiding", "presidium", "secretary"],
   DropEncryptedBallot: ["delegate"],
   DropGroup: ["clerk", "presiding", "secretary"],
-  DropItem: ["clerk", "presiding", "secretary"],
+  DropItem: ["clerk", "hub", "presiding", "secretary"],
   DropSecretBallot: ["delegate"],
   DropSeries: ["clerk", "presiding", "secretary"],
   DropSheet: ["delegate"],
@@ -5057,7 +5058,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   GiveUpGroupRoom: ["administrator", "clerk", "secretary"],
   GoOnWithOneCopy: ["presiding", "technician"],
   HandOverPresiding: ["presiding"],
-  InsertItem: ["clerk", "presiding", "secretary"],
+  InsertItem: ["clerk", "hub", "presiding", "secretary"],
   JoinCall: ["behalf", "clerk", "delegate", "invitee", "presiding", "presidium", "secretary"],
   LeaveCall: ["behalf", "clerk", "delegate", "invitee", "presiding", "presidium", "secretary"],
   LeaveEarly: ["behalf", "delegate", "invitee", "presidium"],

@@ -4,7 +4,7 @@ from typing import Any, Union
 
 import msgspec
 
-from hub.meeting.agenda import agenda, agenda_versions, programme
+from hub.meeting.agenda import agenda, agenda_versions, insertion, programme
 from hub.meeting.base import Command, Event
 from hub.meeting.media import admission, call, remote_floor
 from hub.meeting.personnel import (
@@ -102,6 +102,7 @@ SUBJECTS: tuple[Any, ...] = (
     call,
     agenda,
     programme,
+    insertion,
     agenda_versions,
     summaries,
     group_closure,

@@ -7,13 +7,9 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import msgspec
 
 from hub.meeting.agenda.agenda import ItemFinished, ItemReopened, ItemStarted
-from hub.meeting.agenda.programme import (
-    ItemChanged,
-    ItemDropped,
-    ItemInserted,
-    ItemMoved,
-    new_item_id,
-)
+from hub.meeting.agenda.agenda_tree import new_item_id
+from hub.meeting.agenda.insertion import ItemInserted
+from hub.meeting.agenda.programme import ItemChanged, ItemDropped, ItemMoved
 from hub.meeting.agenda.step_back import ON_ITEMS
 from hub.meeting.personnel.election_results import ElectionApproved
 from hub.meeting.personnel.elections import (
@@ -170,7 +166,7 @@ class Chronicle:
         if isinstance(event, OF_ITEMS):
             self.items.setdefault(event.item, []).append(action)
         elif isinstance(event, ItemInserted):
-            self.items[new_item_id(action.stamp.number)] = [action]
+            self.items[event.item.id or new_item_id(action.stamp.number)] = [action]
         elif isinstance(event, OF_SITTINGS):
             self.sittings.setdefault(event.sitting, []).append(action)
         elif isinstance(event, SittingAdded):

@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from hub.meeting.agenda.agenda import ItemStarted
-from hub.meeting.agenda.programme import ItemChanged, ItemInserted
+from hub.meeting.agenda.insertion import ItemInserted
+from hub.meeting.agenda.programme import ItemChanged
 from hub.meeting.public_record import public_record
 from hub.meeting.rules.day_count import day_of
 from hub.meeting.sitting.closed import PrivacyDecided, kept_from_export

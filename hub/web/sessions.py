@@ -32,7 +32,7 @@ class Sessions(Protocol):
         ...
 
     def items(self, number: int) -> list[Item]:
-        """Return a session's agenda items without loading it; stage and order are not set."""
+        """Return a session's items without loading it. Order and progress may be missing."""
         ...
 
     def meeting(self, number: int, patience: float = 1.0) -> Meeting:

@@ -18,13 +18,14 @@ from db.integrity import CorruptDatabase, find_corruption, is_corruption
 from db.migrate import upgrade
 from hub.catalogue import terminal_language, text
 from hub.clock import Clock, machine_time
+from office.agenda.upgrade import link_released_items
 from office.kit.database.engine import migrate_on_first_use
 from office.kit.rights.closed_accounts import copy_closed_accounts
 
 if TYPE_CHECKING:
     from pathlib import Path
 
-    from sqlalchemy import Engine
+    from sqlalchemy import Connection, Engine
     from sqlalchemy.engine import ExceptionContext
 
     from db.faults import StorageFault
@@ -53,10 +54,12 @@ class Storage:
     def __init__(self, settings: Settings) -> None:
         self.clock = Clock()
         self.engine = self._open(settings)
-        self.office = migrate_on_first_use(
-            self._open_office(settings),
-            lambda connection: copy_closed_accounts(self.engine, connection),
-        )
+        self.office = migrate_on_first_use(self._open_office(settings), self._prepare_office)
+
+    def _prepare_office(self, connection: Connection) -> None:
+        """Give the office what it needs from the live database."""
+        copy_closed_accounts(self.engine, connection)
+        link_released_items(self.engine, connection)
 
     def enter(self) -> bool:
         """Begin to serve; return whether no other hub is serving."""

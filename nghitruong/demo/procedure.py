@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.meeting.agenda.agenda_versions import ProposeAgendaChange
-from hub.meeting.agenda.programme import InsertItem
+from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.base import HALL
 from hub.meeting.kinds import Form, SeriesKind, SubjectKind
 from hub.meeting.personnel.election_ballots import PrepareElection

@@ -34,6 +34,7 @@ from office.official.texts import place_of
 from office.outgoing.operations import State
 from office.outgoing.tables import outgoing
 from office.registers.notation import number_key
+from office.session.agenda import renumbered
 
 if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection, Row
@@ -141,6 +142,8 @@ def draft_of(
     typed["day"] = typed["day"] or today
     # The session may have been brought forward since the deadline was set.
     typed["answer_by"] = min(typed["answer_by"] or (usual if usual > today else opening), opening)
+    if issue_of(connection, session) is None:  # sending it first closes the gaps
+        meeting = renumbered(meeting, on_paper(connection, session))
     return Summons(
         council=meeting.session.council,
         session=meeting.session.name,

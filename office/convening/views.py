@@ -27,6 +27,7 @@ from office.members.rules import Delegate, roster_of
 from office.official.document import DOTS
 from office.outgoing.tables import outgoing
 from office.session.access import SessionContext, get_session, require_unchanged
+from office.session.agenda import renumber
 from office.signing.issuing import chosen_path, load_chosen
 
 if TYPE_CHECKING:
@@ -83,7 +84,13 @@ def send(request: PageRequest) -> Response:
     """Send what the page showed. Pressed again, it reaches only those who have no letter."""
     context, today = get_session(request), request.today
     roster = roster_of(context.meeting)
+    with request.site.office.connect() as connection:
+        is_first = queries.issue_of(connection, context.number) is None
+        secret = queries.on_paper(connection, context.number)
     try:
+        if is_first:  # the desk may have dropped an item
+            renumber(request.site, context.number, request.session.person, secret)
+            context = get_session(request)
         with change(request.site.office, request.acting_user, request.now) as tx:
             summons = _required(tx.connection, request, context)
             require_unchanged(request, summons)

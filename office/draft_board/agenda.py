@@ -7,12 +7,11 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from hub.meeting.agenda.programme import DropItem, InsertItem
 from hub.meeting.agenda.purposes import RESOLUTION, has_one_draft, plain, same_draft, says
 from hub.meeting.base import UserError
-from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import ItemKind
 from hub.meeting.state.meeting import Item
+from office.agenda.operations import Agenda, Matter, move_documents
 from office.documents.tables import documents
 from office.draft_board import operations
 from office.draft_board.follow import follow_session
@@ -21,11 +20,12 @@ from office.draft_board.rules import Kind
 from office.kit.changes import change
 from office.kit.tables.words import normalize_text
 from office.proceedings.papers import open_items
+from office.record.life.draft_items import DRAFT_ITEM
 from office.record.life.rules import DraftState
 from office.record.life.tables import drafts
 from office.record.resolutions.decided import seems_normative, title_in
-from office.session.access import get_session_by_number, run_commands
-from office.session.agenda import agenda_items, insert_item
+from office.session.access import get_session_by_number
+from office.session.agenda import agenda_items
 from office.session.importing.tables import appraisers
 from office.tasks.giving.bodies import Bodies
 
@@ -39,7 +39,6 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.draft_board.queries import Draft
     from office.kit.changes import Change
-    from office.session.access import SessionContext
 
 MINUTES = 10
 _DRAFT_KINDS = (ItemKind.VOTE, ItemKind.DRAFT_RESOLUTION, ItemKind.SUBMISSION, ItemKind.OTHER)
@@ -53,7 +52,7 @@ def free_items(connection: Connection, session: int, meeting: Meeting) -> list[I
     """
     items = list(open_items(connection, session, meeting).values())
     on_board = set(
-        connection.scalars(select(drafts.c.item).filter_by(session=session).where(IS_WANTED))
+        connection.scalars(select(DRAFT_ITEM).where(drafts.c.session == session).where(IS_WANTED))
     )
     filed = set(connection.scalars(select(documents.c.item).filter_by(session=session)))
     named = _imported(connection, session)
@@ -80,7 +79,7 @@ def free_items(connection: Connection, session: int, meeting: Meeting) -> list[I
 def offered_items(connection: Connection, session: int, meeting: Meeting) -> list[Item]:
     """A report is offered only if the imported file names a committee for it."""
     named = _imported(connection, session)
-    withdrawn = set(connection.scalars(select(drafts.c.item).filter_by(session=session)))
+    withdrawn = set(connection.scalars(select(DRAFT_ITEM).where(drafts.c.session == session)))
     return [
         item
         for item in free_items(connection, session, meeting)
@@ -130,56 +129,52 @@ def take_items(
         )
 
 
-def matching_item(items: list[Item], draft: Draft) -> Item | None:
-    if draft.row.kind == Kind.REPORT:
-        return next((item for item in items if plain(item.title) == plain(draft.name)), None)
-    own = Item(id="", title=draft.name)
-    return next((item for item in items if _is_resolution(item) and same_draft(own, item)), None)
+def _matter(draft: Draft, free: list[Item]) -> Matter:
+    """Describe a draft's item. One of the `free` items serves if it names the draft."""
+    is_report, own = draft.row.kind == Kind.REPORT, Item(id="", title=draft.name)
+
+    def names_draft(item: Item) -> bool:
+        if is_report:
+            return plain(item.title) == plain(draft.name)
+        return _is_resolution(item) and same_draft(own, item)
+
+    return Matter(
+        draft.subject,
+        draft.name,
+        ItemKind.REPORT if is_report else ItemKind.DRAFT_RESOLUTION,
+        draft.row.submitter,
+        MINUTES,
+        before=(ItemKind.APPRAISAL_REPORT, ItemKind.QUESTIONING) if is_report else (),
+        fits=lambda item: item.id in {other.id for other in free if names_draft(other)},
+    )
 
 
 def put_on_agenda(request: PageRequest, id: int, session: int) -> None:
-    """Use the item with the draft's title, or add one. It writes to the journal first."""
+    """Give a draft an item in this session, unless it has one or still needs a decision."""
     office = request.site.office
     context = get_session_by_number(request, session)
     with office.connect() as connection:
         draft = get_draft(connection, id)
-        item = matching_item(free_items(connection, session, context.meeting), draft)
+        free = free_items(connection, session, context.meeting)
     if draft.row.item or draft.needs_decision or draft.row.state != DraftState.OPEN:
         return
     if not draft.may_join(request.site.sessions.schedule(), session):
         raise UserError("draft_board.moved_on")
-    if item is None:
-        if has_begun(context.meeting):
-            raise UserError("draft_board.begun")
-        is_report = draft.row.kind == Kind.REPORT
-        command = InsertItem(
-            title=draft.name,
-            kind=ItemKind.REPORT if is_report else ItemKind.DRAFT_RESOLUTION,
-            presenter=draft.row.submitter,
-            minutes=MINUTES,
-        )
-        later = (ItemKind.APPRAISAL_REPORT, ItemKind.QUESTIONING) if is_report else ()
-        item = insert_item(request, context, command, (*later, ItemKind.CLOSING))
+    item = Agenda.of(request, session).place(_matter(draft, free))
+    listed = {item.id for item in agenda_items(context.meeting)}
     with change(office, request.acting_user, request.now) as tx:
         draft = get_draft(tx.connection, id)
-        if not draft.row.item:
+        row = draft.row
+        if row.state == DraftState.OPEN and (row.session == session or not row.item):
             operations.move(tx, draft, session, item.id, "")
-            if draft.row.former_session == session:
-                _move_strays(tx, context, draft.row.former_item, item.id)
+            if row.former_session == session and row.former_item not in listed:
+                move_documents(
+                    tx, session, row.former_item, item.id
+                )  # copies would be listed twice
         follow_session(tx, session, request.site.sessions.schedule().outlines[session])
 
 
-def _move_strays(tx: Change, context: SessionContext, former: str, item: str) -> None:
-    """A draft that returns takes the files of its dropped item. Copies would be listed twice."""
-    if all(listed.id != former for listed in agenda_items(context.meeting)):
-        strays = select(documents.c.id).filter_by(session=context.number, item=former)
-        for document in tx.connection.scalars(strays).all():
-            tx.update(documents, document, item=item)
-
-
-def drop_item(request: PageRequest, row: Row[Any], reason: str) -> None:
-    """Once a session has opened, only the council changes its agenda, at the desk."""
-    with suppress(UserError):  # the item is gone already, or this user has no role in the session
-        context = get_session_by_number(request, row.session)
-        if not has_begun(context.meeting):
-            run_commands(request, context, DropItem(item=row.item, reason=reason))
+def take_off_agenda(request: PageRequest, draft: Draft, reason: str) -> None:
+    """Remove the item that a draft had in its session."""
+    with suppress(UserError):  # the session has opened, or this user has no role in it
+        Agenda.of(request, draft.row.session).remove(draft.subject, reason)

@@ -10,11 +10,12 @@ from db.engine import chunked
 from office.documents.access import IN_FILE, Reader, in_the_open, select_versions
 from office.documents.rules import Kind, State, item_behind_closed_doors
 from office.documents.tables import documents, versions
-from office.draft_board.queries import IS_OPEN, IS_WANTED, KEY, load_drafts
+from office.draft_board.queries import IS_OPEN, IS_WANTED, load_drafts
 from office.draft_board.rules import Duty
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
+from office.record.life.draft_items import DRAFT_ITEM, KEY
 from office.record.life.tables import drafts
 from office.tasks import store
 from office.tasks.doing.drafts import get_reports
@@ -44,7 +45,7 @@ def announce(tx: Change) -> None:
         new = IS_FOR_DRAFTER & versions.c.id.in_(ids) & (versions.c.issued_at == tx.now)
         places |= {(row.session, row.item) for row in tx.connection.execute(select_versions(new))}
     for session, item in places:
-        here = (drafts.c.session == session) & (drafts.c.item == item) & (drafts.c.item != "")
+        here = (drafts.c.session == session) & (item == DRAFT_ITEM) & (DRAFT_ITEM != "")
         for draft in load_drafts(tx.connection, IS_WANTED & here):
             request = draft.owed[Duty.FILE].request
             if request and (request.is_open or request.is_done):
@@ -80,8 +81,8 @@ def _load_documents(request: PageRequest) -> dict[int, tuple[str, Any]]:
             .where(
                 IS_WANTED,
                 drafts.c.session == documents.c.session,
-                drafts.c.item == documents.c.item,
-                drafts.c.item != "",
+                documents.c.item == DRAFT_ITEM,
+                DRAFT_ITEM != "",
             )
         )
         if duty == Duty.APPRAISAL:  # a task that is done stays so when the committee changes

@@ -68,6 +68,7 @@ def edit(request: PageRequest) -> Response:
     """Register a draft, or correct one."""
     id, refusal = parse_id(request.path.get("id", "")), None
     places = _places(request, id)
+    moved: list[Draft] = []  # as it was in the session that it leaves
 
     def build_form(connection: Connection) -> DraftForm:
         draft = _get_draft(connection, id, "edit") if "id" in request.path else None
@@ -93,12 +94,16 @@ def edit(request: PageRequest) -> Response:
         session = parse_id(number) or None
         if (session, item) != (draft.row.session, draft.row.item):
             operations.move(tx, draft, session, item, say("draft_board.why_moved"))
+        if draft.row.item and session != draft.row.session:
+            moved.append(draft)
         if outline := request.site.sessions.outlines().get(session or 0):
             follow_session(tx, session or 0, outline)
         return int(draft.row.id)
 
     try:
         if saved := save_form(request, build_form, save):
+            for left in moved:
+                agenda.take_off_agenda(request, left, say("draft_board.why_moved"))
             _place(request, saved)
             return request.redirect(f"{DRAFTS}/{saved}")
     except UserError as error:
@@ -223,7 +228,8 @@ def _update_agendas(request: PageRequest, before: Draft, action: str) -> None:
     row, schedule = before.row, request.site.sessions.schedule()
     refused = request.form.get("decision") == "refused"
     if row.item and (refused or action in ("postpone", "withdraw")):
-        agenda.drop_item(request, row, request.form.get("reason") or request.form.get("paper", ""))
+        reason = request.form.get("reason") or request.form.get("paper", "")
+        agenda.take_off_agenda(request, before, reason)
     coming = coming_sessions(schedule)
     if action == "postpone":
         later = coming[coming.index(row.session) + 1 :] if row.session in coming else coming

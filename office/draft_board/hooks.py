@@ -11,10 +11,11 @@ from sqlalchemy import select
 from hub.catalogue import text
 from hub.meeting.conditions import has_begun
 from hub.meeting.state.host_state import BodyKind
+from office.agenda.operations import Matter, waiting_matters
 from office.documents.tables import documents, versions
 from office.draft_board import appraisal, notice, operations
 from office.draft_board.follow import follow_soon
-from office.draft_board.queries import IS_OPEN, IS_WANTED, KEY, load_drafts, load_waiting
+from office.draft_board.queries import IS_OPEN, IS_WANTED, load_drafts, load_waiting
 from office.draft_board.revisions import load_revisions
 from office.draft_board.rules import OFFICE_STEPS, Duty, Step
 from office.kit.files.evidence import Evidence
@@ -24,6 +25,7 @@ from office.kit.redaction import redact_rows
 from office.kit.roles import ORGANIZERS_AND_CHAIR
 from office.kit.unit_merge import reassign_rows
 from office.paperwork.drafts import say
+from office.record.life.draft_items import DRAFT_ITEM, KEY
 from office.record.life.operations import hand_over
 from office.record.life.queries import life_of
 from office.record.life.rules import DraftState, entered_key
@@ -61,7 +63,7 @@ def issued(tx: Change, paper: Row[Any]) -> None:
 
 def _join_proposal(tx: Change, paper: Row[Any]) -> None:
     """The library then has the resolution in place of its proposal."""
-    same_item = (drafts.c.session == resolutions.c.session) & (drafts.c.item == resolutions.c.item)
+    same_item = (drafts.c.session == resolutions.c.session) & (resolutions.c.item == DRAFT_ITEM)
     query = (
         select(resolutions.c.id, drafts.c.proposal)
         .join(drafts, same_item)
@@ -85,7 +87,7 @@ def merged(tx: Change, old: Row[Any], heir: Row[Any]) -> dict[str, int]:
 
 def made_secret(tx: Change, session: int, items: Collection[str]) -> None:
     """Its papers then go by hand, so it leaves the board with its words and its tasks' files."""
-    here = (drafts.c.session == session) & drafts.c.item.in_(items)
+    here = (drafts.c.session == session) & DRAFT_ITEM.in_(items)
     formerly = (drafts.c.former_session == session) & drafts.c.former_item.in_(items)
     for draft in load_drafts(tx.connection, here | formerly):
         id, subjects = draft.row.id, [PREFIX + draft.key(duty) for duty in Duty]
@@ -99,17 +101,20 @@ def made_secret(tx: Change, session: int, items: Collection[str]) -> None:
         tx.update(drafts, id, state=DraftState.WITHDRAWN, proposal=None, **operations.UNASSIGNED)
 
 
-def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[str]:
-    """Registrations that await a decision go to the Standing Committee's next meeting."""
+def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[Matter]:
+    """Return the registrations that await a decision and are on no coming meeting's agenda."""
     if not any(body.startswith(f"{BodyKind.STANDING}:") for body in bodies):
         return []
     with request.site.office.connect() as connection:
         found = load_drafts(connection, IS_OPEN & ~drafts.c.approved)
-    return [
-        say("draft_board.agenda_decision", name=draft.name)
+    matters = [
+        Matter(
+            f"draft-decision:{draft.row.id}", say("draft_board.agenda_decision", name=draft.name)
+        )
         for draft in found
         if draft.needs_decision
     ]
+    return waiting_matters(request.site, matters)
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:

@@ -8,6 +8,7 @@ from sqlalchemy import select
 
 from hub.clock import localtime
 from hub.meeting.base import UserError
+from office.agenda.links import save_link
 from office.deadlines.calculator import Deadlines
 from office.documents.operations import refuse_paper_item
 from office.draft_board.queries import IS_WANTED, body_named, get_draft, list_committees
@@ -15,6 +16,7 @@ from office.draft_board.rules import LIMITS, Duty, Kind, bare_title
 from office.kit.derived_columns import empty_text_values
 from office.kit.tables.words import normalize_text
 from office.paperwork.drafts import say
+from office.record.life.draft_items import DRAFT_ITEM, KEY
 from office.record.life.rules import DraftState
 from office.record.life.tables import drafts, entered
 from office.record.resolutions.store import row_of
@@ -40,9 +42,12 @@ def list_proposals(connection: Connection) -> dict[int, str]:
     return {row.id: row.title for row in connection.execute(query.order_by(entered.c.id))}
 
 
-def add(tx: Change, **values: object) -> int:
+def add(tx: Change, session: int | None = None, item: str = "", **values: Any) -> int:
     usual = empty_text_values(drafts) | {"state": DraftState.OPEN, "owner": tx.by.actor}
-    return int(tx.insert(drafts, **usual | values))
+    id = int(tx.insert(drafts, **usual | values, session=session))
+    if session:
+        save_link(tx.connection, f"{KEY}{id}", session, item)
+    return id
 
 
 def register(tx: Change, typed: Mapping[str, Any]) -> int:
@@ -110,7 +115,7 @@ def assign(tx: Change, draft: Draft, number: str, notice: int | None = None) -> 
 def move(tx: Change, draft: Draft, session: int | None, item: str, reason: str) -> None:
     """Give it another place. In another session it is assigned anew, and its files follow."""
     row = draft.row
-    values: dict[str, Any] = {"session": session, "item": item, "state": DraftState.OPEN}
+    values: dict[str, Any] = {"session": session, "state": DraftState.OPEN}
     if session and item:
         _check_item_is_free(tx, session, item, row.id)
         values["approved"] = True  # what is on an agenda is past its registration
@@ -121,11 +126,13 @@ def move(tx: Change, draft: Draft, session: int | None, item: str, reason: str) 
         if not row.former_item:
             values |= {"former_session": row.session, "former_item": row.item}
     tx.update(drafts, row.id, **values)
+    if session:
+        save_link(tx.connection, draft.subject, session, item)
 
 
 def _check_item_is_free(tx: Change, session: int, item: str, id: int) -> None:
     refuse_paper_item(tx, session, item)
-    taken = select(drafts.c.id).filter_by(session=session, item=item)
+    taken = select(drafts.c.id).filter_by(session=session).where(item == DRAFT_ITEM)
     if tx.connection.scalar(taken.where(IS_WANTED, drafts.c.id != id)):
         raise UserError("draft_board.item_taken")
 

@@ -19,6 +19,7 @@ from office.kit.rights.bodies import Body
 from office.kit.rights.tables import unit
 from office.kit.shortcuts import or_404
 from office.paperwork.drafts import say
+from office.record.life.draft_items import DRAFT_ITEM, DRAFTS_WITH_ITEMS, KEY
 from office.record.life.rules import DRAFTS, DraftState
 from office.record.life.tables import drafts, entered
 from office.tasks.requests import PREFIX, load_requests
@@ -33,12 +34,11 @@ if TYPE_CHECKING:
     from office.deadlines.rules import Due
     from office.tasks.requests import Request
 
-KEY = "draft:"
 IS_OPEN = drafts.c.state == DraftState.OPEN
 IS_WANTED = drafts.c.state.in_((DraftState.OPEN, DraftState.ENDED))
 IS_FILED = (versions.c.state != State.WITHDRAWN) & renditions.c.state.in_(("working", "ready"))
 ASSIGNED = (
-    select(unit.c.id.label("unit"), drafts.c.session.label("plenary"), drafts.c.item.label("draft"))
+    select(unit.c.id.label("unit"), drafts.c.session.label("plenary"), DRAFT_ITEM.label("draft"))
     .join_from(drafts, unit, unit.c.name == drafts.c.committee)
     .where(IS_OPEN, drafts.c.assigned_by != "", unit.c.kind == "committee")
 )
@@ -97,8 +97,12 @@ class Draft:
         )
         return next(waiting, None) if self.row.state == DraftState.OPEN else None
 
+    @property
+    def subject(self) -> str:
+        return f"{KEY}{self.row.id}"
+
     def key(self, duty: Duty) -> str:
-        return f"{KEY}{self.row.id}:{duty}"
+        return f"{self.subject}:{duty}"
 
     @property
     def skipped_advice(self) -> bool:
@@ -137,8 +141,8 @@ class Draft:
 
 def load_drafts(connection: Connection, condition: ColumnElement[bool]) -> list[Draft]:
     title = func.coalesce(entered.c.title, drafts.c.title).label("own_title")
-    query = select(drafts, title).outerjoin(entered).where(condition).order_by(drafts.c.id)
-    rows = connection.execute(query).all()
+    query = DRAFTS_WITH_ITEMS.add_columns(title).outerjoin_from(drafts, entered).where(condition)
+    rows = connection.execute(query.order_by(drafts.c.id)).all()
     if not rows:
         return []
     requests = load_requests(connection, [f"{KEY}{row.id}:{duty}" for row in rows for duty in Duty])

@@ -10,6 +10,7 @@ from hub.catalogue import text
 from hub.meeting.base import UserError
 from hub.meeting.state.host_state import BodyKind, Host, MeetingPurpose
 from hub.web.requests import PageRequest
+from office.agenda.operations import Matter
 from office.deadlines.calculator import Deadlines
 from office.invitations import operations, queries
 from office.invitations.access import get_managed, get_unopened
@@ -112,7 +113,7 @@ def _handle(request: PageRequest, form: MeetingForm, context: SessionContext | N
         if accepted and not (form.venue.data or form.online.data):
             raise UserError("invitations.place_needed")
         if accepted and (not warnings or request.form.get("warned") == fingerprint_of(warnings)):
-            number = operations.save(request, form, occurrences)
+            number = operations.save(request, form, occurrences, carried)
             return request.redirect(f"{MEETINGS}/{number}?saved")
     except UserError as error:
         refusal = error
@@ -134,14 +135,14 @@ def _handle(request: PageRequest, form: MeetingForm, context: SessionContext | N
     )
 
 
-def _carried(request: PageRequest, form: MeetingForm) -> list[str]:
+def _carried(request: PageRequest, form: MeetingForm) -> list[Matter]:
     if form.body.data not in form.body.choices or form.purpose.data == MeetingPurpose.HEARING:
         return []
     return queries.agenda_start(request, form.bodies)
 
 
 def _occurrences(
-    request: PageRequest, form: MeetingForm, context: SessionContext | None, carried: list[str]
+    request: PageRequest, form: MeetingForm, context: SessionContext | None, carried: list[Matter]
 ) -> list[Occurrence]:
     if context:
         return operations.edited_occurrences(request, form, context)

@@ -14,6 +14,8 @@ from hub.meeting.conditions import has_begun
 from hub.meeting.state.host_state import MeetingPurpose
 from hub.meeting.state.meeting import Item, Meeting
 from hub.web.requests import PageRequest
+from office.agenda.operations import Agenda, Matter
+from office.agenda.tables import links
 from office.deadlines.calculator import Deadlines
 from office.documents.tables import documents, paper_items
 from office.invitations import queries, rules
@@ -29,6 +31,7 @@ from office.meetings.excuses import record_excuses
 from office.meetings.operations import create_meeting, draft_of, host_of, update_meeting
 from office.meetings.rules import Guest, MeetingDraft
 from office.session.access import FORM_TIMEOUT, SessionContext, command_id
+from office.session.agenda import agenda_items
 
 MAX_SUBSTITUTES = 5  # typed names for one invitation; each makes an account and a mail
 
@@ -51,7 +54,7 @@ def form_values(meeting: Meeting) -> dict[str, Any]:
         "until": f"{draft.ends:%H:%M}",
         "venue": draft.venue,
         "online": ("yes",) if draft.online else (),
-        "agenda": tuple(item.title for item in queries.agenda_of(meeting)),
+        "agenda": tuple(item.title for item in agenda_items(meeting)),
         "guests": tuple(sorted(guest.person for guest in draft.guests)),
         "name": "" if draft.name == usual_name else draft.name,
         "chair": draft.chair,
@@ -60,7 +63,7 @@ def form_values(meeting: Meeting) -> dict[str, Any]:
 
 
 def new_occurrences(
-    request: PageRequest, form: MeetingForm, carried: Sequence[str]
+    request: PageRequest, form: MeetingForm, carried: Sequence[Matter]
 ) -> list[Occurrence]:
     """Return the meetings that a new form asks for. Only the first has an agenda."""
     first = form.day.data
@@ -76,8 +79,8 @@ def new_occurrences(
         chair=form.chair.data,
         secretary=form.secretary.data,
     )
-    typed = rules.without_titles(form.agenda.data, carried)
-    opening = replace(draft, agenda=(*dict.fromkeys(carried), *typed))
+    typed = rules.without_titles(form.agenda.data, [matter.title for matter in carried])
+    opening = replace(draft, agenda=tuple(typed))
     if not form.repeat.data:
         return [Occurrence(opening, None)]
     with request.site.office.connect() as connection:
@@ -158,16 +161,17 @@ def _edited(
 def _edited_agenda(
     request: PageRequest, form: MeetingForm, context: SessionContext
 ) -> tuple[Item, ...]:
-    items = queries.agenda_of(context.meeting)
+    items = agenda_items(context.meeting)
     own = tuple(item.title for item in items)
     before = form.agenda.object_data or ()
     titles = form.agenda.data
     if own != before:
         titles = rules.merge_titles(own, before, titles)
-    agenda = rules.edit_agenda(items, titles)
     used = select(documents.c.item).filter_by(session=context.number)
     secret = select(paper_items.c.item).filter_by(session=context.number)
     with request.site.office.connect() as connection:
+        linked = connection.scalars(select(links.c.item).filter_by(session=context.number))
+        agenda = rules.edit_agenda(items, titles, linked.all())
         lost = set(connection.scalars(used.union(secret))) - {item.id for item in agenda}
     for item in items:
         if item.id in lost:
@@ -200,13 +204,22 @@ def _moved(draft: MeetingDraft, starts: datetime) -> MeetingDraft:
     return replace(draft, starts=starts, ends=ends)
 
 
-def save(request: PageRequest, form: MeetingForm, occurrences: Sequence[Occurrence]) -> int:
-    """Store the meetings and return the first one's number. Whatever was stored is announced."""
+def save(
+    request: PageRequest,
+    form: MeetingForm,
+    occurrences: Sequence[Occurrence],
+    carried: Sequence[Matter],
+) -> int:
+    """Store the meetings and return the first one's number. Whatever was stored is announced.
+
+    The first one's agenda starts with the `carried` matters.
+    """
     days: dict[int, date | None] = {}
     addresses = {key: guest.address for key, guest in outside_guests(request, form).items()}
     try:
         for step, occurrence in enumerate(occurrences):
             days[_store(request, occurrence, step)] = occurrence.usual_day
+        Agenda.of(request, next(iter(days))).start_with(carried)
     finally:
         meetings = load_meetings(request, days)
         with change(request.site.office, request.acting_user, request.now) as tx:

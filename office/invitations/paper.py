@@ -12,7 +12,6 @@ from hub.web.requests import PageRequest
 from office.convening.queries import on_paper
 from office.invitations.access import get_unopened
 from office.invitations.calendar_file import format_place
-from office.invitations.queries import agenda_of
 from office.kit.download import download, make_file
 from office.kit.rendering import paper_mark
 from office.kit.shortcuts import or_404
@@ -22,6 +21,7 @@ from office.official.files import MAKERS
 from office.official.texts import dated
 from office.outgoing.issuers import issuer_of
 from office.outgoing.series import symbol_of
+from office.session.agenda import agenda_items
 
 FORMS_OF_ADDRESS = ("ông ", "bà ", "đồng chí ", "đ/c ", "đại diện ", "lãnh đạo ")
 
@@ -70,7 +70,7 @@ def _paragraphs(meeting: Meeting, secret: set[str]) -> Iterator[Paragraph]:
     yield _line("chair", name=", ".join(filter(None, (chair.name, chair.title))))
     yield _time(draft.starts)
     yield _line("place", place=format_place("vi", draft.venue, draft.online))
-    if agenda := agenda_of(meeting):
+    if agenda := agenda_items(meeting):
         yield Paragraph(text("vi", "invitations.paper_agenda"), Style.HEADING)
     for number, item in enumerate(agenda, 1):
         title = text("vi", "invitations.secret_item") if item.id in secret else item.title

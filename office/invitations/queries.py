@@ -6,12 +6,13 @@ from typing import Any
 from sqlalchemy import Connection, Row, select
 
 from hub.auth import accounts
-from hub.meeting.kinds import ItemStage
 from hub.meeting.sitting.names import sort_key
-from hub.meeting.state.meeting import Item, Meeting
+from hub.meeting.state.meeting import Meeting
 from hub.web.requests import PageRequest
+from office.agenda.operations import Matter
 from office.invitations.rules import ATTENDING, Reply
 from office.invitations.tables import announcements, invitations
+from office.kit.fingerprints import fingerprint_of
 from office.kit.registry import active_slices
 from office.kit.rights.actors import post_in_force
 from office.kit.rights.tables import post, unit
@@ -61,11 +62,6 @@ def invitees(meeting: Meeting) -> list[str]:
     ]
 
 
-def agenda_of(meeting: Meeting) -> list[Item]:
-    items = (meeting.items[key] for key in meeting.agenda)
-    return [item for item in items if item.stage is not ItemStage.DROPPED]
-
-
 def following(request: PageRequest, number: int) -> list[Row[Any]]:
     """Return the later, unopened meetings of a series that the user may change."""
     with request.site.office.connect() as connection:
@@ -103,7 +99,11 @@ def directory(request: PageRequest) -> dict[str, str]:
     }
 
 
-def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[str]:
-    """Return the items that earlier meetings of these bodies have left open."""
+def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[Matter]:
+    """Return the matters that wait for these bodies. A bare title is its own subject."""
     hooks = filter(None, (entry.agenda_start for entry in active_slices()))
-    return [title for hook in hooks for title in hook(request, bodies)]
+    return [
+        Matter(f"title:{fingerprint_of(one)}", one) if isinstance(one, str) else one
+        for hook in hooks
+        for one in hook(request, bodies)
+    ]

@@ -50,6 +50,7 @@ from office.meetings.permissions import may_manage
 from office.meetings.rules import GUEST_ROLES
 from office.members.addresses import AddressForm
 from office.session.access import FORM_TIMEOUT, SessionContext
+from office.session.agenda import agenda_items
 
 
 def own(request: PageRequest) -> Response:
@@ -169,7 +170,7 @@ def describe(
         "meeting": meeting,
         "sitting": meeting.sittings[SITTING],
         "begun": has_begun(meeting),
-        "agenda": [] if withheld else queries.agenda_of(meeting),
+        "agenda": [] if withheld else agenda_items(meeting),
         "secret": {part for item in marked for part in (item, *with_parts(meeting, item))},
         "papers": list(papers.values()),
         "saved": "saved" in request.query,

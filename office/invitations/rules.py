@@ -93,12 +93,18 @@ def series_days(
     return days
 
 
-def edit_agenda(items: Iterable[Item], titles: Sequence[str]) -> tuple[Item, ...]:
-    """Return the items for these titles. A moved or reworded one keeps its id and files."""
+def edit_agenda(
+    items: Iterable[Item], titles: Sequence[str], taken: Iterable[str] = ()
+) -> tuple[Item, ...]:
+    """Return the items for these titles. A moved or reworded one keeps its id and files.
+
+    A new one gets none of the `taken` ids.
+    """
     old = list(items)
     pairs = _pair_titles([item.title for item in old], titles)
     unused = [item for index, item in enumerate(old) if index not in pairs.values()]
-    last = max((int(item.id) for item in old if item.id.isdecimal()), default=0)
+    ids = (*taken, *(item.id for item in old))
+    last = max((int(id) for id in ids if id.isdecimal()), default=0)
     agenda = []
     for index, title in enumerate(titles):
         free = [item.title for item in unused]

@@ -158,8 +158,8 @@ class Slice(Struct, frozen=True, kw_only=True):
     holdings: Sequence[Holding] = ()  # what a person can hold, and hands over on leaving
     # Yields the bodies of a day that can meet although they are no unit.
     teams: Callable[[Connection, date], Iterable[Body]] | None = None
-    # Called with the keys of bodies. Yields the titles with which their next agenda starts.
-    agenda_start: Callable[[PageRequest, Sequence[str]], Iterable[str]] | None = None
+    # Called with the keys of bodies. Yields the `Matter`s that start their next agenda, or titles.
+    agenda_start: Callable[[PageRequest, Sequence[str]], Iterable[Any]] | None = None
     sections: Sequence[Section] = ()
     # Called with a `SessionContext` of `office.session.access`, which is above the kit.
     checklist: Callable[[PageRequest, Any], Iterable[ChecklistItem]] | None = None

@@ -6,40 +6,41 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import select
 
-from hub.meeting.agenda.programme import InsertItem
 from hub.meeting.base import UserError
 from hub.meeting.kinds import ItemKind
 from hub.meeting.sitting.schedule import Timing
 from hub.meeting.state.host_state import BodyKind, MeetingPurpose
+from office.agenda.links import item_column, linked_sessions, placements, removable_placements
+from office.agenda.operations import WHY_MOVED, Agenda, Matter
 from office.documents import operations as dossier
 from office.documents import rules as document_rules
 from office.documents.pipeline.queue import start_rendition
 from office.documents.tables import documents, paper_items, renditions, versions
 from office.kit.changes import change
 from office.kit.formats import parse_id
-from office.legal_review.queries import IN_PROGRESS, Finding, cite, load_findings, say
-from office.legal_review.rules import ESCALATED, FINISHED, State, Verdict
+from office.legal_review.queries import (
+    FINDING,
+    IN_PROGRESS,
+    SUBMISSION,
+    Finding,
+    cite,
+    load_findings,
+    say,
+)
+from office.legal_review.rules import ESCALATED, FINISHED, State
 from office.legal_review.tables import findings
 from office.outgoing.series import title_of
 from office.paperwork.store import withdraw_paper
-from office.session.agenda import (
-    AgendaEntry,
-    agenda_items,
-    insert_item,
-    removable_items,
-    remove_item,
-)
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Iterable, Sequence
 
     from sqlalchemy import Connection, Row
 
-    from hub.meeting.state.meeting import Item
     from hub.web.requests import PageRequest
     from hub.web.users import Site
+    from office.agenda.links import Placement
     from office.kit.changes import Change
-    from office.session.access import SessionContext
 
 MINUTES = 15
 
@@ -51,13 +52,21 @@ class NextMeeting(NamedTuple):
     has_item: bool
 
 
-def item_title(finding: Finding) -> str:
-    return say("agenda_item", act=cite(finding.act))
+def _matter(finding: Finding, *, is_council: bool) -> Matter:
+    subject = finding.council_subject if is_council else finding.subject
+    kind = ItemKind.SUBMISSION if is_council else ItemKind.OTHER
+    return Matter(subject, say("agenda_item", act=cite(finding.act)), kind, minutes=MINUTES)
 
 
-def next_meetings(site: Site, finding: Finding) -> list[NextMeeting]:
+def placements_of(site: Site, found: Iterable[Finding]) -> list[Placement]:
+    """Return these findings' items, with the Standing Committee and with the council."""
+    return placements(site, [subject for finding in found for subject in finding.agenda_subjects])
+
+
+def next_meetings(site: Site, finding: Finding, placed: list[Placement]) -> list[NextMeeting]:
     """Return the Standing Committee's next meeting and the council's, if they are planned."""
     schedule = site.sessions.schedule()
+    listing = {one.session for one in placed if one.subject in finding.agenda_subjects}
     found: dict[bool, NextMeeting] = {}
     for number in schedule.order:
         outline, is_council = schedule.outlines[number], number in schedule.plenary
@@ -65,106 +74,86 @@ def next_meetings(site: Site, finding: Finding) -> list[NextMeeting]:
         is_regular = host and not host.instant and host.purpose is not MeetingPurpose.HEARING
         of_standing = host and is_regular and host.bodies[0].kind is BodyKind.STANDING
         is_next = schedule.timing[number] <= Timing.UPCOMING and is_council not in found
-        if is_next and (is_council or of_standing):
-            has_item = _find_item(_items(site, number), number, finding) is not None
-            if has_item or not outline.begun:
-                found[is_council] = NextMeeting(number, outline.session.name, is_council, has_item)
+        has_item = number in listing
+        if is_next and (is_council or of_standing) and (has_item or not outline.begun):
+            found[is_council] = NextMeeting(number, outline.session.name, is_council, has_item)
     return sorted(found.values(), key=lambda meeting: meeting.is_council)
 
 
-def council_item(site: Site, finding: Finding) -> Item | None:
-    """Return the finding's item, unless that was dropped or its session deleted."""
-    session = finding.row.session
-    if session not in site.sessions.schedule().plenary:
-        return None
-    return next((item for item in _items(site, session) if item.id == finding.row.item), None)
+def council_placement(site: Site, finding: Finding) -> Placement | None:
+    """Return the finding's item in its session, unless that was dropped or the session deleted."""
+    placed = placements(site, [finding.council_subject])
+    return next((one for one in placed if one.session == finding.session), None)
 
 
-def _items(site: Site, number: int) -> list[Item]:
-    """A session is not loaded for this. The coming ones usually are."""
-    meeting = site.sessions.meetings().get(number)
-    return agenda_items(meeting) if meeting else site.sessions.items(number)
-
-
-def _find_item(items: list[Item], session: int, finding: Finding) -> Item | None:
-    """The council's item is known by its id, since it may have been renamed."""
-    stored = finding.row.item if finding.row.session == session else None
-    title = item_title(finding)
-    return next((item for item in items if item.id == stored or item.title == title), None)
-
-
-def put_on_agenda(request: PageRequest, context: SessionContext, finding: Finding) -> None:
-    """Each step is skipped if it is done."""
-    meetings = {meeting.number: meeting for meeting in next_meetings(request.site, finding)}
-    if finding.state not in ESCALATED or context.number not in meetings:
+def put_on_agenda(request: PageRequest, session: int, finding: Finding) -> None:
+    """Put a finding before one of its next meetings. Another session needs a new submission."""
+    meetings = next_meetings(request.site, finding, placements_of(request.site, [finding]))
+    meeting = next((meeting for meeting in meetings if meeting.number == session), None)
+    if finding.state not in ESCALATED or meeting is None:
         raise UserError("changed_meanwhile")
-    is_council = meetings[context.number].is_council
-    kind = ItemKind.SUBMISSION if is_council else ItemKind.OTHER
-    command = InsertItem(title=item_title(finding), kind=kind, minutes=MINUTES)
-    item = _find_item(agenda_items(context.meeting), context.number, finding)
-    item = item or insert_item(request, context, command)
-    if is_council:
-        with change(request.site.office, request.acting_user, request.now) as tx:
-            if finding.row.session != context.number:
-                withdraw_paper(tx, finding.submission, say("other_session"))
-            tx.update(findings, finding.row.id, session=context.number, item=item.id)
+    agenda, matter = Agenda.of(request, session), _matter(finding, is_council=meeting.is_council)
+    if not meeting.is_council:
+        agenda.place(matter)
+        return
+    agenda.move(matter)
+    with change(request.site.office, request.acting_user, request.now) as tx:
+        for other in set(linked_sessions(tx.connection, [matter.subject])[matter.subject]) - {
+            session
+        }:
+            withdraw_paper(tx, f"{matter.subject}-{other}", WHY_MOVED)
 
 
-def obsolete_items(
-    connection: Connection, request: PageRequest
-) -> list[tuple[Finding, AgendaEntry]]:
+def obsolete_items(connection: Connection, request: PageRequest) -> list[tuple[Finding, Placement]]:
     """Return the items of coming meetings whose finding has ended or lost its issued paper."""
-    query = select(findings.c.session, findings.c.item).where(findings.c.item != "")
-    stored = {(row.session, row.item) for row in connection.execute(query)}
-    ending = say("agenda_item", act="|").partition("|")[2]
-    entries = removable_items(
-        request, lambda session, item: (session, item.id) in stored or item.title.endswith(ending)
-    )
-    if not entries:
-        return []
-    found = load_findings(connection, findings.c.verdict == Verdict.UNLAWFUL, request.today)
-    # An act's findings share one title, so an item stays as long as one of them needs it.
-    obsolete = []
-    for entry in entries:
-        owners = [one for one in found if _find_item([entry.item], entry.context.number, one)]
-        if owners and all(one.state in (*FINISHED, State.DRAFT) for one in owners):
-            obsolete.append((owners[0], entry))
-    return obsolete
+    placed = removable_placements(request, f"{FINDING}:", f"{SUBMISSION}:")
+    ids = {parse_id(one.subject.partition(":")[2]) for one in placed}
+    found = load_findings(connection, findings.c.id.in_(ids), request.today) if ids else []
+    owners = {subject: finding for finding in found for subject in finding.agenda_subjects}
+    owned = [(owners[one.subject], one) for one in placed if one.subject in owners]
+    # In 0.3.0 an act's findings shared one item, which stays as long as one of them needs it.
+    needed = {
+        (one.session, one.item.id)
+        for finding, one in owned
+        if finding.state not in (*FINISHED, State.DRAFT)
+    }
+    return [(finding, one) for finding, one in owned if (one.session, one.item.id) not in needed]
 
 
 def obsolete_items_of(
     connection: Connection, request: PageRequest, finding: Finding
-) -> list[AgendaEntry]:
+) -> list[Placement]:
     found = obsolete_items(connection, request)
-    return [entry for other, entry in found if other.row.id == finding.row.id]
+    return [placed for other, placed in found if other.row.id == finding.row.id]
 
 
-def take_off_agenda(request: PageRequest, context: SessionContext, finding: Finding) -> None:
+def take_off_agenda(request: PageRequest, session: int, finding: Finding) -> None:
     with request.site.office.connect() as connection:
-        entries = obsolete_items_of(connection, request, finding)
-    for entry in entries:
-        if entry.context.number == context.number:
-            remove_item(request, context, entry.item.id, say("why_removed"))
+        obsolete = obsolete_items_of(connection, request, finding)
+    for placed in obsolete:
+        if placed.session == session:
+            Agenda.of(request, session).remove(placed.subject, say("why_removed"))
 
 
-def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[str]:
-    """Leave out what the Standing Committee has already sent on to the council."""
+def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[Matter]:
+    """Return the unresolved findings that no next meeting has, the council's included."""
     if not any(key.startswith(f"{BodyKind.STANDING}:") for key in bodies):
         return []
     with request.site.office.connect() as connection:
         found = load_findings(connection, IN_PROGRESS, request.today)
+    placed = placements_of(request.site, found)
     return [
-        item_title(finding)
+        _matter(finding, is_council=False)
         for finding in reversed(found)
         if finding.state in ESCALATED
-        if not any(meeting.has_item for meeting in next_meetings(request.site, finding))
+        if not any(meeting.has_item for meeting in next_meetings(request.site, finding, placed))
     ]
 
 
 def file_submission(tx: Change, paper: Row[Any]) -> None:
     """Put the signed paper into the item's dossier, from which the clerk sends it as usual."""
-    id = parse_id(paper.subject.partition(":")[2].partition("-")[0])
-    item = tx.connection.scalar(select(findings.c.item).filter_by(id=id, session=paper.session))
+    subject = paper.subject.rpartition("-")[0]
+    item = tx.connection.scalar(select(item_column(subject, paper.session)))
     secret = select(paper_items.c.id).filter_by(session=paper.session, item=item)
     if not item or tx.connection.scalar(secret):
         return

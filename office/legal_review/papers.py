@@ -69,7 +69,7 @@ def submission_draft(request: PageRequest, key: str) -> Draft | None:
     """Law 121/2025, Art. 28: the council considers an act at its Standing Committee's request."""
     id, _, session = key.partition("-")
     finding = _readable(request, id)
-    if finding is None or not session.isdecimal() or session != str(finding.row.session):
+    if finding is None or not session.isdecimal() or session != str(finding.session):
         return None
     act, council = finding.act, request.site.council()
     with request.site.office.connect() as connection:
@@ -82,14 +82,14 @@ def submission_draft(request: PageRequest, key: str) -> Draft | None:
     ]
     # Art. 29(1): it annuls a commune's resolution, but may also suspend a decision.
     proposal = say("propose_repeal" if act.kind == "resolution" else "propose_suspension")
-    is_due = finding.state not in FINISHED and agenda.council_item(request.site, finding)
+    is_due = finding.state not in FINISHED and agenda.council_placement(request.site, finding)
     return Draft(
         type="submission",
         title=say("submission_title", act=cite(act)),
         facts="\n".join(facts),
         text="\n".join((*_course(finding), proposal)),
         recipients=(say("delegates"), act.issuer),
-        session=finding.row.session,
+        session=finding.session,
         parent=(cite(act), act.path),
         may_edit=may(actor_of(request), WRITE, {"unit": standing.id if standing else None}),
         lacks="" if is_due else "legal_review.not_on_agenda",

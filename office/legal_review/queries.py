@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import Text, cast, exists, literal, select
 
 from hub.catalogue import LANGUAGES, text
+from office.agenda.links import linked_sessions
 from office.kit.rights import Policy
 from office.kit.rights.groups import COMMITTEES, OFFICE
 from office.kit.tables.cells import format_value
@@ -55,6 +56,7 @@ class Finding:
     act: Act
     edition: Edition | None  # of its paper, in whatever state
     owed: requests.Request | None  # the answer that this edition asks for
+    session: int | None  # the council's, before which it was last put
 
     @property
     def path(self) -> str:
@@ -65,9 +67,18 @@ class Finding:
         return f"{FINDING}:{self.row.id}"
 
     @property
+    def council_subject(self) -> str:
+        """The subject of its item in a session. The Standing Committee's has its own `subject`."""
+        return f"{SUBMISSION}:{self.row.id}"
+
+    @property
+    def agenda_subjects(self) -> tuple[str, str]:
+        return self.subject, self.council_subject
+
+    @property
     def submission(self) -> str:
         """The subject of its submission. Each session gets its own."""
-        return f"{SUBMISSION}:{self.row.id}-{self.row.session}"
+        return f"{self.council_subject}-{self.session}"
 
     @property
     def is_editable(self) -> bool:
@@ -112,8 +123,15 @@ def load_findings(connection: Connection, which: ColumnElement[bool], today: dat
         if edition.state == outgoing_papers.State.ISSUED
     }
     owed = requests.load_requests(connection, keys.values())
+    sessions = linked_sessions(connection, (f"{SUBMISSION}:{row.id}" for row in rows.values()))
     return [
-        Finding(row, acts[row.act], editions.get(subject), owed.get(keys.get(subject, "")))
+        Finding(
+            row,
+            acts[row.act],
+            editions.get(subject),
+            owed.get(keys.get(subject, "")),
+            next(reversed(sessions[f"{SUBMISSION}:{row.id}"]), None),
+        )
         for subject, row in rows.items()
         if row.act in acts
     ]

@@ -7,7 +7,7 @@ from hub.web.requests import PageRequest
 from office.kit.rights import actor_of, may
 from office.kit.rights.groups import OFFICE
 from office.kit.today import Todo
-from office.legal_review.agenda import next_meetings, obsolete_items
+from office.legal_review.agenda import next_meetings, obsolete_items, placements_of
 from office.legal_review.queries import IN_PROGRESS, WRITE, cite, load_findings
 from office.legal_review.rules import ESCALATED, PATH, State
 
@@ -21,11 +21,12 @@ def today(request: PageRequest) -> Iterator[Todo]:
         obsolete = obsolete_items(connection, request) if request.user.may(OFFICE) else []
     own = [finding for finding in found if may(actor_of(request), WRITE, finding.row)]
     piles = {"submit": [one for one in own if one.state is State.DRAFT and one.is_editable]}
+    placed = placements_of(request.site, own) if own else []
     piles["agenda"] = [
         finding
         for finding in own
         if finding.state in ESCALATED and request.user.may(OFFICE)
-        if (meetings := next_meetings(request.site, finding))
+        if (meetings := next_meetings(request.site, finding, placed))
         if not any(meeting.has_item for meeting in meetings)
     ]
     piles["remove"] = list({finding.row.id: finding for finding, _ in obsolete}.values())

@@ -111,14 +111,15 @@ def section(request: PageRequest, subject: str) -> dict[str, object] | None:
 
 def _describe(connection: Connection, request: PageRequest, finding: Finding) -> dict[str, object]:
     obsolete = agenda.obsolete_items_of(connection, request, finding)
-    item = agenda.council_item(request.site, finding)
-    meetings = agenda.next_meetings(request.site, finding) if finding.state in ESCALATED else []
+    placed = agenda.placements_of(request.site, [finding])
+    is_escalated = finding.state in ESCALATED
+    meetings = agenda.next_meetings(request.site, finding, placed) if is_escalated else []
     return {
         "finding": finding,
         "reviewer": issuer_name(connection, finding.row.reviewer, request.user.language),
         "may_write": may(actor_of(request), WRITE, finding.row),
         "editions": last_editions(connection, [finding.subject, finding.submission]),
-        "session": item and request.site.sessions.schedule().outlines[finding.row.session].session,
+        "session": agenda.council_placement(request.site, finding),
         "obsolete": obsolete,
         "meetings": [meeting for meeting in meetings if request.user.knows_of(meeting.number)],
     }
@@ -202,9 +203,9 @@ def change_agenda(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         finding = or_404(load_finding(connection, parse_id(request.path["id"]), request.today))
     if "remove" in request.form:
-        agenda.take_off_agenda(request, context, finding)
+        agenda.take_off_agenda(request, context.number, finding)
     else:
-        agenda.put_on_agenda(request, context, finding)
+        agenda.put_on_agenda(request, context.number, finding)
     return request.redirect(finding.act.path)
 
 

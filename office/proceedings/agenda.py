@@ -1,24 +1,24 @@
 """Starts a body's next agenda with its open conclusions, and keeps them up to date."""
 
 import logging
-import re
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 
-from msgspec.structs import replace
 from sqlalchemy import RowMapping, select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import HUB_ACTOR, UserError
+from hub.meeting.base import HUB_ACTOR, CommandContext, UserError
+from hub.meeting.people import Role
 from hub.meeting.sitting.schedule import Schedule
 from hub.meeting.state.host_state import Host, MeetingPurpose
-from hub.meeting.state.meeting import Item
 from hub.web.requests import PageRequest
-from hub.web.users import OPEN_SECONDS, Site
+from hub.web.users import Site
+from office.agenda.links import placements_in
+from office.agenda.operations import Agenda, Matter
+from office.kit.fingerprints import fingerprint_of
 from office.kit.tables.cells import format_value
 from office.kit.text import gist
-from office.meetings.operations import draft_of, update_meeting
 from office.tasks.rules import Source
 from office.tasks.store import IS_OPEN, SUSPENDED
 from office.tasks.tables import tasks
@@ -26,20 +26,14 @@ from office.tasks.tables import tasks
 log = logging.getLogger(__name__)
 
 MAX_CARRIED = 20
-# Forms pass an agenda on as its titles, so the title is what identifies such an item.
-_CARRIED = re.compile(r"Kết luận (?:QUÁ HẠN|đang thực hiện) \((NV-\d+)\): ")
+CONCLUSION = "conclusion:"  # with a task's code, the subject of the item that reviews it
 
 
-def task_code(title: str) -> str:
-    """Return the code of the task that an agenda item reviews, if any."""
-    match = _CARRIED.match(title)
-    return match[1] if match else ""
-
-
-def _title(task: RowMapping, today: date) -> str:
+def _matter(task: RowMapping, today: date) -> Matter:
     key = "proceedings.agenda_overdue" if task["due"] < today else "proceedings.agenda_open"
     values = {"title": gist(task["title"]).rstrip("."), "day": format_value(task["due"])}
-    return text("vi", key, code=task["code"], body=gist(task["body"]), **values)
+    title = text("vi", key, body=gist(task["body"]), **values)
+    return Matter(CONCLUSION + task["code"], title)
 
 
 def open_conclusions(site: Site) -> Sequence[RowMapping]:
@@ -65,10 +59,10 @@ def concluded_by(
     ]
 
 
-def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[str]:
+def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[Matter]:
     rows = concluded_by(open_conclusions(request.site), request.site.sessions.schedule(), bodies)
     known = [row for row in rows if request.user.knows_of(row["session"])]
-    return [_title(row, request.today) for row in known[:MAX_CARRIED]]
+    return [_matter(row, request.today) for row in known[:MAX_CARRIED]]
 
 
 class AgendaUpdater:
@@ -79,8 +73,7 @@ class AgendaUpdater:
         self._refused: dict[int, object] = {}  # not tried again until something changes
 
     def poll(self) -> None:
-        sessions = self._site.sessions
-        schedule = sessions.schedule()
+        schedule = self._site.sessions.schedule()
         today = localtime(self._site.now()).date()
         planned = sorted(
             (outline.timetable[0].starts, number, outline.host)
@@ -88,42 +81,38 @@ class AgendaUpdater:
             if outline.host and not outline.begun and outline.session.starts >= str(today)
         )
         rows = open_conclusions(self._site) if planned else []
+        numbers = [number for _, number, _ in planned]
+        placed = placements_in(self._site, numbers, CONCLUSION) if planned else []
         served = set()
         for _, number, host in planned:
             bodies = keys_of(host)
-            listed = [item.title for item in sessions.items(number) if task_code(item.title)]
+            listed = {one.subject: one.wording for one in placed if one.session == number}
             is_regular = not host.instant and host.purpose is not MeetingPurpose.HEARING
             if is_regular and bodies not in served:
                 served.add(bodies)
             elif not listed:
                 continue
             carried = concluded_by(rows, schedule, bodies)[:MAX_CARRIED]
-            titles = [_title(row, today) for row in carried]
-            if sorted(titles) != sorted(listed):
-                self._try_update(number, titles, (titles, schedule.outlines[number]))
+            matters = [_matter(row, today) for row in carried]
+            wanted = {matter.subject: fingerprint_of(matter.title) for matter in matters}
+            state = wanted, schedule.outlines[number]
+            if wanted != listed and self._refused.get(number) != state:
+                self._try_update(number, matters, listed, state)
 
-    def _try_update(self, number: int, titles: list[str], state: object) -> None:
-        if self._refused.get(number) == state:
-            return
+    def _try_update(
+        self, number: int, matters: list[Matter], listed: Mapping[str, str], state: object
+    ) -> None:
+        """Make the agenda list these matters. `listed` has the wordings that it was last given."""
+        hub = CommandContext(HUB_ACTOR, self._site.now(), standing=frozenset({Role.HUB}))
+        agenda = Agenda(self._site, number, hub)
         try:
-            self._update(number, titles)
+            for subject in listed.keys() - {matter.subject for matter in matters}:
+                agenda.remove(subject, "")
+            for matter in matters:  # a clerk's own wording stays until the task changes
+                if listed.get(matter.subject) != fingerprint_of(matter.title):
+                    agenda.reword(matter)
+            agenda.start_with(matters)
         except UserError as error:
             log.warning("agenda not updated: %s", error.reason, extra={"meeting": number})
-            if error.reason.startswith(("bodies.", "plan_")):
+            if error.reason not in ("record_unreachable", "doors.session_opening"):
                 self._refused[number] = state
-
-    def _update(self, number: int, titles: list[str]) -> None:
-        """An item keeps its id, and so its documents. No other item ever gets that id."""
-        meeting = self._site.sessions.meeting(number, OPEN_SECONDS)
-        items = [item for item in draft_of(meeting).agenda if isinstance(item, Item)]
-        old = {task_code(item.title): item for item in items}
-        agenda = [
-            replace(old.get(code) or Item(id=code, title=""), title=title)
-            for title in titles
-            if (code := task_code(title))
-        ]
-        agenda += [item for item in items if not task_code(item.title)]
-        if agenda != items:
-            update_meeting(
-                self._site, HUB_ACTOR, number, after=meeting.number, agenda=tuple(agenda)
-            )

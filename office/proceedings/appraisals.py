@@ -31,6 +31,7 @@ from office.proceedings.papers import (
 )
 from office.proceedings.tables import editions, targets
 from office.proceedings.wording import say
+from office.record.life.draft_items import DRAFT_ITEM
 from office.record.life.rules import DraftState
 from office.record.life.tables import drafts as session_drafts
 
@@ -115,7 +116,7 @@ def list_submitters(connection: Connection, paper: Paper) -> list[str]:
     if not (target := targets_of(connection, paper.session).get(paper.item)):
         return []
     it = session_drafts.c
-    query = select(it.submitter).filter_by(session=target.plenary, item=target.draft)
+    query = select(it.submitter).where(it.session == target.plenary, target.draft == DRAFT_ITEM)
     return list(
         connection.scalars(query.where(it.submitter != "", it.state != DraftState.WITHDRAWN))
     )

@@ -10,13 +10,14 @@ from hub.meeting.kinds import ItemStage, Stage
 from hub.meeting.outside import without_any_closed_period
 from hub.meeting.state.host_state import BodyKind, MeetingPurpose, NoteKind
 from hub.meeting.state.meeting import Item, Meeting
+from office.agenda.tables import links
 from office.documents.tables import paper_items
 from office.meetings.operations import host_of
 from office.outgoing.operations import STANDING, State
 from office.outgoing.series import MINUTES, NOTICE
 from office.outgoing.tables import outgoing
 from office.paperwork.secrecy import IS_WITHHELD
-from office.proceedings.agenda import task_code
+from office.proceedings.agenda import CONCLUSION
 from office.proceedings.tables import editions, targets
 from office.record.account_builder import with_children
 
@@ -103,7 +104,9 @@ def appraisable_items(connection: Connection, session: int, meeting: Meeting) ->
     if not (by_committee or host.purpose is MeetingPurpose.APPRAISAL):
         return []
     items = open_items(connection, session, meeting).values()
-    return [item for item in items if not task_code(item.title)]
+    carried = select(links.c.item).filter_by(session=session)
+    reviewed = set(connection.scalars(carried.where(links.c.subject.startswith(CONCLUSION))))
+    return [item for item in items if item.id not in reviewed]
 
 
 def targets_of(connection: Connection, session: int) -> dict[str, Row[Any]]:

@@ -9,14 +9,13 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from hub.meeting.agenda.programme import InsertItem
 from hub.meeting.base import UserError
-from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import ItemKind, ItemStage
 from hub.meeting.rules.day_count import read_day
 from hub.meeting.state.question_state import GroupStage
 from hub.meeting.votes.effective_results import draft_decided
 from hub.web.typed_text import one_line
+from office.agenda.operations import Agenda, Matter, find_item
 from office.documents.operations import Facts, add_document, add_version, refuse_paper_item
 from office.documents.pipeline.erasure import discard
 from office.documents.pipeline.parts import WRITER, lacking
@@ -39,14 +38,14 @@ from office.record.resolutions.decided import title_in
 from office.record.resolutions.text.pieces import parse_blocks
 from office.registers.books import paper_mark
 from office.session.access import get_session
-from office.session.agenda import agenda_items, insert_item
+from office.session.agenda import agenda_items
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from sqlalchemy import Connection, Row
 
-    from hub.meeting.state.meeting import Item
+    from hub.meeting.state.meeting import Item, Meeting
     from hub.meeting.state.question_state import Promise
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
@@ -118,6 +117,20 @@ def assessment_subject(session: int) -> str:
     return f"topics_{Step.RESOLUTION}:{session}"
 
 
+def _matter(session: int, meeting: Meeting) -> Matter:
+    def fits(item: Item) -> bool:
+        return item.kind is not ItemKind.QUESTIONING and is_resolution_on_questioning(item.title)
+
+    return Matter(
+        f"questioning-resolution:{session}",
+        say("item", session=meeting.session.name),
+        ItemKind.DRAFT_RESOLUTION,
+        minutes=MINUTES,
+        reason=say("why_added"),
+        fits=fits,
+    )
+
+
 def load_resolution(connection: Connection, topics: Topics) -> Resolution:
     query = (
         select(versions.c.document, versions.c.state, documents.c.item, filings.c.fingerprint)
@@ -128,15 +141,10 @@ def load_resolution(connection: Connection, topics: Topics) -> Resolution:
         .order_by(versions.c.id.desc())
     )
     drafts = connection.execute(query).all()
-    agenda = {item.id: item for item in agenda_items(topics.meeting)}
-    # The item that has our draft comes first, since it may have been renamed.
+    agenda = {item.id for item in agenda_items(topics.meeting)}
     ours = [row for row in drafts if row.fingerprint and row.item in agenda]
-    named = (
-        item
-        for item in agenda.values()
-        if item.kind is not ItemKind.QUESTIONING and is_resolution_on_questioning(item.title)
-    )
-    item = agenda[ours[0].item] if ours else next(named, None)
+    matter = _matter(topics.session, topics.meeting)
+    item = find_item(connection, matter, topics.session, topics.meeting)
     under_item = ours or [row for row in drafts if item and row.item == item.id]
     own = [row for row in drafts if under_item and row.document == under_item[0].document]
     stored = stored_text(connection, assessment_subject(topics.session))
@@ -180,14 +188,8 @@ def build_paper(request: PageRequest, resolution: Resolution) -> Official:
 
 
 def add_to_agenda(request: PageRequest, context: SessionContext) -> Item:
-    command = InsertItem(
-        title=say("item", session=context.meeting.session.name),
-        kind=ItemKind.DRAFT_RESOLUTION,
-        minutes=MINUTES,
-        reason=say("why_added") if has_begun(context.meeting) else "",
-    )
     try:
-        return insert_item(request, context, command)
+        return Agenda.of(request, context.number).place(_matter(context.number, context.meeting))
     except UserError as error:
         if error.reason == "agenda_needs_vote":
             raise UserError("questioning_plan.item_needs_vote") from error
@@ -197,7 +199,7 @@ def add_to_agenda(request: PageRequest, context: SessionContext) -> Item:
 def file_resolution(request: PageRequest, context: SessionContext, resolution: Resolution) -> None:
     """Add the item if there is none, and file the draft unless the dossier has these words."""
     office, settings = request.site.office, request.site.auth.settings
-    item = resolution.item or add_to_agenda(request, context)
+    item = add_to_agenda(request, context)
     # A Word file can be edited and is read back exactly, but its pages need LibreOffice.
     extension = "pdf" if lacking(WRITER) else "docx"
     content = make_file(MAKERS[extension], build_paper(request, resolution))

@@ -109,8 +109,7 @@ def act(request: PageRequest) -> Response:
     if action == "apply":
         _apply_choice(request, context)
     elif action == "agenda":
-        if _load_resolution(request, context).item is None:
-            add_to_agenda(request, context)
+        add_to_agenda(request, context)
     else:
         run_idempotent(request, work)
     return request.redirect(f"{context.path}/questioning?saved#plan")

@@ -1,36 +1,27 @@
-"""Puts a matter from the office on a meeting's agenda, and takes it off again."""
+"""Lists a meeting's agenda items, and closes the gaps that dropped ones leave in their numbers."""
 
 from __future__ import annotations
 
-from hashlib import sha256
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.agenda.programme import DropItem
-from hub.meeting.base import UserError
+from hub.meeting.agenda.agenda_tree import with_parts
+from hub.meeting.base import CommandContext
 from hub.meeting.conditions import has_begun
-from hub.meeting.kinds import ItemKind, ItemStage
-from hub.meeting.sitting.schedule import Timing
-from office.kit.shortcuts import or_404
-from office.session.access import (
-    FORM_TIMEOUT,
-    SessionContext,
-    command_context,
-    get_session_by_number,
-)
+from hub.meeting.kinds import ItemStage
+from hub.meeting.people import Role
+from hub.meeting.sitting.plan_checks import without_undo
+from hub.meeting.sitting.session import ReplanMeeting
+from office.kit.fingerprints import new_form_id
+from office.session.access import FORM_TIMEOUT
+from office.session.membership.plans import plan_of_meeting
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
+    from collections.abc import Collection
 
-    from hub.meeting.agenda.programme import InsertItem
     from hub.meeting.state.meeting import Item, Meeting
-    from hub.web.requests import PageRequest
-
-
-class AgendaEntry(NamedTuple):
-    context: SessionContext
-    item: Item
+    from hub.web.users import Site
 
 
 def agenda_items(meeting: Meeting) -> list[Item]:
@@ -39,65 +30,38 @@ def agenda_items(meeting: Meeting) -> list[Item]:
     return [item for item in items if item.stage is not ItemStage.DROPPED]
 
 
-def insert_item(
-    request: PageRequest,
-    context: SessionContext,
-    command: InsertItem,
-    before: Sequence[ItemKind] = (ItemKind.CLOSING,),
-) -> Item:
-    """Insert the item before the first of these kinds that the agenda has, or else last.
+def renumbered(meeting: Meeting, secret: Collection[str]) -> Meeting:
+    """Return an unopened meeting without its dropped items.
 
-    It writes to the journal, so call it outside a change.
+    An item stays if it is secret, or if the record has a vote or other business under it.
     """
-    meeting = context.meeting
-    items = agenda_items(meeting)
-    following = next((item for kind in before for item in items if item.kind is kind), None)
-    placed = replace(
-        command,
-        sitting=following.sitting if following else next(reversed(list(meeting.sittings)), ""),
-        parent=following.parent if following else None,
-        before=following.id if following else None,
+    business = (
+        *meeting.votes.values(),
+        *meeting.elections.values(),
+        *meeting.requests.values(),
+        *meeting.notes.values(),
+        *meeting.questioning.groups.values(),
+        *meeting.procedure.series.values(),
+        *(part for series in meeting.procedure.series.values() for part in series.parts.values()),
+        *meeting.procedure.amendments.values(),
     )
-    # Two forms that are sent at the same moment get the same id, and so insert one item.
-    id = sha256(f"{command.title} {context.number} {meeting.number}".encode()).hexdigest()[:32]
-    request.site.sessions.ask(context.number, command_context(request), [(id, placed)])
-    after = agenda_items(get_session_by_number(request, context.number).meeting)
-    added = [item for item in after if item.id not in meeting.items]
-    # The rules tidy a title, so it may differ from the command's.
-    added.sort(key=lambda item: item.title != command.title)
-    return or_404(next(iter(added), None))
+    needed = {*secret, *(entry.item for entry in business)}
+    items = {
+        key: item
+        for key, item in meeting.items.items()
+        if item.stage is not ItemStage.DROPPED or needed.intersection(with_parts(meeting, key))
+    }
+    if has_begun(meeting) or items == meeting.items:
+        return meeting
+    agenda = tuple(key for key in meeting.agenda if key in items)
+    return replace(meeting, items=items, agenda=agenda, rooms=without_undo(meeting))
 
 
-def removable_items(request: PageRequest, wanted: Callable[[int, Item], bool]) -> list[AgendaEntry]:
-    """Return the items of coming meetings that this user may drop and `wanted` accepts.
-
-    `wanted` gets the meeting's number and the item. Only a meeting with such an item is loaded.
-    """
-    sessions = request.site.sessions
-    schedule = sessions.schedule()
-    found: list[AgendaEntry] = []
-    for number in schedule.order:
-        if schedule.outlines[number].begun or schedule.timing[number] > Timing.UPCOMING:
-            continue
-        roles = request.user.roles_in(number)
-        ids = {item.id for item in sessions.items(number) if wanted(number, item)}
-        if ids and roles & DropItem.allowed:
-            context = SessionContext(number, sessions.meeting(number, FORM_TIMEOUT), roles)
-            listed = agenda_items(context.meeting)
-            found += (AgendaEntry(context, item) for item in listed if item.id in ids)
-    return found
-
-
-def remove_item(request: PageRequest, context: SessionContext, item: str, reason: str) -> None:
-    """Drop an item, unless it is gone already. Once the meeting has opened, only its desk may.
-
-    It writes to the journal, so call it outside a change.
-    """
-    meeting = context.meeting
-    if all(listed.id != item for listed in agenda_items(meeting)):
-        return
-    if has_begun(meeting):
-        raise UserError("changed_meanwhile")
-    id = sha256(f"drop {item} {context.number} {meeting.number}".encode()).hexdigest()[:32]
-    command = DropItem(item=item, reason=reason)
-    request.site.sessions.ask(context.number, command_context(request), [(id, command)])
+def renumber(site: Site, session: int, actor: str, secret: Collection[str]) -> None:
+    """Record the meeting as `renumbered`. It writes to the journal, so call it outside a change."""
+    meeting = site.sessions.meeting(session, FORM_TIMEOUT)
+    if (after := renumbered(meeting, secret)) is not meeting:
+        plan = replace(plan_of_meeting(after), host=meeting.host)
+        command = ReplanMeeting(plan=plan, after=meeting.number)
+        sender = CommandContext(actor, site.now(), standing=frozenset({Role.HUB}))
+        site.sessions.ask(session, sender, [(new_form_id(), command)])

@@ -1,40 +1,38 @@
 """Puts objections, and the questions that a ruling refers to a meeting, on an agenda.
 
-An item is recognised by the question's code in its title, so nothing here is stored. If its
-meeting is cancelled, the matter waits for the next one.
+If its meeting is cancelled, the matter waits for the next one.
 """
 
 from __future__ import annotations
 
-import re
 from typing import TYPE_CHECKING, NamedTuple
 
-from hub.meeting.agenda.programme import InsertItem
 from hub.meeting.base import UserError
-from hub.meeting.kinds import ItemKind, ItemStage
-from hub.meeting.sitting.schedule import Timing, first_day
+from hub.meeting.kinds import ItemKind
+from hub.meeting.sitting.schedule import first_day
 from hub.meeting.state.host_state import BodyKind, MeetingPurpose
-from office.meetings.operations import draft_of, update_meeting
+from office.agenda.links import is_coming, placements, removable_placements
+from office.agenda.operations import Agenda, Matter, waiting_matters
+from office.kit.formats import parse_id
+from office.kit.tables.cells import format_value
 from office.meetings.permissions import may_manage
 from office.paperwork.drafts import say
-from office.session.access import FORM_TIMEOUT, get_session_by_number
-from office.session.agenda import AgendaEntry, insert_item, removable_items, remove_item
 from office.written_questions.queries import find, visible
 from office.written_questions.rules import Question, Ruling, Stage
 from office.written_questions.tables import questions
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Iterable, Sequence
 
     from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
+    from office.agenda.links import Placement
 
-_CODE = re.compile(r"\(CV-(\d{4,9})\)$")
-_REFERRALS = (Ruling.MEETING, Ruling.SESSION, Ruling.RESPONSIBILITY)
+_PREFIX = "question-"  # then what is to be dealt with, a colon and the question's id
 
 
-class Placement(NamedTuple):
+class NextMeeting(NamedTuple):
     """The meeting that has the matter on its agenda, or else the next one that can take it."""
 
     session: int
@@ -43,23 +41,26 @@ class Placement(NamedTuple):
     begun: bool
 
 
-def _matter(question: Question) -> str:
+def _purpose(question: Question) -> str:
     """Return "objection", or the ruling that refers the question to a meeting."""
     return "objection" if question.stage == Stage.OBJECTED else question.answers[-1].ruling
 
 
-def title_of(question: Question, matter: str = "") -> str:
-    """The title leaves out the question's words, which may later become a secret."""
-    names = {"code": question.code, "asker": question.asker, "respondent": question.respondent}
-    return say(f"written_questions.agenda_{matter or _matter(question)}", **names)
+def _matter(question: Question) -> Matter:
+    """Describe its item. The title leaves out its words, which may later become a secret."""
+    purpose = _purpose(question)
+    names = {"asker": question.asker, "respondent": question.respondent}
+    title = say(f"written_questions.agenda_{purpose}", day=format_value(question.day), **names)
+    kind = ItemKind.QUESTIONING if purpose in (Ruling.MEETING, Ruling.SESSION) else ItemKind.OTHER
+    return Matter(f"{_PREFIX}{purpose}:{question.id}", title, kind)
 
 
-def _meetings(request: PageRequest, matter: str) -> list[int]:
+def _meetings(request: PageRequest, purpose: str) -> list[int]:
     """Return the meetings of the body that deals with a matter, the earliest first."""
     schedule = request.site.sessions.schedule()
-    purposes = set(MeetingPurpose) if matter == "objection" else {MeetingPurpose.QUESTIONING}
+    purposes = set(MeetingPurpose) if purpose == "objection" else {MeetingPurpose.QUESTIONING}
     purposes -= {MeetingPurpose.HEARING}
-    if matter in (Ruling.SESSION, Ruling.RESPONSIBILITY):
+    if purpose in (Ruling.SESSION, Ruling.RESPONSIBILITY):
         numbers = set(schedule.plenary)
     else:
         numbers = {
@@ -71,106 +72,94 @@ def _meetings(request: PageRequest, matter: str) -> list[int]:
     return [number for number in reversed(schedule.latest_first) if number in numbers]
 
 
-def placement(request: PageRequest, question: Question) -> Placement | None:
-    if question.stage not in (Stage.OBJECTED, Stage.REFERRED):
-        return None
-    sessions, answer = request.site.sessions, question.answers[-1]
-    schedule = sessions.schedule()
+def next_meetings(request: PageRequest, found: Iterable[Question]) -> dict[int, NextMeeting]:
+    """Return where each objected or referred question is to be dealt with, by its id."""
+    waiting = [one for one in found if one.stage in (Stage.OBJECTED, Stage.REFERRED)]
+    placed = placements(request.site, [_matter(one).subject for one in waiting]) if waiting else []
+    meetings = {question.id: _next_meeting(request, question, placed) for question in waiting}
+    return {id: meeting for id, meeting in meetings.items() if meeting}
+
+
+def _next_meeting(
+    request: PageRequest, question: Question, placed: list[Placement]
+) -> NextMeeting | None:
+    schedule, answer = request.site.sessions.schedule(), question.answers[-1]
     since = str(answer.replied_on if question.stage == Stage.OBJECTED else answer.ruled_on)
-    # The item on which it was ruled has the same code.
-    earlier = title_of(question, "objection") if question.stage == Stage.REFERRED else ""
+    subject = _matter(question).subject
+    listing = {one.session for one in placed if one.subject == subject}
     listed, free = [], []
-    for number in _meetings(request, _matter(question)):
-        outline = schedule.outlines[number]
-        ahead = not outline.begun and schedule.timing[number] is Timing.UPCOMING
-        if not ahead and first_day(outline) < since:
-            continue
-        items = (item for item in sessions.items(number) if item.stage is not ItemStage.DROPPED)
-        if any(question.code in item.title and item.title != earlier for item in items):
-            listed.append(Placement(number, outline.session.name, listed=True, begun=not ahead))
+    for number in _meetings(request, _purpose(question)):
+        outline, ahead = schedule.outlines[number], is_coming(schedule, number)
+        if number in listing and (ahead or first_day(outline) >= since):
+            listed.append(NextMeeting(number, outline.session.name, listed=True, begun=not ahead))
         elif ahead:
-            free.append(Placement(number, outline.session.name, listed=False, begun=False))
+            free.append(NextMeeting(number, outline.session.name, listed=False, begun=False))
     return next(iter(listed[-1:] + free), None)
 
 
 def put_on_agenda(request: PageRequest, question: Question) -> None:
-    """It writes to a journal, so call it outside a change."""
-    place = placement(request, question)
+    """Put a question before its next meeting, if that is still the one that the form names."""
+    place = next_meetings(request, [question]).get(question.id)
     if place is None or request.form.get("session") != str(place.session):
         raise UserError("changed_meanwhile")
-    if place.listed:
-        return
-    site, title = request.site, title_of(question)
-    if place.session in site.sessions.schedule().plenary:
-        kind = ItemKind.QUESTIONING if _matter(question) == Ruling.SESSION else ItemKind.OTHER
-        context = get_session_by_number(request, place.session)
-        insert_item(request, context, InsertItem(title=title, kind=kind))
-    elif may_manage(request, place.session):
-        meeting = site.sessions.meeting(place.session, FORM_TIMEOUT)
-        agenda = (*draft_of(meeting).agenda, title)
-        person = request.session.person
-        update_meeting(site, person, place.session, after=meeting.number, agenda=agenda)
-    else:
+    if not may_manage(request, place.session):
         raise UserError("doors.not_allowed")
+    Agenda.of(request, place.session).place(_matter(question))
 
 
 def referred_to(connection: Connection, request: PageRequest, session: int) -> list[Question]:
     """Return the questions that are to be asked at this meeting, on its agenda or not yet."""
+    referred = find(connection, visible(request), questions.c.stage == Stage.REFERRED)
+    places = next_meetings(request, referred)
     return [
         question
-        for question in find(connection, visible(request), questions.c.stage == Stage.REFERRED)
-        if _matter(question) != Ruling.RESPONSIBILITY
-        if (place := placement(request, question)) and place.session == session
+        for question in referred
+        if _purpose(question) != Ruling.RESPONSIBILITY
+        if question.id in places and places[question.id].session == session
     ]
 
 
-def obsolete_items(request: PageRequest) -> list[tuple[Question, AgendaEntry]]:
+def obsolete_items(request: PageRequest) -> list[tuple[Question, Placement]]:
     """Return the items of coming meetings whose ruling or objection no longer stands."""
-    entries = removable_items(request, lambda _, item: bool(_CODE.search(item.title)))
-    if not entries:
+    placed = [
+        (parse_id(one.subject.partition(":")[2]), one)
+        for one in removable_placements(request, _PREFIX)
+    ]
+    if not placed:
         return []
-    ids = {int(digits) for entry in entries for digits in _CODE.findall(entry.item.title)}
     with request.site.office.connect() as connection:
-        found = find(connection, visible(request), questions.c.id.in_(ids))
+        found = find(connection, visible(request), questions.c.id.in_([id for id, _ in placed]))
     return [
-        (question, entry)
+        (question, one)
         for question in found
-        for entry in entries
-        if question.answers and _is_obsolete(request, question, entry)
+        for id, one in placed
+        if id == question.id and question.answers and _is_obsolete(question, one.subject)
     ]
 
 
-def _is_obsolete(request: PageRequest, question: Question, entry: AgendaEntry) -> bool:
-    """An item that somebody has worded differently is theirs to remove."""
-    title = entry.item.title
-    if title == title_of(question, "objection"):
+def _is_obsolete(question: Question, subject: str) -> bool:
+    if subject.startswith(f"{_PREFIX}objection:"):
         return not question.answers[-1].objection and question.stage == Stage.CLOSED
-    if question.stage == Stage.REFERRED and title == title_of(question):
-        return entry.context.number not in _meetings(request, _matter(question))
-    return any(title == title_of(question, ruling) for ruling in _REFERRALS)
+    return question.stage != Stage.REFERRED or subject != _matter(question).subject
 
 
-def obsolete_items_of(request: PageRequest, question: Question) -> list[AgendaEntry]:
-    return [entry for other, entry in obsolete_items(request) if other.id == question.id]
+def obsolete_items_of(request: PageRequest, question: Question) -> list[Placement]:
+    return [placed for other, placed in obsolete_items(request) if other.id == question.id]
 
 
 def take_off_agenda(request: PageRequest, question: Question) -> None:
-    """It writes to a journal, so call it outside a change."""
+    """Remove a question's obsolete items from the meeting that the form names."""
     reason = say("written_questions.why_removed")
-    for context, item in obsolete_items_of(request, question):
-        if request.form["remove"] == str(context.number):
-            remove_item(request, context, item.id, reason)
+    for placed in obsolete_items_of(request, question):
+        if request.form["remove"] == str(placed.session):
+            Agenda.of(request, placed.session).remove(placed.subject, reason)
 
 
-def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[str]:
+def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[Matter]:
     """Return the objections without a ruling that no coming meeting has on its agenda."""
     if not (bodies and bodies[0].startswith(f"{BodyKind.STANDING}:")):
         return []
     with request.site.office.connect() as connection:
         objected = find(connection, visible(request), questions.c.stage == Stage.OBJECTED)
-    titles = []
-    for question in reversed(objected):
-        place = placement(request, question)
-        if not question.answers[-1].ruling and not (place and place.listed and not place.begun):
-            titles.append(title_of(question))
-    return titles
+    matters = [_matter(one) for one in reversed(objected) if not one.answers[-1].ruling]
+    return waiting_matters(request.site, matters)

@@ -7,7 +7,7 @@ from hub.catalogue import text
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from office.kit.today import Todo
-from office.written_questions.agenda import obsolete_items, placement
+from office.written_questions.agenda import NextMeeting, next_meetings, obsolete_items
 from office.written_questions.queries import find, keeps, visible
 from office.written_questions.rules import PATH, Question, Stage
 from office.written_questions.tables import answers, questions
@@ -29,6 +29,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
         wanted |= questions.c.stage.in_((Stage.SUBMITTED, Stage.OBJECTED, Stage.REFERRED))
     with request.site.office.connect() as connection:
         found = find(connection, visible(request), wanted)
+    places = next_meetings(request, found)
     for question in found:
         if question.stage == Stage.ANSWERED:
             yield Todo(
@@ -38,7 +39,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
                 act=t("written_questions.read"),
                 due=question.answers[-1].object_by,
             )
-        elif work := _office_work(request, question):
+        elif work := _office_work(question, places.get(question.id)):
             waiting.setdefault(work, []).append(question)
     for work, group in waiting.items():
         yield Todo(
@@ -50,12 +51,11 @@ def today(request: PageRequest) -> Iterator[Todo]:
         )
 
 
-def _office_work(request: PageRequest, question: Question) -> str:
+def _office_work(question: Question, place: NextMeeting | None) -> str:
     if question.stage == Stage.SUBMITTED:
         return "forward"
     if question.stage == Stage.OBJECTED and question.answers[-1].ruling:
         return "rule"
-    place = placement(request, question)
     if place and not place.listed:
         return "agenda"
     if question.stage == Stage.REFERRED:

@@ -117,7 +117,7 @@ def detail(
         "meeting_name": meeting.session.name if meeting else "",
         "in_journal": meeting and meeting.questioning.questions[question.journal_id].answer,
         "obsolete": agenda.obsolete_items_of(request, question) if keeps else [],
-        "place": agenda.placement(request, question),
+        "place": agenda.next_meetings(request, [question]).get(question.id),
         "steps": _steps(request, question),
         "keeps": keeps,
         "step": request.path.get("step") if form is not None else "",

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 from hub.meeting.agenda.agenda import StartItem
-from hub.meeting.agenda.programme import InsertItem
+from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.votes.vote_start import PrepareVote
 from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, present

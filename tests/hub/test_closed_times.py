@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from db.journal import Head
 from hub.meeting import views
-from hub.meeting.agenda.programme import InsertItem
+from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.base import HALL, SECOND, CommandContext, UserError
 from hub.meeting.kinds import VoteStage
 from hub.meeting.sitting.closed import DecidePrivacy, sits_in_private

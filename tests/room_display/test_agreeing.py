@@ -16,7 +16,7 @@ from playwright.async_api import expect
 from hub.auth.service import Door
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.agenda.agenda_versions import ProposeAgendaChange
-from hub.meeting.agenda.programme import InsertItem
+from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.kinds import AttendanceKind, Choice, Form, SceneKind, SubjectKind
 from hub.meeting.personnel.elections import Nominate, PlanElection
 from hub.meeting.sitting.attendance import RecordAttendance

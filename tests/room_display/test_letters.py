@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 from hub.meeting.agenda.agenda import StartItem
-from hub.meeting.agenda.programme import InsertItem
+from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.base import HALL, SECOND
 from hub.meeting.kinds import ItemKind, SceneKind, Visibility
 from hub.meeting.questioning.office_holders import ListOfficeHolder

@@ -8,7 +8,8 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.meeting.agenda.agenda import ReopenItem
-from hub.meeting.agenda.programme import ChangeItem, DropItem, InsertItem, MoveItem
+from hub.meeting.agenda.insertion import InsertItem
+from hub.meeting.agenda.programme import ChangeItem, DropItem, MoveItem
 from hub.meeting.base import HUB_ACTOR, CommandContext, Event, Stamp, UserError
 from hub.meeting.kinds import ItemStage
 

@@ -16,10 +16,16 @@ if TYPE_CHECKING:
 
     from hub.meeting.state.meeting import Item, Meeting, Room
 
+NEW = "new-"  # a plan brings no item that is called so
 BEGUN = frozenset({ItemStage.UNDER_WAY, ItemStage.FINISHED})
 PAPERS = frozenset(
     {ItemKind.REPORT, ItemKind.APPRAISAL_REPORT, ItemKind.SUBMISSION, ItemKind.DRAFT_RESOLUTION}
 )
+
+
+def new_item_id(number: int) -> str:
+    """Return the id of an item that event `number` inserts without one."""
+    return f"{NEW}{number}"
 
 
 def known_item(meeting: Meeting, item: str) -> Item:

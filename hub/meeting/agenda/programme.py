@@ -1,4 +1,4 @@
-"""The programme: items moved, inserted, dropped and changed; once adopted, only with a reason."""
+"""The programme: items moved, dropped and changed; once adopted, only with a reason."""
 
 from __future__ import annotations
 
@@ -25,17 +25,15 @@ from hub.meeting.conditions import (
 )
 from hub.meeting.kinds import ItemKind, ItemStage, Stage
 from hub.meeting.people import Role
-from hub.meeting.state.meeting import Item
 from hub.meeting.state.undoable import undoable
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from hub.meeting.state.meeting import Meeting
+    from hub.meeting.state.meeting import Item, Meeting
 
 PREPARING = frozenset({Role.PRESIDING, Role.SECRETARY, Role.CLERK})
 LONGEST = 600  # minutes
-NEW = "new-"  # no planned item is called so
 
 
 class MoveItem(Command, frozen=True):
@@ -58,7 +56,7 @@ class MoveItem(Command, frozen=True):
         if self.parent in block or self.before in block:
             raise UserError("item_inside_itself")
         check_place(meeting, self.parent, self.before)
-        _check_sitting(meeting, self.sitting)
+        check_sitting(meeting, self.sitting)
         moved = placed(meeting, block, self.parent, self.before)
         stays = self.parent == item.parent and self.sitting in ("", item.sitting)
         if moved == meeting.agenda and stays:
@@ -74,43 +72,10 @@ class MoveItem(Command, frozen=True):
         ]
 
 
-class InsertItem(Command, frozen=True):
-    """Put a new item on the programme."""
-
-    allowed: ClassVar = PREPARING
-    title: str
-    kind: ItemKind = ItemKind.OTHER
-    presenter: str = ""
-    minutes: int = 0
-    sitting: str = ""
-    parent: str | None = None
-    before: str | None = None
-    resolution: str = ""
-    reason: str = ""
-
-    def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
-        refuse_closed_session(meeting)
-        refuse_outside_hall(self.room)
-        check_place(meeting, self.parent, self.before)
-        _check_sitting(meeting, self.sitting)
-        item = Item(
-            id="",
-            title=require_text(self.title, "title_needed"),
-            kind=self.kind,
-            presenter=_short(self.presenter),
-            minutes=_checked_minutes(self.minutes),
-            sitting=self.sitting,
-            parent=self.parent,
-            resolution=_short(self.resolution),
-            reason=check_agenda_change(meeting, self.reason, content=True),
-        )
-        return [ItemInserted(item=item, before=self.before)]
-
-
 class DropItem(Command, frozen=True):
     """Take an item that has not begun, with its parts, off the programme."""
 
-    allowed: ClassVar = PREPARING
+    allowed: ClassVar = PREPARING | {Role.HUB}
     item: str
     reason: str = ""
 
@@ -137,7 +102,7 @@ def _refuse_listed(meeting: Meeting, items: Iterable[str]) -> None:
 class ChangeItem(Command, frozen=True):
     """Correct an item: whatever is named is replaced, the rest stays."""
 
-    allowed: ClassVar = PREPARING | {Role.ADMINISTRATOR}
+    allowed: ClassVar = PREPARING | {Role.ADMINISTRATOR, Role.HUB}
     item: str
     title: str | None = None
     kind: ItemKind | None = None
@@ -158,9 +123,9 @@ class ChangeItem(Command, frozen=True):
             item=self.item,
             title=None if self.title is None else require_text(self.title, "title_needed"),
             kind=self.kind,
-            presenter=None if self.presenter is None else _short(self.presenter),
-            minutes=None if self.minutes is None else _checked_minutes(self.minutes),
-            resolution=None if self.resolution is None else _short(self.resolution),
+            presenter=None if self.presenter is None else optional_text(self.presenter),
+            minutes=None if self.minutes is None else checked_minutes(self.minutes),
+            resolution=None if self.resolution is None else optional_text(self.resolution),
             reason=check_agenda_change(meeting, self.reason, content=bool(self.title or self.kind)),
         )
         if changed.on(item) == replace(item, reason=changed.reason):
@@ -168,18 +133,21 @@ class ChangeItem(Command, frozen=True):
         return [changed]
 
 
-def _check_sitting(meeting: Meeting, sitting: str) -> None:
+def check_sitting(meeting: Meeting, sitting: str) -> None:
+    """Raise UserError if a sitting is named that is unknown or closed."""
     if sitting and require_sitting(meeting, sitting).stage is Stage.CLOSED:
         raise UserError("sitting_closed")
 
 
-def _checked_minutes(minutes: int) -> int:
+def checked_minutes(minutes: int) -> int:
+    """Return an item's length, or raise UserError if it is out of range."""
     if not 0 <= minutes <= LONGEST:
         raise UserError("minutes_out_of_range", most=LONGEST)
     return minutes
 
 
-def _short(text: str) -> str:
+def optional_text(text: str) -> str:
+    """Return a tidied text that may be empty."""
     return require_text(text, "text_needed") if text.strip() else ""
 
 
@@ -207,25 +175,6 @@ class ItemMoved(Event, frozen=True):
             rooms=without_agenda_undo(meeting),
         )
         return after.with_room(HALL, undoable=replace(kept, agenda=meeting.agenda, items=old))
-
-    def touches(self, meeting: Meeting) -> Iterable[str]:
-        return ()
-
-
-class ItemInserted(Event, frozen=True):
-    """A new item is on the programme, named after this event."""
-
-    item: Item
-    before: str | None = None
-
-    def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
-        item = replace(self.item, id=new_item_id(stamp.number))
-        return replace(
-            meeting,
-            items={**meeting.items, item.id: item},
-            agenda=placed(meeting, (item.id,), item.parent, self.before),
-            rooms=without_agenda_undo(meeting),
-        )
 
     def touches(self, meeting: Meeting) -> Iterable[str]:
         return ()
@@ -281,10 +230,5 @@ class ItemChanged(Event, frozen=True):
         return ()
 
 
-def new_item_id(number: int) -> str:
-    """Return the name of an item inserted by event `number`; no planned item may be called so."""
-    return f"{NEW}{number}"
-
-
-COMMANDS = (MoveItem, InsertItem, DropItem, ChangeItem)
-EVENTS = (ItemMoved, ItemInserted, ItemDropped, ItemChanged)
+COMMANDS = (MoveItem, DropItem, ChangeItem)
+EVENTS = (ItemMoved, ItemDropped, ItemChanged)

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.agenda.agenda_tree import tree_order
-from hub.meeting.agenda.programme import NEW
+from msgspec.structs import replace
+
+from hub.meeting.agenda.agenda_tree import NEW, tree_order
 from hub.meeting.base import HALL, UserError
 from hub.meeting.kinds import ItemStage, Stage
 from hub.meeting.questioning.question_plan import refuse_wrong_questioning
@@ -14,22 +15,27 @@ from hub.meeting.rules.setting_table import refuse_wrong_settings
 from hub.meeting.sitting.discussion import refuse_in_two_groups
 from hub.meeting.sitting.membership import refuse_wrong_person
 from hub.meeting.sitting.rooms import refuse_wrong_groups, refuse_wrong_room, refuse_wrong_seats
-from hub.meeting.state.meeting import Item, Sitting
+from hub.meeting.state.meeting import Item, Meeting, Room, Sitting
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Container, Iterable
 
     from hub.meeting.sitting.session import Plan
 
+_NO_MEETING = Meeting()
 
-def refuse_wrong_plan(plan: Plan) -> None:
-    """Raise UserError when the plan contradicts itself or pretends that something has happened."""
+
+def refuse_wrong_plan(plan: Plan, meeting: Meeting = _NO_MEETING) -> None:
+    """Raise UserError when the plan contradicts itself or pretends that something has happened.
+
+    Items that were inserted into the `meeting` may keep their ids.
+    """
     for listed in (plan.people, plan.sittings, plan.items, plan.groups, plan.rooms):
         ids = [entry.id for entry in listed]
         if len(set(ids)) < len(ids) or "" in ids:
             raise UserError("plan_same_id_twice")
-    refuse_wrong_list(plan)
-    _check_items(plan)
+    refuse_wrong_list(plan, meeting)
+    _check_items(plan, meeting.items)
     _check_not_begun(plan)
     refuse_wrong_questioning(plan)
     refuse_wrong_seats(plan.seats)
@@ -37,13 +43,24 @@ def refuse_wrong_plan(plan: Plan) -> None:
     refuse_wrong_rules(plan.rules)
 
 
-def refuse_wrong_list(plan: Plan) -> None:
-    """Raise UserError when a plan's people do not fit its rooms, groups and seats."""
-    _check_rooms(plan)
+def refuse_wrong_list(plan: Plan, meeting: Meeting) -> None:
+    """Raise UserError when a plan's people do not fit its rooms, groups and seats.
+
+    While the people stay the same, the rooms may stay as they are, with a prepared vote or a scene.
+    """
+    same_people = plan.people == tuple(meeting.people.values())
+    _check_rooms(
+        plan, unchanged=same_people and plan.rooms == tuple(without_undo(meeting).values())
+    )
     _check_people(plan)
 
 
-def _check_rooms(plan: Plan) -> None:
+def without_undo(meeting: Meeting) -> dict[str, Room]:
+    """Return the rooms as a new plan may keep them."""
+    return {key: replace(room, undoable=None) for key, room in meeting.rooms.items()}
+
+
+def _check_rooms(plan: Plan, *, unchanged: bool) -> None:
     rooms = {room.id: room for room in plan.rooms}
     if HALL not in rooms:
         raise UserError("plan_without_hall")
@@ -54,7 +71,8 @@ def _check_rooms(plan: Plan) -> None:
         raise UserError("unknown_person")
     _check_members(plan)
     for room in plan.rooms:
-        refuse_wrong_room(room, rooms)
+        if not unchanged:
+            refuse_wrong_room(room, rooms)
         refuse_wrong_groups(room, plan.rooms, {group.id for group in plan.groups})
 
 
@@ -78,14 +96,14 @@ def _check_people(plan: Plan) -> None:
         raise UserError("seat_taken")
 
 
-def _check_items(plan: Plan) -> None:
+def _check_items(plan: Plan, known: Container[str]) -> None:
     sittings = {sitting.id for sitting in plan.sittings}
     items = {item.id for item in plan.items}
     if any(item.sitting and item.sitting not in sittings for item in plan.items):
         raise UserError("plan_unknown_sitting")
     if any(item.parent and item.parent not in items for item in plan.items):
         raise UserError("plan_unknown_item")
-    if any(item.id.startswith(NEW) for item in plan.items):
+    if any(item.id.startswith(NEW) and item.id not in known for item in plan.items):
         raise UserError("plan_reserved_id")
     tree_order(plan.items)
 

@@ -69,7 +69,7 @@ class PlanSession(Command, frozen=True):
             raise UserError("session_begun")
         if meeting.number and (meeting.host or self.plan.host):
             raise UserError("only_for_council")
-        refuse_wrong_plan(self.plan)
+        refuse_wrong_plan(self.plan, meeting)
         refuse_raised_rights(meeting, self.plan, context)
         return [*cleared_by_list(meeting, self.plan.people), SessionPlanned(plan=self.plan)]
 
@@ -92,9 +92,9 @@ class ReplanMeeting(Command, frozen=True):
         if meeting.number != self.after:
             raise UserError("changed_meanwhile")
         if meeting.host:
-            refuse_wrong_plan(self.plan)
+            refuse_wrong_plan(self.plan, meeting)
         else:  # its programme is carried over, with changes that a new plan may not have
-            refuse_wrong_list(self.plan)
+            refuse_wrong_list(self.plan, meeting)
         return [*cleared_by_list(meeting, self.plan.people), SessionPlanned(plan=self.plan)]
 
 

@@ -8,10 +8,9 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from hub.meeting.agenda.programme import InsertItem
 from hub.meeting.base import UserError
-from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import ItemKind
+from office.agenda.operations import Agenda, Matter
 from office.documents.operations import Facts, add_document, add_version, refuse_paper_item
 from office.documents.pipeline.erasure import discard, erase
 from office.documents.pipeline.queue import start_rendition
@@ -30,14 +29,12 @@ from office.ledger.followup.tables import filings
 from office.ledger.sync import follow
 from office.ledger.tables import promises, questions, watched
 from office.official.files import official_pdf
-from office.session.agenda import agenda_items, insert_item
 
 if TYPE_CHECKING:
     from collections.abc import Collection
 
     from sqlalchemy import Connection
 
-    from hub.meeting.state.meeting import Item, Meeting
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
     from office.ledger.followup.queries import Report
@@ -58,18 +55,15 @@ def is_follow_up(title: str) -> bool:
     return match is not None and not _OTHER_BUSINESS.search(words[: match.start()])
 
 
-def find_item(meeting: Meeting, filed_under: str = "") -> Item | None:
-    """Prefer the item that already has the paper, since it may have been renamed."""
-    items = [item for item in agenda_items(meeting) if item.id == filed_under]
-    items += [item for item in agenda_items(meeting) if is_follow_up(item.title)]
-    return next(iter(items), None)
-
-
-def _insert_item(request: PageRequest, context: SessionContext, title: str) -> Item:
-    if has_begun(context.meeting):
-        raise UserError("followup.begun")
-    command = InsertItem(title=title, kind=ItemKind.REPORT, minutes=MINUTES)
-    return insert_item(request, context, command, (ItemKind.QUESTIONING, ItemKind.CLOSING))
+def report_matter(session: int, title: str = "") -> Matter:
+    return Matter(
+        f"follow-up:{session}",
+        title,
+        ItemKind.REPORT,
+        minutes=MINUTES,
+        before=(ItemKind.QUESTIONING,),
+        fits=lambda item: is_follow_up(item.title),
+    )
 
 
 def file_report(request: PageRequest, context: SessionContext, report: Report) -> None:
@@ -79,11 +73,7 @@ def file_report(request: PageRequest, context: SessionContext, report: Report) -
     title = full_title(paper)
     fingerprint = fingerprint_of(paper.blocks)
     quoted = [judged.promise.id for judged in report.promises] + [row.id for row in report.answers]
-    with office.connect() as connection:
-        filed = last_filing(connection, context.number)
-    item = find_item(context.meeting, filed.item if filed else "") or _insert_item(
-        request, context, title
-    )
+    item = Agenda.of(request, context.number).place(report_matter(context.number, title))
     pdf = io.BytesIO(make_file(official_pdf, paper))
     digest = save_file(office, request.site.auth.settings, pdf, request.now)
     try:

@@ -12,6 +12,7 @@ from hub.meeting.base import UserError
 from hub.meeting.conditions import refuse_closed_session
 from hub.meeting.kinds import Stage
 from hub.meeting.sitting.schedule import Timing, first_day
+from office.agenda.operations import find_item
 from office.documents.dossiers.paths import item_path
 from office.kit.download import download, make_file
 from office.kit.fingerprints import fingerprint_of
@@ -21,7 +22,7 @@ from office.kit.rights.groups import LEADERS, OFFICE
 from office.kit.roles import ORGANIZERS_AND_CHAIR, RECORD_KEEPERS
 from office.kit.slice import SESSION
 from office.kit.today import Todo
-from office.ledger.followup.operations import file_report, find_item
+from office.ledger.followup.operations import file_report, report_matter
 from office.ledger.followup.paper import build_paper, say
 from office.ledger.followup.queries import (
     Report,
@@ -56,7 +57,7 @@ def session_page(request: PageRequest, refusal: UserError | None = None) -> Resp
     report = _load_report(request, context.number)
     with request.site.office.connect() as connection:
         filed = last_filing(connection, context.number)
-    item = find_item(context.meeting, filed.item if filed else "")
+        item = find_item(connection, report_matter(context.number), context.number, context.meeting)
     state = "new"
     if filed and item and item.id == filed.item:
         current = fingerprint_of(build_paper(request, report, unheard=False).blocks)

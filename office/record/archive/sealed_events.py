@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.agenda.programme import new_item_id
+from hub.meeting.agenda.agenda_tree import new_item_id
 from hub.meeting.kinds import Form, VoteStage
 from office.record.account import Part
 
@@ -74,7 +74,7 @@ class _Sieve:
         if row.name in BEGINNINGS:
             body[BEGINNINGS[row.name]] = str(row.number)
         if row.name == "ItemInserted":
-            body["item"] = new_item_id(row.number)
+            body["item"] = body["item"]["id"] or new_item_id(row.number)
         vote = self.meeting.votes.get(body.get("vote") or "")
         if vote and row.name not in CITING:
             closed = any(veil.held(vote.id) for veil in self.veils)

@@ -66,7 +66,7 @@ drafts = Table(
     Column("decided_on", Date),  # by the Standing Committee, about the registration
     *text_columns("decided_by"),
     Column("session", Integer, index=True),
-    *text_columns("item"),
+    *text_columns("item"),  # as 0.3.0 left it, and not read; see `draft_items.py`
     Column("notice", Integer),  # the outgoing paper that assigns the committee
     *text_columns("assigned_by"),  # its number, or that of a paper made elsewhere
     Column("to_ask", Boolean, nullable=False, default=False),  # its tasks are still to be given

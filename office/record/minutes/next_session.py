@@ -8,16 +8,17 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.catalogue import text
-from hub.meeting.agenda.programme import InsertItem
 from hub.meeting.base import UserError
 from hub.meeting.sitting.schedule import first_day
+from office.agenda.links import placements
+from office.agenda.operations import Agenda, Matter
 from office.documents.operations import Facts, add_document
 from office.documents.pipeline import start_rendition
 from office.documents.tables import documents
 from office.kit.changes import change
 from office.record.minutes.files import name_of
 from office.record.minutes.queries import course_of
-from office.session.access import get_session, get_session_by_number, run_commands
+from office.session.access import get_session, get_session_by_number
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
@@ -25,7 +26,6 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.record.minutes.queries import Course
-    from office.session.access import SessionContext
 
 
 class Following(NamedTuple):
@@ -49,8 +49,14 @@ def following(request: PageRequest, course: Course) -> Following | None:
             with request.site.office.connect() as connection:
                 filed = _filed(connection, number)
             has_them = all((row.notation, row.title) in filed for row in course.issued)
-            return Following(number, outline.session.name, has_them)
+            placed = placements(request.site, [_subject(course)])
+            is_listed = any(one.session == number for one in placed)
+            return Following(number, outline.session.name, has_them and is_listed)
     return None
+
+
+def _subject(course: Course) -> str:
+    return f"minutes:{course.session}"
 
 
 def _filed(connection: Connection, session: int) -> set[tuple[str, str]]:
@@ -65,9 +71,12 @@ def carry(request: PageRequest) -> Response:
         course = course_of(connection, context.number)
     if (next_one := following(request, course)) is None:
         raise UserError("minutes.no_following")
-    item = _item(request, get_session_by_number(request, next_one.number), course.issued[0].title)
+    get_session_by_number(request, next_one.number)  # the user needs a role there too
+    language = request.site.auth.settings.language
+    title = text(language, "minutes.item_title", minutes=course.issued[0].title)
+    [item] = Agenda.of(request, next_one.number).start_with([Matter(_subject(course), title)])
     place = Facts(
-        session=next_one.number, item=item, body=context.meeting.session.council, title=""
+        session=next_one.number, item=item.id, body=context.meeting.session.council, title=""
     )
     with change(request.site.office, request.acting_user, request.now) as tx:
         filed = _filed(tx.connection, next_one.number)
@@ -77,17 +86,3 @@ def carry(request: PageRequest) -> Response:
             facts = replace(place, title=row.title, number=row.notation, day=row.day)
             add_document(tx, facts, rendition)
     return request.redirect(f"{context.path}/minutes")
-
-
-def _item(request: PageRequest, context: SessionContext, minutes: str) -> str:
-    title = text(request.site.auth.settings.language, "minutes.item_title", minutes=minutes)
-    meeting = context.meeting
-    if not any(item.title == title for item in meeting.items.values()):
-        first = meeting.items[meeting.agenda[0]] if meeting.agenda else None
-        sitting = first.sitting if first else next(iter(meeting.sittings), "")
-        before = first.id if first else None
-        run_commands(
-            request, context, InsertItem(title=title, sitting=sitting, before=before, reason=title)
-        )
-        meeting = get_session_by_number(request, context.number).meeting
-    return next(item.id for item in meeting.items.values() if item.title == title)

@@ -82,7 +82,8 @@ def with_item_ids(plan: Plan, before: Meeting) -> Plan:
     titles = [before.items[key].title for key in before.agenda]
     stayed, moved = pair_titles(titles, [item.title for item in plan.items])
     kept = {plan.items[now].id: before.agenda[was] for now, was in (stayed | moved).items()}
-    free = (id for number in count(1) if (id := f"i{number}") not in before.items)
+    # Links and documents may still name an item that is gone, so no id is used twice.
+    free = (f"i{before.number}-{number}" for number in count(1))
     ids = {item.id: kept.get(item.id) or next(free) for item in plan.items}
     items = (
         replace(item, id=ids[item.id], parent=ids.get(item.parent or "")) for item in plan.items

@@ -11,6 +11,7 @@ from hub.auth import accounts
 from hub.meeting.base import UserError
 from hub.meeting.sitting.outline import outline_of
 from hub.meeting.sitting.plan_checks import refuse_wrong_plan
+from hub.meeting.state.meeting import Meeting
 from office.kit.fingerprints import fingerprint_of
 from office.kit.preview.layouts import LayoutStore
 from office.kit.tables.isolation import read_in_child
@@ -33,7 +34,6 @@ if TYPE_CHECKING:
     from hub.meeting.kinds import Convener
     from hub.meeting.sitting.outline import Outline
     from hub.meeting.sitting.session import Plan
-    from hub.meeting.state.meeting import Meeting
     from hub.web.requests import PageRequest
     from office.roster.rules import Roster
     from office.session.access import SessionContext
@@ -148,7 +148,9 @@ def _refusal(request: PageRequest, prepared: PreparedImport) -> UserError | None
         return UserError("session_begun")
     try:
         if prepared.work.placed.reading.acceptable and not prepared.match.open:
-            refuse_wrong_plan(prepared.plan)
+            refuse_wrong_plan(
+                prepared.plan, prepared.target.meeting if prepared.target else Meeting()
+            )
             roles = prepared.target.roles if prepared.target else request.user.roles
             refuse_more_rights(prepared.plan, request.session.person, roles, prepared.before)
     except UserError as wrong:

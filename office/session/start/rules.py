@@ -14,6 +14,7 @@ from hub.meeting.kinds import ItemKind, Stage
 from hub.meeting.people import Role
 from hub.meeting.sitting.discussion import group_rooms, groups_places
 from office.kit.hooks import ChecklistItem, Phase
+from office.session.agenda import agenda_items
 from office.session.details.rules import astray
 
 if TYPE_CHECKING:
@@ -54,7 +55,7 @@ def checklist(
     seats = {seat.id for seat in meeting.plan.seats}
     seated = sum(person.seat in seats for person in delegates)
     known = sum(person in accounts for person in meeting.people)
-    items = len(meeting.agenda)
+    items = len(agenda_items(meeting))
     return (
         Step("agenda", items, max(items, 1), "/office/import"),
         *_days(meeting, path),

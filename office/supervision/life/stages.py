@@ -14,6 +14,7 @@ from office.documents.dossiers.paths import READ
 from office.documents.rules import Kind, State
 from office.documents.tables import documents, versions
 from office.outgoing.tables import deliveries, signers
+from office.record.life.draft_items import DRAFT_ITEM, DRAFTS_WITH_ITEMS
 from office.record.life.publication import adopted_on
 from office.record.life.rules import DRAFTS, DraftState, Stage
 from office.record.life.tables import drafts, stages
@@ -59,14 +60,16 @@ def course_of(connection: Connection, life: Life, reader: Reader) -> dict[Stage,
         if not row.closed:
             drafted_in = select(documents.c.item).join_from(versions, documents)
             items = {row.item, *connection.scalars(drafted_in.where(versions.c.id == row.version))}
-            own = (drafts.c.session == row.session) & drafts.c.item.in_(items)
+            own = (drafts.c.session == row.session) & DRAFT_ITEM.in_(items)
             for draft in connection.execute(select(drafts).where(own)).all():
                 marks |= dict(_on_the_board(draft))
             marks |= dict(_dossier(connection, row.session, items, reader))
         marks |= dict(_enacted(row, issued=life.issued is not None))
         marks |= dict(_afterwards(connection, life, row))
     else:
-        for draft in connection.execute(select(drafts).filter_by(proposal=life.id)).all():
+        for draft in connection.execute(
+            DRAFTS_WITH_ITEMS.where(drafts.c.proposal == life.id)
+        ).all():
             marks |= dict(_on_the_board(draft))
             marks |= dict(_dossier(connection, draft.session, {draft.item}, reader))
     if life.issued and life.issued.day != UNDATED:

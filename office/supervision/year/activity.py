@@ -19,7 +19,7 @@ from office.kit.registry import active_slices
 from office.kit.rights.tables import post, unit
 from office.kit.tables.words import normalize_text
 from office.paperwork.drafts import say
-from office.record.life.tables import drafts
+from office.record.life.draft_items import DRAFTS_WITH_ITEMS
 from office.supervision.rules import DELEGATE, STANDING_COMMITTEE, Kind
 from office.supervision.tables import members, papers, supervisions
 from office.supervision.year.dates import opening_of
@@ -129,7 +129,7 @@ def _appraisals(connection: Connection, site: Site, period: Period) -> Iterator[
     schedule = site.sessions.schedule()
     committees = connection.execute(select(unit).filter_by(kind="committee")).all()
     assigned = {
-        (row.session, row.item): row.committee for row in connection.execute(select(drafts))
+        (row.session, row.item): row.committee for row in connection.execute(DRAFTS_WITH_ITEMS)
     }
     query = select_versions(
         (documents.c.kind == FileKind.VERIFICATION)

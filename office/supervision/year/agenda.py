@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select
 
-from hub.meeting.agenda.programme import InsertItem
 from hub.meeting.base import UserError
 from hub.meeting.kinds import ItemKind, Mark, Stage
-from hub.meeting.sitting.schedule import Timing
+from office.agenda.links import is_coming, placements
+from office.agenda.operations import Agenda, Matter
 from office.documents.operations import Facts, add_document, add_version, refuse_paper_item
 from office.documents.pipeline.erasure import discard
 from office.documents.pipeline.queue import start_rendition
@@ -23,15 +23,13 @@ from office.kit.fingerprints import fingerprint_of
 from office.official.files import official_pdf
 from office.paperwork.drafts import say
 from office.session.access import get_session_by_number
-from office.session.agenda import agenda_items, insert_item
 from office.supervision.rules import COUNCIL
 from office.supervision.year import operations, store
 from office.supervision.year.papers import draft_resolution
 
 if TYPE_CHECKING:
-    from hub.meeting.sitting.schedule import Schedule
-    from hub.meeting.state.meeting import Item
     from hub.web.requests import PageRequest
+    from hub.web.users import Site
     from office.kit.changes import Change
     from office.supervision.year.store import Programme
 
@@ -55,40 +53,40 @@ class Unreported(NamedTuple):
     name: str
 
 
-def unreported_changes(schedule: Schedule, programme: Programme) -> Unreported | None:
-    rounds = [
-        number
-        for number, decision in programme.adopted.items()
-        if number and decision.session not in schedule.outlines
-    ]
-    if programme.body.kind != COUNCIL or not rounds:
+def unreported_changes(site: Site, programme: Programme) -> Unreported | None:
+    changes = {programme.agenda_subject(number): number for number in programme.adopted if number}
+    if programme.body.kind != COUNCIL or not changes:
         return None
+    reported = {placed.subject for placed in placements(site, changes)}
+    if not (rounds := [number for subject, number in changes.items() if subject not in reported]):
+        return None
+    schedule = site.sessions.schedule()
     for number in schedule.order:
         outline = schedule.outlines[number]
-        is_ahead = schedule.timing[number] <= Timing.UPCOMING and not outline.begun
+        is_ahead = is_coming(schedule, number)
         if number in schedule.plenary and is_ahead and outline.mark is not Mark.REHEARSAL:
             return Unreported(rounds, number, outline.session.name)
     return None
 
 
 def report_changes(request: PageRequest, programme: Programme) -> None:
-    """A year's changes share one item, so a second press adds none."""
-    unreported = unreported_changes(request.site.sessions.schedule(), programme)
-    if unreported is None:
+    """Put the unreported changes on the next session's agenda, where they share one item."""
+    if (unreported := unreported_changes(request.site, programme)) is None:
         return
-    context = get_session_by_number(request, unreported.session)
-    title = say("year.item_changes", year=programme.year)
-    item = next((item for item in agenda_items(context.meeting) if item.title == title), None)
-    if item is None:
-        presenter = say("supervision.by_standing")
-        command = InsertItem(
-            title=title, kind=ItemKind.REPORT, presenter=presenter, minutes=MINUTES
+    session = get_session_by_number(request, unreported.session).number
+    subjects = [programme.agenda_subject(number) for number in programme.decisions if number]
+    shared = {one.item.id for one in placements(request.site, subjects) if one.session == session}
+    for number in unreported.rounds:
+        matter = Matter(
+            programme.agenda_subject(number),
+            say("year.item_changes", year=programme.year),
+            ItemKind.REPORT,
+            say("supervision.by_standing"),
+            MINUTES,
+            before=(ItemKind.QUESTIONING,),
+            fits=lambda item: item.id in shared,
         )
-        item = insert_item(request, context, command, (ItemKind.QUESTIONING, ItemKind.CLOSING))
-    with change(request.site.office, request.acting_user, request.now) as tx:
-        programme = store.get_programme(tx.connection, request)
-        for number in programme.adopted.keys() & unreported.rounds:
-            operations.set_decision(tx, programme, number, session=context.number, item=item.id)
+        shared.add(Agenda.of(request, session).place(matter).id)
 
 
 def filing_of(request: PageRequest, programme: Programme) -> Filing | None:
@@ -103,11 +101,11 @@ def filing_of(request: PageRequest, programme: Programme) -> Filing | None:
         and outline.mark is not Mark.REHEARSAL
     }
     decision = programme.decisions.get(0)
-    if decision is None or decision.session not in schedule.outlines:
+    placed = placements(request.site, [programme.agenda_subject(0)])
+    if not (decision and decision.filed and placed):
         return Filing(choices)
     words = fingerprint_of(draft_resolution(programme, request.site.council()))
-    name = schedule.outlines[decision.session].session.name
-    return Filing(choices, decision.session, name, decision.filed == words)
+    return Filing(choices, placed[-1].session, placed[-1].name, decision.filed == words)
 
 
 def file_draft(request: PageRequest, programme: Programme, session: int) -> None:
@@ -118,7 +116,15 @@ def file_draft(request: PageRequest, programme: Programme, session: int) -> None
     office, settings = request.site.office, request.site.auth.settings
     official = draft_resolution(programme, request.site.council())
     title = say("year.item", year=programme.year)
-    item = _item(request, programme, session, title)
+    matter = Matter(
+        programme.agenda_subject(0),
+        title,
+        ItemKind.DRAFT_RESOLUTION,
+        minutes=MINUTES,
+        fits=lambda item: operations.names_programme(item.title, programme.year),
+    )
+    get_session_by_number(request, session)  # the user needs a role there
+    item = Agenda.of(request, session).move(matter)
     pdf = io.BytesIO(make_file(official_pdf, official))
     digest = save_file(office, settings, pdf, request.now)
     facts = Facts(session=session, item=item.id, title=title, kind=Kind.DRAFT_RESOLUTION)
@@ -130,18 +136,6 @@ def file_draft(request: PageRequest, programme: Programme, session: int) -> None
         discard(office, settings, [digest])
 
 
-def _item(request: PageRequest, programme: Programme, session: int, title: str) -> Item:
-    context, decision = get_session_by_number(request, session), programme.decisions.get(0)
-    for item in agenda_items(context.meeting):
-        known = decision and (decision.session, decision.item) == (session, item.id)
-        if known or operations.names_programme(item.title, programme.year):
-            return item
-    if context.meeting.session.stage is not Stage.PLANNED:
-        raise UserError("year.begun")
-    command = InsertItem(title=title, kind=ItemKind.DRAFT_RESOLUTION, minutes=MINUTES)
-    return insert_item(request, context, command)
-
-
 def _add_to_dossier(
     tx: Change, programme: Programme, facts: Facts, digest: str, words: str
 ) -> None:
@@ -149,11 +143,10 @@ def _add_to_dossier(
     place = {"session": facts.session, "item": facts.item}
     document = tx.connection.scalar(select(documents.c.id).filter_by(**place, title=facts.title))
     if document and (decision := programme.decisions.get(0)) and decision.filed == words:
-        operations.set_decision(tx, programme, 0, **place)
         return
     rendition = start_rendition(tx.connection, digest, f"{facts.title}.pdf", tx.by.actor)
     if document:
         add_version(tx, document, rendition, say("year.why_newer"))
     else:
         add_document(tx, facts, rendition)
-    operations.set_decision(tx, programme, 0, **place, filed=words)
+    operations.set_decision(tx, programme, 0, filed=words)

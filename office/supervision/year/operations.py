@@ -9,14 +9,15 @@ from sqlalchemy import select
 
 from hub.clock import localtime
 from hub.meeting.base import UserError
+from office.agenda.links import forget_links, item_column
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.derived_columns import empty_text_values
+from office.kit.formats import parse_id
 from office.kit.notices import notify
 from office.kit.tables.words import normalize_text
 from office.kit.unit_merge import reassign_rows
 from office.outgoing.operations import active_edition
 from office.paperwork.drafts import say
-from office.record.resolutions.store import subject_of
 from office.supervision import hooks
 from office.supervision import store as supervision_store
 from office.supervision.forms import names_in
@@ -124,11 +125,11 @@ def take_back(tx: Change, decision: Row[Any]) -> None:
 
     Those of the programme itself stay, since its paper is usually annulled to be issued again.
     """
-    unreported = {"session": None, "item": None} if decision.round else {}
-    tx.update(decisions, decision.id, notation="", day=None, outgoing=None, **unreported)
+    tx.update(decisions, decision.id, notation="", day=None, outgoing=None)
     if not decision.round:
         return
     programme = store.load_programmes(tx.connection, decision.year)[decision.programme]
+    forget_links(tx.connection, programme.agenda_subject(decision.round))  # it is reported anew
     for row in programme.in_round(decision.round):
         if row["supervision"]:
             _close(tx, row["supervision"], say("year.why_annulled", number=decision.notation))
@@ -212,13 +213,14 @@ def issued(tx: Change, paper: Row[Any]) -> None:
         if not found[0].is_for_council(found[1]):
             adopt(tx, *found, paper.notation, paper.day, paper)
     elif prefix == "resolution":
-        waiting = select(decisions).where(decisions.c.session.is_not(None)).filter_by(day=None)
+        waiting = select(decisions).where(decisions.c.filed.is_not(None)).filter_by(day=None)
+        session, _, item = key.partition(":")
         for row in tx.connection.execute(waiting).all():
+            programme = store.load_programmes(tx.connection, row.year)[COUNCIL]
+            subject = programme.agenda_subject(0)
+            own = tx.connection.scalar(select(item_column(subject, parse_id(session))))
             # The vote may have had an item of its own.
-            if paper.subject == subject_of(row.session, row.item) or (
-                key.startswith(f"{row.session}:") and names_programme(paper.title, row.year)
-            ):
-                programme = store.load_programmes(tx.connection, row.year)[COUNCIL]
+            if own and (own == item or names_programme(paper.title, row.year)):
                 adopt(tx, programme, 0, paper.notation, paper.day, paper)
 
 

@@ -43,6 +43,6 @@ SLICE = Slice(
     annulled=operations.annulled,
     merged=operations.merged,
     typed_numbers=select(*decisions.c["notation", "day"]).where(
-        decisions.c.outgoing.is_(None), decisions.c.session.is_(None) | (decisions.c.round > 0)
+        decisions.c.outgoing.is_(None), decisions.c.filed.is_(None)
     ),
 )

@@ -99,6 +99,10 @@ class Programme:
     def subject(self, prefix: str, number: int) -> str:
         return f"{prefix}:{self.year}-{self.body.key}-{number}"
 
+    def agenda_subject(self, number: int) -> str:
+        """Return the subject of the item under which the council adopts a round or hears of it."""
+        return self.subject("programme", number)
+
     def citation(self, language: str, number: int = 0) -> str:
         if not (row := self.adopted.get(number)):
             return ""

@@ -50,11 +50,9 @@ decisions = Table(
     *text_columns("notation"),
     Column("day", Date),  # none until it is adopted
     Column("outgoing", ForeignKey(outgoing.c.id), index=True),  # none: it was issued elsewhere
-    # Where the council's draft resolution stands, and a fingerprint of its words there.
-    # For a later round, where the change is reported to the council.
-    Column("session", Integer),
+    Column("session", Integer),  # these two as 0.3.0 left them; `office.agenda` has the links
     Column("item", Text),
-    Column("filed", Text),
+    Column("filed", Text),  # a fingerprint of the council's draft resolution as it was filed
     UniqueConstraint("year", "programme", "round"),
     sqlite_autoincrement=True,
 )

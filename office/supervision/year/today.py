@@ -100,7 +100,7 @@ class Duties:
         recent = changed.where(decisions.c.round > 0, decisions.c.year >= self._today.year - 1)
         for year in sorted(self._connection.scalars(recent)):
             programme = store.load_programmes(self._connection, year)[COUNCIL]
-            if unreported := agenda.unreported_changes(schedule, programme):
+            if unreported := agenda.unreported_changes(self._request.site, programme):
                 yield Todo(
                     title=text(self._language, "year.item_changes", year=year),
                     detail=unreported.name,

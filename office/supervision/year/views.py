@@ -64,7 +64,7 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
             "locked": operations.is_locked(connection, programme),
             "filing": agenda.filing_of(request, programme),
             "letter": letter,
-            "unreported": agenda.unreported_changes(request.site.sessions.schedule(), programme),
+            "unreported": agenda.unreported_changes(request.site, programme),
         }
     return render(
         request,

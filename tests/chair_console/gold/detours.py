@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.agenda.agenda_versions import ProposeAgendaChange
-from hub.meeting.agenda.programme import InsertItem
+from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.base import HALL
 from hub.meeting.kinds import AttendanceKind, ItemKind, ItemStage, RequestKind, SeriesKind
 from hub.meeting.questioning.question_requests import RegisterQuestion

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.agenda.agenda_versions import ProposeAgendaChange, WithdrawAgendaChange
-from hub.meeting.agenda.programme import ChangeItem, InsertItem
+from hub.meeting.agenda.insertion import InsertItem
+from hub.meeting.agenda.programme import ChangeItem
 from hub.meeting.kinds import AttendanceKind, Choice, ItemKind, SeriesKind, SubjectKind
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.rooms import AddRoom

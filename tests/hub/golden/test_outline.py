@@ -10,6 +10,7 @@ import pytest
 from db.journal import OUTLINE_EVENTS
 from db.summaries import ITEM_EVENTS
 from hub.meeting.base import Stamp
+from hub.meeting.kinds import ItemStage
 from hub.meeting.sitting.outline import outline_of
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import apply_event
@@ -36,5 +37,8 @@ def test_after_every_event_the_few_say_as_much_as_all(path: Path) -> None:
         assert words_of(worded) == words_of(whole)
 
 
-def words_of(meeting: Meeting) -> set[tuple[str, ...]]:
-    return {(one.id, one.title, one.presenter, one.resolution) for one in meeting.items.values()}
+def words_of(meeting: Meeting) -> set[tuple[object, ...]]:
+    return {
+        (one.id, one.title, one.presenter, one.resolution, one.stage is ItemStage.DROPPED)
+        for one in meeting.items.values()
+    }

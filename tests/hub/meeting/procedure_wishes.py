@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, Protocol
 
-from hub.meeting.agenda.programme import ChangeItem, DropItem, InsertItem
+from hub.meeting.agenda.insertion import InsertItem
+from hub.meeting.agenda.programme import ChangeItem, DropItem
 from hub.meeting.base import HALL
 from hub.meeting.kinds import ItemKind, ItemStage, SubjectKind
 from hub.meeting.people import Role

@@ -8,7 +8,8 @@ import pytest
 
 from hub.meeting import views
 from hub.meeting.agenda.agenda import FinishItem, StartItem
-from hub.meeting.agenda.programme import ChangeItem, InsertItem, MoveItem
+from hub.meeting.agenda.insertion import InsertItem
+from hub.meeting.agenda.programme import ChangeItem, MoveItem
 from hub.meeting.base import HALL
 from hub.meeting.kinds import SceneKind, SubjectKind
 from hub.meeting.outside import CACHE_SIZE, without_closed_periods

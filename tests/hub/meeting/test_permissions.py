@@ -28,9 +28,11 @@ GRANTED = {
         PauseClock ResumeClock Undo""",
     "presiding secretary clerk group_secretary": "AskFor",
     "presiding group_secretary": "SendSummary",
-    "presiding secretary clerk administrator ": "AppointGroupSecretary ChangeItem",
+    "presiding secretary clerk administrator ": "AppointGroupSecretary",
+    "presiding secretary clerk administrator hub": "ChangeItem",
+    "presiding secretary clerk hub": "InsertItem DropItem",
     "presiding secretary clerk": """
-        Admit SendOut MoveItem InsertItem DropItem SendMessage PrepareVote RepeatVote
+        Admit SendOut MoveItem SendMessage PrepareVote RepeatVote
         PrepareSeries DropSeries MoveAmendment
         ProposeAgendaChange WithdrawAgendaChange AttendFromHome
         ListOfficeHolder UnlistOfficeHolder ProposeGroup ChangeGroup DropGroup EnterQuestion

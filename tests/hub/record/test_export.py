@@ -10,7 +10,8 @@ import pytest
 from msgspec.structs import asdict
 
 from hub.meeting.agenda.agenda import FinishItem, ReopenItem, StartItem
-from hub.meeting.agenda.programme import ChangeItem, DropItem, InsertItem, MoveItem
+from hub.meeting.agenda.insertion import InsertItem
+from hub.meeting.agenda.programme import ChangeItem, DropItem, MoveItem
 from hub.meeting.base import SECOND
 from hub.meeting.kinds import AttendanceKind, Choice, Form, ItemStage, RequestKind, VoteStage
 from hub.meeting.rules.setting_table import ChangeSettings

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 from hub.meeting.agenda.agenda import FinishItem, StartItem
-from hub.meeting.agenda.programme import ChangeItem, InsertItem
+from hub.meeting.agenda.insertion import InsertItem
+from hub.meeting.agenda.programme import ChangeItem
 from hub.meeting.kinds import AttendanceKind, Choice, Form
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.agenda.programme import InsertItem
+from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.kinds import AttendanceKind, Choice
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy

@@ -6,7 +6,7 @@ import pytest
 from msgspec.structs import replace
 
 from hub.meeting.agenda.agenda import StartItem
-from hub.meeting.agenda.programme import InsertItem
+from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.kinds import AttendanceKind, ItemStage
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy

@@ -27,6 +27,7 @@ from office.documents.tables import documents
 from office.draft_board.follow import FOLLOW, WATCH
 from office.kit.jobs import enqueue
 from office.kit.jobs.worker import Worker
+from office.record.life.draft_items import DRAFTS_WITH_ITEMS
 from office.routes import office_routes, upload_paths
 from office.tasks.tables import reports, tasks
 from tests.hub.auth.hall import CLERK, SON
@@ -52,6 +53,9 @@ class StoredSessions(NoSessions):
 
     def meetings(self):
         return self.stored
+
+    def items(self, number):
+        return list(self.stored[number].items.values())
 
     def meeting(self, number, patience=0.0):
         if number not in self.outlines():
@@ -137,6 +141,11 @@ class Council(Workshop):
         assert answer.status_code == 303, self.clerk.text()
         self.clerk.follow(answer)
         return self.clerk.text()
+
+    def drafts(self, *columns):
+        with self.house.office.connect() as connection:
+            rows = connection.execute(DRAFTS_WITH_ITEMS.order_by("id")).mappings()
+            return [tuple(row[name] for name in columns) for row in rows]
 
     def task(self, key):
         with self.house.office.connect() as connection:

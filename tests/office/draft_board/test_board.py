@@ -46,7 +46,7 @@ def assigned(council):
     council.plan_session("Kỳ họp thứ 4", "2027-03-24")
     register(council)
     council.send(f"{BOARD}/assigned", BOARD, paper="12/TB-TTHĐND")
-    [(council.item,)] = council.house.rows(drafts, "item")
+    [(council.item,)] = council.drafts("item")
     return council
 
 
@@ -135,9 +135,9 @@ def test_a_second_click_or_a_stale_page_postpones_nothing_further(assigned):
     council.said(path)
     for reason, status in (("Cần thêm thời gian", 303), ("Cần thêm thời gian", 303), ("Lùi", 400)):
         assert council.clerk.fill_in(path, reason=reason).status_code == status
-    [(session, item)] = council.house.rows(drafts, "session", "item")
+    [(session, item)] = council.drafts("session", "item")
     assert (session, council.sessions.meeting(2).items[item].stage) == (2, "planned")
-    assert council.sessions.meeting(1).items[council.item].stage == "dropped"
+    assert council.item not in council.sessions.meeting(1).agenda
     assert council.task("1:file").status == "withdrawn"
 
 
@@ -154,9 +154,19 @@ def test_a_postponed_draft_returns_to_its_session_only_if_that_is_chosen(assigne
     council.clerk.fill_in(f"{BOARD}/take")
     assert council.house.rows(drafts, "session") == [(None,)]
     council.send(f"{path}/edit", place="1:")
-    [(item,)] = council.house.rows(drafts, "item")
-    assert item != council.item
+    [(item,)] = council.drafts("item")
+    assert council.sessions.meeting(1).items[item].stage == "planned"
     assert council.dossier(1) == [(item, "verification", "Thẩm tra")]
+
+
+@pytest.mark.slow
+def test_a_draft_that_is_given_another_session_leaves_its_first_agenda(assigned):
+    council = assigned
+    council.plan_session("Kỳ họp thứ 4", "2027-05-05")
+    council.send("/office/drafts/1/edit", place="2:")
+    [(session, item)] = council.drafts("session", "item")
+    assert item in council.sessions.meeting(session).agenda
+    assert (session, council.item in council.sessions.meeting(1).agenda) == (2, False)
 
 
 @pytest.mark.slow
@@ -169,7 +179,7 @@ def test_the_draft_of_a_deleted_session_waits_for_another(assigned):
     item = Item(id="a", title=f"Thông qua Nghị quyết {FEES}", kind=ItemKind.VOTE)
     council.plan_session("Kỳ họp thứ 4", "2027-05-05", item)
     council.send("/office/sessions/2/drafts/take", "/office/sessions/2/drafts")
-    assert council.house.rows(drafts, "session", "item") == [(2, "a")]
+    assert council.drafts("session", "item") == [(2, "a")]
     assert council.dossier(2) == [("a", "verification", "Thẩm tra")]
 
 
@@ -179,7 +189,7 @@ def test_a_closed_session_ends_its_tasks_and_leaves_an_undecided_draft_waiting(a
     register(council, title="Quy định viện phí", kind="normative")
     request = SimpleNamespace(site=council.house.site)
     assert agenda_start(request, ["committee:3"]) == []
-    assert agenda_start(request, ["standing:1"]) == [
+    assert [matter.title for matter in agenda_start(request, ["standing:1"])] == [
         "Xem xét đăng ký xây dựng: Dự thảo Nghị quyết quy định viện phí"
     ]
     outline = council.sessions.outlines()[1]
@@ -199,7 +209,7 @@ def test_a_secret_item_takes_its_words_and_files_off_the_board(council):
     register(council, title="Báo cáo kho đạn", kind="report")
     council.send(f"{BOARD}/assigned", BOARD, paper="12/TB-TTHĐND")
     council.upload("1:file", "a.pdf")
-    [(item,)] = council.house.rows(drafts, "item")
+    [(item,)] = council.drafts("item")
     with council.change() as tx:
         mark_paper_item(tx, 1, council.sessions.meeting(1), item)
     for path in (BOARD, "/office/drafts/1", "/office/tasks/1"):
@@ -220,9 +230,7 @@ def test_a_notice_that_names_a_secret_is_withheld(council, hand_in):
     page, other = "/office/papers/appraisers/1-1", council.task("2:file")
     assert "kho đạn" in council.said(page)
     with council.change() as tx:
-        mark_paper_item(
-            tx, 1, council.sessions.meeting(1), council.house.rows(drafts, "item")[0][0]
-        )
+        mark_paper_item(tx, 1, council.sessions.meeting(1), council.drafts("item")[0][0])
     council.clerk.open(page)
     assert "kho đạn" not in council.clerk.text()
     if hand_in is submit_paper:
@@ -261,7 +269,7 @@ def test_the_imported_committees_come_with_one_press(council):
     for page in [clerk.open(BOARD).text for _ in range(2)]:
         clerk.page = page
         assert clerk.fill_in(f"{BOARD}/take").status_code == 303
-    assert council.house.rows(drafts, "item", "kind", "title", "submitter", "committee") == [
+    assert council.drafts("item", "kind", "title", "submitter", "committee") == [
         ("i2", "normative", "Về phí", "UBND tỉnh", BUDGET),
         ("i3", "report", "Báo cáo A", "Tòa án nhân dân tỉnh", LEGAL),
     ]

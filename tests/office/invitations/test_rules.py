@@ -50,6 +50,7 @@ def test_items_keep_their_ids() -> None:
     items = [Item(id=key, title=title) for key, title in titles.items()]
     edited = rules.edit_agenda(items, ["Nhân sự", "Đất đai", "Báo cáo ngân sách năm"])
     assert [item.id for item in edited] == ["2", "4", "1"]
+    assert rules.edit_agenda(items, ["Đất đai"], taken=["7", "m1"])[0].id == "8"
 
 
 def test_overlaps() -> None:

@@ -6,7 +6,6 @@ from types import SimpleNamespace
 import pytest
 
 from hub.auth.audit import ActingUser
-from hub.meeting.kinds import ItemStage
 from hub.meeting.sitting.session import Plan
 from hub.meeting.state.meeting import Item, Session, Sitting
 from office.documents.tables import documents, versions
@@ -128,6 +127,7 @@ def test_an_overdue_finding_reaches_both_agendas(office):
         with engine.connect() as connection:
             [document] = connection.execute(documents.select()).all()
             assert len(connection.execute(versions.select()).all()) == 2
+        assert office.meeting().items[document.item].title == ITEM
 
         assert "khỏi chương trình" not in read(clerk, ACT)
         fill(clerk, f"{PATH}/findings/1/close", reason="Xã đã tự bãi bỏ")
@@ -136,7 +136,6 @@ def test_an_overdue_finding_reaches_both_agendas(office):
             clerk.open(ACT)
             assert clerk.fill_in(f"{agenda}/{session}", remove="1").status_code == 303
             items = office.meeting(session).items.values()
-            assert [item.stage for item in items if item.title == ITEM] == [ItemStage.DROPPED]
+            assert ITEM not in [item.title for item in items]
         assert "khỏi chương trình" not in read(clerk, ACT) + read(clerk, "/office")
     assert (document.number, document.kind) == ("02/TTr-TTHĐND", "submission")
-    assert office.meeting().items[document.item].title == ITEM

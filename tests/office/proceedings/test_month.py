@@ -168,7 +168,7 @@ async def test_a_month_of_meetings_leads_to_the_session(office, browser, tmp_pat
         await journey.enter_card(user, cards, journey.CHAIR)
         await user.follow("Vào phòng họp")
         await user.page.goto(hub.url + coming.removeprefix("/office"))
-        overdue = f"Kết luận QUÁ HẠN (NV-0001): {CONCLUSION}"
+        overdue = f"Kết luận QUÁ HẠN: {CONCLUSION}"
         await user.sees(overdue)
         await pictured(user.page, ARTEFACTS / "overdue.png")
         meeting = office.meeting(int(coming.rpartition("/")[2]))

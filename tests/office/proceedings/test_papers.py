@@ -166,8 +166,8 @@ def test_a_conclusion_is_one_task_that_follows_its_notice_and_leads_the_agenda(c
     assert first.source_title == f"Thông báo {paper.notation} của Thường trực HĐND"
     wait_for(lambda: len(clerk.agenda(coming)) == 4)
     overdue, still_open, *own = clerk.agenda(coming)
-    assert overdue == f"Kết luận QUÁ HẠN (NV-0002): Rà soát (Ủy ban nhân dân, hạn {past})"
-    assert still_open.startswith("Kết luận đang thực hiện (NV-0001)")
+    assert overdue == f"Kết luận QUÁ HẠN: Rà soát (Ủy ban nhân dân, hạn {past})"
+    assert still_open.startswith("Kết luận đang thực hiện: ")
     assert clerk.agenda(later) == clerk.agenda(joint) == own
 
     with clerk.change() as tx:

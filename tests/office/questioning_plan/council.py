@@ -98,6 +98,9 @@ class Council(NoSessions):
             self._checkpoint, _ = replay_rows(1, self._checkpoint, rows)
         return self._checkpoint.meeting
 
+    def items(self, number):
+        return list(self.meeting().items.values())
+
     def meetings(self):
         return {1: self.meeting()}
 

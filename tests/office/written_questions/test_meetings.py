@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from hub.auth.service import Door
 from hub.meeting.base import UserError
-from hub.meeting.kinds import ItemKind, ItemStage
+from hub.meeting.kinds import ItemKind
 from hub.meeting.questioning.office_holders import ListOfficeHolder
 from hub.meeting.questioning.question_groups import ProposeGroup
 from hub.meeting.questioning.questions import AskInWriting, SortQuestion
@@ -90,14 +90,14 @@ def test_a_guests_question_is_answered_contested_and_referred_to_the_session(off
     assert "Do chi phí tăng. 7.pdf" in read(delegate, f"{OWN}/{key}")
     send(delegate, f"{OWN}/{key}/object", objection="Chưa có số liệu.", wish="session")
 
-    assert "CV-0001" in read(clerk, f"/office/meetings/new?body={STANDING}")
+    assert "Xem xét kiến nghị" in read(clerk, f"/office/meetings/new?body={STANDING}")
     assert "Đưa 1 chất vấn vào chương trình họp" in read(clerk, "/office")
     clerk.open(path)
     for _ in range(2):  # a double click adds one item
         assert clerk.send(f"{path}/agenda", session=str(coming)).status_code == 303
     assert len(office.meeting(coming).items) == 3
     assert last(office.meeting(coming).items.values()).title.startswith("Xem xét kiến nghị")
-    assert "CV-0001" not in read(clerk, f"/office/meetings/new?body={STANDING}")
+    assert "Xem xét kiến nghị" not in read(clerk, f"/office/meetings/new?body={STANDING}")
 
     send(clerk, f"{path}/rule", ruling="session", ruling_text="Cần chất vấn trực tiếp.")
     with office.tables() as engine:
@@ -106,7 +106,7 @@ def test_a_guests_question_is_answered_contested_and_referred_to_the_session(off
         assert clerk.open(pdf).status_code == 200
         clerk.open(path)
         assert clerk.send(f"{path}/agenda", session="1").status_code == 303
-        [item] = [item for item in office.meeting().items.values() if "CV-0001" in item.title]
+        [item] = [item for item in office.meeting().items.values() if "của đại biểu" in item.title]
         assert item.kind is ItemKind.QUESTIONING
         assert "CV-0001" in read(clerk, "/office/sessions/1/questioning")
         assert path in clerk.page
@@ -117,7 +117,7 @@ def test_a_guests_question_is_answered_contested_and_referred_to_the_session(off
         assert read(clerk, path).count("Rút khỏi chương trình") == 1
         for _ in range(2):
             assert clerk.send(f"{path}/agenda", remove="1").status_code == 303
-        assert office.meeting().items[item.id].stage is ItemStage.DROPPED
+        assert item.id not in office.meeting().agenda
         assert "khỏi chương trình" not in read(clerk, "/office") + read(clerk, path)
         pdf = f"/office/signing/{issue_paper(house, 'question-ruling:1').id}/pdf"
         assert "Đưa vào chương trình" in read(clerk, path)

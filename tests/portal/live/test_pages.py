@@ -7,7 +7,8 @@ from msgspec.structs import replace
 
 from hub.clock import HALL_ZONE, localtime
 from hub.meeting.agenda.agenda import StartItem
-from hub.meeting.agenda.programme import ChangeItem, InsertItem
+from hub.meeting.agenda.insertion import InsertItem
+from hub.meeting.agenda.programme import ChangeItem
 from hub.meeting.base import SECOND
 from hub.meeting.kinds import SeriesKind, SubjectKind
 from hub.meeting.rules.setting_table import ChangeSettings

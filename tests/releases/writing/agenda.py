@@ -18,7 +18,7 @@ PROPOSAL = "Quy định mức hỗ trợ giống cây lâm nghiệp"
 def place_items(office):
     """Return a manifest entry for each new item. `path` is the page of its subject."""
     entries = [*_carry_conclusions(office), *_plan_standing_meeting(office)]
-    for module, session, page, step, fields in _buttons(today_of(office).year):
+    for module, session, page, step, fields in buttons(today_of(office).year):
         before = office.meeting(session).items
         office.send(page, urljoin(f"{page}/", step), **fields)
         [item] = (item for item in agenda_items(office.meeting(session)) if item.id not in before)
@@ -26,7 +26,7 @@ def place_items(office):
     return entries
 
 
-def _buttons(year):
+def buttons(year):
     coming, programmes = {"session": str(COMING)}, "/office/supervision/programmes"
     questions, finding = "/office/written-questions", "/office/legal-review/findings/2"
     return (
@@ -72,7 +72,7 @@ def _plan_standing_meeting(office):
     office.send(form, day=day, purpose="questioning", venue="Phòng 1")
     proposed = {
         "draft_board/decision": (f"/office/drafts/{id}", PROPOSAL[1:]),
-        "written_questions/objection": ("/office/written-questions/2", "CV-0002"),
+        "written_questions/objection": ("/office/written-questions/2", "Xem xét kiến nghị"),
         "legal_review/proposed": (ACT, "01/2026/NQ-HĐND"),
     }
     for module, (path, words) in proposed.items():

@@ -11,8 +11,9 @@ from hub.meeting.agenda.agenda import (
     StartItem,
     agenda_part,
 )
+from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.agenda.next_items import ahead
-from hub.meeting.agenda.programme import DropItem, InsertItem
+from hub.meeting.agenda.programme import DropItem
 from hub.meeting.base import SECOND
 from hub.meeting.kinds import ItemStage, VoteStage
 from hub.meeting.sitting.session import OpenSitting

@@ -17,7 +17,8 @@ from hub.meeting.agenda.agenda_versions import (
     ProposeAgendaChange,
     WithdrawAgendaChange,
 )
-from hub.meeting.agenda.programme import ChangeItem, DropItem, InsertItem, MoveItem
+from hub.meeting.agenda.insertion import InsertItem
+from hub.meeting.agenda.programme import ChangeItem, DropItem, MoveItem
 from hub.meeting.base import HALL, Command
 from hub.meeting.kinds import ItemStage, SubjectKind
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting

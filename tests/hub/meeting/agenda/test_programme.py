@@ -5,13 +5,12 @@ from msgspec import convert
 from msgspec.structs import replace
 
 from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.agenda.insertion import InsertItem, ItemInserted
 from hub.meeting.agenda.programme import (
     ChangeItem,
     DropItem,
-    InsertItem,
     ItemChanged,
     ItemDropped,
-    ItemInserted,
     ItemMoved,
     MoveItem,
 )
@@ -147,7 +146,16 @@ def test_before_adoption_a_new_item_needs_no_reason() -> None:
     )
 
 
+def test_a_new_item_has_the_id_that_it_is_given() -> None:
+    Sitting85().when(CLERK, InsertItem(title="Mới", item_id="m1")).then_state(
+        lambda meeting: meeting.agenda[-1] == meeting.items["m1"].id == "m1"
+    )
+
+
 WRONG_INSERTS = [
+    (InsertItem(title="Mới", item_id="3", reason=WHY), "plan_same_id_twice"),
+    (InsertItem(title="Mới", item_id="a/b", reason=WHY), "plan_same_id_twice"),
+    (InsertItem(title="Mới", item_id="new-9", reason=WHY), "plan_reserved_id"),
     (InsertItem(title=" ", reason=WHY), "title_needed"),
     (InsertItem(title="x" * 1001, reason=WHY), "text_too_long"),
     (InsertItem(title="Mới", minutes=601, reason=WHY), "minutes_out_of_range"),

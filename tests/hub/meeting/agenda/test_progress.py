@@ -8,8 +8,9 @@ from msgspec.structs import replace
 from hub.meeting import views
 from hub.meeting.agenda.agenda import StartItem, agenda_part
 from hub.meeting.agenda.guidance import next_steps
+from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.agenda.next_items import ahead, left_open, rooms_for
-from hub.meeting.agenda.programme import ChangeItem, InsertItem
+from hub.meeting.agenda.programme import ChangeItem
 from hub.meeting.agenda.progress import THE_BOARD
 from hub.meeting.base import HALL
 from hub.meeting.desk_part import desk_part

@@ -3,11 +3,13 @@
 import pytest
 from msgspec.structs import replace
 
+from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.kinds import ItemStage, Stage
 from hub.meeting.people import Group, Person, Role
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.session import Plan, PlanSession
 from hub.meeting.state.meeting import Item, Room, Seat, SeatPlan, Session, Sitting
+from hub.meeting.votes.vote_start import PrepareVote
 from tests.hub.meeting.pieces import GROUP_ROOM, HALL_ROOM, REMOTE_ROOM
 from tests.hub.meeting.sentences import CLERK, Sitting85, people, plan
 
@@ -77,6 +79,21 @@ WRONG_PLANS: list[tuple[Plan, str]] = [
 @pytest.mark.parametrize(("wrong", "reason"), WRONG_PLANS)
 def test_a_plan_that_contradicts_itself_is_not_stored(wrong: Plan, reason: str) -> None:
     Sitting85().refused(CLERK, PlanSession(plan=wrong), reason)
+
+
+def test_an_inserted_item_keeps_its_id_in_a_new_plan() -> None:
+    sitting = Sitting85().given((CLERK, InsertItem(title="Mới")))
+    sitting.given((CLERK, PlanSession(plan=with_item(id="new-2"))))
+    assert "new-2" in sitting.meeting.agenda
+
+
+def test_a_new_plan_keeps_a_prepared_vote_only_for_the_same_people() -> None:
+    sitting = Sitting85().given((CLERK, PrepareVote(title="Thông qua")))
+    before = sitting.meeting
+    same = plan(people=tuple(before.people.values()), rooms=tuple(before.rooms.values()))
+    sitting.refused(CLERK, PlanSession(plan=replace(same, people=same.people[::-1])), "wrong_room")
+    sitting.given((CLERK, PlanSession(plan=same)))
+    assert sitting.meeting.rooms["hall"].vote == before.rooms["hall"].vote == "2"
 
 
 def test_a_plan_without_contradictions_is_stored() -> None:

@@ -4,7 +4,7 @@ import pytest
 
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.agenda.agenda_versions import ProposeAgendaChange
-from hub.meeting.agenda.programme import InsertItem
+from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.agenda.progress import THE_BOARD, THE_PROGRAMME
 from hub.meeting.base import UserError
 from hub.meeting.kinds import SubjectKind

@@ -56,7 +56,7 @@ def test_an_item_put_in_front_takes_no_other_items_id() -> None:
     before = stored(plan(items=(Item(id="i1", title="a"),)))
     longer = plan(items=(Item(id="i1", title="x"), Item(id="i2", title="a", parent="i1")))
     kept = with_item_ids(longer, before).items
-    assert kept == (Item(id="i2", title="x"), Item(id="i1", title="a", parent="i2"))
+    assert kept == (Item(id="i0-1", title="x"), Item(id="i1", title="a", parent="i0-1"))
 
 
 def test_an_answer_follows_its_person_when_rows_shift() -> None:

@@ -5,7 +5,7 @@ import re
 import pytest
 from msgspec.structs import replace
 
-from hub.meeting.agenda.programme import InsertItem
+from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.kinds import AttendanceKind
 from hub.meeting.people import Role
 from hub.meeting.sitting.attendance import RecordAttendance, total_delegates

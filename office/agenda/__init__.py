@@ -1,0 +1,1 @@
+"""The links from the office's matters to their agenda items."""

@@ -1,0 +1,23 @@
+"""The link from a subject to its item. Not logged: the journal says who changed an agenda."""
+
+from sqlalchemy import Column, Integer, Table, Text, UniqueConstraint
+
+from db.tables import office
+
+# A link outlasts its item, which the desk may drop and restore.
+links = Table(
+    "agenda_link",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("subject", Text, nullable=False),
+    Column("session", Integer, nullable=False, index=True),
+    Column("item", Text, nullable=False),
+    Column("wording", Text, nullable=False, server_default=""),  # a fingerprint of the given title
+    UniqueConstraint("subject", "session"),
+    sqlite_autoincrement=True,
+)
+
+# Has a row until `upgrade.py` has linked the items of an earlier release.
+pending_upgrade = Table(
+    "agenda_upgrade", office, Column("id", Integer, primary_key=True, autoincrement=False)
+)

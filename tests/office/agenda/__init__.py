@@ -1,0 +1,1 @@
+"""Tests of the links from matters to agenda items."""
