@@ -8,6 +8,9 @@ from sqlalchemy import select
 
 from office.documents.pipeline.traces import NO_NAME
 from office.kit.redaction import redact_rows
+from office.outgoing.tables import outgoing
+from office.paperwork.secrecy import withhold_paper
+from office.paperwork.tables import texts as paper_texts
 from office.record.resolutions.tables import resolutions, texts
 from office.tasks.erased import erased_title, erased_titles
 from office.tasks.giving.operations import forget_notices
@@ -53,6 +56,15 @@ def forget(tx: Change, subjects: Collection[str]) -> None:
         forget_notices(tx, given)
     for task in given:
         set_status(tx, task, Status.WITHDRAWN, "")
+        _withhold_letters(tx, task)
+
+
+def _withhold_letters(tx: Change, task: int) -> None:
+    """Withhold the letters about a late task, which quote it, and erase their drafts."""
+    for column in (outgoing.c.subject, paper_texts.c.subject):
+        own = select(column).where(column.startswith(f"escalation:{task}:"))
+        for subject in set(tx.connection.scalars(own)):
+            withhold_paper(tx, subject)
 
 
 def forget_resolutions(tx: Change) -> None:

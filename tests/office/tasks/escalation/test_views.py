@@ -17,6 +17,7 @@ from office.kit.tables.cells import format_value
 from office.outgoing import operations as papers
 from office.outgoing.series import next_number
 from office.outgoing.tables import outgoing, signers
+from office.paperwork.tables import texts
 from office.tasks import operations, store
 from office.tasks.doing.links import LINKS
 from office.tasks.escalation import explanations as escalation_explanations
@@ -25,6 +26,7 @@ from office.tasks.escalation.lists import LIST, views
 from office.tasks.escalation.rules import RUNGS, Rung
 from office.tasks.escalation.steps import next_step, path_of
 from office.tasks.escalation.tables import explanations, steps
+from office.tasks.giving.secrecy import forget
 from office.tasks.tables import tasks
 from tests.hub.auth.hall import CLERK, SON
 from tests.office.forms import filled
@@ -137,6 +139,21 @@ def test_the_lead_reads_a_correction_and_others_inside_only_what_is_issued(shop)
     assert shop.house.rows(steps, "notation") == [("01/HĐND",)]
     for key in (f"{task}:urge:9", f"{task}:7", "99:urge:1"):
         assert clerk.open(f"/office/papers/escalation/{key}").status_code == 404
+
+
+@pytest.mark.slow
+def test_the_letters_of_a_task_that_becomes_a_state_secret_are_withheld(shop):
+    task, clerk = late(shop), shop.house.clerk
+    submit(clerk, page := draft_of(clerk, task, "urge"))
+    issue(shop, 1)
+    clerk.open(editor := f"{draft_of(clerk, task, 'hearing')}/text")
+    clerk.fill_in(editor, text="Giải trình việc bố trí bác sĩ.")
+    assert len(shop.house.rows(texts, "subject")) == 2
+    with shop.change() as tx:
+        forget(tx, shop.read(task, "subject"))
+    assert shop.house.rows(texts, "subject") == []
+    assert "bác sĩ" not in clerk.open(page).text
+    assert clerk.open(f"{page}/file").status_code == 400
 
 
 @pytest.mark.slow
