@@ -49,7 +49,7 @@ def load_draft(request: PageRequest, key: str) -> Draft | None:
         draft = replace(dossier.draft(connection, kind), signers=signers, signed_for=signed_for)
         if row["closed_on"] or not holds(connection, id, managed_by(actor)):
             return draft
-        notes = () if dossier.is_locked(kind) else tuple(_notes(connection, request, id, kind))
+        notes = tuple(_notes(connection, request, dossier, kind))
     return replace(
         draft,
         may_edit=not draft.settled,
@@ -73,11 +73,18 @@ def _short_notice(connection: Connection, request: PageRequest, id: int) -> User
     return store.short_notice(connection, status, request.user.language)
 
 
-def _notes(connection: Connection, request: PageRequest, id: int, kind: Kind) -> Iterator[str]:
+def _notes(
+    connection: Connection, request: PageRequest, dossier: Dossier, kind: Kind
+) -> Iterator[str]:
+    t, paper = partial(text, request.user.language), dossier.papers.get(kind)
+    if kind is Kind.CONCLUSION and paper and paper.day and paper.outgoing:
+        yield t("supervision.correction_keeps_tasks")
+    if dossier.is_locked(kind):
+        return
     if kind in HINTS:
-        yield text(request.user.language, HINTS[kind])
-    if kind is Kind.NOTICE and (error := _short_notice(connection, request, id)):
-        yield text(request.user.language, error.reason, **error.values)
+        yield t(HINTS[kind])
+    if kind is Kind.NOTICE and (error := _short_notice(connection, request, dossier.row["id"])):
+        yield t(error.reason, **error.values)
 
 
 def _links(dossier: Dossier, kind: Kind) -> Iterator[tuple[str, str]]:

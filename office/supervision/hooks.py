@@ -97,6 +97,7 @@ def ask_bodies(
             operations.reopen(tx, task, origin.source_title)
         else:
             continue
+        amend(tx, task, paper=written[Kind.NOTICE].outgoing)
         if owner != tx.by.actor:
             amend(tx, task, owner=owner, owner_unit=row["unit"])
 

@@ -100,8 +100,8 @@ def follow_the_notice(shop: Workshop) -> None:
     with shop.change(ADMIN) as tx:
         operations.number_on_paper(tx, 1, next_number(tx.connection, "notice", shop.today))
         operations.issue_scan(tx, 1, tx.connection.scalar(select(outgoing.c.pdf)))
-    owed = ("outline", "outline:1", CLERK, "I. SỐ THUỐC CÒN THIẾU")
-    assert house.rows(tasks, "source", "subject", "owner", "quote") == [owed, owed]
+    owed = ("outline", "outline:1", CLERK, "I. SỐ THUỐC CÒN THIẾU", 1)
+    assert house.rows(tasks, "source", "subject", "owner", "quote", "paper") == [owed, owed]
     assert "Hồ sơ đã thay đổi" not in said(clerk, NOTICE)  # though its days are a date now
     shop.report(1)
     assert "1 trong 2 đã nộp" in said(clerk, ONE)
