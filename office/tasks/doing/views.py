@@ -15,10 +15,12 @@ from office.kit.formats import format_number, parse_id
 from office.kit.hooks import Slot
 from office.kit.registry import load_sections
 from office.kit.rights import actor_of
-from office.kit.shortcuts import or_404
+from office.kit.shortcuts import or_404, truthy_or_404
 from office.outgoing.operations import State
 from office.outgoing.queries import not_withheld
 from office.outgoing.tables import outgoing
+from office.paperwork.corrections import latest_issued
+from office.paperwork.store import load_editions
 from office.tasks import reports as task_reports
 from office.tasks import store
 from office.tasks.doing import drafts
@@ -41,15 +43,15 @@ if TYPE_CHECKING:
 
 
 def asking_paper(request: PageRequest) -> Response:
-    """Send the issued paper that asks for the work."""
+    """Send the issued paper that asks for the work, or its correction."""
     with request.site.office.connect() as connection:
         hold = get_reports(request, connection).who.hold
         if hold.lost or hold.task["status"] == Status.WITHDRAWN:
             raise NotFound
-        issued = select(outgoing).filter_by(id=hold.task["paper"], state=State.ISSUED)
-        query = issued.where(outgoing.c.pdf.is_not(None), *not_withheld())
-        paper = or_404(connection.execute(query).first())
-    return send_file(request, paper.pdf, paper.notation.replace("/", "-"))
+        asking = outgoing.c.id == hold.task["paper"], outgoing.c.state == State.ISSUED
+        [first] = truthy_or_404(load_editions(connection, *asking, *not_withheld()))
+        paper = latest_issued(connection, first)
+    return send_file(request, or_404(paper.pdf), paper.notation.replace("/", "-"))
 
 
 def page(

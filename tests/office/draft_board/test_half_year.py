@@ -87,10 +87,25 @@ def assign_and_correct(council):
     council.work()
     assert LEGAL in printed(council, "1-1")
     assert (council.task("2:appraisal").body, council.task("1:file").paper) == (LEGAL, paper.id)
+    council.move_session(1, "2027-03-25")
+    amend_after_a_move(council, paper, "khai mạc ngày 25/03/2027")
+    council.move_session(1, "2027-03-24")
     assert "Đã rút" in council.send(f"{REPORT}/withdraw", reason="Gộp vào báo cáo chung")
     assert council.task("2:file").status == "withdrawn"
     assert "Chưa có trong chương trình" in council.send(f"{REPORT}/restore")
     council.send(f"{REPORT}/withdraw", reason="Gộp vào báo cáo chung")
+
+
+def amend_after_a_move(council, notice, opening):
+    council.clerk.open(path := "/office/papers/appraisers/1-1")
+    council.clerk.fill_in(f"{path}/correct")
+    issue_paper(council.house, f"correction:{notice.id}")
+    content = council.clerk.open(f"/office/papers/correction/{notice.id}/file").content
+    amending = " ".join(read_pdf(content, "-raw").split())
+    for words in (opening, "viện phí", f"thay thế Thông báo số {notice.notation}"):
+        assert words in amending
+    assert "thay đổi sau khi trình ký" not in council.said(FIRST)
+    annul_paper(council.house, f"correction:{notice.id}")
 
 
 def postpone_the_late_one(council):

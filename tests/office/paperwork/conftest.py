@@ -1,3 +1,5 @@
+"""A made-up module with one paper, whose draft a test can change."""
+
 from types import SimpleNamespace
 
 import pytest

@@ -105,5 +105,10 @@ def test_a_body_reads_the_paper_that_asks_it_while_that_stands(backoffice, recor
     official.open(f"/office/work/{task}")
     assert f"/office/work/{task}/paper" in official.page
     assert "Có 3 phiếu" in read_pdf(official.open(f"/office/work/{task}/paper").content)
+    backoffice.clerk.open(PATH)
+    backoffice.clerk.fill_in(f"{PATH}/correct")
+    record.draft = replace(record.draft, facts="Có 2 phiếu tán thành.")
+    issue_paper(backoffice, f"correction:{paper.id}")
+    assert "Có 2 phiếu" in read_pdf(official.open(f"/office/work/{task}/paper").content)
     annul_paper(backoffice, SUBJECT)
     assert official.open(f"/office/work/{task}/paper").status_code == 404

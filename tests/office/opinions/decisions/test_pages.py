@@ -28,7 +28,7 @@ from tests.office.profile.test_profile import save_profile
 
 POLL = "/office/opinions/new"
 
-ARTICLE = "Điều 1. Phê chuẩn ông Lê Văn An."
+ARTICLE = "Điều 1. Phê chuẩn ông Lê Văn An, Chủ tịch HĐND xã Tân Phú. UBND tỉnh thực hiện."
 
 
 @pytest.mark.both_databases
@@ -65,6 +65,8 @@ def test_a_tie_is_decided_by_the_chair_and_becomes_a_resolution(bodies):
     assert "(2/4 thành viên tán thành, 2 không tán thành, 0 không biểu quyết" in resolution
     assert f"ý kiến của người đứng đầu). QUYẾT NGHỊ: {ARTICLE}" in resolution
     notice = said(clerk, "/office/papers/written_result/1")
+    for paper in (resolution, notice):
+        assert "Nơi nhận HĐND xã Tân Phú UBND tỉnh Các thành viên" in paper
     assert "Đỗ Văn Nam, Ủy viên Không tán thành Phiếu giấy" in notice
     assert "Cao Đình Quốc Sơn: Nhất trí / <b>cao" in notice
     assert "Phê chuẩn kết quả bầu" in said(clerk, "/office/decisions")
