@@ -4,23 +4,18 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-import msgspec
-
 from hub.meeting.base import UserError
-from hub.web.typed_text import one_line, within
 from office.kit.acts import run_idempotent
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_list
 from office.kit.forms import Form, LongTextField, TextField
 from office.kit.forms.views import render_form, save_form
-from office.official.addressees import expand_recipients
-from office.official.texts import letter_subject
 from office.outgoing.operations import active_edition
 from office.outgoing.recipients import MOST_RECIPIENTS
 from office.paperwork import store, views
 from office.paperwork.drafts import FACTS_HERE
 from office.paperwork.paper import build_paper
-from office.paperwork.word import read_upload
+from office.paperwork.word import LONGEST_TITLE, uploaded_values
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
@@ -28,10 +23,7 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
-    from office.official.document import Official
     from office.paperwork.paper import Paper
-
-LONGEST_TITLE = 1000
 
 
 class TextForm(Form):
@@ -111,20 +103,8 @@ def upload(request: PageRequest) -> Response:
     paper = views.get_paper(request, to_edit=True)
     discards = "discard" in request.form
     try:
-        values = {"upload": ""} if discards else _uploaded_values(request, paper.official)
+        values = {"upload": ""} if discards else uploaded_values(request, paper.official)
         run_idempotent(request, lambda tx: _save(tx, _reload(tx.connection, paper), **values))
     except UserError as error:
         return views.show(request, error)
     return request.redirect(paper.path)
-
-
-def _uploaded_values(request: PageRequest, sent: Official) -> dict[str, str]:
-    """Return the uploaded body, and the title and recipients if the file changes them."""
-    returned = read_upload(request)
-    values = {"upload": msgspec.json.encode(returned).decode()}
-    if returned.title and returned.title != (letter_subject(sent) or sent.title):
-        values["title"] = within(one_line(returned.title), LONGEST_TITLE)
-    names = parse_list(expand_recipients(returned, sent))
-    if names and set(names) != set(parse_list(sent.recipients)):
-        values["recipients"] = "\n".join(names)
-    return values

@@ -38,10 +38,17 @@ def named_bodies(
         found.append(longer[0] if len(longer) == 1 else name)
     known, bodies = [_comparable(name) for name in listed], []
     for name in found:
-        if not any(_comparable(name) in other or other in _comparable(name) for other in known):
+        if not any(_is_same_body(_comparable(name), other) for other in known):
             known.append(_comparable(name))
             bodies.append(name)
     return bodies
+
+
+def _is_same_body(name: str, other: str) -> bool:
+    """Whether one name is short for the other. A bare `UBND` does not stand for a commune's."""
+    short, long = sorted((name, other), key=len)
+    is_commune = long.split()[1:2] in (["xa"], ["phuong"], ["dac"])
+    return short in long and not (is_commune and len(short.split()) == 1)
 
 
 def _shortened(words: str) -> str:

@@ -129,13 +129,12 @@ def submit(request: PageRequest) -> Response:
         chosen = (read_remark(request, name) for name in ("signer", "other_signer"))
         signer = choose_signer(request, paper.draft, *chosen)
         official = submitting.signed_by(paper, signer, paper_mark(request), request.now)
-        files = submitting.typeset(
-            site.office, site.auth.settings, official, paper.series, make_file
-        )
-        # Typesetting takes seconds, in which the record may have changed.
-        paper = get_paper(request, to_edit=True)
-        _check_unchanged(request, paper)
-        run_idempotent(request, lambda tx: submitting.submit_paper(tx, paper, files))
+        office, settings = site.office, site.auth.settings
+        with submitting.typesetting(office, settings, official, paper.series, make_file) as files:
+            # Typesetting takes seconds, in which the record may have changed.
+            paper = get_paper(request, to_edit=True)
+            _check_unchanged(request, paper)
+            run_idempotent(request, lambda tx: submitting.submit_paper(tx, paper, files))
     except UserError as error:
         return show(request, error)
     return request.redirect(paper.path)

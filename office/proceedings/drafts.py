@@ -14,21 +14,24 @@ from hub.meeting.base import UserError
 from hub.meeting.state.host_state import Host, Note, NoteKind
 from office.documents.tables import paper_items
 from office.kit.changes import Change
-from office.kit.fingerprints import fingerprint_of
 from office.kit.shortcuts import or_404
 from office.ledger.tables import FROM_HEARING
-from office.official.document import Official, Paragraph, Signer
+from office.official.document import Official, Paragraph, ReturnedBody, Signer
 from office.outgoing.issuers import Issuer, get_issuer, issuer_of
 from office.outgoing.operations import STANDING, State
 from office.outgoing.recipients import addressees
 from office.outgoing.series import DELEGATION, symbol_of
+from office.paperwork.corrections import replacement_note
+from office.paperwork.recipients import named_bodies
 from office.paperwork.signers import Places, choose_signers, meeting_signers
+from office.paperwork.store import get_edition, store_text, stored_text
 from office.paperwork.submitting import Typeset, submit_typeset
 from office.petitions.directory import Directory, body_key
 from office.proceedings import corrections
 from office.proceedings.appraisals import cite_submissions, list_submitters
 from office.proceedings.papers import TYPES, Kind, Paper, editions_of, latest
 from office.proceedings.tables import duties, editions, edits
+from office.proceedings.word import load_upload
 from office.proceedings.wording import (
     TOPICS,
     Line,
@@ -62,6 +65,10 @@ class Draft:
     standing: Row[Any] | None  # the last edition that is issued or on its way
     correcting: bool  # that edition is issued, and this draft is to replace it
     submitters: list[str]  # of what it appraises
+    subject: str  # of the standing edition, or else of the next
+    upload: ReturnedBody | None
+    typed_recipients: list[str]  # those of the uploaded file, if it changed them
+    bound: list[str]  # the bodies that its conclusions and promises name
 
     @property
     def locked(self) -> bool:
@@ -109,8 +116,9 @@ class Draft:
         return [line for line in self.lines if line.warning and line.text]
 
     @property
-    def fingerprint(self) -> str:
-        return fingerprint_of(self.lines)
+    def shown(self) -> object:
+        """What somebody must have seen to submit it."""
+        return (self.lines, self.upload) if self.upload else self.lines
 
     @property
     def duties(self) -> list[Note]:
@@ -124,7 +132,7 @@ class Draft:
             return "proceedings.not_over"
         if any(note.kind is NoteKind.PROMISE and not note.assignee for note in self.duties):
             return "proceedings.promiser_needed"
-        if self.correcting and not self.differs:
+        if self.correcting and not (self.differs or self.upload):
             return "proceedings.nothing_corrected"
         concludes = self.paper.kind in (Kind.CONCLUSIONS, Kind.APPRAISAL)
         # A notice may have nothing to tell but the result of a vote.
@@ -146,7 +154,9 @@ class Draft:
 
     @property
     def recipients(self) -> list[str]:
-        names = [*self.host.invited, *(note.assignee for note in self.duties)]
+        if self.typed_recipients:
+            return self.typed_recipients
+        names = [*self.host.invited, *(note.assignee for note in self.duties), *self.bound]
         names = [str(self.directory.body(name)["body"]) for name in names if name]
         if self.paper.kind is Kind.APPRAISAL:
             names = say("appraisal_recipients").splitlines()
@@ -167,18 +177,19 @@ class Draft:
 
     def official(self, chosen: Mapping[str, str], recipients: Sequence[str], now: int) -> Official:
         title, *body = self.lines
+        paragraphs = (
+            Paragraph(words, line.style)
+            for line in printed_lines(body)
+            for words in line.text.splitlines()
+            if words.strip()
+        )
         return Official(
             kind=say(f"kind_{self.paper.kind}"),
             title=" ".join(title.text.split()),
             council=self.issuer.letterhead,
             symbol=self.symbol,
             place=self.issuer.place,
-            blocks=tuple(
-                Paragraph(words, line.style)
-                for line in printed_lines(body)
-                for words in line.text.splitlines()
-                if words.strip()
-            ),
+            blocks=tuple(self.upload.blocks if self.upload else paragraphs),
             signers=self.signers(chosen),
             recipients=tuple(recipients),
             mark=self.account.export.mark,
@@ -218,12 +229,21 @@ def load_draft(
     correcting = bool(correct and standing and standing.state == State.ISSUED)
     submissions = cite_submissions(connection, paper) if paper.item else ""
     lines = writer.lines(paper, about, submissions)
+    subject = paper.subject
+    if standing:
+        subject = paper.subject_after(standing.id) if correcting else standing.subject
+    upload = load_upload(connection, subject)
+    notes = _duties(paper, account)
     if replaced := standing if correcting else latest(history, State.ANNULLED):
         added = corrections.replacement_lines(replaced)
         if correcting and paper.kind in BINDING and not replaced.withheld:
-            notes = _duties(paper, account)
             added += corrections.changed_duties(connection, replaced, notes, lines)
         lines[-1:-1] = added  # before the closing sentence
+        if upload and (correcting or not standing):
+            old = get_edition(connection, replaced.id)
+            upload.blocks[-1:-1] = replacement_note(old, upload.blocks)
+    words = "\n".join(note.text for note in notes)
+    listed = filter(None, (*host.invited, *(note.assignee for note in notes), issuer.name))
     rows = connection.execute(select(edits).filter_by(session=paper.session, name=paper.name))
     changed = {row.key: row for row in rows}
     originals = {line.key: line for line in lines if line.text or line.hint or line.key in changed}
@@ -241,6 +261,10 @@ def load_draft(
         standing=standing,
         correcting=correcting,
         submitters=list_submitters(connection, paper),
+        subject=subject,
+        upload=upload,
+        typed_recipients=stored_text(connection, subject).recipients.splitlines(),
+        bound=named_bodies(connection, words, held_on, listed) if notes else [],
     )
 
 
@@ -279,12 +303,16 @@ def submit_draft(tx: Change, draft: Draft, files: Typeset) -> int:
     paper = draft.paper
     if draft.locked:
         raise UserError("outgoing.already_submitted")
-    # The replaced edition keeps its number, and so its subject.
-    suffix = f":replaces-{draft.standing.id}" if draft.standing else ""
+    lines = draft.lines
+    if draft.upload:
+        store_text(tx.connection, draft.subject, upload=msgspec.json.encode(draft.upload).decode())
+        # Its words may tell of any of these items, so each one's secrecy must withhold it.
+        items = [paper.item] if paper.item else draft.account.items
+        lines = [*lines, *(Line(f"word:{item}", "", item=item) for item in items)]
     id = submit_typeset(
         tx,
         files,
-        paper.subject + suffix,
+        draft.subject,
         paper.path,
         session=paper.session,
         head=draft.account.export.head.digest,
@@ -296,7 +324,7 @@ def submit_draft(tx: Change, draft: Draft, files: Typeset) -> int:
         item=paper.item,
         body=draft.host.bodies[0].name,
         held_on=draft.held_on,
-        lines=msgspec.to_builtins(draft.lines),
+        lines=msgspec.to_builtins(lines),
     )
     tx.connection.execute(edition)
     for note in draft.duties:

@@ -69,6 +69,10 @@ class Paper(NamedTuple):
     def subject(self) -> str:
         return f"proceedings:{self.session}:{self.name}"
 
+    def subject_after(self, replaced: int) -> str:
+        """Return a correction's subject. The replaced edition keeps its own."""
+        return f"{self.subject}:replaces-{replaced}"
+
     @property
     def path(self) -> str:
         return f"{PATH.format(session=self.session)}/{self.name}"

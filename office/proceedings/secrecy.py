@@ -14,9 +14,10 @@ from office.kit.jobs.args import RenditionArgs
 from office.kit.redaction import redact_rows
 from office.outgoing.tables import outgoing
 from office.paperwork.secrecy import withhold_editions, withhold_paper
+from office.paperwork.store import erase_texts
 from office.proceedings.appraisals import withdraw_copy
 from office.proceedings.issuing import withdraw
-from office.proceedings.papers import EDITIONS
+from office.proceedings.papers import EDITIONS, Kind, Paper
 from office.proceedings.preparation import plan_subject
 from office.proceedings.tables import duties, editions, edits, targets
 from office.tasks.giving.secrecy import forget
@@ -36,6 +37,10 @@ def _forget_items(tx: Change, session: int, items: Collection[str]) -> None:
     withhold_paper(tx, plan_subject(session))  # a hearing's plan names every item
     connection.execute(edits.delete().filter_by(session=session).where(edits.c.item.in_(items)))
     papers = connection.execute(EDITIONS.where(outgoing.c.session == session)).all()
+    told = [Paper(session, kind) for kind in Kind]
+    told += [Paper(session, Kind.APPRAISAL, item) for item in items]
+    corrections = [paper.subject_after(edition.id) for paper in told for edition in papers]
+    erase_texts(tx, [*(paper.subject for paper in told), *corrections])  # as finished in Word
     own = duties.c.paper.in_([paper.id for paper in papers]) & duties.c.item.in_(items)
     if subjects := connection.scalars(duties.delete().where(own).returning(duties.c.subject)).all():
         withdraw(tx, subjects)

@@ -17,6 +17,7 @@ from office.outgoing.tables import outgoing
 from office.proceedings.corrections import lines_of
 from office.proceedings.papers import EDITIONS
 from office.proceedings.results import are_related
+from office.proceedings.word import differences_of, load_upload
 from office.record.loader import whole_account_since
 
 DECIDING = ("ResultDeclared", "SheetDeclared", "VoteAnnulled", "ItemDropped")
@@ -48,6 +49,11 @@ def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
         if line.warning and line.text:
             words = f"{text(language, line.warning)} “{line.text.removeprefix('- ')}”"
             yield SigningNote(words, edition.link, label)
+    with request.site.office.connect() as connection:
+        differences = differences_of(lines_of(edition), load_upload(connection, edition.subject))
+    if count := sum(difference.in_figures for difference in differences):
+        note = text(language, "paperwork.figures_differ", count=count)
+        yield SigningNote(note, f"{edition.link}#differences", text(language, "paperwork.compare"))
 
 
 def _unissued(office: Engine, paper: int) -> Row[Any] | None:

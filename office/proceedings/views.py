@@ -30,7 +30,9 @@ from office.meetings.rules import GUEST_ROLES
 from office.official import texts
 from office.official.files import MAKERS
 from office.outgoing.operations import STANDING, State
+from office.paperwork.store import erase_texts, store_text
 from office.paperwork.submitting import typesetting
+from office.paperwork.word import uploaded_values
 from office.proceedings import agenda, appraisals, papers
 from office.proceedings.corrections import lines_of
 from office.proceedings.drafts import (
@@ -42,6 +44,7 @@ from office.proceedings.drafts import (
     submit_draft,
 )
 from office.proceedings.papers import Kind, Paper
+from office.proceedings.word import differences_of
 from office.record.account import Account
 from office.record.loader import account_for
 from office.record.minutes.paper import recipients_in
@@ -197,6 +200,7 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
         submitted=submitted,
         returned=history[-1].reason if history else "",
         lines=lines,
+        differences=differences_of(lines, draft.upload),
         target=source.target,
         superior=texts.superior(letterhead),
         issuer=texts.issuer(letterhead),
@@ -293,6 +297,28 @@ def _save_note(request: PageRequest, context: SessionContext, source: Source) ->
     run_commands(request, context, command)
 
 
+def _save_upload(request: PageRequest, context: SessionContext, source: Source) -> None:
+    """Take a paper that was finished in Word. With `discard`, return to its lines."""
+    draft = _read_draft(request, source)
+    sent = draft.official({}, draft.recipients, request.now)
+    values = {} if "discard" in request.form else uploaded_values(request, sent)
+    title = values.pop("title", "")
+
+    def work(tx: Change) -> bool:
+        current = source.draft(tx.connection)
+        if current.locked:
+            raise UserError("proceedings.locked")
+        if title:
+            save_line(tx, current, "title", title)
+        if values:
+            store_text(tx.connection, current.subject, **values)
+        else:
+            erase_texts(tx, [current.subject])
+        return True
+
+    run_idempotent(request, work)
+
+
 def _submit(request: PageRequest, context: SessionContext, source: Source) -> None:
     office = request.site.office
     settings = request.site.auth.settings
@@ -302,21 +328,21 @@ def _submit(request: PageRequest, context: SessionContext, source: Source) -> No
         raise UserError(draft.obstacle)
     if len(recipients) > RECIPIENTS_LETTERS:
         raise UserError("parts.too_long", count=len(recipients), limit=RECIPIENTS_LETTERS)
-    require_unchanged(request, draft.lines)
+    require_unchanged(request, draft.shown)
     if draft.warnings and not request.form.get("confirmed"):
         raise UserError("proceedings.confirm_needed")
     official = draft.official(request.form, recipients_in(recipients), request.now)
 
     def work(tx: Change) -> int:
         current = source.draft(tx.connection)
-        require_unchanged(request, current.lines)
+        require_unchanged(request, current.shown)
         return submit_draft(tx, current, files)
 
     with typesetting(office, settings, official, draft.series, make_file) as files:
         run_idempotent(request, work)
 
 
-STEPS = {"line": _save_line, "note": _save_note, "submit": _submit}
+STEPS = {"line": _save_line, "note": _save_note, "word": _save_upload, "submit": _submit}
 
 
 def as_file(request: PageRequest) -> Response:
