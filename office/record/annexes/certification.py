@@ -16,11 +16,15 @@ from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, Outcome
 from office.official.files import place_of
 from office.outgoing.operations import State, active_edition, give_back
+from office.outgoing.recipients import addressees
 from office.outgoing.series import EXTRACT
 from office.outgoing.tables import outgoing
+from office.paperwork.corrections import replacement_note
 from office.paperwork.secrecy import erase_papers
+from office.paperwork.signers import choose_signers
+from office.paperwork.store import load_editions
 from office.paperwork.submitting import submit_typeset, typesetting
-from office.record.annexes.extracts import SUBJECT, extract_of, source_of, subject_of
+from office.record.annexes.extracts import SUBJECT, extract_of, places_of, source_of, subject_of
 from office.record.loader import account_in
 from office.record.minutes.files import final_lines
 
@@ -39,6 +43,8 @@ class SubmitArgs(Struct, frozen=True):
     session: int
     subjects: tuple[str, ...]
     link: str
+    secretary: str = ""  # empty: the usual one
+    recipients: tuple[str, ...] = ()
 
 
 def of_session(session: int, item: str = "") -> ColumnElement[bool]:
@@ -85,17 +91,37 @@ def _submit_all(job: Job[SubmitArgs]) -> Outcome:
     for done, decision in enumerate(wanted):
         job.progress(done, len(wanted))
         paper = extract_of(account, decision, lines, source, job.settings.language)
-        _submit(job, account, source, decision, paper)
+        _submit(job, account, source, decision, _completed(job, account, source, decision, paper))
     return Outcome("annexes.submitted", {"count": len(wanted)}, link=job.args.link)
+
+
+def _completed(
+    job: Job[SubmitArgs], account: Account, source: Source, decision: Decision, paper: Official
+) -> Official:
+    """Add the chosen signer and recipients, and name the numbered extract that it replaces."""
+    places = places_of(account, source, paper.language)
+    signers = choose_signers(places, {"secretary": job.args.secretary})
+    if not signers[0].person:
+        raise UserError("minutes.no_secretary")
+    names, kept_by = addressees(job.args.recipients)
+    kept = text(paper.language, "annexes.extract_kept")
+    same = of_session(account.session, f"{decision.item}:{decision.vote}")
+    with job.office.connect() as connection:
+        earlier = load_editions(connection, same, outgoing.c.notation != "")
+    note = replacement_note(earlier[-1] if earlier else None, paper.blocks)
+    return replace(
+        paper,
+        blocks=(*paper.blocks, *note),
+        signers=signers,
+        recipients=job.args.recipients if kept_by else (*names, kept),
+        place=place_of(paper.council),
+        numbered=True,
+    )
 
 
 def _submit(
     job: Job[SubmitArgs], account: Account, source: Source, decision: Decision, paper: Official
 ) -> None:
-    if not paper.signers[0].person:
-        raise UserError("minutes.no_secretary")
-    kept_by = (text(paper.language, "annexes.extract_kept"),)
-    paper = replace(paper, numbered=True, place=place_of(paper.council), recipients=kept_by)
     number, item = source.paper and source.paper.notation, account.items[decision.item]
     title = text(paper.language, "annexes.extract_name", number=number, title=item.title)
     subject, session = subject_of(source, decision), account.session

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.meeting.base import NotFound, UserError
+from hub.web.typed_text import within
 from office.documents.dossiers.paths import item_path
 from office.documents.tables import documents
 from office.kit.acts import run_idempotent
@@ -19,11 +20,20 @@ from office.official.files import official_docx, official_pdf
 from office.outgoing.operations import STANDING
 from office.record.annexes.certification import SUBMIT, SubmitArgs, of_session, papers_of
 from office.record.annexes.contents import Chart, Seats
-from office.record.annexes.extracts import SUBJECT, extract_of, file_name, source_of, subject_of
+from office.record.annexes.extracts import (
+    SUBJECT,
+    extract_of,
+    file_name,
+    places_of,
+    source_of,
+    subject_of,
+)
 from office.record.annexes.files import PRESS, makers_of, render_drawing, subjects_of
 from office.record.annexes.tables import extracts
 from office.record.loader import account_for
 from office.record.minutes.files import final_lines
+from office.record.minutes.paper import recipients_in
+from office.record.minutes.submission import RECIPIENTS_LETTERS
 from office.session.access import get_session
 from office.signing.issuing import chosen_path, load_chosen
 
@@ -73,7 +83,9 @@ def _of_extracts(request: PageRequest, context: SessionContext, account: Account
     sent = {decision for decision, paper in papers.items() if paper.state in STANDING}
     wanted = account.decisions if source.paper and context.roles & RECORD_KEEPERS else ()
     due = {decision: subject_of(source, decision) for decision in wanted if decision not in sent}
-    return {"source": source, "dossiers": dossiers, "papers": papers, "due": due, "jobs": jobs}
+    signers = places_of(account, source, request.user.language)["secretary"]
+    values = {"source": source, "dossiers": dossiers, "papers": papers, "due": due, "jobs": jobs}
+    return values | {"signers": signers}
 
 
 def certify(request: PageRequest) -> Response:
@@ -83,11 +95,13 @@ def certify(request: PageRequest) -> Response:
         raise UserError("doors.not_allowed")
     if not subjects:
         raise UserError("annexes.none_ticked")
-    args = SubmitArgs(context.number, tuple(subjects), f"{context.path}/annexes#extracts")
+    link, secretary = f"{context.path}/annexes#extracts", request.form.get("secretary", "")
+    recipients = recipients_in(within(request.form.get("recipients", ""), RECIPIENTS_LETTERS))
+    args = SubmitArgs(context.number, tuple(subjects), link, secretary, recipients)
     run_idempotent(
         request, lambda tx: enqueue(tx.connection, SUBMIT, args, owner=request.session.person)
     )
-    return request.redirect(f"{context.path}/annexes#extracts")
+    return request.redirect(link)
 
 
 def file(request: PageRequest) -> Response:

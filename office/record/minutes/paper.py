@@ -44,10 +44,26 @@ def with_term(session: str, term: str, language: str) -> str:
     return ", ".join(parts)
 
 
+def _session_of(minutes: Minutes) -> str:
+    session = minutes.account.export.session
+    return with_term(session.name, session.term, minutes.language)
+
+
+def title_of(minutes: Minutes) -> str:
+    """Return the title to propose for the paper that is submitted next."""
+    t, course = partial(text, minutes.language), minutes.course
+    if course.returned and course.returned.subject == course.subject:
+        return str(course.returned.title).removeprefix(f"{t('minutes.kind').capitalize()} ")
+    if course.issued:
+        number = course.issued[0].notation
+        return t("minutes.correction_title", number=number, session=_session_of(minutes))
+    return _session_of(minutes)
+
+
 def official_of(minutes: Minutes, entries: Sequence[Entry], recipients: str, now: int) -> Official:
     """Return the minutes without annexes, to be signed by the usual two."""
     t, export = partial(text, minutes.language), minutes.account.export
-    session = with_term(export.session.name, export.session.term, minutes.language)
+    session = _session_of(minutes)
     return Official(
         kind=t("minutes.kind"),
         title=t("minutes.of_closed", session=session) if minutes.closed else session,
@@ -91,7 +107,7 @@ def correction_of(minutes: Minutes, paper: Official) -> Official:
         *_corrected(minutes),
         Paragraph(t("minutes.correction_closing")),
     )
-    return replace(paper, title=t("minutes.correction_title", **named), blocks=blocks)
+    return replace(paper, blocks=blocks)
 
 
 def _corrected(minutes: Minutes) -> Iterator[Paragraph]:

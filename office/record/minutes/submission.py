@@ -10,12 +10,15 @@ from msgspec.structs import replace
 
 from hub.auth.audit import ActingUser
 from hub.meeting.base import UserError
+from hub.web.typed_text import one_line, within
 from office.kit.acts import run_idempotent
 from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
 from office.outgoing.series import MINUTES
+from office.paperwork.corrections import replaced_edition, replacement_note
 from office.paperwork.signers import choose_signers
 from office.paperwork.submitting import Typeset, submit_typeset, typesetting
+from office.paperwork.word import LONGEST_TITLE
 from office.record.loader import account_in
 from office.record.minutes import paper
 from office.record.minutes.access import OPEN, MinutesContext
@@ -41,6 +44,7 @@ class SubmitArgs(Struct, frozen=True):
     seen: str
     signers: dict[str, str]  # the person, by signature field
     recipients: str
+    title: str = ""  # empty: the proposed one
 
 
 def approval_context(
@@ -60,6 +64,7 @@ def approval_context(
         "unconfirmed": [
             entry for entry in minutes.entries if entry.line.key in unsure and not entry.hand
         ],
+        "title": paper.title_of(minutes),
         "candidates": paper.places_of(minutes),
         "recipients": "\n".join(papers[-1].recipients) if papers else usual,
         "seen": mark_of_all(minutes.entries),
@@ -86,8 +91,8 @@ def queue(request: PageRequest, context: MinutesContext) -> int | None:
     return run_idempotent(request, work)
 
 
-def _chosen(request: PageRequest, minutes: Minutes) -> tuple[dict[str, str], str]:
-    """Return the signers and the recipients that the form names."""
+def _chosen(request: PageRequest, minutes: Minutes) -> tuple[dict[str, str], str, str]:
+    """Return the signers, the recipients and the title that the form names."""
     signers, recipients = {}, request.form.get("recipients", "")
     for field, candidates in paper.places_of(minutes).items():
         signers[field] = request.form.get(field, "")
@@ -95,7 +100,8 @@ def _chosen(request: PageRequest, minutes: Minutes) -> tuple[dict[str, str], str
             raise UserError(f"minutes.no_{field}")
     if len(recipients) > RECIPIENTS_LETTERS:
         raise UserError("parts.too_long", count=len(recipients), limit=RECIPIENTS_LETTERS)
-    return signers, "\n".join(paper.recipients_in(recipients))
+    title = within(one_line(request.form.get("title", "")), LONGEST_TITLE)
+    return signers, "\n".join(paper.recipients_in(recipients)), title
 
 
 def _obstacle(minutes: Minutes) -> str:
@@ -135,10 +141,18 @@ def _submit(job: Job[SubmitArgs]) -> Outcome:
 
 def _official(job: Job[SubmitArgs], minutes: Minutes) -> Official:
     official = paper.official_of(minutes, minutes.entries, job.args.recipients, job.now)
-    official = replace(official, signers=choose_signers(paper.places_of(minutes), job.args.signers))
+    chosen = {
+        "signers": choose_signers(paper.places_of(minutes), job.args.signers),
+        "title": job.args.title or paper.title_of(minutes),
+    }
     if minutes.course.issued:
-        return paper.correction_of(minutes, official)
+        return replace(paper.correction_of(minutes, official), **chosen)
     official = record_export(job.office, minutes.account, official, job.now)
+    with job.office.connect() as connection:
+        annulled = replaced_edition(connection, minutes.course.subject)
+    *body, closing = official.blocks
+    blocks = (*body, *replacement_note(annulled, body), closing)
+    official = replace(official, blocks=blocks, **chosen)
     return paper.with_annexes(official, minutes.account, minutes.language)
 
 

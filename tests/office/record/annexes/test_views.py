@@ -92,7 +92,7 @@ def papers(office):
 
 def submitted(papers, clerk):
     settled(clerk, PAGE)
-    assert clerk.fill_in(PAGE).status_code == 303
+    assert clerk.fill_in(PAGE, recipients="Sở Tư pháp").status_code == 303
     settled(clerk, PAGE)
     assert 'name="extract"' not in clerk.page
     paper = found(papers, EXTRACTS)[-1].id
@@ -121,6 +121,7 @@ def test_a_true_extract_is_signed_numbered_and_returned_to_its_dossier(office, p
     first, said = filed(papers, clerk, 1)
     assert first.document_number == "01/TrS-HĐND"
     assert "01/BB-HĐND" in said
+    assert found(papers, EXTRACTS)[0].recipients[0] == "Sở Tư pháp"
     issue_minutes("minutes:1:correction:1")
     outdated = submitted(papers, clerk)
     issue_minutes("minutes:1:correction:2")
@@ -128,6 +129,7 @@ def test_a_true_extract_is_signed_numbered_and_returned_to_its_dossier(office, p
     second, said = filed(papers, clerk, 2)
     assert second.document == first.document
     assert "03/BB-HĐND" in said
+    assert "thay thế Trích sao số 01/TrS-HĐND" in " ".join(said.split())
     with papers.change() as tx:
         mark_paper_item(tx, 1, office.meeting(), "3")
     assert not any(one.pdf or "học phí" in one.title for one in found(papers, EXTRACTS))

@@ -160,6 +160,18 @@ def test_minutes_are_locked_returned_issued_corrected_and_carried_on(office, pap
     assert "bien-ban.docx" in capsys.readouterr().out
 
 
+def test_reissued_minutes_keep_their_title_and_name_the_annulled_ones(office, papers):
+    secretary = secretary_of(office, WHOLE_DAY)
+    submit(secretary, papers, title="Kỳ họp chuyên đề")
+    issue_last(papers)
+    with change(papers.office, THE_HUB, machine_time()) as tx:
+        operations.annul(tx, 1, "Ký nhầm bản")
+    submit(secretary, papers)
+    assert [one.title for one in rows(papers, outgoing)] == ["Biên bản Kỳ họp chuyên đề"] * 2
+    told = words_of(secretary.open(f"{MINUTES}/file?paper=2").content)
+    assert "Biên bản này thay thế Biên bản số 01/BB-HĐND ngày" in told
+
+
 def assert_cannot_submit(secretary):
     assert secretary.follow(secretary.open(SUBMIT)) == MINUTES
     forms = forms_of(secretary.page)
