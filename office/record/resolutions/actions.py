@@ -192,6 +192,14 @@ def _recipients(
     return names if resolution.drafted.recipients else None
 
 
+def _add_recipients(tx: Change, request: PageRequest, resolution: Resolution, row: Any) -> str:
+    names = [*resolution.recipients, *resolution.unlisted(tx.connection, request.today)]
+    if len(names) > MOST_RECIPIENTS:
+        raise UserError("outgoing.too_many_recipients", limit=MOST_RECIPIENTS)
+    tx.update(resolutions, row.id, recipients=sorted(names, key=lambda name: name[:4] == "Lưu:"))
+    return "details"
+
+
 def _relate(tx: Change, request: PageRequest, one: Resolution, row: Any) -> str:
     name = name_in(request.form.get("notation", ""), request.form.get("year", ""))
     if (kind := request.form.get("kind")) not in KINDS:
@@ -222,6 +230,7 @@ _ACTS = {
     "confirm": _confirm,
     "undo": _undo,
     "details": _details,
+    "recipients": _add_recipients,
     "attach": _attach,
     "relate": _relate,
     "unrelate": _unrelate,

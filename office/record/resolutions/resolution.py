@@ -12,9 +12,11 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from office.kit.council.profile import current_profile
-from office.official.document import Official, Signer
+from office.official.document import Official, Signer, Style
 from office.official.files import place_of
+from office.official.prose import words_of
 from office.outgoing.operations import STANDING, State
+from office.paperwork.recipients import named_bodies
 from office.paperwork.signers import certifier, is_council_chair
 from office.record.resolutions.annexes import AttachedAnnex, attached_to, is_unread
 from office.record.resolutions.checks import (
@@ -190,6 +192,14 @@ class Resolution:
         level = "commune" if self.by_commune else "province"
         key = f"resolutions.to_{level}_{'normative' if normative else 'individual'}"
         return self._usual.get(normative) or text("vi", key).split("; ")
+
+    def unlisted(self, connection: Connection, today: date) -> list[str]:
+        """Return the bodies that its articles name, and that are not among its recipients."""
+        if self.locked or self.withheld:
+            return []
+        blocks = (piece.block for piece in self.revised.pieces if not piece.annex)
+        articles = (block for block in blocks if getattr(block, "style", "") != Style.BASIS)
+        return named_bodies(connection, words_of(articles), today, self.recipients)
 
     @property
     def proposed(self) -> set[str]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
+from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
@@ -18,8 +19,10 @@ from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
 from office.kit.jobs.queue import active_args, queue_time
 from office.kit.search.index import index
+from office.official.texts import dated
 from office.outgoing import operations as outgoing_operations
 from office.outgoing.series import NORMATIVE, RESOLUTION
+from office.paperwork.corrections import replaced_edition
 from office.paperwork.submitting import Typeset, submit_typeset, typesetting
 from office.record.resolutions import sources
 from office.record.resolutions.resolution import Resolution, resolutions_of
@@ -32,6 +35,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection, Row
 
+    from office.official.document import Official
     from office.record.account import Account
 
 
@@ -74,7 +78,7 @@ def _now(connection: Connection, account: Account, item: str) -> Resolution | No
 def _submit(job: Job, resolution: Resolution, acting_user: ActingUser) -> bool:
     series = NORMATIVE if resolution.normative else RESOLUTION
     with (
-        typesetting(job.office, job.settings, resolution.official(job.now), series) as files,
+        typesetting(job.office, job.settings, _printed(job, resolution), series) as files,
         change(job.office, acting_user, job.now) as tx,
     ):
         job.require_lease(tx.connection)
@@ -92,6 +96,17 @@ def _submit(job: Job, resolution: Resolution, acting_user: ActingUser) -> bool:
         tx.update(resolutions, again.row.id, **kept, **stands, recipients=to)
         store_text(tx.connection, again.row.id, locked=resolution.official(job.now))
     return True
+
+
+def _printed(job: Job, resolution: Resolution) -> Official:
+    """Return the paper. An annulled number is named in its footer, outside the adopted text."""
+    official = resolution.official(job.now)
+    with job.office.connect() as connection:
+        old = replaced_edition(connection, subject_of(resolution.account.session, resolution.item))
+    if not (old and old.day):
+        return official
+    note = text("vi", "resolutions.reissued", number=old.notation, day=dated(old.day))
+    return replace(official, mark=" · ".join(filter(None, (note, official.mark))))
 
 
 def _enter(tx: Change, resolution: Resolution, files: Typeset) -> int:

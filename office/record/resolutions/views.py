@@ -102,7 +102,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 def _beside(request: PageRequest, resolution: Resolution) -> dict[str, object]:
     if resolution.row is None:
-        return {"version": None, "from_pages": False}
+        return {"version": None, "from_pages": False, "unlisted": []}
     with request.site.office.connect() as connection:
         version = sources.version_of(connection, resolution.row.version)
         readable = findable(reader_of(request))
@@ -112,6 +112,7 @@ def _beside(request: PageRequest, resolution: Resolution) -> dict[str, object]:
             "opens_version": connection.execute(own).first() is not None,
             "from_pages": version and not is_docx(connection, version.source),
             "read_path": read_path,
+            "unlisted": resolution.unlisted(connection, request.today),
             "relations": Effects(connection, [str(resolution.row.id)]).of(resolution.row.id),
             "annexes": available_annexes(connection, resolution.row, resolution.decided, readable),
         }

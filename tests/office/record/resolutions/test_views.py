@@ -14,7 +14,7 @@ from office.documents.access import select_versions
 from office.documents.pipeline import erase
 from office.documents.tables import documents, recipients, renditions, versions
 from office.kit.database.tables import changed_rows
-from office.kit.files.content import save_file, storage_key
+from office.kit.files.content import read_stored_file, save_file, storage_key
 from office.kit.files.store import open_store
 from office.kit.jobs.tables import jobs
 from office.outgoing import operations
@@ -171,6 +171,22 @@ def test_an_annulled_number_leaves_the_dossier_and_asks_to_be_submitted_again(pa
     assert (version.state, "Ký nhầm bản" in version.withdrawn_because) == ("withdrawn", True)
     assert "Number annulled, to be submitted again" in settled(secretary)
     assert "Number annulled, submit again" in settled(secretary, "/office")
+    assert council.submit(secretary, "roads") == SIGNING
+    pdf = read_stored_file(papers.settings, council.paper_of(papers, "roads").pdf)
+    assert f"thay cho bản đã phát hành với số {roads.notation}" in read_pdf(pdf)
+
+
+def test_the_bodies_that_the_articles_bind_are_proposed_as_recipients(papers, secretary):
+    settled(secretary)
+    grounds, article = (
+        "Căn cứ đề nghị của UBND xã Ưu Lộc;",
+        "Điều 2. Giao UBND xã Phú Trầm thực hiện.",
+    )
+    council.give_text(secretary, "roads", f"{grounds}\n{council.SHORT}\n{article}")
+    assert "recipients: UBND xã Phú Trầm." in settled(secretary, page_of("roads"))
+    assert not act(secretary, "roads", "recipients")
+    assert "not among the recipients" not in settled(secretary, page_of("roads"))
+    assert "UBND xã Phú Trầm; Lưu" in secretary.text()
 
 
 def _is_filed(papers, roads):
