@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 _PART = re.compile(r"([IVX]+)[.)]\s")
 _REFERENCE = re.compile(r"(?i:mục|phần) ([IVX]+)\b")
 _REPEATED = re.compile(r"(?i)\b(về việc|v/v)(?::? (?:về việc|v/v)\b)+")
-# After a number or a quotation mark, the second one belongs to the title of a cited paper.
+# After a paper's number or a quotation mark, the second one belongs to the title of a cited paper.
 _DOUBLED = re.compile(r"(?i)\b((?:về việc|v/v) [^“\"/]*? về) việc\b")
 
 

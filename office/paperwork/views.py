@@ -110,8 +110,10 @@ def file(request: PageRequest) -> Response:
     if paper.locked and (digest := getattr(paper.edition, type)):
         return send_file(request, digest, name)
     signers = [candidate.signer for candidate in signers_of(request, paper.draft).values()]
+    # What cannot be submitted keeps its empty headings: an outline has nothing else.
+    is_final = type == "pdf" and not (paper.draft.lacks or paper.draft.settled)
     official = replace(
-        finish(paper.official) if type == "pdf" else paper.official,
+        finish(paper.official) if is_final else paper.official,
         signers=() if paper.draft.settled else (*paper.draft.cosigners, *signers[:1]),
         mark=say("paperwork.copy" if paper.draft.settled else "paperwork.draft"),
         made_at=request.now,

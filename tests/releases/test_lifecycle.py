@@ -3,6 +3,7 @@
 The kinds share one council for each stage. `-k bill` runs one kind alone.
 """
 
+import re
 from contextlib import contextmanager
 
 import pytest
@@ -108,6 +109,8 @@ def test_every_kind_is_tested(drafts):
 def test_a_draft_goes_through_its_whole_life(name, drafts):
     office, kind = drafts[0], drafts[1][name]
     first = steps.submit(office, kind)
+    if office.paper(first).pdf:
+        assert re.findall(r"\b(?:CV|NV|KN)-\d{4}", steps.text_of(office, first)) == []
     steps.take_back(office, first, kind.reader)
     with unless_excepted(name, "edit"):
         steps.edit(office, kind, ADDED)

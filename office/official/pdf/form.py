@@ -49,10 +49,8 @@ def strips_of(setter: Setter, official: Official) -> list[Strip]:
         strips[-1].keep = True
         strips += add_gap(setter.lines(official.footnote, NOTE, Frame(align="left")), GAP)
     for number, annex in enumerate(official.annexes, 1):
-        label, reference = (
-            texts.annex_label(official, number),
-            texts.annex_reference(official, annex),
-        )
+        label = texts.annex_label(official, number)
+        reference = texts.annex_reference(official, annex)
         title = _title(setter, label, annex.title.upper(), reference)
         title[0].new_page = True
         strips += [*title, *body(setter, annex.blocks, layout)]
@@ -116,9 +114,8 @@ def _blank(
 def _title(setter: Setter, kind: str, title: str, reference: str = "") -> list[Strip]:
     lines = add_gap(_balanced(setter, f"{kind}\n{title}", TITLE, Frame()), 3 * GAP)
     lines += _balanced(setter, reference, Face(13, italic=True), Frame()) if reference else []
-    return keep_together(
-        [*lines, _rule(Frame(), texts.rule_length([title or kind, reference], WIDTH))]
-    )
+    length = texts.rule_length([title or kind, reference], WIDTH)
+    return keep_together([*lines, _rule(Frame(), length)])
 
 
 def _balanced(setter: Setter, words: str, face: Face, frame: Frame) -> list[Strip]:

@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 
 FRONT = 20  # blocks among which the title is looked for
 _OURS = {look.name.lower() for look in (styles.CAPACITY, styles.NAME)}
+_ABOVE = {look.name.lower() for look in (styles.STATE, styles.SUBJECT, styles.ANNEX_TO)}
 _AFTER = {look.name.lower() for look in (styles.SENT_TO, styles.RECIPIENT)}
 _MOTTO = re.compile(r"\bdoc lap tu do hanh phuc\b|\bindependence freedom happiness\b")
 _KIND = re.compile(
@@ -44,11 +45,7 @@ def body_of(results: list[ParsedBlock], *, own_annexes: bool = False) -> list[Pa
         return list(_unsigned(_untitled(filled)))
     # In our own file, whatever was typed outside the form's own parts is body.
     annex, titles = styles.ANNEX.name.lower(), {styles.KIND.name.lower(), styles.TITLE.name.lower()}
-    form = (
-        _OURS
-        | _AFTER
-        | {look.name.lower() for look in (styles.STATE, styles.SUBJECT, styles.ANNEX_TO)}
-    )
+    form = _OURS | _ABOVE | _AFTER
     own = takewhile(lambda parsed_block: own_annexes or annex not in parsed_block.styles, filled)
     body = [parsed_block for parsed_block in own if not parsed_block.styles & form]
     return list(dropwhile(lambda parsed_block: parsed_block.styles & titles, body))

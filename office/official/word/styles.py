@@ -57,18 +57,6 @@ NOTE = Look("Ghi chu", size=11, italic=True)
 ALL = (
     *LOOKS.values(),
     *(KIND, TITLE, RULE, STATE, STRONG, NUMBER, DATELINE, CAPACITY, NAME, SENT_TO, RECIPIENT),
-    *(
-        SUPERIOR,
-        ISSUER,
-        SUBJECT,
-        SALUTATION,
-        ADDRESSEE,
-        ANNEX,
-        ANNEX_TO,
-        CELL,
-        HEAD,
-        PICTURE,
-        MARK,
-        NOTE,
-    ),
+    *(SUPERIOR, ISSUER, SUBJECT, SALUTATION, ADDRESSEE),
+    *(ANNEX, ANNEX_TO, CELL, HEAD, PICTURE, MARK, NOTE),
 )

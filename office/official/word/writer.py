@@ -53,10 +53,8 @@ def as_docx(official: Official) -> bytes:
     if isinstance(official, Printout) and official.footnote:
         parts.append(line(styles.NOTE, official.footnote, '<w:jc w:val="left"/>'))
     for number, annex in enumerate(official.annexes, 1):
-        label, reference = (
-            texts.annex_label(official, number),
-            texts.annex_reference(official, annex),
-        )
+        label = texts.annex_label(official, number)
+        reference = texts.annex_reference(official, annex)
         parts.append(xml.paragraph(styles.RULE, "", "<w:sectPr/>"))
         parts.append(_title(styles.ANNEX, label, annex.title.upper(), reference))
         parts += _body(file, annex.blocks, None)

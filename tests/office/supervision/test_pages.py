@@ -82,6 +82,7 @@ def test_a_notice_goes_through_the_register_and_makes_the_bodies_report(shop):
     clerk.follow(clerk.fill_in(f"{ONE}/remind"))
     assert shop.notices(HEAD) == ["joined", "late_notice"]
     send(clerk, f"{OUTLINE}/text", text="I. SỐ THUỐC CÒN THIẾU")
+    assert "I. SỐ THUỐC CÒN THIẾU" in read_pdf(clerk.open(f"{OUTLINE}/file").content)
     clerk.open(NOTICE)
     assert clerk.fill_in(f"{NOTICE}/submit", seen="old").status_code == 400
     shown = clerk.page
