@@ -32,7 +32,8 @@ from office.outgoing.series import DELEGATION
 from office.outgoing.tables import outgoing
 from office.paperwork.drafts import PATH as PAPERS_PATH
 from office.petitions.report.editions import rounds_by_fingerprint
-from office.petitions.rules import REPORT_PAPER
+from office.petitions.rules import LETTER_PAPER, REPORT_PAPER
+from office.petitions.sending.tables import choices
 from office.petitions.tables import meetings, petitions
 from office.supervision.tables import supervisions
 from office.supervision.visits.tables import visits
@@ -94,6 +95,7 @@ PAPERS: dict[str, Select[Any]] = {
     "bill": select(literal(DELEGATION_WORK)),
     "correction": _EDITION,
     "escalation": _TASK,
+    LETTER_PAPER: select(choices.c.workspace).filter_by(id=_ID),
     "supervision": _SUPERVISION,
 }
 

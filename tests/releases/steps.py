@@ -53,6 +53,8 @@ def edit(office, kind, words):
         raise NotOfferedError
     visitor = office.visitor(kind.reader)
     page = open_page(visitor, kind.page)
+    if page.startswith("/office/petitions/sending/"):  # its petitions are chosen first
+        page = open_page(visitor, send(visitor, page, edit="1"))
     if (editor := f"{page}/text") in links_of(visitor):
         open_page(visitor, editor)
         send(visitor, editor, text=f"{filled(visitor.page, editor)['text']}\n{words}")

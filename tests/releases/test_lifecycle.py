@@ -32,14 +32,12 @@ SIGNED_OUTSIDE = ("convening", "voter-meeting", "letter", "typed")
 # A test fails if a listed kind can take the step, so remove it here when it does.
 EXCEPTIONS = {
     "edit": {
-        "it is worded in the form that submits it": ("petitions",),
         "it quotes issued minutes": ("extract",),
         "it is written outside, and the register only numbers it": SIGNED_OUTSIDE,
     },
     "submit again": {"the letter stays filed when its slip is withdrawn": ("letter/file",)},
     "correct": {
         "it is annulled and issued again": ("resolution", "extract", *SIGNED_OUTSIDE),
-        "it does not go through `paperwork` yet": ("petitions",),
     },
     "mark secret": {
         "it quotes no agenda item, and only an item can be marked": tuple(

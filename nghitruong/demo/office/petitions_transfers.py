@@ -11,11 +11,11 @@ from nghitruong.demo.office.registers import CLERK
 from office.assignments.contacts import remember_address
 from office.kit.changes import change
 from office.outgoing import operations
+from office.paperwork.drafts import say
 from office.petitions import store
 from office.petitions.rules import State
 from office.petitions.sending.batches import Kind
 from office.petitions.sending.operations import SERIES, note_letter
-from office.petitions.sending.paper import say
 from office.petitions.tables import petitions
 
 if TYPE_CHECKING:

@@ -85,9 +85,13 @@ def rows_of(connection: Connection, kind: Kind, like: int, today: date) -> list[
     row = connection.execute(select(petitions).filter_by(id=like)).first()
     if row is None:
         return []
-    same = select(petitions).filter_by(body=row.body, unit=row.unit)
-    same = same.where(CENTRAL if row.level == Level.CENTRAL else ~CENTRAL, waiting(kind, today))
-    return list(connection.execute(same.order_by(P.number).limit(MOST)).mappings())
+    same = waiting_for(kind, row.body, today, central=row.level == Level.CENTRAL)
+    return list(connection.execute(same.filter_by(unit=row.unit).limit(MOST)).mappings())
+
+
+def waiting_for(kind: Kind, body: str, today: date, *, central: bool) -> Select[Any]:
+    query = select(petitions).filter_by(body=body).order_by(P.number)
+    return query.where(CENTRAL if central else ~CENTRAL, waiting(kind, today))
 
 
 def mark(row: Mapping[Any, Any]) -> str:
@@ -114,7 +118,7 @@ def is_outdated(kind: str, row: Mapping[Any, Any]) -> bool:
 
 def letters() -> Select[Any]:
     count = select(func.count()).where(lines.c.transfer == transfers.c.id).scalar_subquery()
-    facts = outgoing.c["state", "notation", "day", "reason", "pdf", "docx", "signer"]
+    facts = outgoing.c["subject", "state", "notation", "day", "reason", "pdf", "docx", "signer"]
     return select(transfers, *facts, count.label("named")).join_from(transfers, outgoing)
 
 

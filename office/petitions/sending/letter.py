@@ -1,16 +1,16 @@
-"""One letter's page: its way to signature and number, its petitions, and its links."""
+"""The page that follows up a submitted letter: its petitions, links and day of receipt."""
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from hub.catalogue import LANGUAGES, text
+from hub.catalogue import text
 from hub.meeting.base import NotFound, UserError
 from office.assignments.link_panel import LinkPanel, LinkTarget
 from office.kit.acts import run_idempotent
-from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.tables.cells import as_date
@@ -19,13 +19,14 @@ from office.petitions.answering import mail
 from office.petitions.answering.links import LINKS
 from office.petitions.answering.notifications import locked_out, mailed_links, people_of
 from office.petitions.answering.tables import declined
-from office.petitions.sending import batches, operations
+from office.petitions.sending import batches, operations, released
 from office.petitions.sending.batches import PATH, Kind
 from office.petitions.tables import petitions
-from office.signing.issuing import load_issuing
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from collections.abc import Iterator, Sequence
+
+    from sqlalchemy import Connection, Row, RowMapping
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -56,28 +57,49 @@ def page(
     request: PageRequest, links: dict[str, Any] | None = None, refusal: UserError | None = None
 ) -> Response:
     links = links or LINK_PANEL.context(request)
-    sends_mail = request.site.auth.settings.sends_mail
     with request.site.office.connect() as connection:
         letter = _get_letter(connection, request)
         rows = batches.petitions_in_letter(connection, letter.id)
         people = people_of(connection, letter.unit, request.now)
-        unissued = letter.state in papers.UNISSUED
         context: dict[str, Any] = {
             "letter": letter,
             "rows": rows,
-            "issuing": None,
-            "unissued": unissued,
-            "outdated": [row for row in rows if unissued and batches.is_outdated(letter.kind, row)],
+            "unissued": letter.state in papers.UNISSUED,
+            "outdated": outdated_petitions(letter, rows),
+            "warnings": list(warnings_about(request, connection, letter, rows)),
             "accounts": len(people),
             "locked_out": locked_out(request.site.auth, people),
-            "mailed": bool(rows and sends_mail and mailed_links(connection, rows)),
             "declined": _declined(connection, letter),
         }
-    if letter.state in papers.STANDING and not context["outdated"]:
-        context["issuing"] = load_issuing(request, letter.id)
     return render(
         request, "sending/letter.html", form=links["form"], links=links, refusal=refusal, **context
     )
+
+
+def outdated_petitions(letter: Row[Any], rows: Sequence[RowMapping]) -> list[RowMapping]:
+    """Return the petitions that keep a waiting letter from being issued."""
+    waits = letter.state in papers.UNISSUED
+    return [row for row in rows if waits and batches.is_outdated(letter.kind, row)]
+
+
+def warnings_about(
+    request: PageRequest, connection: Connection, letter: Row[Any], rows: Sequence[RowMapping]
+) -> Iterator[str]:
+    """Say why a letter cannot be issued, or will not reach its body."""
+    t, auth = partial(text, request.user.language), request.site.auth
+    if letter.state not in (*papers.UNISSUED, papers.State.ISSUED):
+        return
+    if outdated := outdated_petitions(letter, rows):
+        yield t("sending.outdated", codes=", ".join(row["code"] for row in outdated[:10]))
+    people = people_of(connection, letter.unit, request.now)
+    is_locked_out = locked_out(auth, people)
+    if letter.kind == Kind.TRANSFER:
+        if is_locked_out and not LINKS.active(connection, LINKS.subject == letter.id):
+            yield t("sending.locked_out", name=letter.body)
+    elif (is_locked_out or not people) and not (
+        rows and auth.settings.sends_mail and mailed_links(connection, rows)
+    ):
+        yield t("sending.unreached", name=letter.addressee)
 
 
 def _declined(connection: Connection, letter: Row[Any]) -> dict[int, Row[Any]]:
@@ -89,19 +111,10 @@ def _declined(connection: Connection, letter: Row[Any]) -> dict[int, Row[Any]]:
     return {row.petition: row for row in connection.execute(query.order_by(declined.c.id.desc()))}
 
 
-def file(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        letter, format = _get_letter(connection, request), request.path["format"]
-    if not (digest := {"pdf": letter.pdf, "docx": letter.docx}.get(format)):
-        raise NotFound
-    name = text(LANGUAGES[0], f"sending.name_{letter.kind}", body=letter.body)
-    return send_file(request, digest, f"{name}.{format}")
-
-
 def act(request: PageRequest) -> Response:
     try:
         if request.form.get("act") == "withdraw":
-            return _withdraw(request)
+            return released.withdraw(request)
         if request.form.get("act") == "deliver":
             return _note_delivery(request)
         return LINK_PANEL.handle(request, page)
@@ -118,25 +131,3 @@ def _note_delivery(request: PageRequest) -> Response:
         return f"{PATH}/{letter.id}"
 
     return request.redirect(str(run_idempotent(request, work)))
-
-
-def _withdraw(request: PageRequest) -> Response:
-    """Take back a letter that has no number; with one, it is annulled in the register."""
-    reason = text(LANGUAGES[0], "sending.withdrawn")
-
-    def work(tx: Change) -> bool:
-        papers.give_back(tx, _get_letter(tx.connection, request).id, reason)
-        return True
-
-    run_idempotent(request, work)
-    return request.redirect(PATH)
-
-
-def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
-    """The page of an outdated letter offers only to withdraw it."""
-    with request.site.office.connect() as connection:
-        if not (letter := batches.letter_of(connection, paper.id)):
-            return None
-        rows = batches.petitions_in_letter(connection, letter.id)
-    outdated = any(batches.is_outdated(letter.kind, row) for row in rows)
-    return None if outdated and paper.state in papers.UNISSUED else f"{paper.link}/{paper.id}"

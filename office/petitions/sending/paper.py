@@ -1,4 +1,4 @@
-"""A letter as an official paper: the office's wording above, the petitions in a table below."""
+"""Words a letter: the office's template, and the petitions in an annex."""
 
 from __future__ import annotations
 
@@ -6,78 +6,133 @@ from collections import defaultdict
 from functools import partial
 from typing import TYPE_CHECKING
 
+from msgspec.structs import replace
 from sqlalchemy import select
 
-from hub.catalogue import LANGUAGES, text
-from hub.clock import localtime
+from hub.catalogue import text
 from office.deadlines.calculator import Deadlines
 from office.deadlines.rules import rule_on
-from office.kit.council.workspace import (
-    for_delegation,
-)
+from office.kit.council.workspace import current_workspace
+from office.kit.formats import parse_id
+from office.kit.rights import actor_of, may
 from office.kit.tables.cells import format_value
-from office.official.document import Annex, Official, Paragraph, Signer, Style, Table
-from office.official.files import place_of
-from office.outgoing.letters import Sender, sender_named
+from office.kit.tables.words import normalize_text
+from office.official.document import Annex, Signer, Table
+from office.outgoing.issuers import get_issuer
+from office.outgoing.operations import active_edition
 from office.outgoing.tables import outgoing
+from office.paperwork.drafts import Draft, own_issuer, own_leaders, say
+from office.paperwork.paper import build_paper
+from office.paperwork.signers import heads_of
+from office.petitions.permissions import KEEP, READ_PAPERS
 from office.petitions.rules import Level, deadline_code
-from office.petitions.sending.batches import Kind
-from office.petitions.sending.texts import WORDING
+from office.petitions.sending import batches, operations
+from office.petitions.sending.batches import PATH, Kind
+from office.petitions.sending.choices import get_choice, waiting_petitions
+from office.petitions.sending.letter import outdated_petitions, warnings_about
+from office.petitions.sending.texts import WORDING, addressee_of
 from office.petitions.tables import petitions
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
+    from datetime import date
 
     from sqlalchemy import Connection, RowMapping
 
     from hub.web.requests import PageRequest
-
-say = partial(text, LANGUAGES[0])  # it is sent in Vietnamese, whoever makes it
-
-
-def sender_of(request: PageRequest, connection: Connection) -> Sender:
-    return sender_named(request, WORDING.read(connection)["signer"])
+    from office.paperwork.paper import Paper
+    from office.petitions.sending.choices import Choice
 
 
-def addressee_of(connection: Connection, row: RowMapping) -> str:
-    """The council writes to a central body through the National Assembly delegation."""
-    central = row["level"] == Level.CENTRAL and not for_delegation()
-    return str(WORDING.read(connection)["delegation"] if central else row["body"])
+def load_draft(request: PageRequest, key: str) -> Draft | None:
+    actor, t = actor_of(request), partial(text, request.user.language)
+    if not may(actor, READ_PAPERS, {}):
+        return None
+    signers = signers_of_letters(request)
+    with request.site.office.connect() as connection:
+        choice = get_choice(connection, parse_id(key))
+        if choice is None or key != str(choice.id):
+            return None
+        edition = active_edition(connection, choice.subject)
+        letter = batches.letter_of(connection, edition.id) if edition else None
+        if letter:
+            rows = batches.petitions_in_letter(connection, letter.id)
+        else:
+            rows = waiting_petitions(connection, choice, request.today)
+        draft = replace(
+            word_letter(connection, choice, rows, request.site.council(), request.today),
+            signers=signers,
+            signed_for=() if signers else (own_leaders(),),
+            parent=(t("sending.title"), f"{PATH}?workspace={current_workspace()}"),
+            may_edit=may(actor, KEEP, {}),
+        )
+        if letter:
+            return replace(
+                draft,
+                obsolete="sending.obsolete" if outdated_petitions(letter, rows) else "",
+                notes=tuple(warnings_about(request, connection, letter, rows)),
+                links=(("sending.follow", f"{PATH}/{letter.id}"),),
+            )
+    if not rows:
+        return replace(draft, lacks="sending.none_left")
+    choosing = f"{PATH}/new/{choice.kind}/{rows[0]['id']}?chosen=1"
+    return replace(draft, links=(("sending.choose", choosing),))
 
 
-def official_of(
-    connection: Connection, kind: Kind, rows: Sequence[RowMapping], sender: Sender, now: int
-) -> Official:
-    words, first = WORDING.read(connection), rows[0]
-    central, to = first["level"] == Level.CENTRAL, addressee_of(connection, first)
-    template = words["central" if central and kind is Kind.TRANSFER else kind]
-    body = WORDING.filled(template, _values(connection, rows, words["delegation"], sender, now))
-    greeting = Paragraph(say("sending.dear", body=to), Style.CENTRED)
+def signers_of_letters(request: PageRequest) -> tuple[Signer, ...]:
+    """Return the heads, after the signer and in the capacity that the office's wording names."""
+    with request.site.office.connect() as connection:
+        words = WORDING.read(connection)
+    signers = [head.signer for head in heads_of(request, own_leaders())]
+    if named := normalize_text(words["signer"]):
+        signers.sort(key=lambda signer: normalize_text(signer.name) != named)
+        if not signers or normalize_text(signers[0].name) != named:
+            signers.insert(0, Signer("chair", words["capacity"], words["signer"]))
+    if signers and words["capacity"] != say("sending.usual_capacity"):
+        signers[0] = replace(signers[0], capacity=words["capacity"])
+    return tuple(signers)
+
+
+def build_letter(
+    connection: Connection, choice: Choice, rows: Sequence[RowMapping], council: str, today: date
+) -> Paper:
+    """Return a letter with its edits, for those who may send petitions."""
+    draft = word_letter(connection, choice, rows, council, today)
+    return build_paper(connection, choice.subject, draft, council)
+
+
+def word_letter(
+    connection: Connection, choice: Choice, rows: Sequence[RowMapping], council: str, today: date
+) -> Draft:
+    words, kind = WORDING.read(connection), choice.kind
+    to = addressee_of(connection, choice.body, choice.central)
+    template = words["central" if choice.central and kind is Kind.TRANSFER else kind]
     helpers = dict.fromkeys(row["helping"] for row in rows if kind is Kind.TRANSFER)
-    return Official(
-        kind=say("sending.paper_kind") if kind is Kind.TRANSFER else "",
-        title=say(f"sending.paper_{kind}", body=first["body"]),
-        council=sender.council,
-        place=place_of(sender.council),
-        blocks=(greeting, *map(Paragraph, filter(None, body.splitlines()))),
+    return Draft(
+        type=operations.SERIES[kind],
+        title=say(f"sending.paper_{kind}", body=choice.body),
+        issuer=own_issuer(),
+        facts=say("sending.dear", body=to),
+        text=WORDING.filled(template, _values(connection, choice, rows, council, today)),
         annexes=(Annex(say("sending.paper_annex"), (_table(connection, kind, rows),)),),
-        signers=(Signer("chair", words["capacity"], sender.name, sender.person),),
         recipients=tuple(filter(None, (to, *helpers, *words["recipients"].splitlines()))),
-        mark=sender.mark,
-        made_at=now,
+        parent=(say("sending.title"), PATH),
+        may_edit=True,
+        on_submit=partial(operations.submitted, choice, rows),
     )
 
 
 def _values(
-    connection: Connection, rows: Sequence[RowMapping], delegation: str, sender: Sender, now: int
+    connection: Connection, choice: Choice, rows: Sequence[RowMapping], council: str, today: date
 ) -> dict[str, str]:
-    code, today = deadline_code(rows[0]["level"]), localtime(now).date()
+    code = deadline_code(Level.CENTRAL if choice.central else Level.PROVINCE)
     rule = rule_on(Deadlines(connection).rules, code, today)
     rounds = dict.fromkeys(it[:1].lower() + it[1:] for row in rows if (it := row["round"]))
+    issuer = get_issuer(connection, own_issuer(), council)
     return {
-        "body": rows[0]["body"],
-        "delegation": delegation,
-        "council": sender.council or say("sending.the_council"),
+        "body": choice.body,
+        "delegation": WORDING.read(connection)["delegation"],
+        "council": issuer.letterhead or say("sending.the_council"),
         "count": f"{len(rows):02}",
         "limit": say("sending.working_days" if rule.working else "sending.days", count=rule.days),
         "round": ", ".join(rounds) or say("sending.no_round"),

@@ -1,11 +1,25 @@
 """Which petitions a letter names, and how the office words its letters."""
 
-from sqlalchemy import Boolean, Column, Date, ForeignKey, Integer, Table, Text
+from sqlalchemy import JSON, Boolean, Column, Date, ForeignKey, Integer, Table, Text
 
 from db.tables import office
+from office.kit.council.workspace_sql import workspace_column
 from office.kit.rights.tables import unit
 from office.outgoing.tables import outgoing
 from office.petitions.tables import petitions
+
+# A letter from its draft on. Each time that it is submitted, it gets a row in `transfers`.
+choices = Table(
+    "petition_letter",
+    office,
+    Column("id", Integer, primary_key=True, autoincrement=False),  # of its subject
+    workspace_column(),
+    Column("kind", Text, nullable=False),
+    Column("body", Text, nullable=False, index=True),
+    Column("central", Boolean, nullable=False),
+    Column("petitions", JSON, nullable=False),  # their ids
+    Column("address", Text),  # for this letter only; none: the body's
+)
 
 transfers = Table(
     "petition_transfer",

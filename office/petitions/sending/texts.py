@@ -1,6 +1,9 @@
 """The office's own words for its letters, with placeholders in square brackets."""
 
+from sqlalchemy import Connection
+
 from office.deadlines.reminder_days import DaysField
+from office.kit.council.workspace import for_delegation
 from office.kit.forms import Form, LongTextField, TextField
 from office.outgoing.letter_templates import TemplateField, Wording
 from office.petitions.sending.tables import wordings
@@ -8,6 +11,11 @@ from office.petitions.sending.tables import wordings
 SLOTS = ("body", "delegation", "council", "count", "limit", "round")
 WORDED = ("transfer", "central", "urging", "delegation", "capacity", "recipients")
 WORDING = Wording("sending", wordings, SLOTS, WORDED)
+
+
+def addressee_of(connection: Connection, body: str, central: bool) -> str:
+    """Return whom a letter goes to. The council reaches a central body through the delegation."""
+    return WORDING.read(connection)["delegation"] if central and not for_delegation() else body
 
 
 class WordingForm(Form):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from msgspec.structs import replace
 from sqlalchemy import Select, func, select
 
 from hub.catalogue import text
@@ -17,7 +18,6 @@ from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import (
     for_delegation,
 )
-from office.kit.download import make_file
 from office.kit.formats import parse_id
 from office.kit.forms import EmailField, Form
 from office.kit.jobs import enqueue
@@ -28,7 +28,6 @@ from office.kit.paging import paginate
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.kit.today import Todo
-from office.outgoing.letters import typeset, with_symbol
 from office.outgoing.series import own_series
 from office.outgoing.tables import outgoing
 from office.petitions.answering.notifications import people_of, with_accounts
@@ -37,9 +36,11 @@ from office.petitions.links import list_link
 from office.petitions.permissions import KEEP
 from office.petitions.sending import batches, operations
 from office.petitions.sending.batches import ON_ITS_WAY, PATH, Kind
-from office.petitions.sending.paper import addressee_of, official_of, sender_of
+from office.petitions.sending.choices import open_choice, save_choice
+from office.petitions.sending.paper import build_letter
+from office.petitions.sending.submission import SUBMIT_ALL, SubmitArgs, sender_of, submit_letter
 from office.petitions.sending.tables import transfers
-from office.petitions.sending.texts import WORDING, WordingForm
+from office.petitions.sending.texts import WORDING, WordingForm, addressee_of
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -65,7 +66,7 @@ def every(request: PageRequest) -> Response:
         .where(outgoing.c.series.in_(map(own_series, operations.SERIES.values())))
         .order_by(transfers.c.id.desc())
     )
-    query = select(jobs).filter_by(kind=operations.SUBMIT_ALL.name, owner=request.session.person)
+    query = select(jobs).filter_by(kind=SUBMIT_ALL.name, owner=request.session.person)
     with request.site.office.connect() as connection:
         job = connection.execute(query.order_by(jobs.c.id.desc()).limit(1)).first()
         waiting, late = (batches.batches(connection, kind, today) for kind in Kind)
@@ -103,40 +104,47 @@ def _reach(connection: Connection, waiting: list[batches.Batch], now: int) -> di
 
 
 def submit_all(request: PageRequest) -> Response:
+    sender = sender_of(request)
+
     def work(tx: Change) -> int:
         waiting = batches.batches(tx.connection, Kind.TRANSFER, localtime(tx.now).date())
-        firsts, sender = tuple(batch.first for batch in waiting), sender_of(request, tx.connection)
-        args = operations.SubmitArgs(firsts, sender, request.user.address)
-        return enqueue(tx.connection, operations.SUBMIT_ALL, args, owner=tx.by.actor)
+        args = SubmitArgs(tuple(batch.first for batch in waiting), sender, request.user.address)
+        return enqueue(tx.connection, SUBMIT_ALL, args, owner=tx.by.actor)
 
     run_idempotent(request, work)
     return request.redirect(PATH)
 
 
 def compose(request: PageRequest) -> Response:
-    """Show the letter for one body, or submit it with the petitions that are ticked."""
+    """Choose a letter's petitions and address. Then submit it as it is proposed, or edit it."""
     if request.path["kind"] not in tuple(Kind):
         raise NotFound
-    kind, today = Kind(request.path["kind"]), localtime(request.now).date()
+    kind, today = Kind(request.path["kind"]), request.today
     with request.site.office.connect() as connection:
         if not (rows := batches.rows_of(connection, kind, parse_id(request.path["id"]), today)):
             return request.redirect(PATH)  # all have their letter, as when the form came twice
-        sender, to = sender_of(request, connection), addressee_of(connection, rows[0])
-        stored = {"address": address_of(connection, to)}
+        choice = open_choice(connection, kind, rows)
+        chosen = [
+            it for it in rows if "chosen" not in request.query or it["id"] in choice.petitions
+        ]
+        paper = build_letter(connection, choice, chosen, request.site.council(), today)
+        to = addressee_of(connection, choice.body, choice.central)
+        usual = address_of(connection, to)
         by_mail = kind is Kind.TRANSFER and not people_of(connection, rows[0]["unit"], request.now)
-        official = official_of(connection, kind, rows, sender, request.now)
+    stored = {"address": usual if choice.address is None else choice.address}
     form, error = AddressForm(request.user.language, request.form or None, stored), None
     try:
         if request.form and (not by_mail or form.accepted()):
-            return request.redirect(
-                f"{PATH}/{_submit(request, kind, rows, form if by_mail else None)}"
-            )
+            address = form.data["address"] if by_mail else None
+            return request.redirect(_choose(request, kind, rows, address))
     except UserError as refused:
         error = refused
-    values = {"rows": rows, "official": official, "sender": sender, "tick": _tick, "kind": kind}
-    values |= {"form": form if by_mail else None, "refusal": error, "to": to}
-    values["remember"] = "remember" in request.form if request.form else not stored["address"]
-    values["ticked"] = request.form_lists.get("row", ()) if form.errors else ()
+    values = {"rows": rows, "paper": paper, "sender": sender_of(request), "tick": _tick}
+    values |= {"form": form if by_mail else None, "refusal": error, "to": to, "kind": kind}
+    values["remember"] = (
+        "remember" in request.form if request.form else not usual and choice.address is None
+    )
+    values["ticked"] = request.form_lists.get("row", ()) if form.errors else [*map(_tick, chosen)]
     return render(request, "sending/compose.html", **values)
 
 
@@ -145,44 +153,39 @@ def _tick(row: RowMapping) -> str:
     return f"{row['id']}:{batches.mark(row)}"
 
 
-def _submit(
-    request: PageRequest, kind: Kind, shown: list[RowMapping], form: AddressForm | None
-) -> int | None:
-    ticked = set(request.form_lists.get("row", ()))
+def _choose(request: PageRequest, kind: Kind, shown: list[RowMapping], address: str | None) -> str:
+    """Save the form and return the letter's page. Submit it, unless it needs editing."""
+    site, ticked = request.site, set(request.form_lists.get("row", ()))
     rows = [row for row in shown if _tick(row) in ticked]
     if not ticked or len(rows) < len(ticked):
         raise UserError("sending.changed_meanwhile" if ticked else "sending.tick_first")
-    with request.site.office.connect() as connection:
-        official = official_of(connection, kind, rows, sender_of(request, connection), request.now)
-    official = with_symbol(request.site.office, official, own_series(operations.SERIES[kind]))
-    files = typeset(request.site.office, request.site.auth.settings, official, make_file)
-
-    def work(tx: Change) -> int:
-        paper = operations.submit_letter(tx, operations.Typeset(kind, rows, official, *files))
-        if form is not None and request.form.get("remember"):
-            remember_address(tx, addressee_of(tx.connection, rows[0]), form.data["address"])
-        elif form is not None:
-            operations.address_letter(tx, paper, rows[0], form.data["address"])
-        return paper
-
-    return run_idempotent(request, work)
+    with change(site.office, request.acting_user, request.now) as tx:
+        choice = open_choice(tx.connection, kind, shown)
+        to = addressee_of(tx.connection, choice.body, choice.central)
+        if address is not None and request.form.get("remember"):
+            remember_address(tx, to, address)
+        is_usual = address == address_of(tx.connection, to)
+        choice = save_choice(tx, replace(choice, address=None if is_usual else address), rows)
+    with site.office.connect() as connection:
+        paper = build_letter(connection, choice, rows, site.council(), request.today)
+    if "edit" not in request.form and not paper.outdated:
+        by, sender = request.acting_user, sender_of(request)
+        submit_letter(site.office, site.auth.settings, paper, sender, by, request.now)
+    return paper.path
 
 
 def wording(request: PageRequest) -> Response:
     language = request.user.language
     with request.site.office.connect() as connection:
-        stored, sender = (
-            WORDING.read(connection) | chosen_days(connection),
-            sender_of(request, connection),
-        )
+        stored = WORDING.read(connection) | chosen_days(connection)
     form = WordingForm(language, request.form or None, stored)
     if request.form and form.accepted():
         with change(request.site.office, request.acting_user, request.now) as tx:
             WORDING.save(tx, form.data)
             choose_days(tx, form.data["before"], form.data["after"])
         return request.redirect(PATH)
-    values = {"form": form, "slots": WORDING.spelled(language).values(), "sender": sender}
-    return render(request, "sending/wording.html", **values)
+    values = {"form": form, "slots": WORDING.spelled(language).values()}
+    return render(request, "sending/wording.html", sender=sender_of(request), **values)
 
 
 @cached_sql

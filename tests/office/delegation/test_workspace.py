@@ -149,7 +149,7 @@ def test_a_petition_goes_straight_to_the_ministry_and_is_never_the_councils(hous
     assert "60 ngày" in words
     assert not any(word in words for word in ("HĐND", "Hội đồng", "Thường trực", "Khe Sến"))
     assert house.rows(signers, "person") == [("QH01",)]
-    assert house.signed_in("QH01", Door.DESK).open("/office/signing/1").status_code == 200
+    assert house.signed_in("QH01", Door.DESK).open("/office/signing/1/pdf").status_code == 200
     issue(house, 1)
     assert house.rows(outgoing, "notation") == [("01/PC-ĐĐBQH",)]
     today = localtime(house.now).date()
@@ -167,6 +167,26 @@ def test_a_petition_goes_straight_to_the_ministry_and_is_never_the_councils(hous
     report = "/office/petitions/report/file?kind=docx&round=*&workspace="
     assert "Hội đồng nhân dân đã tiếp nhận 1 " in words_of(clerk.open(f"{report}council"))
     assert "Quốc hội đã tiếp nhận 2 " in words_of(clerk.open(f"{report}delegation"))
+
+
+@pytest.mark.slow
+def test_the_drafts_of_its_letter_and_report_stay_the_delegations(house) -> None:
+    clerk, head = house.clerk, house.signed_in("QH01", Door.DESK)
+    clerk.open(new := "/office/petitions/sending/new/transfer/1")
+    letter = clerk.follow(clerk.fill_in(new, edit="1"))
+    old_address = "/office/petitions/report/submit?round=*&workspace=delegation"
+    report = clerk.follow(clerk.open(old_address)).partition("?")[0]
+    for id, page in enumerate((letter, report), 1):
+        clerk.open("/office/petitions?workspace=council")
+        clerk.open(page)
+        clerk.follow(clerk.fill_in(f"{page}/submit"))
+        words = words_of(clerk.open(f"{page}/file?as=docx"))
+        assert words.startswith("ĐOÀN ĐẠI BIỂU QUỐC HỘI TỈNH NGHỆ AN")
+        assert not any(word in words for word in ("HĐND", "Hội đồng nhân dân", "Khe Sến"))
+        assert head.follow(head.open(f"/office/signing/{id}")) == page
+        issue(house, id)
+    assert house.rows(outgoing, "notation") == [("01/PC-ĐĐBQH",), ("01/BC-ĐĐBQH",)]
+    assert house.rows(signers, "person") == [("QH01",)] * 2
 
 
 @pytest.mark.slow

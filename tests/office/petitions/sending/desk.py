@@ -53,8 +53,10 @@ class Desk:
         return tuple(row[name] for name in columns)
 
     def submit(self, petition: int, kind: str = "transfer", **fields) -> int:
+        """Submit a body's letter as it is proposed, and return its id in the register."""
         self.clerk.open(path := f"{PATH}/new/{kind}/{petition}")
-        return int(self.clerk.follow(self.clerk.fill_in(path, **fields)).rpartition("/")[2])
+        self.clerk.follow(self.clerk.fill_in(path, **fields))
+        return max(self.house.rows(outgoing, "id"))[0]
 
     def issue(self, paper: int) -> None:
         """Number and issue a submitted letter; its own PDF stands for the scan."""

@@ -9,17 +9,21 @@ import pytest
 from hub.meeting.base import UserError
 from nghitruong.demo.office.petitions_transfers import add_demo_letters
 from office.deadlines.calculator import Deadlines
+from office.kit.jobs import JobKind, enqueue
+from office.kit.jobs.tables import jobs
 from office.kit.notices.tables import notice
 from office.kit.rights.tables import deputy
 from office.kit.rights.tables import post as posts
-from office.outgoing.tables import outgoing
+from office.outgoing.tables import outgoing, signers
 from office.petitions.answering.links import LINKS
 from office.petitions.answering.tables import links
 from office.petitions.sending.batches import PATH
-from tests.hub.auth.hall import SON
+from office.petitions.sending.tables import transfers
+from tests.hub.auth.hall import CLERK, SON
 from tests.hub.web.guests import where
 from tests.office.forms import filled
 from tests.office.kit.files.sending import patch, post
+from tests.office.paperwork.issuing import submit_paper
 from tests.office.petitions.sending.desk import ROADS
 from tests.office.registers.desk import clerk_on
 
@@ -66,7 +70,7 @@ def test_a_clerk_sends_by_a_letter_signed_in_ink(desk) -> None:
     upload = post(clerk, f"{entry}/files", name="quet.pdf", size=len(scan), modified="1")
     patch(clerk, upload.headers["location"], 0, scan)
     house.work()
-    assert clerk.follow(clerk.open(entry)) == f"{PATH}/{paper}"
+    assert clerk.follow(clerk.open(entry)) == "/office/papers/petitions/1"
     clerk.follow(clerk.fill_in(f"{entry}/do/scan"))
     with house.office.connect() as connection:
         due = Deadlines(connection).due("petition_local", desk.today).day
@@ -123,7 +127,12 @@ def test_a_letter_whose_petition_has_changed_is_not_issued(desk) -> None:
     assert "Kiến nghị đã thay đổi" in clerk.text()
     clerk.open(f"{PATH}/{paper}")
     assert "KN-0001 đã được sửa" in clerk.text()
-    clerk.follow(clerk.fill_in(f"{PATH}/{paper}?withdraw"))
+    clerk.open(page := "/office/papers/petitions/1")
+    assert "KN-0001 đã được sửa" in clerk.text()
+    assert "/do/number" not in clerk.page
+    clerk.follow(clerk.fill_in(f"{page}/take-back"))
+    assert "Sửa đường." in clerk.text()
+    clerk.open(PATH)
     assert "vt@sxd.example" in clerk.text()
     desk.issue(again := desk.submit(first))
     assert desk.house.rows(links, "paper", "address") == [(again, "vt@sxd.example")]
@@ -142,6 +151,70 @@ def test_all_are_submitted_at_once_and_central_ones_go_to_the_delegation(desk) -
     said = words_of(desk, 2)
     assert "Kính gửi: Đoàn đại biểu Quốc hội tỉnh" in said
     assert "60 ngày" in said
+
+
+@pytest.mark.slow
+def test_a_letter_is_edited_with_its_chosen_petitions_and_address(desk) -> None:
+    clerk, first, second = desk.clerk, desk.add("Sửa cầu.", ROADS), desk.add("Làm kè.", ROADS)
+    clerk.open(new := f"{PATH}/new/transfer/{first}")
+    chosen = {"row": filled(clerk.page, new)["row"][1:], "address": "ks@sxd.example"}
+    page = clerk.follow(clerk.fill_in(new, edit="1", remember=None, **chosen))
+    assert desk.house.rows(outgoing, "id") == []
+    clerk.open(f"{new}?chosen=1")
+    assert {name: filled(clerk.page, new)[name] for name in chosen} == chosen
+    clerk.open(editor := f"{page}/text")
+    edits = {"title": "Kè sông Lam", "text": "Xin làm sớm.", "recipients": f"{ROADS}\nUBND tỉnh"}
+    clerk.follow(clerk.fill_in(editor, **edits))
+    clerk.follow(clerk.fill_in(f"{page}/submit", signer="Lê An"))
+    said = words_of(desk, 1)
+    for words in ("Kè sông Lam", "Xin làm sớm", "UBND tỉnh", "Lê An", "Làm kè."):
+        assert words in said
+    desk.issue(1)
+    assert [desk.read(it, "state") for it in (first, second)] == [("classified",), ("sent",)]
+    assert desk.house.rows(links, "paper", "address") == [(1, "ks@sxd.example")]
+    clerk.open(page)
+    assert f'href="{PATH}/1"' in clerk.page
+    assert desk.official().open(page).status_code >= 400
+
+
+@pytest.mark.slow
+def test_a_text_that_was_edited_for_other_petitions_is_not_submitted_unread(desk) -> None:
+    clerk, first = desk.clerk, desk.add("Thiếu bác sĩ.")
+    clerk.open(new := f"{PATH}/new/transfer/{first}")
+    page = clerk.follow(clerk.fill_in(new, edit="1"))
+    clerk.open(f"{page}/text")
+    clerk.fill_in(f"{page}/text", text="Chuyển 01 kiến nghị.")
+    desk.add("Hết thuốc.")
+    desk.add("Sửa cầu.", ROADS)
+    clerk.open(new)
+    assert clerk.follow(clerk.fill_in(new)) == page
+    clerk.open(PATH)
+    clerk.follow(clerk.fill_in(PATH))
+    desk.house.work()
+    assert desk.house.rows(transfers, "body") == [(ROADS,)]
+    assert "sending.some_left" in str(desk.house.rows(jobs, "outcome"))
+
+
+@pytest.mark.slow
+def test_the_office_names_the_signer_and_the_job_and_form_of_release_0_3_work(desk) -> None:
+    clerk, first = desk.clerk, desk.add("Thiếu bác sĩ.")
+    clerk.open(WORDING)
+    clerk.fill_in(WORDING, signer="Lê An", capacity="TL. CHỦ TỊCH")
+    sender = {"council": "HĐND tỉnh Nghệ An", "mark": "", "name": "Lê Bình", "person": ""}
+    released = JobKind("sending.submitting", print)
+    with desk.change() as tx:
+        args = {"firsts": [first], "sender": sender, "address": ""}
+        enqueue(tx.connection, released, args, owner=CLERK)
+    desk.house.work()
+    clerk.open(page := "/office/papers/petitions/1")
+    form = filled(clerk.page, f"{page}/take-back") | {"act": "withdraw", "seen": ""}
+    clerk.browser.post(f"{PATH}/1?withdraw", data=form, headers={"origin": clerk.origin})
+    submit_paper(desk.house, "petitions:1")
+    assert desk.house.rows(outgoing, "state") == [("returned",), ("signing",)]
+    assert desk.house.rows(signers, "name", "capacity") == [
+        ("Lê Bình", "TL. CHỦ TỊCH"),
+        ("Lê An", "TL. CHỦ TỊCH"),
+    ]
 
 
 @pytest.mark.slow

@@ -2,8 +2,8 @@
 
 import pytest
 
-from office.outgoing.letters import Sender
 from office.petitions.sending import views
+from office.petitions.sending.submission import Sender
 from office.signing.verification import check_pdf
 from tests.office.petitions.sending.desk import Desk
 from tests.office.signing.authority import Authority

@@ -1,0 +1,86 @@
+"""Keeps which petitions the office has chosen for a letter, from its draft on."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import msgspec
+from msgspec import Struct
+from msgspec.structs import asdict, replace
+from sqlalchemy import func, select
+
+from office.kit.council.workspace import current_workspace
+from office.outgoing.operations import active_edition
+from office.outgoing.series import workspace_of
+from office.paperwork.store import last_editions
+from office.petitions.rules import LETTER_PAPER, Level
+from office.petitions.sending import batches
+from office.petitions.sending.batches import Kind
+from office.petitions.sending.tables import choices, transfers
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+    from datetime import date
+
+    from sqlalchemy import Connection, RowMapping
+
+    from office.kit.changes import Change
+
+
+class Choice(Struct, frozen=True):
+    """A letter's body and petitions. The columns of `choices` explain the fields."""
+
+    id: int
+    kind: Kind
+    body: str
+    central: bool
+    petitions: tuple[int, ...]
+    address: str | None = None
+
+    @property
+    def subject(self) -> str:
+        return f"{LETTER_PAPER}:{self.id}"
+
+
+def get_choice(connection: Connection, id: int) -> Choice | None:
+    """Return a letter of the current workspace. One of release 0.3 has only its edition."""
+    query = select(choices).filter_by(id=id, workspace=current_workspace())
+    if row := connection.execute(query).mappings().first():
+        return msgspec.convert(row, Choice)
+    subject = f"{LETTER_PAPER}:{id}"
+    edition = last_editions(connection, [subject]).get(subject)
+    letter = batches.letter_of(connection, edition.id) if edition else None
+    if not (edition and letter) or workspace_of(edition.series) != current_workspace():
+        return None
+    named = tuple(row["id"] for row in batches.petitions_in_letter(connection, letter.id))
+    return Choice(id, Kind(letter.kind), letter.body, letter.central, named)
+
+
+def open_choice(connection: Connection, kind: Kind, waiting: Sequence[RowMapping]) -> Choice:
+    """Return the draft that names some of a body's waiting petitions, or else an unsaved one."""
+    first, ids = waiting[0], tuple(row["id"] for row in waiting)
+    body, central = first["body"], first["level"] == Level.CENTRAL
+    query = select(choices).filter_by(kind=kind, body=body, central=central)
+    for row in connection.execute(query.order_by(choices.c.id.desc())).mappings().all():
+        choice = msgspec.convert(row, Choice)
+        if set(ids) & set(choice.petitions) and not active_edition(connection, choice.subject):
+            return choice
+    # Release 0.3 numbered its subjects by counting the letters.
+    taken = (select(func.count(transfers.c.id)), select(func.max(choices.c.id)))
+    return Choice(max(connection.scalar(it) or 0 for it in taken) + 1, kind, body, central, ids)
+
+
+def save_choice(tx: Change, choice: Choice, chosen: Sequence[RowMapping]) -> Choice:
+    choice = replace(choice, petitions=tuple(row["id"] for row in chosen))
+    values = asdict(choice) | {"petitions": list(choice.petitions)}
+    if tx.connection.scalar(select(choices.c.id).filter_by(id=choice.id)):
+        tx.update(choices, values.pop("id"), **values)
+    else:
+        tx.insert(choices, **values)
+    return choice
+
+
+def waiting_petitions(connection: Connection, choice: Choice, today: date) -> list[RowMapping]:
+    """Return the chosen petitions that still need such a letter to this body."""
+    query = batches.waiting_for(choice.kind, choice.body, today, central=choice.central)
+    return list(connection.execute(query.where(batches.P.id.in_(choice.petitions))).mappings())

@@ -1,0 +1,36 @@
+"""Serves the address and the form that a letter's page had before it moved to paperwork."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from office.kit.files.content import send_file
+from office.kit.formats import parse_id
+from office.kit.shortcuts import or_404
+from office.paperwork.drafts import say
+from office.paperwork.moved import moved
+from office.petitions.sending import batches
+
+if TYPE_CHECKING:
+    from starlette.responses import Response
+
+    from hub.web.requests import PageRequest
+
+
+def file(request: PageRequest) -> Response:
+    """Send a file of this very edition. The paper's page may have gone on to the next."""
+    with request.site.office.connect() as connection:
+        letter = or_404(batches.letter_of(connection, parse_id(request.path["id"])))
+    format = request.path["format"]
+    digest = or_404({"pdf": letter.pdf, "docx": letter.docx}.get(format))
+    name = say(f"sending.name_{letter.kind}", body=letter.body)
+    return send_file(request, digest, f"{name}.{format}")
+
+
+def withdraw(request: PageRequest) -> Response:
+    with request.site.office.connect() as connection:
+        letter = or_404(batches.letter_of(connection, parse_id(request.path["id"])))
+    form = request.form | {"seen": str(letter.id)}
+    return moved("take-back", letter.subject)(replace(request, form=form))

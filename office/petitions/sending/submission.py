@@ -1,0 +1,100 @@
+"""Submits letters as they are proposed, without their page: one, or all in a job."""
+
+from __future__ import annotations
+
+import operator
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+
+from hub.auth.audit import ActingUser
+from hub.clock import localtime
+from hub.meeting.base import UserError
+from office.kit.changes import change
+from office.kit.download import make_file
+from office.kit.jobs import Job, JobKind, Outcome
+from office.official.document import Signer
+from office.paperwork.store import stored_text
+from office.paperwork.submitting import signed_by, submit_paper, typesetting
+from office.petitions.sending import batches
+from office.petitions.sending.batches import PATH, Kind
+from office.petitions.sending.choices import open_choice, save_choice
+from office.petitions.sending.paper import build_letter, signers_of_letters
+from office.petitions.sending.texts import WORDING
+from office.registers.books import paper_mark
+
+if TYPE_CHECKING:
+    from sqlalchemy import Engine
+
+    from hub.settings import Settings
+    from hub.web.requests import PageRequest
+    from office.paperwork.paper import Paper
+
+
+class Sender(Struct, frozen=True):
+    """What a letter needs of the session at hand, which a job cannot read by itself."""
+
+    council: str
+    mark: str
+    name: str
+    person: str  # none: the letter can be signed in ink only
+    capacity: str = ""  # none: the one of the office's wording
+
+
+class SubmitArgs(Struct, frozen=True):
+    firsts: tuple[int, ...]  # the first petition of each letter
+    sender: Sender
+    address: str
+
+
+def sender_of(request: PageRequest) -> Sender:
+    """Return the proposed signer. Where there is none, the name is left blank for ink."""
+    signer = next(iter(signers_of_letters(request)), Signer("chair", "", ""))
+    council, mark = request.site.council(), paper_mark(request)
+    return Sender(council, mark, signer.name, signer.person, signer.capacity)
+
+
+def submit_letter(
+    office: Engine,
+    settings: Settings,
+    paper: Paper,
+    sender: Sender,
+    by: ActingUser,
+    now: int,
+    job: Job[SubmitArgs] | None = None,
+) -> None:
+    with office.connect() as connection:
+        capacity = sender.capacity or WORDING.read(connection)["capacity"]
+    signer = Signer("chair", capacity, sender.name, sender.person)
+    official, make = signed_by(paper, signer, sender.mark, now), operator.call if job else make_file
+    with (
+        typesetting(office, settings, official, paper.series, make) as files,
+        change(office, by, now) as tx,
+    ):
+        if job:
+            job.require_lease(tx.connection)
+        if stored_text(tx.connection, paper.subject) != paper.stored:
+            raise UserError("paperwork.changed_since")
+        submit_paper(tx, paper, files)
+
+
+def _submit_all(job: Job[SubmitArgs]) -> Outcome:
+    """Make a letter for each body. What an earlier attempt has submitted no longer waits."""
+    sender, firsts, today = job.args.sender, job.args.firsts, localtime(job.now).date()
+    by, outcome = ActingUser(job.owner or "", job.args.address), "sending.all_submitted"
+    for done in range(job.done, len(firsts)):
+        job.progress(done, len(firsts))
+        with change(job.office, by, job.now) as tx:
+            if not (rows := batches.rows_of(tx.connection, Kind.TRANSFER, firsts[done], today)):
+                continue
+            choice = save_choice(tx, open_choice(tx.connection, Kind.TRANSFER, rows), rows)
+        with job.office.connect() as connection:
+            paper = build_letter(connection, choice, rows, sender.council, today)
+        if paper.outdated:
+            outcome = "sending.some_left"
+        else:
+            submit_letter(job.office, job.settings, paper, sender, by, job.now, job)
+    return Outcome(outcome, link=PATH)
+
+
+SUBMIT_ALL = JobKind("sending.submitting", _submit_all, args=SubmitArgs)
