@@ -6,16 +6,11 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
 
-from hub.auth import accounts
 from hub.catalogue import LANGUAGES, text
 from office.kit.tables.words import normalize_text
-from office.kit.workspaces import (
-    delegation_unit,
-)
 from office.official.document import Signer
 from office.official.texts import place_of, territory_of
 from office.outgoing.series import COUNCIL, DELEGATION, OFFICE, issuing_units, series_of
-from office.roster.queries import members_on
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -24,7 +19,6 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
 
     from hub.meeting.state.host_state import Body
-    from hub.web.requests import PageRequest
 
 OWN_SEAL = (OFFICE, DELEGATION)  # all other bodies use the council's
 
@@ -100,23 +94,6 @@ def issuer_names(connection: Connection, language: str, day: date) -> dict[str, 
         if row.last_day is None or row.last_day.year >= day.year:
             names.setdefault(key, row.name)
     return names | {"team": text(language, "outgoing.body_team")}
-
-
-def delegation_signers(request: PageRequest) -> dict[str, Signer]:
-    """Return the head of the National Assembly delegation and then its deputy heads, by account."""
-    with request.site.office.connect() as connection:
-        members = members_on(connection, delegation_unit(connection) or 0, request.today)
-    names = accounts.names(request.site.auth)
-    issuer = Issuer(DELEGATION, "", "")
-    return {
-        member.person: issuer.signer(
-            names.get(member.person, member.person),
-            member.person,
-            deputy=normalize_text(member.titles[0]).startswith("pho"),
-        )
-        for member in members
-        if member.head
-    }
 
 
 def seal_of(key: str) -> str:

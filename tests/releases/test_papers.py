@@ -109,7 +109,12 @@ def test_each_papers_page_shows_it_at_its_stage(stage, tmp_path, bundled):
 @pytest.mark.no_cover
 @pytest.mark.parametrize(
     ("kind", "words"),
-    [("supervision/report", "Việc quản lý còn chậm."), ("escalation/hearing", "kỳ họp tới")],
+    [
+        ("supervision/report", "Việc quản lý còn chậm."),
+        ("escalation/hearing", "kỳ họp tới"),
+        ("petitions/report", "Kết quả nêu trên được đánh giá"),
+        ("petitions/transfer", "Trong đó có 02 kiến nghị"),
+    ],
 )
 def test_a_paper_that_is_taken_back_keeps_what_people_wrote(kind, words, tmp_path, bundled):
     paper = papers_at("submitted")[kind]

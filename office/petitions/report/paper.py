@@ -16,7 +16,7 @@ from office.kit.rendering import format_percent
 from office.kit.rights import actor_of, may
 from office.kit.tables.cells import format_value
 from office.official.document import Annex, Block, Paragraph, Style, Table
-from office.paperwork.drafts import FACTS_HERE, Draft, own_issuer, own_leaders, say
+from office.paperwork.drafts import FACTS_HERE, Draft, own_issuer, own_leaders, paper_path, say
 from office.paperwork.store import stored_text
 from office.petitions.evaluation.queue import DENIED
 from office.petitions.permissions import KEEP, READ_PAPERS
@@ -58,7 +58,11 @@ def load_draft(request: PageRequest, key: str) -> Draft | None:
         draft = word_report(connection, request, rounds.get(fingerprint), reports.before(subject))
     if fingerprint not in rounds:  # its petitions have all gone to other rounds
         return replace(draft, facts=(), annexes=(), lacks="report.no_such_round")
-    return replace(draft, lacks="report.under_way") if reports.under_way else draft
+    if reports.under_way:
+        return replace(draft, lacks="report.under_way")
+    if draft.may_edit and subject != reports.open_subject:
+        return replace(draft, links=(("report.another", paper_path(reports.open_subject)),))
+    return draft
 
 
 def word_report(

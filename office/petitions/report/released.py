@@ -20,10 +20,18 @@ if TYPE_CHECKING:
     from office.kit.jobs import Job
 
 
-def current_subject(request: PageRequest) -> str:
+def _reports(request: PageRequest) -> Reports:
     with request.site.office.connect() as connection:
-        round = get_round(connection, request)
-        return Reports(connection, fingerprint_of_round(round)).current_subject
+        return Reports(connection, fingerprint_of_round(get_round(connection, request)))
+
+
+def current_subject(request: PageRequest) -> str:
+    return _reports(request).current_subject
+
+
+def last_subject(request: PageRequest) -> str:
+    reports = _reports(request)
+    return reports.last.subject if reports.last else reports.next_subject
 
 
 def save_passages(request: PageRequest) -> Response:

@@ -6,7 +6,7 @@ from office.paperwork.moved import moved
 from office.petitions.permissions import KEEP, READ
 from office.petitions.report import paper, released, views
 from office.petitions.report.editions import PATH
-from office.petitions.report.released import current_subject, save_passages
+from office.petitions.report.released import current_subject, last_subject, save_passages
 from office.petitions.rules import REPORT_PAPER
 
 OFFICE = KEEP.allowed
@@ -17,9 +17,7 @@ SLICE = Slice(
         Page(PATH, READ.allowed, get=views.page),
         Page(f"{PATH}/file", READ.allowed, get=views.as_file),
         Page(f"{PATH}/wording", OFFICE, moved("text", current_subject), save_passages),
-        Page(
-            f"{PATH}/submit", OFFICE, moved("", current_subject), moved("submit", current_subject)
-        ),
+        Page(f"{PATH}/submit", OFFICE, moved("", last_subject), moved("submit", current_subject)),
     ],
     entries=[Entry(Area.REPORTS, "report.entry", PATH, order=3, keywords="report.title")],
     jobs=[released.SUBMIT],

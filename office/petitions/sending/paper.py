@@ -16,14 +16,13 @@ from office.kit.council.workspace import current_workspace
 from office.kit.formats import parse_id
 from office.kit.rights import actor_of, may
 from office.kit.tables.cells import format_value
-from office.kit.tables.words import normalize_text
 from office.official.document import Annex, Signer, Table
 from office.outgoing.issuers import get_issuer
 from office.outgoing.operations import active_edition
 from office.outgoing.tables import outgoing
 from office.paperwork.drafts import Draft, own_issuer, own_leaders, say
+from office.paperwork.leaders import preferred_signers
 from office.paperwork.paper import build_paper
-from office.paperwork.signers import heads_of
 from office.petitions.permissions import KEEP, READ_PAPERS
 from office.petitions.rules import Level, deadline_code
 from office.petitions.sending import batches, operations
@@ -80,17 +79,11 @@ def load_draft(request: PageRequest, key: str) -> Draft | None:
 
 
 def signers_of_letters(request: PageRequest) -> tuple[Signer, ...]:
-    """Return the heads, after the signer and in the capacity that the office's wording names."""
+    """Return who may sign, after the signer whom the office's wording names."""
     with request.site.office.connect() as connection:
         words = WORDING.read(connection)
-    signers = [head.signer for head in heads_of(request, own_leaders())]
-    if named := normalize_text(words["signer"]):
-        signers.sort(key=lambda signer: normalize_text(signer.name) != named)
-        if not signers or normalize_text(signers[0].name) != named:
-            signers.insert(0, Signer("chair", words["capacity"], words["signer"]))
-    if signers and words["capacity"] != say("sending.usual_capacity"):
-        signers[0] = replace(signers[0], capacity=words["capacity"])
-    return tuple(signers)
+    is_usual = words["capacity"] == say("sending.usual_capacity")
+    return preferred_signers(request, words["signer"], "" if is_usual else words["capacity"])
 
 
 def build_letter(
