@@ -64,7 +64,7 @@ def _comparable(words: str) -> str:
 def _authorities(words: str) -> Iterable[str]:
     """Yield each People's Committee and commune's council, with the place that follows it."""
     for body, rest in _BODY.findall(_shortened(words).replace(" UBND", ", UBND")):
-        place = []
+        place: list[str] = []
         for word in rest.split():
             if not (word.istitle() or (word.isdigit() and not place)):
                 break
