@@ -115,7 +115,7 @@ async function letters(folder: string): Promise<Metafile> {
   rmSync(folder, { recursive: true, force: true });
   const { metafile } = await build({
     absWorkingDir: ROOT,
-    entryPoints: { letters: "hub/client/office-fonts.css", "safe-forms": "hub/client/office/safe-forms.ts", connections: "hub/client/office/connections.ts", redaction: "hub/client/office/redaction.ts", "news-editor": "hub/client/office/news-editor.ts", "next-session": "hub/client/office/next-session.ts", "meeting-form": "hub/client/office/meeting-form.ts", "act-import": "hub/client/office/act-import.ts", "file-drop": "hub/client/office/file-drop.ts", signing: "hub/client/office/signing.ts", "transcript-editor": "hub/client/office/transcript-editor.ts" },
+    entryPoints: { letters: "hub/client/office-fonts.css", "safe-forms": "hub/client/office/safe-forms.ts", connections: "hub/client/office/connections.ts", redaction: "hub/client/office/redaction.ts", "news-editor": "hub/client/office/news-editor.ts", "next-session": "hub/client/office/next-session.ts", "meeting-form": "hub/client/office/meeting-form.ts", "act-import": "hub/client/office/act-import.ts", "file-drop": "hub/client/office/file-drop.ts", printing: "hub/client/office/printing.ts", signing: "hub/client/office/signing.ts", "transcript-editor": "hub/client/office/transcript-editor.ts" },
     outdir: folder,
     assetNames: "[name]-[hash]",
     bundle: true,

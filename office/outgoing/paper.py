@@ -12,9 +12,7 @@ from hub.meeting.base import NotFound, UserError
 from office.documents.pipeline.traces import NO_NAME
 from office.kit.acts import run_idempotent
 from office.kit.confirm import confirm_action, read_remark
-from office.kit.files.attachments import Attachments, attach_upload
-from office.kit.files.tables import attachments, files
-from office.kit.files.upload_jobs import upload_job
+from office.kit.files.attachments import Attachments
 from office.kit.formats import parse_id, to_iso_date
 from office.kit.lists.page import parse_ids
 from office.kit.redaction import redact_rows
@@ -40,11 +38,12 @@ from office.outgoing.recipients import (
     deliveries_of,
     note_delivery,
 )
+from office.outgoing.scans import RECEIVE, issue_attached
 from office.outgoing.series import next_number
 from office.outgoing.tables import deliveries, outgoing
 from office.registers.books import OUT
 from office.registers.permissions import KEEP, OVERSEE
-from office.registers.secrecy import erase_entry, refuse_unfit
+from office.registers.secrecy import erase_entry
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection
@@ -55,7 +54,6 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
 
-RECEIVE = upload_job("outgoing.attach", attach_upload, refuse_unfit)
 FILES = Attachments(
     outgoing, OUT, OVERSEE, KEEP, RECEIVE, lambda request: ~hidden(request), IN_THE_OPEN
 )
@@ -95,11 +93,7 @@ def _number(tx: Change, request: PageRequest, row: Row[Any]) -> None:
 
 
 def _scan(tx: Change, request: PageRequest, row: Row[Any]) -> None:
-    own = {"table_name": outgoing.name, "row_id": str(row.id), "removed_at": None}
-    pdfs = select(attachments.c.file).filter_by(**own).join(files).where(files.c.type == "pdf")
-    if not (scan := tx.connection.scalar(pdfs.order_by(attachments.c.id.desc()).limit(1))):
-        raise UserError("outgoing.scan_needed", number=row.notation)
-    operations.issue_scan(tx, row.id, scan)
+    issue_attached(tx, row.id, row.notation)
 
 
 def _deliver(tx: Change, request: PageRequest, row: Row[Any]) -> None:

@@ -80,10 +80,11 @@ def get_paper(connection: Connection, request: PageRequest) -> Row[Any]:
 
 
 def at_same_step(connection: Connection, request: PageRequest, paper: Row[Any]) -> list[Row[Any]]:
-    """Return the meeting's other papers that, like this one, wait for signatures or for a scan."""
-    if paper.session is None or paper.state not in (State.SIGNING, State.NUMBERED):
+    """Return the meeting's other papers that wait for signatures like this one, or else a scan."""
+    if paper.session is None or paper.state not in (State.SIGNING, State.NUMBERED, State.ISSUED):
         return []
-    query = select(outgoing).filter_by(session=paper.session, state=paper.state)
+    state = State.SIGNING if paper.state == State.SIGNING else State.NUMBERED
+    query = select(outgoing).filter_by(session=paper.session, state=state)
     query = query.where(outgoing.c.id != paper.id, ~hidden(request))
     return list(connection.execute(query.order_by(outgoing.c.id)))
 

@@ -37,6 +37,7 @@ if TYPE_CHECKING:
     from office.outgoing.series import Allotment
 
 NAMED_STEPS = (State.SIGNED, State.NUMBERED, State.ISSUED, State.RETURNED, State.ANNULLED)
+NEW_FILE = {State.SIGNING: "signed", State.ISSUED: "rescanned"}
 HISTORY_COLUMNS = (
     ListColumn("state", "registers.state", {state: f"outgoing.state_{state}" for state in State}),
     ListColumn("reason", "registers.reason"),
@@ -50,7 +51,7 @@ HISTORY_COLUMNS = (
 
 
 class OtherPaper(NamedTuple):
-    """A hand-signed paper of the same meeting that waits for the same step."""
+    """A hand-signed paper of the same meeting that waits for signatures, or for its scan."""
 
     row: Row[Any]
     heading: str
@@ -83,6 +84,10 @@ class RegisterEntry:
         return self.files.may_change and self.row.state == State.ISSUED
 
     @property
+    def has_scan(self) -> bool:
+        return bool(self.row.state == State.ISSUED and self.row.by_hand and self.row.pdf)
+
+    @property
     def unsent(self) -> list[Row[Any]]:
         """The recipients whom the clerk has yet to serve, without those of the channel."""
         electronic = self.sending["lines"] if self.sending else ()
@@ -103,7 +108,7 @@ def load_entry(
         return None
     files, channel, today = FILES.panel(request, row), delivery_channel(), request.today
     in_ink = files.may_change and needs_ink(request, row)
-    by_hand = in_ink or (files.may_change and row.state == State.NUMBERED)
+    by_hand = in_ink or (files.may_change and row.by_hand)
     others = _others(request, row) if by_hand else []
     unnumbered = row.state in (State.SIGNING, State.SIGNED, State.ENTERED)
     series = [row.series, *(other.row.series for other in others)] if unnumbered else []
@@ -150,5 +155,5 @@ def _history_verb(step: Revision) -> str:
     if not was:
         return "submitted" if now.get("state") in (State.SIGNING, State.SIGNED) else ""
     if was["state"] == now.get("state"):
-        return "signed" if was["state"] == State.SIGNING and was["pdf"] != now["pdf"] else ""
+        return NEW_FILE.get(was["state"], "") if was["pdf"] != now["pdf"] else ""
     return str(now["state"]) if now.get("state") in NAMED_STEPS else ""

@@ -4,7 +4,17 @@ from msgspec.structs import replace
 
 from office.kit.search.sources import TableSearch
 from office.kit.slice import Area, Entry, Page, Slice
-from office.outgoing import annulment, entry_views, holdings, lists, numbers, paper, today
+from office.outgoing import (
+    annulment,
+    entry_views,
+    holdings,
+    lists,
+    numbers,
+    paper,
+    reached,
+    scans,
+    today,
+)
 from office.outgoing.queries import findable, hit_of
 from office.outgoing.tables import outgoing
 from office.registers.books import OUT, REFUSED
@@ -32,7 +42,7 @@ SLICE = Slice(
         Entry(Area.DOCUMENTS, "outgoing.enter", f"{OUT}/new", parent=OUT, action=True),
         Entry(Area.DOCUMENTS, "outgoing.numbers", numbers.NUMBERS, parent=OUT, action=True),
     ],
-    jobs=[lists.PRINTER.job, paper.RECEIVE],
+    jobs=[lists.PRINTER.job, scans.RECEIVE, scans.FILE_SCAN, reached.NOTE_SHOWN],
     search=[TableSearch("outgoing.title", outgoing, hit_of, findable)],
     today=today.today,
     manual="registers",

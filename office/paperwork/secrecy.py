@@ -35,7 +35,7 @@ def withhold_editions(tx: Change, ids: Collection[int]) -> None:
         connection.execute(withheld.insert().values(paper=edition.id))
         if edition.number:
             continue
-        files = _files_of(connection, [edition])
+        files = files_of(connection, [edition.id])
         redact_rows(tx, outgoing.c.id, [edition.id], pdf=None, docx=None)
         if edition.state in UNNUMBERED:
             give_back(tx, edition.id, say("paperwork.why_secret"))
@@ -54,7 +54,7 @@ def erase_papers(tx: Change, subjects: Collection[str]) -> None:
     connection = tx.connection
     editions = _editions_of(connection, subjects)
     ids = [edition.id for edition in editions]
-    enqueue(connection, ERASE, FilesArgs(_files_of(connection, editions)))
+    enqueue(connection, ERASE, FilesArgs(files_of(connection, ids)))
     for title in {edition.title for edition in editions} - {NO_NAME}:
         forget_name(connection, title, None)
     redact_rows(tx, outgoing.c.id, ids, title=NO_NAME, note="", reason="", pdf=None, docx=None)
@@ -65,13 +65,9 @@ def _editions_of(connection: Connection, subjects: Collection[str]) -> list[Edit
     return load_editions(connection, outgoing.c.subject.in_(with_corrections(connection, subjects)))
 
 
-def _files_of(connection: Connection, editions: Iterable[Edition]) -> tuple[str, ...]:
-    """Return every file that the editions ever had. Each signature makes a new PDF."""
-    rows = [
-        revision.after or {}
-        for edition in editions
-        for revision in history(connection, outgoing, edition.id)
-    ]
+def files_of(connection: Connection, ids: Iterable[int]) -> tuple[str, ...]:
+    """Return every file that the editions ever had. Each signature or scan makes a new PDF."""
+    rows = [revision.after or {} for id in ids for revision in history(connection, outgoing, id)]
     return tuple(
         sorted({str(row[kind]) for row in rows for kind in ("pdf", "docx") if row.get(kind)})
     )

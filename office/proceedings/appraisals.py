@@ -18,6 +18,7 @@ from office.kit.jobs.args import PaperArgs
 from office.kit.jobs.queue import queue_time
 from office.official.texts import dated
 from office.outgoing.operations import State
+from office.outgoing.reached import note_filed
 from office.outgoing.tables import outgoing
 from office.paperwork.secrecy import IS_WITHHELD
 from office.proceedings.papers import (
@@ -166,6 +167,7 @@ def _file(job: Job[PaperArgs]) -> None:
             enqueue(connection, FILE_APPRAISAL, job.args, at=queue_time(connection) + 2 * SECOND)
         elif version and (version.rendition_state, version.state) == ("ready", rules.State.DRAFT):
             operations.issue(tx, version.id)
+            note_filed(tx, paper.id, document)
 
 
 def _add_document(tx: Change, paper: Row[Any], target: Row[Any]) -> int:

@@ -13,7 +13,7 @@ from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import RenditionArgs
 from office.kit.redaction import redact_rows
 from office.outgoing.tables import outgoing
-from office.paperwork.secrecy import withhold_editions, withhold_paper
+from office.paperwork.secrecy import files_of, withhold_editions, withhold_paper
 from office.paperwork.store import erase_texts
 from office.proceedings.appraisals import withdraw_copy
 from office.proceedings.issuing import withdraw
@@ -60,7 +60,8 @@ def _withhold(tx: Change, paper: Row[Any]) -> None:
 
 
 def _erase_copies(tx: Change, paper: Row[Any]) -> None:
-    copies = select(versions).join(renditions).where(renditions.c.source == (paper.pdf or ""))
+    own = renditions.c.source.in_(files_of(tx.connection, [paper.id]))
+    copies = select(versions).join(renditions).where(own)
     for version in tx.connection.execute(copies).all():
         redact_rows(tx, documents.c.id, [version.document], title=NO_NAME)
         enqueue(tx.connection, ERASE, RenditionArgs(version.rendition))

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select
 
-from hub.meeting.base import UserError
+from hub.meeting.base import SECOND, UserError
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from office.kit.files.content import read_stored_file
@@ -34,6 +34,8 @@ if TYPE_CHECKING:
     from office.outgoing.register_entry import RegisterEntry
     from office.signing.papers import Paper
 
+FRESH = 60 * SECOND  # a job submits some papers, and their page shows that a little later
+
 
 class RefusedRequest(PageRequest, frozen=True, kw_only=True):
     """Asks for a paper's page again after one of the register's forms on it was refused."""
@@ -52,6 +54,7 @@ class Issuing:
     entry: RegisterEntry | None
     layout: Layout | None
     needs_ink: bool
+    to_print: bool  # the user has just submitted it for signing in ink
     edition: int
     notes: list[SigningNote]
     sections: list[tuple[Section, object]]
@@ -83,13 +86,15 @@ def load_issuing(request: PageRequest, paper_id: int) -> Issuing | None:
         edition = connection.execute(editions.where(outgoing.c.id <= row.id)).scalar_one()
     digital = signing and not row.by_hand and not (entry and entry.in_ink)
     waiting = on_their_way(request) if signing else []
-    issued = row.state == State.ISSUED
+    issued, in_ink = row.state == State.ISSUED, needs_ink(request, row)
+    is_fresh = row.owner == request.session.person and request.now < row.submitted_at + FRESH
     return Issuing(
         row=row,
         signing=signing,
         entry=entry,
         layout=_layout(request.site.auth.settings, row.pdf) if digital else None,
-        needs_ink=needs_ink(request, row),
+        needs_ink=in_ink,
+        to_print=in_ink and signing is not None and is_fresh,
         edition=edition,
         notes=signing_notes(request, row.id),
         sections=load_sections(request, Slot.PAPER, row.subject) if issued else [],

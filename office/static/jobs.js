@@ -13,11 +13,11 @@ function replace(part, fresh) {
   if (focused) (document.getElementById(focused.id) ?? part).focus({ preventScroll: true });
 }
 
-/** The part as the server has it now; nothing if it answers with anything else, or not at all. */
-async function fetchPart(id, address, options) {
+/** The page as the server has it now; nothing if it does not answer. */
+async function fetchPage(address, options) {
   try {
     const answer = await fetchPatiently(address, options, PATIENCE);
-    return new DOMParser().parseFromString(await answer.text(), "text/html").getElementById(id);
+    return { ok: answer.ok, page: new DOMParser().parseFromString(await answer.text(), "text/html") };
   } catch {
     return null;
   }
@@ -38,8 +38,14 @@ function keepLive(part) {
   async function refresh(address = part.dataset.live, options = {}) {
     clearTimeout(timer);
     const mine = ++latest;
-    const fresh = await fetchPart(part.id, address, options);
+    const answer = await fetchPage(address, options);
     if (mine !== latest) return;
+    const fresh = answer?.page.getElementById(part.id);
+    if (answer?.ok && !fresh && part.closest("[data-reload-when-gone]")) {
+      if (!document.querySelector(".upload progress")) return location.reload();
+      timer = setTimeout(refresh, EVERY); // reloading would cut off another upload
+      return;
+    }
     if (fresh) replace(part, fresh);
     if (outdated && hasOwnResult(part)) return location.reload();
     document.getElementById(`${part.id}-lost`).hidden = Boolean(fresh);

@@ -146,7 +146,11 @@ for (const widget of document.querySelectorAll(".upload")) {
   };
   // A page that chooses files in its own way hands each over, with further fields for its form.
   widget.addEventListener("send", ({ detail }) => send(detail.file, detail.fields));
-  if (widget.querySelector("[data-choose]")) offerChoice(widget, (files) => Array.from(files, (file) => send(file)));
+  const sendAll = (files) => {
+    const fields = widget.dataset.purpose && files.length === 1 ? { purpose: widget.dataset.purpose } : {};
+    for (const file of files) send(file, fields);
+  };
+  if (widget.querySelector("[data-choose]")) offerChoice(widget, sendAll);
   widget.querySelector("[data-rows]").addEventListener("click", (event) => {
     const row = event.target.closest("button")?.closest(".job");
     if (!row) return;

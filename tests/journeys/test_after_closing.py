@@ -60,7 +60,7 @@ def closed(office):
         yield papers
 
 
-async def test_twelve_clicks_from_the_closed_desk_to_the_portal(office, closed, user):
+async def test_ten_clicks_from_the_closed_desk_to_the_portal(office, closed, user):
     """The browser counts, so clicks into fields count too. The system's dialogs do not."""
     page, clerk, clicks = user.page, office.visitor(CLERK), []
     await page.context.expose_function("countClick", lambda label: clicks.append(label))
@@ -71,28 +71,25 @@ async def test_twelve_clicks_from_the_closed_desk_to_the_portal(office, closed, 
     await settled(page, "Soạn biên bản")
     async with page.expect_navigation():
         await page.get_by_role("button", name="Soạn biên bản").click()
-    await user.follow("Trình Chủ tọa ký")
-
-    printed = []
-    for kind in ("Biên bản", "Nghị quyết"):
-        async with page.context.expect_event(
-            "request", lambda sent: sent.url.endswith("/pdf")
-        ) as opened:
-            await user.press(f"In để ký: {kind}")
-        printed.append(clerk.browser.get((await opened.value).url).content)
+    async with page.expect_download() as minutes:
+        await user.follow("Trình Chủ tọa ký")
+    printed = [(await (await minutes.value).path()).read_bytes()]
+    async with page.context.expect_event("request", lambda sent: sent.url.endswith("/pdf")) as sent:
+        await user.press("In để ký: Nghị quyết")
+    printed.append(clerk.browser.get((await sent.value).url).content)
     for kind, last in (("Biên bản", "3"), ("Nghị quyết", "14")):
         await user.field(f"Số cuối đã cấp: {kind}").click()
         await page.keyboard.insert_text(last)
     await user.follow("Cấp số cả 2 văn bản")
 
-    for number, scan in zip(("04/BB-HĐND", "15/NQ-HĐND"), printed, strict=True):
+    for number, printout in zip(("04/BB-HĐND", "15/NQ-HĐND"), printed, strict=True):
         panel = page.get_by_role("region", name=number)
         async with page.expect_file_chooser() as dialog:
-            await panel.get_by_role("button", name="Đính kèm bản quét").click()
+            await panel.get_by_role("button", name="Tải bản quét lên").click()
+        scan = printout + b"%signed\n%%EOF\n"
         file = {"name": "quét.pdf", "mimeType": "application/pdf", "buffer": scan}
-        await (await dialog.value).set_files(file)
-        await panel.get_by_role("link", name="quét.pdf").wait_for()
-    await user.follow("Ban hành cả 2 văn bản")
+        async with page.expect_navigation():
+            await (await dialog.value).set_files(file)
     assert page.url.endswith(f"{ONE}/minutes")
 
     await page.set_viewport_size({"width": 390, "height": 844})  # a phone has the button too
@@ -101,7 +98,7 @@ async def test_twelve_clicks_from_the_closed_desk_to_the_portal(office, closed, 
     async with page.expect_navigation():
         await page.get_by_role("button", name="Công khai", exact=True).click()
 
-    assert len(clicks) == 12, clicks
+    assert len(clicks) == 10, clicks
     with closed.office.connect() as connection:
         rows = connection.execute(select(outgoing).order_by(outgoing.c.number)).all()
         public = session(connection, 1, soon())

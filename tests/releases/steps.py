@@ -8,7 +8,7 @@ from office.documents.dossiers.paths import item_path
 from office.documents.pipeline.erasure import FINISH_ERASING
 from office.kit.files.content import read_stored_file
 from office.outgoing.operations import State
-from office.outgoing.paper import RECEIVE
+from office.outgoing.scans import RECEIVE
 from office.questioning_plan import secrecy
 from tests.hub.web.guests import forms_of
 from tests.office.forms import filled
@@ -122,8 +122,6 @@ def sign_in_ink(office, id):
     if (row := office.paper(id)).state == State.NUMBERED:
         scan = _blank_scan() + f"%{row.id}\n%%EOF\n".encode()
         _upload(office, f"{own}/files", scan)
-        open_page(clerk, own)
-        send(clerk, f"{own}/do/scan")
         assert read_stored_file(office.settings, office.paper(id).pdf) == scan
     issued = office.paper(id)
     assert (issued.state, issued.by_hand) == (State.ISSUED, True)
@@ -140,7 +138,7 @@ def _upload(office, action, content):
     assert action in clerk.page
     token = html.fromstring(clerk.page).xpath("//input[@name='token']/@value")[0]
     file = {"token": token, "name": "Bản quét.pdf", "size": len(content), "modified": "1"}
-    address = clerk.browser.post(action, data=file).headers["location"]
+    address = clerk.browser.post(action, data=file | {"purpose": "issue"}).headers["location"]
     assert patch(clerk, address, 0, content).status_code == 204
     office.work(RECEIVE.name)
 

@@ -108,6 +108,8 @@ class Attachments(Struct, frozen=True):
         if not self._accepts_files(request, id):
             raise NotFound
         args = {"table": self.table.name, "id": id, "page": f"{self.path}/{id}"}
+        if purpose := request.form.get("purpose"):
+            args["purpose"] = purpose[:20]
         return start_upload(request, self.receive or ATTACH, args)
 
     def _download(self, request: PageRequest) -> Response:

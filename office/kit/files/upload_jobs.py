@@ -44,17 +44,24 @@ UploadValidator = Callable[[Job, "UploadRow", IO[bytes], str], None]  # the last
 
 
 def upload_job(
-    name: str, keep: UploadHandler, screen: UploadValidator | None = None
+    name: str,
+    keep: UploadHandler,
+    screen: UploadValidator | None = None,
+    then: UploadHandler | None = None,
 ) -> JobKind[UploadArgs]:
     """Return a job kind that calls `keep` once per upload, in a change made as the uploader.
 
     `screen` inspects the file before it is stored, and may raise UserError.
+    `then` follows `keep` in a change of its own, so the file stays if it refuses.
     """
-    return JobKind(name, partial(_receive, keep, screen), args=UploadArgs)
+    return JobKind(name, partial(_receive, keep, screen, then), args=UploadArgs)
 
 
 def _receive(
-    keep: UploadHandler, screen: UploadValidator | None, job: Job[UploadArgs]
+    keep: UploadHandler,
+    screen: UploadValidator | None,
+    then: UploadHandler | None,
+    job: Job[UploadArgs],
 ) -> Outcome | None:
     with job.office.connect() as connection:
         upload = connection.execute(select(uploads).filter_by(id=job.args.upload)).first()
@@ -71,13 +78,17 @@ def _receive(
     file = ReceivedFile(
         digest, safe_name(with_extension(upload.name, type)), type, upload.args, upload.size
     )
-    with change(job.office, ActingUser(upload.owner, upload.address), job.now) as tx:
+    uploader = ActingUser(upload.owner, upload.address)
+    with change(job.office, uploader, job.now) as tx:
         job.require_lease(tx.connection)
         statement = uploads.update().filter_by(id=upload.id).values(parts=[])
         if not tx.connection.execute(statement).rowcount:
             raise UserError("files.upload_gone")
         outcome = keep(tx, file)
     delete_parts(job, upload)
+    if then:
+        with change(job.office, uploader, job.now) as tx:
+            then(tx, file)
     return outcome
 
 

@@ -1,5 +1,6 @@
 """Tells a job how the reader of a mail signs in. Accounts are in the live database."""
 
+from collections.abc import Collection
 from enum import Enum, auto
 
 from sqlalchemy import select
@@ -31,3 +32,16 @@ def sign_in_of(settings: Settings, person: str) -> SignIn:
     if has_pin is None:
         return SignIn.STAFF
     return SignIn.PIN if has_pin else SignIn.NONE
+
+
+def any_can_sign_in(settings: Settings, people: Collection[str], by_pin: Collection[str]) -> bool:
+    """Return whether one of `people` has a password or single sign-on, or one of `by_pin` a PIN."""
+    as_staff = account.c.password.is_not(None) | account.c.person.in_(select(identity.c.person))
+    with_pin = account.c.pin.is_not(None) & account.c.person.in_(by_pin)
+    query = select(account.c.person).where(account.c.person.in_(people), as_staff | with_pin)
+    live = read_only_engine(settings.data_dir, settings.database_url)
+    try:
+        with live.connect() as connection:
+            return connection.scalar(query.where(~account.c.closed).limit(1)) is not None
+    finally:
+        live.dispose()

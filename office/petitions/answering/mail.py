@@ -6,24 +6,22 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from hub.auth.audit import ActingUser
 from hub.catalogue import text
-from hub.clock import localtime
-from hub.meeting.base import HUB_ACTOR, UserError
+from hub.meeting.base import UserError
 from office.assignments.mail import send_to_link
-from office.kit.changes import change
 from office.kit.council.workspace import (
     call_in_workspace,
 )
 from office.kit.notices.formatting import format_notice
 from office.kit.notices.outbox import LANGUAGE, Outbox, fresh_key
-from office.outgoing.recipients import Delivery, deliveries_of, note_delivery
+from office.outgoing.reached import note_mailed
 from office.outgoing.series import workspace_of
 from office.outgoing.tables import outgoing
 from office.petitions.answering.links import LINKS, letter_number
 from office.petitions.answering.rules import takes_answer
 from office.petitions.answering.tables import links, mails
 from office.petitions.rules import WITH_BODY
+from office.petitions.sending.tables import transfers
 from office.petitions.tables import petitions
 
 if TYPE_CHECKING:
@@ -80,11 +78,12 @@ def _send_link(job: Job, mail: Row[Any]) -> None:
         if _is_done(connection, link, mail):
             raise UserError("assignments.mail_outdated")
         number = letter_number(connection, link.paper)
+        addressee = connection.scalar(select(transfers.c.addressee).filter_by(id=link.paper))
     headline, detail = format_notice(mail, LANGUAGE)
     facts = {"body": link.body, "number": number, "news": f"{headline}\n{detail}".strip()}
     with fresh_key(job, LINKS.keys, link.id) as key:
         send_to_link(job, link, headline, text(LANGUAGE, "answering.mail_text", **facts, **key))
-    _note_delivered(job, link.paper)
+    note_mailed(job, link.paper, [link.body, addressee or ""])
 
 
 def _is_done(connection: Connection, link: Row[Any], mail: Row[Any]) -> bool:
@@ -99,15 +98,6 @@ def _is_done(connection: Connection, link: Row[Any], mail: Row[Any]) -> bool:
         sent = select(mails.c.id).filter_by(link=link.id).where(mails.c.sent_at.is_not(None))
         return connection.scalar(sent.limit(1)) is None
     return bool(mail.failure) and not any(takes_answer(row.state, row.result) for row in rows)
-
-
-def _note_delivered(job: Job, paper: int) -> None:
-    """The link opens the letter, so its addressee, the first recipient, has been sent it."""
-    with job.office.connect() as connection:
-        copies = deliveries_of(connection, [paper])[paper]
-    if copies and copies[0].state == Delivery.UNSENT:
-        with change(job.office, ActingUser(HUB_ACTOR, ""), job.now) as tx:
-            note_delivery(tx, copies[0], Delivery.SENT, localtime(job.now).date(), copies[0].remark)
 
 
 OUTBOX = Outbox(mails, "answering.mailing", _send)

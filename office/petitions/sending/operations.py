@@ -10,6 +10,7 @@ from hub.clock import localtime
 from hub.meeting.base import UserError
 from office.assignments.contacts import address_of
 from office.deadlines.calculator import Deadlines
+from office.outgoing.reached import note_shown
 from office.outgoing.series import LETTER
 from office.petitions import store
 from office.petitions.answering import mail
@@ -71,6 +72,9 @@ def issued(tx: Change, paper: Row[Any]) -> None:
     notify_about_petitions(
         tx.connection, rows, f"answering.notice_{letter.kind}", tx.now, number=paper.notation
     )
+    if letter.kind == Kind.TRANSFER:  # each petition's page opens it
+        people = people_of(tx.connection, letter.unit, tx.now)
+        note_shown(tx.connection, paper.id, [letter.body, letter.addressee], people)
 
 
 def _send(tx: Change, letter: Row[Any], rows: Sequence[RowMapping]) -> None:

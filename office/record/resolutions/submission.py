@@ -21,6 +21,7 @@ from office.kit.jobs.queue import active_args, queue_time
 from office.kit.search.index import index
 from office.official.texts import dated
 from office.outgoing import operations as outgoing_operations
+from office.outgoing.reached import note_filed
 from office.outgoing.series import NORMATIVE, RESOLUTION
 from office.paperwork.corrections import replaced_edition
 from office.paperwork.submitting import Typeset, submit_typeset, typesetting
@@ -176,6 +177,7 @@ def _file(job: Job[FileArgs]) -> None:
             enqueue(tx.connection, FILE, job.args, at=queue_time(tx.connection) + 2 * SECOND)
         elif version and (version.rendition_state, version.state) == ("ready", State.DRAFT):
             operations.issue(tx, version.id)
+            note_filed(tx, rows[0].paper, document)
 
 
 def _add_document(tx: Change, row: Row[Any]) -> int:

@@ -13,6 +13,7 @@ from office.kit.council.workspace import COUNCIL_WORK, call_in_workspace
 from office.kit.notices.formatting import format_notice
 from office.kit.notices.outbox import LANGUAGE, Outbox, fresh_key
 from office.kit.tables.cells import format_value
+from office.outgoing.reached import note_mailed
 from office.tasks.doing.links import LINKS
 from office.tasks.doing.tables import keys, links, mails
 from office.tasks.rules import ENDING, OPEN, ReportState
@@ -89,6 +90,8 @@ def _send_if_true(job: Job, mail: Row[Any]) -> None:
     about = {"code": task.code, "title": task.title, "day": format_value(task.due)}
     with fresh_key(job, LINKS.keys, link.id) as key:
         _deliver(job, link, mail, "doing.mail_text", source=task.source_title, **about, **key)
+    for paper in {task.paper, mail.facts.get("paper")} - {None}:  # the link opens these
+        note_mailed(job, paper, [link.body])
 
 
 def _is_done(

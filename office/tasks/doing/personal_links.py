@@ -23,7 +23,7 @@ def mail_with_link(connection: Connection, notice: Row[Any], has_pin: bool, now:
     """Queue a task's notice for its reader's personal link. Return False for other notices."""
     task, person = parse_id(notice.link.removeprefix(f"{WORK}/")), notice.person
     box = get_mailbox(connection, person)
-    if not task or box is None or (has_pin and _has_my_work(connection, person, now)):
+    if not task or box is None or (has_pin and has_my_work(connection, person, now)):
         return False
     if body := body_served(connection, task, person, now):
         LINKS.ensure(connection, task, body, box.address, now, person=person)
@@ -46,6 +46,7 @@ def body_served(connection: Connection, task: int, person: str, now: int) -> str
     return None
 
 
-def _has_my_work(connection: Connection, person: str, now: int) -> bool:
+def has_my_work(connection: Connection, person: str, now: int) -> bool:
+    """Return whether a PIN opens this person's tasks."""
     posts = {post.role for post in actor(connection, person, now).posts}
     return bool(posts & DELEGATION_POSTS) or has_mandate(connection, person, localtime(now).date())

@@ -10,7 +10,7 @@ from office.assignments.refusals import keeping_text
 from office.kit.live.sockets import changes_page
 from office.kit.search.sources import OwnSearch
 from office.kit.slice import Area, Entry, Page, Slice
-from office.tasks.doing import extension, link_views, lists, own_views, views
+from office.tasks.doing import deliveries, extension, link_views, lists, own_views, views
 from office.tasks.doing.access import ENTER
 from office.tasks.doing.links import LINKS
 from office.tasks.doing.mail import MAIL_AGAIN, OUTBOX, REQUESTS
@@ -62,6 +62,7 @@ SLICE = Slice(
         )
     ],
     jobs=[OUTBOX.job, MAIL_AGAIN],
+    changed=deliveries.on_change,
     mail_with_link=mail_with_link,
     search=[OwnSearch("doing.title", lists.find, {})],
     assignment=AssignmentKind(lists.WORKLIST, REMINDERS, REQUESTS, link_views.HELPING),

@@ -11,6 +11,7 @@ from hub.meeting.base import UserError
 from office.deadlines.calculator import Deadlines
 from office.outgoing.series import check_typed_number, own_series
 from office.tasks import notifications, store
+from office.tasks.doing.deliveries import note_shown_to_lead
 from office.tasks.escalation.rules import ANSWER_LIMIT, Rung
 from office.tasks.escalation.steps import Ladder, ladder_of
 from office.tasks.escalation.tables import steps
@@ -67,7 +68,9 @@ def issued(tx: Change, paper: Row[Any]) -> None:
             raise UserError("escalation.outdated")
         tx.update(steps, step.id, **_dated(tx, step.rung, paper.day, paper.notation))
         key = f"escalation.notice_{step.rung}"
-        notifications.notify_lead(tx.connection, ladder.task, key, tx.now, number=paper.notation)
+        facts = {"number": paper.notation, "paper": paper.id}
+        notifications.notify_lead(tx.connection, ladder.task, key, tx.now, **facts)
+        note_shown_to_lead(tx, ladder.task, paper.id)
 
 
 def annulled(tx: Change, paper: Row[Any]) -> None:

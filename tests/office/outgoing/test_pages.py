@@ -15,6 +15,7 @@ from office.outgoing.paper import forget
 from office.outgoing.series import MINUTES, RESOLUTION, next_number
 from office.outgoing.tables import deliveries, outgoing
 from tests.hub.auth.hall import HA
+from tests.office.kit.files.sending import post
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.outgoing.papers import CHAIR, issued, on, row_of, submitted
 from tests.office.registers.desk import (
@@ -89,8 +90,7 @@ def test_minutes_signed_in_ink_get_their_number_first_and_are_issued_with_their_
         assert operations.active_edition(tx.connection, "paper")
         with pytest.raises(UserError, match="moved_on"):
             operations.add_signature(tx, paper, "chair", "a", "a")
-    do(clerk, paper, "scan")
-    assert "bản quét" in clerk.refusal()
+    assert "bản quét dạng PDF" in post(clerk, f"{OUT}/{paper}/do/scan").text
     attach(backoffice, f"{OUT}/{paper}", scan)
     do(clerk, paper, "scan")
     row = row_of(backoffice.office, paper)

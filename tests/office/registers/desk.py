@@ -49,10 +49,10 @@ def read(visitor, path: str) -> str:
     return visitor.text()
 
 
-def attach(backoffice, page: str, content: bytes, name="Bản quét.pdf") -> None:
+def attach(backoffice, page: str, content: bytes, name="Bản quét.pdf", **fields) -> None:
     clerk = backoffice.clerk
     token = forms_of(clerk.open(f"{IN}/new").text)[f"{IN}/new"]["token"]
-    told = {"token": token, "name": name, "size": len(content), "modified": "1"}
+    told = {"token": token, "name": name, "size": len(content), "modified": "1", **fields}
     address = clerk.browser.post(f"{page}/files", data=told).headers["location"]
     assert patch(clerk, address, 0, content).status_code == 204
     backoffice.work()

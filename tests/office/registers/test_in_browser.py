@@ -12,6 +12,7 @@ from tests.office.kit.register.test_in_browser import page, press, sign_in
 from tests.office.outgoing.papers import CHAIR, on, submitted
 from tests.office.registers.desk import IN, OUT, attach, pdf_of
 from tests.office.test_in_browser import LOOKS, look_at
+from tests.pace import PATIENCE_MS
 
 __all__ = ["page"]
 pytestmark = [pytest.mark.long, pytest.mark.timeout(300), on_sqlite]
@@ -45,9 +46,7 @@ def test_every_screen_is_fit_to_be_seen(page, backoffice, look):
     press(page, ".gold[form=ink]")
     scan = {"name": "scan.pdf", "mimeType": "application/pdf", "buffer": pdf_of("Biên bản")}
     page.set_input_files("input[type=file]", scan)
-    page.wait_for_selector("[id^=paper-files] [data-busy]")
-    backoffice.work()
-    page.wait_for_selector(".attached")
+    page.wait_for_selector("[id^=paper-scan] [data-busy]")
     look_at(page, "-".join(("registers", "scan", *look)))
-    press(page, ".gold")
-    expect(page.locator(".entry .st.done")).to_have_count(1)
+    backoffice.work()
+    expect(page.locator(".entry .st.done")).to_have_count(1, timeout=PATIENCE_MS)

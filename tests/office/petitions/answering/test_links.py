@@ -26,6 +26,7 @@ from office.petitions.answering.tables import keys, mails
 from office.petitions.sending.batches import PATH
 from tests.office.kit.files.sending import PDF
 from tests.office.kit.notices.test_mail import ADDRESS, MailServer
+from tests.office.outgoing.papers import kept
 from tests.office.petitions.sending.desk import ROADS
 
 
@@ -52,7 +53,7 @@ def mailed(desk, smtp) -> tuple[int, str]:
         remember_address(tx, ROADS, ADDRESS)
     paper = desk.send(own)
     with desk.change() as tx:
-        tx.update(outgoing, paper, place="Hương Giang")
+        tx.update(outgoing, paper, place="Hương Giang", pdf=kept(tx, "a"))
         add_recipients(tx, paper, [ROADS])
     run(desk, smtp, house.now)
     assert house.rows(mails, "sent_at") == [(None,)]

@@ -1,0 +1,119 @@
+"""Issues a paper that was signed in ink with its scan, and replaces a wrong scan."""
+
+from __future__ import annotations
+
+from enum import StrEnum, auto
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from hub.catalogue import text
+from hub.meeting.base import SECOND, UserError
+from office.documents import operations as dossiers
+from office.documents import rules
+from office.documents.access import select_versions
+from office.documents.pipeline.erasure import HUB
+from office.documents.pipeline.queue import start_rendition
+from office.documents.tables import documents, renditions, versions
+from office.kit.changes import change
+from office.kit.files.attachments import attach_upload
+from office.kit.files.tables import attachments, files
+from office.kit.files.upload_jobs import upload_job
+from office.kit.jobs import Job, JobKind, enqueue
+from office.kit.jobs.args import PaperArgs
+from office.kit.jobs.queue import queue_time
+from office.outgoing.operations import State, issue_scan
+from office.outgoing.queries import ON_SECRET_ITEM, not_withheld
+from office.outgoing.tables import outgoing
+from office.registers.secrecy import refuse_unfit
+
+if TYPE_CHECKING:
+    from sqlalchemy import ColumnElement
+
+    from office.kit.changes import Change
+    from office.kit.files.upload_jobs import ReceivedFile
+
+
+class Purpose(StrEnum):
+    """Why a file is uploaded to a paper. Any other file is only attached."""
+
+    ISSUE = auto()
+    REPLACE = auto()
+
+
+def issue_attached(tx: Change, paper: int, notation: str) -> None:
+    """Issue a numbered paper with the PDF that was attached last."""
+    pdfs = select(attachments.c.file).join(files).where(_attached_to(paper), files.c.type == "pdf")
+    if not (scan := tx.connection.scalar(pdfs.order_by(attachments.c.id.desc()).limit(1))):
+        raise UserError("outgoing.scan_needed", number=notation)
+    issue_scan(tx, paper, scan)
+
+
+def _use_upload(tx: Change, file: ReceivedFile) -> None:
+    """Issue the paper with an upload, or replace its scan. A refused file stays attached."""
+    purpose = file.args.get("purpose")
+    if purpose not in tuple(Purpose):
+        return
+    own = select(outgoing).filter_by(id=file.args["id"]).where(~ON_SECRET_ITEM, *not_withheld())
+    if (paper := tx.connection.execute(own).first()) is None:
+        raise UserError("outgoing.scan_withheld")
+    if file.type != "pdf":
+        raise UserError("outgoing.scan_not_pdf")
+    same = select(outgoing.c.id, outgoing.c.notation).filter_by(pdf=file.digest)
+    if other := tx.connection.execute(same.where(outgoing.c.state != State.ANNULLED)).first():
+        if other.id == paper.id and paper.state == State.ISSUED:
+            return
+        is_scan = other.id != paper.id and other.notation
+        reason = "outgoing.scan_of_other" if is_scan else "outgoing.scan_unsigned"
+        raise UserError(reason, number=other.notation)
+    if purpose == Purpose.ISSUE:
+        issue_scan(tx, paper.id, file.digest)
+    elif paper.state == State.ISSUED and paper.by_hand and paper.pdf:
+        _replace(tx, paper.id, paper.notation, paper.pdf, file.digest)
+    else:
+        raise UserError("outgoing.moved_on")
+
+
+def _replace(tx: Change, paper: int, notation: str, old: str, new: str) -> None:
+    """Put a new scan in the old one's place, in the register and in the dossiers."""
+    tx.update(outgoing, paper, pdf=new)
+    wrong = select(attachments.c.id).filter_by(file=old).where(_attached_to(paper))
+    for attachment in tx.connection.scalars(wrong).all():
+        tx.update(attachments, attachment, removed_at=tx.now)
+    why = text("vi", "outgoing.scan_replaced")
+    copies = (renditions.c.source == old) & (documents.c.number == notation)
+    standing = versions.c.state != rules.State.WITHDRAWN
+    for version in tx.connection.execute(select_versions(copies & standing)).all():
+        rendition = start_rendition(tx.connection, new, f"{notation.replace('/', '-')}.pdf", None)
+        if version.state == rules.State.ISSUED:
+            dossiers.move(tx, version.id, rules.State.WITHDRAWN, why)
+            dossiers.add_version(tx, version.document, rendition, why)
+            enqueue(tx.connection, FILE_SCAN, PaperArgs(paper))
+        else:  # nobody has read it yet
+            tx.update(versions, version.id, rendition=rendition)
+
+
+def _file_scan(job: Job[PaperArgs]) -> None:
+    """Issue the versions that `_replace` added, once they have their pages."""
+    scan = select(outgoing.c.pdf).filter_by(id=job.args.paper, state=State.ISSUED)
+    added = renditions.c.source.in_(scan.where(*not_withheld())) & (
+        versions.c.reason == text("vi", "outgoing.scan_replaced")
+    )
+    waiting = select_versions(added & (versions.c.state == rules.State.DRAFT))
+    with change(job.office, HUB, job.now) as tx:
+        job.require_lease(tx.connection)
+        found = tx.connection.execute(waiting).all()
+        for version in found:
+            if version.rendition_state == "ready":
+                dossiers.issue(tx, version.id)
+        if any(version.rendition_state == "working" for version in found):
+            enqueue(tx.connection, FILE_SCAN, job.args, at=queue_time(tx.connection) + 2 * SECOND)
+
+
+def _attached_to(paper: int) -> ColumnElement[bool]:
+    own = (attachments.c.table_name == outgoing.name) & (attachments.c.row_id == str(paper))
+    return own & attachments.c.removed_at.is_(None)
+
+
+RECEIVE = upload_job("outgoing.attach", attach_upload, refuse_unfit, then=_use_upload)
+FILE_SCAN = JobKind("outgoing.filing_scan", _file_scan, args=PaperArgs, quiet=True)
