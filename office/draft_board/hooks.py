@@ -66,7 +66,7 @@ def _join_proposal(tx: Change, paper: Row[Any]) -> None:
     same_item = (drafts.c.session == resolutions.c.session) & (resolutions.c.item == DRAFT_ITEM)
     query = (
         select(resolutions.c.id, drafts.c.proposal)
-        .join(drafts, same_item)
+        .join_from(resolutions, drafts, same_item)
         .where(resolutions.c.paper == paper.id, ~resolutions.c.withheld, IS_WANTED)
         .where(drafts.c.proposal.in_(operations.list_proposals(tx.connection)))
     )
