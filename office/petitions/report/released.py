@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.meeting.base import UserError
@@ -18,6 +19,14 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.kit.jobs import Job
+
+
+class Approval(Struct, frozen=True):
+    round: str | None
+
+
+class SubmitArgs(Struct, frozen=True):
+    paper: Approval
 
 
 def _reports(request: PageRequest) -> Reports:
@@ -40,12 +49,12 @@ def save_passages(request: PageRequest) -> Response:
     return moved("text", current_subject)(replace(request, form=form))
 
 
-def _ask_to_submit_again(job: Job) -> None:
+def _ask_to_submit_again(job: Job[SubmitArgs]) -> None:
     """Give up, and so tell the clerk. The job's fingerprint is of words that have changed."""
     with job.office.connect() as connection:
-        reports = Reports(connection, fingerprint_of_round(job.args["paper"]["round"]))
+        reports = Reports(connection, fingerprint_of_round(job.args.paper.round))
     if not reports.under_way:  # else an earlier attempt has submitted it
         raise UserError("report.submit_again")
 
 
-SUBMIT = JobKind("report.submitting", _ask_to_submit_again)
+SUBMIT = JobKind("report.submitting", _ask_to_submit_again, args=SubmitArgs)

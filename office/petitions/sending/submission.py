@@ -63,6 +63,7 @@ def submit_letter(
     now: int,
     job: Job[SubmitArgs] | None = None,
 ) -> None:
+    """Typeset a letter and submit it, unless it was edited meanwhile."""
     with office.connect() as connection:
         capacity = sender.capacity or WORDING.read(connection)["capacity"]
     signer = Signer("chair", capacity, sender.name, sender.person)

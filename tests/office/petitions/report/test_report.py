@@ -12,7 +12,7 @@ from openpyxl import load_workbook
 from office.citizen_inbox.matters import Matter
 from office.citizen_inbox.mentions import Mask, mask_matter
 from office.kit.files.content import read_stored_file
-from office.kit.jobs import enqueue
+from office.kit.jobs import JobKind, enqueue
 from office.kit.jobs.tables import jobs
 from office.kit.notices.tables import notice
 from office.letters.earlier_petitions import erase_secret_petition
@@ -22,7 +22,6 @@ from office.paperwork.drafts import FACTS_HERE, say
 from office.paperwork.tables import texts
 from office.petitions import store
 from office.petitions.report.figures import DIMENSIONS, Figures
-from office.petitions.report.released import SUBMIT
 from office.petitions.report.tables import wordings
 from office.privacy.redaction import Writer
 from tests.hub.auth.hall import CLERK
@@ -169,7 +168,8 @@ def test_the_form_and_the_job_of_release_0_3_still_work(province):
     clerk.follow(clerk.fill_in(wording, opening="Lời mở cũ."))
     assert "Lời mở cũ. Số liệu tính đến" in clerk.text()
     with province.change() as tx:
-        enqueue(tx.connection, SUBMIT, {"paper": {"round": ROUND, "seen": "old"}}, owner=CLERK)
+        args = {"paper": {"round": ROUND, "council": "", "seen": "old", "now": 1}, "mark": ""}
+        enqueue(tx.connection, JobKind("report.submitting", print), args, owner=CLERK)
     house.work()
     assert house.rows(outgoing, "id") == []
     assert house.rows(notice, "person") == [(CLERK,)]
