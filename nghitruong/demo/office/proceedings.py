@@ -19,6 +19,7 @@ from office.kit.jobs import Job, JobKind, enqueue
 from office.official.files import MAKERS
 from office.outgoing.operations import issue_scan, number_on_paper
 from office.outgoing.series import next_number
+from office.paperwork.submitting import Typeset
 from office.proceedings.appraisals import Target, set_target
 from office.proceedings.drafts import Draft, load_draft, save_line, submit_draft
 from office.proceedings.papers import TYPES, Kind, Paper
@@ -92,7 +93,7 @@ def _issue_in_ink(job: Job, draft: Draft) -> None:
         for kind, make in MAKERS.items()
     }
     with change(job.office, BY, job.now) as tx:
-        id = submit_draft(tx, draft, official, files)
+        id = submit_draft(tx, draft, Typeset(official, draft.series, files["pdf"], files["docx"]))
         number_on_paper(tx, id, allotment)
         issue_scan(tx, id, files["pdf"])
 
