@@ -1,6 +1,7 @@
 """Papers that a release left at any stage of signing open today."""
 
 import json
+import re
 import tarfile
 from functools import cache
 from io import BytesIO
@@ -89,7 +90,10 @@ def is_shown(office, paper):
         is_named = paper["number"] in page
     else:
         exception = paper["stage"] == "draft" and DRAFT_TITLES.get(paper["kind"])
-        is_named = (exception or paper["title"][-30:]).casefold() in page.casefold()
+        title = paper["title"]
+        if paper["stage"] == "draft":  # a title no longer names a task's or a question's code
+            title = re.split(r" (?:NV|CV)-\d+", title)[0]
+        is_named = (exception or title[-30:]).casefold() in page.casefold()
     if paper["stage"] == "draft":
         return is_named and not any(words in page for words in STATE_WORDS[State.SIGNING])
     return is_named and any(words in page for words in STATE_WORDS[paper["state"]])

@@ -60,7 +60,7 @@ def load_draft(request: PageRequest, key: str) -> Draft | None:
         proposed = proposed_text(connection, ladder.before(step), rung, to, council)
     standing = step if step and step.state in STANDING else None
     is_obsolete = step is not None and step.state in UNISSUED and ladder.is_outdated(step)
-    signers = usual_signers(request, words)
+    signers, language = usual_signers(request, words), request.user.language
     return Draft(
         type=SERIES[rung],
         title=say(f"escalation.title_{rung}", body=body),
@@ -69,14 +69,11 @@ def load_draft(request: PageRequest, key: str) -> Draft | None:
         recipients=recipients_of(words, to, body),
         signers=signers,
         signed_for=() if signers else (own_leaders(),),
-        parent=(
-            f"{task['code']} · {text(request.user.language, f'escalation.rung_{rung}')}",
-            ladder.path,
-        ),
+        parent=(f"{task['code']} · {text(language, f'escalation.rung_{rung}')}", ladder.path),
         may_edit=may_edit,
         lacks=ladder.obstacle or ("" if body == task["body"] else "escalation.other_lead"),
         obsolete="escalation.outdated" if is_obsolete else "",
-        notes=() if standing else tuple(_notes(request.user.language, ladder, rung)),
+        notes=() if ladder.obstacle or standing else tuple(_notes(language, ladder, rung)),
         links=tuple(_links(request, ladder, rung, standing)),
         check=_check_blanks,
         on_submit=partial(operations.add_paper, ladder, rung),
@@ -94,7 +91,6 @@ def _notes(language: str, ladder: Ladder, rung: Rung) -> Iterator[str]:
     if ladder.rung and rung != ladder.rung:
         name = text(language, f"escalation.rung_{ladder.rung}")
         yield text(language, "escalation.out_of_turn", name=name)
-    yield text(language, "escalation.then_paper")
 
 
 def _links(
