@@ -91,14 +91,9 @@ class Agenda:
     def of(cls, request: PageRequest, session: int) -> Agenda:
         return cls(request.site, session, command_context(request))
 
-    def find(self, matter: Matter) -> Item | None:
-        meeting = self._meeting()
-        with self._site.office.connect() as connection:
-            return find_item(connection, matter, self._session, meeting)
-
     def place(self, matter: Matter, before: Item | None = None) -> Item:
         """Return the matter's item, which is added if there is none."""
-        item = self.find(matter) or self._insert(matter, before)
+        item = self._find(matter) or self._insert(matter, before)
         user = ActingUser(self._sender.actor, self._sender.address)
         with change(self._site.office, user, self._sender.now) as tx:
             former = tx.connection.scalar(select(item_column(matter.subject, self._session)))
@@ -109,8 +104,8 @@ class Agenda:
         return item
 
     def start_with(self, matters: Sequence[Matter]) -> list[Item]:
-        """Place matters at the top in this order, and return their items. None is moved."""
-        own = [self.find(matter) for matter in matters]
+        """Place matters at the top in this order, and return their items. A placed one stays."""
+        own = [self._find(matter) for matter in matters]
         following = next((item for item in agenda_items(self._meeting()) if item not in own), None)
         items = []
         for matter in reversed(matters):
@@ -184,6 +179,11 @@ class Agenda:
             if id not in self._meeting().items:
                 raise
         return self._meeting().items[id]
+
+    def _find(self, matter: Matter) -> Item | None:
+        meeting = self._meeting()
+        with self._site.office.connect() as connection:
+            return find_item(connection, matter, self._session, meeting)
 
     def _linked(self, subject: str) -> Item | None:
         meeting = self._meeting()

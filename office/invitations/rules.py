@@ -2,7 +2,7 @@
 
 import re
 from calendar import monthrange
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from difflib import SequenceMatcher, get_close_matches
 from enum import StrEnum, auto
@@ -94,28 +94,38 @@ def series_days(
 
 
 def edit_agenda(
-    items: Iterable[Item], titles: Sequence[str], taken: Iterable[str] = ()
+    items: Iterable[Item], titles: Sequence[str], linked: Collection[str] = ()
 ) -> tuple[Item, ...]:
     """Return the items for these titles. A moved or reworded one keeps its id and files.
 
-    A new one gets none of the `taken` ids.
+    A `linked` one may be reworded more freely in its place, and its id goes to no new item.
     """
     old = list(items)
     pairs = _pair_titles([item.title for item in old], titles)
     unused = [item for index, item in enumerate(old) if index not in pairs.values()]
-    ids = (*taken, *(item.id for item in old))
+    ids = (*linked, *(item.id for item in old))
     last = max((int(id) for id in ids if id.isdecimal()), default=0)
     agenda = []
     for index, title in enumerate(titles):
         free = [item.title for item in unused]
+        here = [
+            item.title for item in old[index : index + 1] if item in unused and item.id in linked
+        ]
+        renamed = [former for former in here if _shares_words(former, title)]
         if index in pairs:
             agenda.append(old[pairs[index]])
-        elif similar := get_close_matches(title, free, 1, 0.8):
+        elif similar := get_close_matches(title, free, 1, 0.8) or renamed:
             agenda.append(replace(unused.pop(free.index(similar[0])), title=title))
         else:
             last += 1
             agenda.append(Item(id=str(last), title=title))
     return tuple(agenda)
+
+
+def _shares_words(first: str, second: str) -> bool:
+    """Say whether half of the shorter title's words are in the other."""
+    shorter, longer = sorted((set(title.casefold().split()) for title in (first, second)), key=len)
+    return 2 * len(shorter & longer) >= len(shorter)
 
 
 def _pair_titles(old: Sequence[str], new: Sequence[str]) -> dict[int, int]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
 
@@ -35,7 +35,7 @@ def renumbered(meeting: Meeting, secret: Collection[str]) -> Meeting:
 
     An item stays if it is secret, or if the record has a vote or other business under it.
     """
-    business = (
+    business: tuple[Any, ...] = (
         *meeting.votes.values(),
         *meeting.elections.values(),
         *meeting.requests.values(),

@@ -50,7 +50,12 @@ def test_items_keep_their_ids() -> None:
     items = [Item(id=key, title=title) for key, title in titles.items()]
     edited = rules.edit_agenda(items, ["Nhân sự", "Đất đai", "Báo cáo ngân sách năm"])
     assert [item.id for item in edited] == ["2", "4", "1"]
-    assert rules.edit_agenda(items, ["Đất đai"], taken=["7", "m1"])[0].id == "8"
+
+
+def test_a_linked_item_keeps_its_id_under_a_shorter_title_but_not_for_other_business() -> None:
+    items = [Item(id="m1", title="Xem xét kiến nghị của đại biểu Hà về văn bản trả lời")]
+    assert rules.edit_agenda(items, ["Kiến nghị của bà Hà"], ["m1"])[0].id == "m1"
+    assert rules.edit_agenda(items, ["Đất đai"], ["7", "m1"])[0].id == "8"
 
 
 def test_overlaps() -> None:
