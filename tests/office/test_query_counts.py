@@ -44,6 +44,7 @@ FULL_PAGE = 20  # the fewest rows that fill a page, to which twins add none
 NO_TWINS = ("office_", "search_", "roster_term", "post", "deputy")  # log, index and rights
 # A row for each list that the demonstration leaves empty. Other required columns get `FILLERS`.
 ROWS = {
+    "agenda_link": {"subject": "legal-submission:1", "item": "i1"},
     "code_reissue": {"subject": "submission:1", "person": "VP01", "identity_check": "mail"},
     "consultation": {"opens": date(2026, 12, 1), "published_at": NOW},
     "consultation_text": {"id": 1, "pieces": []},

@@ -13,7 +13,8 @@ COMING, QUESTIONING = "Kỳ họp thứ 4 HĐND", "Phiên chất vấn của Th�
 LISTED = "Đã có trong chương trình"
 # What the subject's page says of its item, if not the item's title.
 PLACED = {
-    "supervision/programme": f"đã có trong chương trình và tài liệu của {COMING}",
+    # Its filed draft has the former layout, so the page asks for it to be filed again.
+    "supervision/programme": f"sau khi dự thảo nghị quyết được đưa vào {COMING}",
     "legal_review/standing": f"{LISTED}: Cuộc họp Thường trực HĐND",
     "legal_review/council": f"{LISTED}: {COMING}",
     "written_questions/session": f"{LISTED}: {COMING}",
