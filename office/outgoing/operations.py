@@ -5,7 +5,6 @@ from __future__ import annotations
 from enum import StrEnum, auto
 from typing import TYPE_CHECKING, Any
 
-from msgspec import Struct, structs
 from sqlalchemy import select
 
 from hub.meeting.base import UserError
@@ -17,7 +16,6 @@ from office.kit.notices import notify
 from office.kit.notices.inbox import mark_read
 from office.kit.notices.tables import notice
 from office.kit.registry import slices
-from office.official.document import Signer
 from office.outgoing.recipients import add_recipients, addressees
 from office.outgoing.series import (
     UsedNumbers,
@@ -58,22 +56,6 @@ IN_BOOK = (State.NUMBERED, State.ISSUED, State.ANNULLED)
 TURN = "signing.notice_turn"
 
 
-class Submission(Struct, frozen=True, kw_only=True):
-    """A locked paper; `pdf` and `docx` are digests of kept files."""
-
-    subject: str
-    series: str
-    title: str
-    place: str
-    link: str
-    pdf: str
-    signers: tuple[Signer, ...]
-    docx: str | None = None
-    session: int | None = None
-    head: str = ""
-    recipients: tuple[str, ...] = ()
-
-
 def active_edition(connection: Connection, subject: str) -> Row[Any] | None:
     """Return the edition that is on its way or issued. While there is one, its source is locked."""
     query = select(outgoing).filter_by(subject=subject).where(outgoing.c.state.in_(STANDING))
@@ -85,24 +67,11 @@ def next_signer(connection: Connection, paper: int) -> Row[Any] | None:
     return connection.execute(waiting).first()
 
 
-def submit(tx: Change, paper: Submission, owner: str) -> int:
-    if active_edition(tx.connection, paper.subject):
-        raise UserError("outgoing.already_submitted")
-    values = structs.asdict(paper) | {"recipients": list(paper.recipients)}
-    del values["signers"]
-    state, signer = (State.SIGNING, paper.signers[-1].name) if paper.signers else (State.SIGNED, "")
-    result = _insert(tx, values | {"state": state, "owner": owner, "signer": signer})
-    for entry in paper.signers:
-        tx.insert(signers, outgoing=result, **structs.asdict(entry))
-    _notify_next_signer(tx, result, title_of(paper.series, paper.title))
-    return result
-
-
 def enter(tx: Change, values: Mapping[str, Any], owner: str) -> int:
     """Take in a paper that was written and signed elsewhere; it needs `series` and `title`."""
     blank = dict.fromkeys(("subject", "place", "link", "head", "signer"), "")
     own = {"state": State.ENTERED, "owner": owner, "by_hand": True}
-    return _insert(tx, {**blank, "recipients": [], **values, **own})
+    return insert_paper(tx, {**blank, "recipients": [], **values, **own})
 
 
 def amend(tx: Change, row: Row[Any], /, **values: Any) -> None:
@@ -134,10 +103,10 @@ def add_signature(tx: Change, paper: int, field: str, before: str, after: str) -
     tx.update(signers, signer.id, signed_at=tx.now)
     state = State.SIGNING if next_signer(tx.connection, paper) else State.SIGNED
     tx.update(outgoing, paper, pdf=after, state=state)
-    _notify_next_signer(tx, paper, title_of(row.series, row.title))
+    notify_next_signer(tx, paper, title_of(row.series, row.title))
 
 
-def _notify_next_signer(tx: Change, paper: int, title: str) -> None:
+def notify_next_signer(tx: Change, paper: int, title: str) -> None:
     _end_turn(tx, paper)
     signer, link = next_signer(tx.connection, paper), f"/office/signing/{paper}"
     if signer and signer.person:
@@ -199,7 +168,7 @@ def annul(tx: Change, paper: int, reason: str) -> None:
             call_in_workspace(workspace_of(annulled.series), entry.annulled, tx, annulled)
 
 
-def _insert(tx: Change, values: dict[str, Any]) -> int:
+def insert_paper(tx: Change, values: dict[str, Any]) -> int:
     derived = _derived({"notation": "", "note": "", **values})
     return int(tx.insert(outgoing, **values, **derived, submitted_at=tx.now))
 

@@ -16,8 +16,8 @@ from office.kit.files.content import save_file
 from office.official.document import Official, Signer
 from office.official.files import official_docx, official_pdf
 from office.official.finishing import finish
-from office.outgoing.operations import Submission, submit
 from office.outgoing.series import symbol_of
+from office.outgoing.submission import Submission, submit
 from office.paperwork import store
 
 if TYPE_CHECKING:

@@ -12,10 +12,10 @@ from office.kit.changes import change
 from office.kit.jobs import JobKind, enqueue
 from office.kit.rendering import paper_mark
 from office.official.document import Official, Paragraph, Signer
-from office.official.files import official_pdf, place_of
-from office.outgoing.operations import Submission, active_edition, submit
+from office.official.files import place_of
+from office.outgoing.operations import active_edition
 from office.outgoing.series import NOTICE
-from office.signing.operations import Signing
+from office.paperwork.submitting import submit_typeset, typeset
 
 if TYPE_CHECKING:
     from hub.web.users import Site
@@ -68,30 +68,18 @@ def _submit(job: Job[NoticeArgs]) -> None:
         kind="THÔNG BÁO",
         title=TITLE,
         council=council,
+        place=place_of(council),
         blocks=tuple(map(Paragraph, TEXT)),
         signers=(chair,),
         recipients=RECIPIENTS,
         mark=job.args.mark,
         made_at=job.now,
     )
-    pdf = Signing(job.office, job.settings, BY, job.now).keep(official_pdf(notice))
+    files = typeset(job.office, job.settings, notice, NOTICE)
+    title = f"Thông báo {TITLE[0].lower()}{TITLE[1:]}"
     with change(job.office, BY, job.now) as tx:
         if not active_edition(tx.connection, SUBJECT):
-            submit(tx, _submission(notice, pdf, job.args.session), BY.actor)
-
-
-def _submission(notice: Official, pdf: str, session: int) -> Submission:
-    return Submission(
-        subject=SUBJECT,
-        series=NOTICE,
-        title=f"Thông báo {TITLE[0].lower()}{TITLE[1:]}",
-        place=place_of(notice.council),
-        link="",
-        pdf=pdf,
-        signers=notice.signers,
-        session=session,
-        recipients=RECIPIENTS,
-    )
+            submit_typeset(tx, files, SUBJECT, "", session=job.args.session, title=title)
 
 
 DEMO_NOTICE = JobKind("signing.demo_paper", _submit, args=NoticeArgs, quiet=True)

@@ -14,7 +14,9 @@ REWORDED = (
 
 
 def upgrade() -> None:
-    column: sa.Column[bool] = sa.Column("old_wording", sa.Boolean(), nullable=False, server_default="0")
+    column: sa.Column[bool] = sa.Column(
+        "old_wording", sa.Boolean(), nullable=False, server_default="0"
+    )
     op.add_column("paperwork_text", column)
     texts = sa.table("paperwork_text", sa.column("subject"), sa.column("old_wording", sa.Boolean()))
     reworded = (texts.c.subject.startswith(prefix, autoescape=True) for prefix in REWORDED)

@@ -11,6 +11,7 @@ from office.kit.files.tables import files
 from office.official.document import Signer
 from office.outgoing import operations
 from office.outgoing.series import RESOLUTION, next_number
+from office.outgoing.submission import Submission, submit
 from office.outgoing.tables import outgoing
 from tests.hub.auth.hall import CLERK, THE_HUB
 
@@ -35,10 +36,8 @@ def kept(tx, digest: str) -> str:
 
 def submitted(tx, subject: str, series=RESOLUTION, signers=(), **more) -> int:
     given = {"title": f"Nghị quyết {subject}", "place": "Hương Giang", "link": "/office"} | more
-    paper = operations.Submission(
-        subject=subject, series=series, pdf=kept(tx, "a"), signers=signers, **given
-    )
-    return operations.submit(tx, paper, CLERK)
+    paper = Submission(subject=subject, series=series, pdf=kept(tx, "a"), signers=signers, **given)
+    return submit(tx, paper, CLERK)
 
 
 def issued(tx, subject: str, series=RESOLUTION, **more) -> int:

@@ -29,6 +29,7 @@ from office.kit.jobs import Outcome
 from office.kit.jobs.tables import jobs
 from office.outgoing import operations
 from office.outgoing.slice import OUT
+from office.outgoing.submission import Submission, submit
 from office.publishing import editions
 from office.publishing.sessions.public import SESSIONS
 from tests.days import day_ahead
@@ -108,9 +109,9 @@ def test_the_last_sessions_secretary_reaches_its_minutes_with_card_and_pin(counc
             operations.Signer("secretary", "THƯ KÝ", "A5", "A5"),
         )
         facts = {"subject": "test:1", "series": "minutes", "place": "", "link": "", "session": 1}
-        minutes = operations.Submission(title="Biên bản cũ", pdf=pdf, signers=(signer,), **facts)
+        minutes = Submission(title="Biên bản cũ", pdf=pdf, signers=(signer,), **facts)
         with papers.change() as tx:
-            operations.submit(tx, minutes, CLERK)
+            submit(tx, minutes, CLERK)
     pc, doors = council.stranger(), council.hub.doors
     pc.open("/sign-in/staff")
     device = desks.find_by_short_id(doors, re.findall(r"\b[0-9A-F]{6}\b", pc.text())[-1])

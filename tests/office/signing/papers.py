@@ -11,8 +11,8 @@ from hub.settings import Settings
 from office.kit.changes import change
 from office.official.document import Official, Paragraph, Signer
 from office.official.files import official_pdf
-from office.outgoing.operations import Submission, submit
 from office.outgoing.series import Allotment
+from office.outgoing.submission import Submission, submit
 from office.signing.child_tasks import Occasion, sign_pdf
 from office.signing.operations import Signing
 from office.signing.stamps import Holder, Look, Stamp, issuing_stamps

@@ -19,6 +19,7 @@ from office.kit.files.content import read_stored_file, save_file
 from office.official.files import read_blocks
 from office.outgoing import operations
 from office.outgoing.series import EXTRACT, MINUTES, next_number
+from office.outgoing.submission import Submission, submit
 from office.outgoing.tables import outgoing
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.documents.papers import papers_in
@@ -74,11 +75,9 @@ def test_the_chair_reads_and_downloads_annexes_and_extracts_until_one_is_secret(
 def issue(engine, settings, subject):
     pdf = save_file(engine, settings, io.BytesIO(b"%PDF-1.4"), machine_time())
     blank = dict.fromkeys(("title", "place", "link"), "")
-    paper = operations.Submission(
-        subject=subject, series=MINUTES, pdf=pdf, signers=(), session=1, **blank
-    )
+    paper = Submission(subject=subject, series=MINUTES, pdf=pdf, signers=(), session=1, **blank)
     with change(engine, BY, machine_time()) as tx:
-        made = operations.submit(tx, paper, CLERK)
+        made = submit(tx, paper, CLERK)
         operations.issue(
             tx, made, next_number(tx.connection, MINUTES, localtime(machine_time()).date()), pdf
         )

@@ -12,8 +12,8 @@ from office.kit.changes import change
 from office.kit.files.content import read_stored_file
 from office.official.document import Signer
 from office.outgoing import operations
-from office.outgoing.operations import Submission
 from office.outgoing.series import next_number
+from office.outgoing.submission import Submission, submit
 from office.record.resolutions.store import subject_of
 from office.supervision.tables import supervisions
 from tests.hub.meeting.sentences import CLERK
@@ -65,7 +65,7 @@ def test_the_draft_gets_one_item_and_its_resolution_opens_the_supervisions(offic
             recipients=(),
         )
         with change(papers.office, ActingUser(CLERK, ""), office.hub.clock.now()) as tx:
-            paper = operations.submit(tx, resolution, CLERK)
+            paper = submit(tx, resolution, CLERK)
             number = next_number(tx.connection, "resolution", localtime(tx.now).date())
             operations.number_on_paper(tx, paper, number)
             operations.issue_scan(tx, paper, second.source)
