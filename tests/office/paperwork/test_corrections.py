@@ -5,9 +5,10 @@ from msgspec.structs import replace
 
 from hub.auth.audit import ActingUser
 from office.kit.changes import change
+from office.outgoing.tables import outgoing
 from office.paperwork.corrections import CORRECTED
 from office.paperwork.drafts import paper_path
-from office.paperwork.secrecy import withhold_paper
+from office.paperwork.secrecy import erase_papers, withhold_paper
 from office.paperwork.tables import texts
 from tests.hub.auth.hall import CLERK, SON
 from tests.office.paperwork.issuing import annul_paper, issue_paper
@@ -98,3 +99,12 @@ def test_a_secret_withholds_the_corrections_too(backoffice, record):
     for path in (PATH, paper_path(subject)):
         assert "Có 3 phiếu" not in said(backoffice.clerk, path)
         assert backoffice.clerk.open(f"{path}/file").status_code == 400
+
+
+def test_an_erased_paper_and_its_correction_keep_only_their_numbers(backoffice, record):
+    issue_paper(backoffice, SUBJECT)
+    issue_paper(backoffice, begin(backoffice, SUBJECT))
+    with change(backoffice.office, ActingUser(CLERK, ""), backoffice.now) as tx:
+        erase_papers(tx, [SUBJECT])
+        rows = tx.connection.execute(outgoing.select().order_by(outgoing.c.id)).all()
+    assert [(row.number, row.title, row.pdf) for row in rows] == [(1, "…", None), (2, "…", None)]
