@@ -20,7 +20,7 @@ ANONYMOUS_ACTOR = "-"  # the actor of an anonymous command
 SECOND = 1_000_000  # all times in the journal are integer microseconds
 
 
-NOT_FOUND = "doors.no_page"
+NOT_FOUND = "doors.no_page"  # the reason of `NotFound`
 
 
 class UserError(Exception):
