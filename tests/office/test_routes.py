@@ -8,7 +8,7 @@ import pytest
 from hub.auth.service import Door
 from office.kit.registry import pages
 from tests.hub.meeting.sentences import people, plan
-from tests.hub.web.guests import where
+from tests.hub.web.guests import TABLE, where
 from tests.office import access
 from tests.office.petitions.meetings.planning import plan as plan_meeting
 from tests.office.secretariat import Secretariat
@@ -70,7 +70,7 @@ def test_each_of_a_session_reaches_their_pages_and_no_other(
         let_in += (404,) if path in AT_SEATS or (method == "GET" and names_a_row(path)) else ()
         assert answer.status_code in (let_in if path in wanted else (403,)), path
         if answer.status_code == 303:
-            assert urlsplit(where(answer)).path in map(filled, wanted), path
+            assert TABLE.rule_for(urlsplit(where(answer)).path).path in wanted, path
 
 
 def test_a_seats_door_and_nobody_reach_no_page_of_the_office(office: Secretariat) -> None:
