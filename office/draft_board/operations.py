@@ -132,7 +132,7 @@ def move(tx: Change, draft: Draft, session: int | None, item: str, reason: str) 
 
 def _check_item_is_free(tx: Change, session: int, item: str, id: int) -> None:
     refuse_paper_item(tx, session, item)
-    taken = select(drafts.c.id).filter_by(session=session).where(item == DRAFT_ITEM)
+    taken = select(drafts.c.id).filter_by(session=session).where(DRAFT_ITEM.in_([item]))
     if tx.connection.scalar(taken.where(IS_WANTED, drafts.c.id != id)):
         raise UserError("draft_board.item_taken")
 
