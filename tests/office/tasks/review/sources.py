@@ -20,6 +20,7 @@ from office.ledger.tables import promises
 from office.official.document import Official, Paragraph
 from office.outgoing import operations as outgoing
 from office.outgoing.series import NOTICE, next_number
+from office.paperwork.submitting import Typeset
 from office.proceedings.drafts import load_draft, submit_draft
 from office.proceedings.papers import Kind, Paper
 from office.record.life.tables import entered, links
@@ -116,7 +117,8 @@ def meeting_notice(shop, number):
     pdf = save_file(house.office, house.doors.settings, BytesIO(b"%PDF-1.7"), house.now)
     with shop.change() as tx:
         draft = load_draft(tx.connection, Paper(number, Kind.CONCLUSIONS), account)
-        paper = submit_draft(tx, draft, draft.official({}, (), house.now), {"pdf": pdf})
+        files = Typeset(draft.official({}, (), house.now), draft.series, pdf, pdf)
+        paper = submit_draft(tx, draft, files)
         allotment = next_number(tx.connection, draft.issuer.series(NOTICE), shop.today)
         outgoing.number_on_paper(tx, paper, allotment)
         outgoing.issue_scan(tx, paper, pdf)
