@@ -11,17 +11,17 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import SECOND, UserError
+from hub.meeting.base import UserError
 from office.consultations import queries
 from office.consultations.queries import Consultation
 from office.consultations.rules import State, Verdict
 from office.consultations.senders import Senders
 from office.consultations.tables import comments, consultations, texts
 from office.documents import operations as documents
+from office.documents.filing import file_version, issue_when_ready
 from office.documents.pipeline.erasure import HUB
 from office.documents.pipeline.queue import start_rendition
 from office.documents.rules import Kind
-from office.documents.rules import State as VersionState
 from office.documents.tables import versions
 from office.kit.changes import Change, change
 from office.kit.fingerprints import fingerprint_of
@@ -149,18 +149,16 @@ def publish(tx: Change, summary: Summary, pdf: str, docx: str) -> None:
     if obstacle := summary.obstacle(today):
         raise obstacle
     rendition = start_rendition(tx.connection, pdf, f"{FILE_NAME}.pdf", None)
-    if document := tx.connection.scalar(select(versions.c.document).filter_by(id=it.summary)):
-        version = documents.add_version(tx, document, rendition, _say("consultations.updated"))
-    else:
-        facts = documents.Facts(
-            session=it.session,
-            item=it.item,
-            kind=Kind.RESPONSE,
-            title=_say("consultations.summary_title"),
-            day=today,
-            body=it.drafter,
-        )
-        _, version = documents.add_document(tx, facts, rendition)
+    document = tx.connection.scalar(select(versions.c.document).filter_by(id=it.summary))
+    facts = documents.Facts(
+        session=it.session,
+        item=it.item,
+        kind=Kind.RESPONSE,
+        title=_say("consultations.summary_title"),
+        day=today,
+        body=it.drafter,
+    )
+    _, version = file_version(tx, facts, rendition, document, _say("consultations.updated"))
     tx.update(consultations, it.id, summary=version, summary_at=tx.now)
     own = texts.update().filter_by(id=it.id)
     tx.connection.execute(own.values(summary_docx=docx, summary_mark=summary.fingerprint))
@@ -174,10 +172,7 @@ def _issue(job: Job[IssueArgs]) -> None:
         job.require_lease(connection)
         consultation = queries.get(connection, job.args.consultation, queries.SHOWN)
         version = queries.summary_of(connection, consultation) if consultation else None
-        if version and version.rendition_state == "working":
-            enqueue(connection, ISSUE, job.args, at=queue_time(connection) + 2 * SECOND)
-        elif version and (version.rendition_state, version.state) == ("ready", VersionState.DRAFT):
-            documents.issue(tx, version.id)
+        issue_when_ready(tx, version, ISSUE, job.args)
 
 
 ISSUE = JobKind("consultations.issuing", _issue, args=IssueArgs, quiet=True)

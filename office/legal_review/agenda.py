@@ -14,6 +14,7 @@ from office.agenda.links import item_column, linked_sessions, placements, remova
 from office.agenda.operations import WHY_MOVED, Agenda, Matter
 from office.documents import operations as dossier
 from office.documents import rules as document_rules
+from office.documents.filing import file_version
 from office.documents.pipeline.queue import start_rendition
 from office.documents.tables import documents, paper_items, renditions, versions
 from office.kit.changes import change
@@ -160,12 +161,9 @@ def file_submission(tx: Change, paper: Row[Any]) -> None:
     kind, title = document_rules.Kind.SUBMISSION, title_of(paper.series, paper.title)
     rendition = start_rendition(tx.connection, paper.pdf, say("submission_file"), tx.by.actor)
     place = {"session": paper.session, "item": item, "kind": kind, "title": title}
-    if document := tx.connection.scalar(select(documents.c.id).filter_by(**place)):
-        tx.update(documents, document, number=paper.notation, day=paper.day)
-        dossier.add_version(tx, document, rendition, say("issued_again"))
-    else:
-        facts = dossier.Facts(**place, number=paper.notation, day=paper.day)
-        dossier.add_document(tx, facts, rendition)
+    document = tx.connection.scalar(select(documents.c.id).filter_by(**place))
+    facts = dossier.Facts(**place, number=paper.notation, day=paper.day)
+    file_version(tx, facts, rendition, document, say("issued_again"), "number", "day")
 
 
 def withdraw_submission(tx: Change, paper: Row[Any]) -> None:

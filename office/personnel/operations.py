@@ -1,23 +1,20 @@
 """Files a draft resolution in a dossier, and erases the copies of a state secret."""
 
-import io
 from collections.abc import Collection, Sequence
 
 from msgspec import Struct
 from sqlalchemy import select
 
 from hub.web.requests import PageRequest
-from office.documents.operations import Facts, add_document, add_version, refuse_paper_item
-from office.documents.pipeline.erasure import discard, erase
+from office.documents.filing import file_version, typeset_draft
+from office.documents.operations import Facts, refuse_paper_item
+from office.documents.pipeline.erasure import erase
 from office.documents.pipeline.queue import start_rendition
 from office.documents.rules import Kind
 from office.documents.tables import documents
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
-from office.kit.download import make_file
-from office.kit.files.content import save_file
 from office.kit.jobs import Job, JobKind, enqueue
-from office.official.files import official_pdf
 from office.outgoing.tables import outgoing
 from office.paperwork.drafts import say
 from office.paperwork.secrecy import erase_papers
@@ -38,9 +35,7 @@ def file_resolution(
     request: PageRequest, business: Business, decisions: Sequence[Decision], item: str
 ) -> None:
     """File the draft under an item. A second one there becomes a new version of the first."""
-    office, settings = request.site.office, request.site.auth.settings
     paper = build_resolution(business.meeting, decisions, request.now)
-    digest = save_file(office, settings, io.BytesIO(make_file(official_pdf, paper)), request.now)
     own = {"session": business.number, "source": decisions[0].item, "item": item}
     subject = paper.title[0].lower() + paper.title[1:]
     title = say("personnel.paper_draft", subject=subject)
@@ -51,24 +46,16 @@ def file_resolution(
         rendition = start_rendition(tx.connection, digest, "du-thao-nghi-quyet.pdf", tx.by.actor)
         earlier = documents.c.id.in_(select(filings.c.document).filter_by(**own))
         document = tx.connection.scalar(select(documents.c.id).where(earlier).filter_by(item=item))
-        if document:
-            tx.update(documents, document, title=title)
-            add_version(tx, document, rendition, say("personnel.paper_newer"))
-        else:
-            facts = Facts(
-                session=business.number, item=item, title=title, kind=Kind.DRAFT_RESOLUTION
-            )
-            document, _ = add_document(tx, facts, rendition)
+        facts = Facts(session=business.number, item=item, title=title, kind=Kind.DRAFT_RESOLUTION)
+        reason = say("personnel.paper_newer")
+        document, _ = file_version(tx, facts, rendition, document, reason, "title")
         keys = [decision.key for decision in decisions]
         filed = {"document": document, "rendition": rendition, "title": subject, "decisions": keys}
         tx.connection.execute(filings.insert().values(**own, **filed))
-        return int(document)
+        return document
 
-    try:
+    with typeset_draft(request, paper) as digest:
         run_idempotent(request, work)
-    finally:
-        # A file that no dossier took could not be found again to erase a secret.
-        discard(office, settings, [digest])
 
 
 def made_secret(tx: Change, session: int, items: Collection[str]) -> None:

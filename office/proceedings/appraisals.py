@@ -4,18 +4,16 @@ from typing import Any, NamedTuple
 
 from sqlalchemy import Connection, Row, select
 
-from hub.meeting.base import SECOND
 from hub.meeting.kinds import ItemKind, Mark, Stage
 from hub.web.users import OPEN_SECONDS, Site
 from office.documents import operations, rules
 from office.documents.access import select_versions
+from office.documents.filing import file_issued, issue_when_ready
 from office.documents.pipeline.erasure import HUB
-from office.documents.pipeline.queue import start_rendition
 from office.documents.tables import documents
 from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import PaperArgs
-from office.kit.jobs.queue import queue_time
 from office.official.texts import dated
 from office.outgoing.operations import State
 from office.outgoing.reached import note_filed
@@ -163,26 +161,13 @@ def _file(job: Job[PaperArgs]) -> None:
             return
         document = paper.document or _add_document(tx, paper, target)
         version = connection.execute(select_versions(documents.c.id == document)).first()
-        if version and version.rendition_state == "working":
-            enqueue(connection, FILE_APPRAISAL, job.args, at=queue_time(connection) + 2 * SECOND)
-        elif version and (version.rendition_state, version.state) == ("ready", rules.State.DRAFT):
-            operations.issue(tx, version.id)
+        if issue_when_ready(tx, version, FILE_APPRAISAL, job.args):
             note_filed(tx, paper.id, document)
 
 
 def _add_document(tx: Change, paper: Row[Any], target: Row[Any]) -> int:
-    facts = operations.Facts(
-        session=target.plenary,
-        item=target.draft,
-        kind=rules.Kind.VERIFICATION,
-        title=paper.title,
-        number=paper.notation,
-        day=paper.day,
-        body=paper.body,
-    )
-    name = f"{paper.notation.replace('/', '-')}.pdf"
-    rendition = start_rendition(tx.connection, paper.pdf, name, None)
-    document, _ = operations.add_document(tx, facts, rendition)
+    place = {"session": target.plenary, "item": target.draft}
+    document, _ = file_issued(tx, paper, **place, kind=rules.Kind.VERIFICATION, body=paper.body)
     tx.connection.execute(editions.update().filter_by(paper=paper.id).values(document=document))
     return document
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import io
 from dataclasses import dataclass
 from enum import StrEnum, auto
 from typing import TYPE_CHECKING, Any
@@ -16,18 +15,16 @@ from hub.meeting.state.question_state import GroupStage
 from hub.meeting.votes.effective_results import draft_decided
 from hub.web.typed_text import one_line
 from office.agenda.operations import Agenda, Matter, find_item
-from office.documents.operations import Facts, add_document, add_version, refuse_paper_item
-from office.documents.pipeline.erasure import discard
+from office.documents.filing import file_version, typeset_draft
+from office.documents.operations import Facts, refuse_paper_item
 from office.documents.pipeline.parts import WRITER, lacking
 from office.documents.pipeline.queue import start_rendition
 from office.documents.rules import Kind, State
 from office.documents.tables import documents, renditions, versions
 from office.kit.changes import change
-from office.kit.download import make_file
-from office.kit.files.content import save_file
 from office.kit.fingerprints import fingerprint_of
 from office.official.document import Official, Signer
-from office.official.files import MAKERS, place_of
+from office.official.files import place_of
 from office.official.prose import blocks_of
 from office.official.texts import dated
 from office.paperwork.store import stored_text
@@ -198,23 +195,17 @@ def add_to_agenda(request: PageRequest, context: SessionContext) -> Item:
 
 def file_resolution(request: PageRequest, context: SessionContext, resolution: Resolution) -> None:
     """Add the item if there is none, and file the draft unless the dossier has these words."""
-    office, settings = request.site.office, request.site.auth.settings
     item = add_to_agenda(request, context)
     # A Word file can be edited and is read back exactly, but its pages need LibreOffice.
     extension = "pdf" if lacking(WRITER) else "docx"
-    content = make_file(MAKERS[extension], build_paper(request, resolution))
-    digest = save_file(office, settings, io.BytesIO(content), request.now)
-    try:
+    with typeset_draft(request, build_paper(request, resolution), extension) as digest:
         meeting = get_session(request).meeting  # making the file takes seconds
-        with change(office, request.acting_user, request.now) as tx:
+        with change(request.site.office, request.acting_user, request.now) as tx:
             now = load_resolution(tx.connection, Topics(tx.connection, context.number, meeting))
             if now.fingerprint != resolution.fingerprint:
                 raise UserError("changed_meanwhile")
             if now.filing in (Filing.NONE, Filing.OUTDATED):
                 _add_to_dossier(tx, now, item, digest, extension)
-    finally:
-        # A file that no dossier took could not be found again to erase a secret.
-        discard(office, settings, [digest])
 
 
 def _add_to_dossier(
@@ -224,11 +215,9 @@ def _add_to_dossier(
     refuse_paper_item(tx, session, item.id)
     name = f"{say('file_name')}.{extension}"
     rendition = start_rendition(tx.connection, digest, name, tx.by.actor)
-    if resolution.versions:
-        add_version(tx, resolution.versions[0].document, rendition, say("why_newer"))
-    else:
-        title = say("document_title", title=resolution.title[:1].lower() + resolution.title[1:])
-        facts = Facts(session=session, item=item.id, title=title, kind=Kind.DRAFT_RESOLUTION)
-        add_document(tx, facts, rendition)
+    title = say("document_title", title=resolution.title[:1].lower() + resolution.title[1:])
+    facts = Facts(session=session, item=item.id, title=title, kind=Kind.DRAFT_RESOLUTION)
+    document = resolution.versions[0].document if resolution.versions else None
+    file_version(tx, facts, rendition, document, say("why_newer"))
     row = {"fingerprint": resolution.fingerprint, "quoted": resolution.quoted}
     tx.connection.execute(filings.insert().values(rendition=rendition, **row))

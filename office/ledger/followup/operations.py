@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import io
 import re
 from typing import TYPE_CHECKING
 
@@ -11,14 +10,13 @@ from sqlalchemy import select
 from hub.meeting.base import UserError
 from hub.meeting.kinds import ItemKind
 from office.agenda.operations import Agenda, Matter
-from office.documents.operations import Facts, add_document, add_version, refuse_paper_item
-from office.documents.pipeline.erasure import discard, erase
+from office.documents.filing import file_version, typeset_draft
+from office.documents.operations import Facts, refuse_paper_item
+from office.documents.pipeline.erasure import erase
 from office.documents.pipeline.queue import start_rendition
 from office.documents.rules import Kind
 from office.documents.tables import documents
 from office.kit.changes import change
-from office.kit.download import make_file
-from office.kit.files.content import save_file
 from office.kit.fingerprints import fingerprint_of
 from office.kit.jobs import Job, JobKind, Retry, enqueue
 from office.kit.jobs.args import SessionArgs
@@ -28,7 +26,6 @@ from office.ledger.followup.queries import last_filing
 from office.ledger.followup.tables import filings
 from office.ledger.sync import follow
 from office.ledger.tables import promises, questions, watched
-from office.official.files import official_pdf
 
 if TYPE_CHECKING:
     from collections.abc import Collection
@@ -68,27 +65,19 @@ def report_matter(session: int, title: str = "") -> Matter:
 
 def file_report(request: PageRequest, context: SessionContext, report: Report) -> None:
     """File the report as a draft under its item. Each step is skipped if it is done."""
-    office = request.site.office
     paper = build_paper(request, report, unheard=False)
     title = full_title(paper)
     fingerprint = fingerprint_of(paper.blocks)
     quoted = [judged.promise.id for judged in report.promises] + [row.id for row in report.answers]
     item = Agenda.of(request, context.number).place(report_matter(context.number, title))
-    pdf = io.BytesIO(make_file(official_pdf, paper))
-    digest = save_file(office, request.site.auth.settings, pdf, request.now)
-    try:
-        with change(office, request.acting_user, request.now) as tx:
-            facts = Facts(
-                session=context.number,
-                item=item.id,
-                title=title,
-                kind=Kind.REPORT,
-                day=request.today,
-            )
-            _add_to_dossier(tx, facts, digest, fingerprint, quoted)
-    finally:
-        # A file that no dossier took could not be found again to erase a secret.
-        discard(office, request.site.auth.settings, [digest])
+    facts = Facts(
+        session=context.number, item=item.id, title=title, kind=Kind.REPORT, day=request.today
+    )
+    with (
+        typeset_draft(request, paper) as digest,
+        change(request.site.office, request.acting_user, request.now) as tx,
+    ):
+        _add_to_dossier(tx, facts, digest, fingerprint, quoted)
 
 
 def _add_to_dossier(
@@ -103,11 +92,7 @@ def _add_to_dossier(
     if filed and filed.fingerprint == fingerprint:
         return
     rendition = start_rendition(tx.connection, digest, f"{say('title')}.pdf", tx.by.actor)
-    if filed:
-        tx.update(documents, filed.document, day=facts.day)
-        add_version(tx, filed.document, rendition, say("newer"))
-    else:
-        add_document(tx, facts, rendition)
+    file_version(tx, facts, rendition, filed.document if filed else None, say("newer"), "day")
     tx.connection.execute(
         filings.insert().values(rendition=rendition, fingerprint=fingerprint, quoted=quoted)
     )

@@ -7,17 +7,15 @@ from msgspec import Struct
 from sqlalchemy import Connection, Row, select
 from starlette.responses import Response
 
-from hub.meeting.base import SECOND
 from hub.web.requests import PageRequest
-from office.documents import operations, rules
+from office.documents import rules
 from office.documents.access import SHELF, select_versions
+from office.documents.filing import file_issued, issue_when_ready
 from office.documents.pipeline.erasure import HUB
-from office.documents.pipeline.queue import start_rendition
 from office.documents.tables import documents, renditions, versions
-from office.kit.changes import Change, change
+from office.kit.changes import change
 from office.kit.formats import parse_id
 from office.kit.jobs import Job, JobKind, enqueue
-from office.kit.jobs.queue import queue_time
 from office.meetings.operations import host_of
 from office.outgoing.operations import State
 from office.outgoing.tables import outgoing
@@ -53,23 +51,10 @@ def file_paper(request: PageRequest) -> Response:
     with change(request.site.office, request.acting_user, request.now) as tx:
         for paper in issued_papers(tx.connection, context.number):
             if paper.id == wanted and not paper.copy:
-                _add_document(tx, paper)
+                # It belongs to no item, so that it can be published without any.
+                _, version = file_issued(tx, paper, session=paper.session, body=paper.body)
+                enqueue(tx.connection, SHARE_PAPER, ShareArgs(paper.id, version))
     return request.redirect(page_of(context.number))
-
-
-def _add_document(tx: Change, paper: Row[Any]) -> None:
-    """It belongs to no item, so that it can be published without any."""
-    facts = operations.Facts(
-        session=paper.session,
-        title=paper.title,
-        number=paper.notation,
-        day=paper.day,
-        body=paper.body,
-    )
-    name = f"{paper.notation.replace('/', '-')}.pdf"
-    rendition = start_rendition(tx.connection, paper.pdf, name, None)
-    _, version = operations.add_document(tx, facts, rendition)
-    enqueue(tx.connection, SHARE_PAPER, ShareArgs(paper.id, version))
 
 
 def _share(job: Job[ShareArgs]) -> None:
@@ -80,10 +65,7 @@ def _share(job: Job[ShareArgs]) -> None:
         connection = tx.connection
         job.require_lease(connection)
         version = connection.execute(select_versions(draft & in_force.exists())).first()
-        if version and version.rendition_state == "working":
-            enqueue(connection, SHARE_PAPER, job.args, at=queue_time(connection) + SECOND)
-        elif version and version.rendition_state == "ready":
-            operations.issue(tx, version.id)
+        issue_when_ready(tx, version, SHARE_PAPER, job.args)
 
 
 SHARE_PAPER = JobKind("publishing.sharing_paper", _share, args=ShareArgs, quiet=True)

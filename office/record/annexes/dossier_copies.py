@@ -8,17 +8,13 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import Row, select
 
 from hub.catalogue import text
-from hub.meeting.base import SECOND
-from office.documents import operations
 from office.documents.access import select_versions
+from office.documents.filing import file_issued, issue_when_ready
 from office.documents.pipeline.erasure import HUB
-from office.documents.pipeline.queue import start_rendition
-from office.documents.rules import State
 from office.documents.tables import documents, renditions
 from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import PaperArgs
-from office.kit.jobs.queue import queue_time
 from office.outgoing import operations as outgoing_operations
 from office.outgoing.tables import outgoing
 from office.record.annexes.certification import take_back
@@ -50,12 +46,7 @@ def _file(job: Job[PaperArgs]) -> None:
             return
         filed = (documents.c.id == _document(tx, paper)) & (renditions.c.source == paper.pdf)
         version = tx.connection.execute(select_versions(filed)).first()
-        if version and version.rendition_state == "working":
-            enqueue(
-                tx.connection, FILE_EXTRACTS, job.args, at=queue_time(tx.connection) + 2 * SECOND
-            )
-        elif version and (version.rendition_state, version.state) == ("ready", State.DRAFT):
-            operations.issue(tx, version.id)
+        issue_when_ready(tx, version, FILE_EXTRACTS, job.args)
 
 
 def _document(tx: Change, paper: Row[Any]) -> int:
@@ -65,21 +56,13 @@ def _document(tx: Change, paper: Row[Any]) -> int:
     existing = tx.connection.execute(select(extracts).filter_by(**own)).first()
     if existing and existing.digest == paper.pdf:
         return int(existing.document)
-    name = f"{paper.notation.replace('/', '-')}.pdf"
-    rendition = start_rendition(tx.connection, paper.pdf, name, None)
-    facts = {"title": paper.title, "number": paper.notation, "day": paper.day}
-    document = existing and tx.connection.scalar(
-        select(documents.c.id).filter_by(id=existing.document)
-    )
-    if document:
-        tx.update(documents, document, **facts)
-        operations.add_version(tx, document, rendition, text("vi", "annexes.extract_newer"))
-    else:
-        result = operations.Facts(session=paper.session, item=item, **facts)
-        document, _ = operations.add_document(tx, result, rendition)
+    filed = select(documents.c.id).filter_by(id=existing.document if existing else None)
+    document = tx.connection.scalar(filed)
+    reason = text("vi", "annexes.extract_newer")
+    document, _ = file_issued(tx, paper, document, reason, session=paper.session, item=item)
     tx.connection.execute(extracts.delete().filter_by(**own))
     tx.connection.execute(extracts.insert().values(document=document, digest=paper.pdf, **own))
-    return int(document)
+    return document
 
 
 FILE_EXTRACTS = JobKind("annexes.file_extracts", _file, args=PaperArgs, quiet=True)

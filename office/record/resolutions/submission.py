@@ -10,14 +10,13 @@ from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
-from hub.meeting.base import SECOND
 from office.documents import operations
-from office.documents.pipeline import start_rendition
-from office.documents.rules import Kind, State
+from office.documents.filing import file_issued, issue_when_ready
+from office.documents.rules import Kind
 from office.documents.tables import recipients, versions
 from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
-from office.kit.jobs.queue import active_args, queue_time
+from office.kit.jobs.queue import active_args
 from office.kit.search.index import index
 from office.official.texts import dated
 from office.outgoing import operations as outgoing_operations
@@ -173,27 +172,13 @@ def _file(job: Job[FileArgs]) -> None:
         document = rows[0].document or _add_document(tx, rows[0])
         first = select(versions.c.id).filter_by(document=document, number=1)
         version = sources.version_of(tx.connection, tx.connection.scalar(first))
-        if version and version.rendition_state == "working":
-            enqueue(tx.connection, FILE, job.args, at=queue_time(tx.connection) + 2 * SECOND)
-        elif version and (version.rendition_state, version.state) == ("ready", State.DRAFT):
-            operations.issue(tx, version.id)
+        if issue_when_ready(tx, version, FILE, job.args):
             note_filed(tx, rows[0].paper, document)
 
 
 def _add_document(tx: Change, row: Row[Any]) -> int:
-    name = f"{row.notation.replace('/', '-')}.pdf"
-    facts = operations.Facts(
-        session=row.session,
-        item=row.item,
-        kind=Kind.RESOLUTION,
-        title=row.title,
-        number=row.notation,
-        day=row.day,
-        body=row.locked["council"],
-    )
-    document, _ = operations.add_document(
-        tx, facts, start_rendition(tx.connection, row.pdf, name, None)
-    )
+    place = {"session": row.session, "item": row.item}
+    document, _ = file_issued(tx, row, **place, kind=Kind.RESOLUTION, body=row.locked["council"])
     draft = sources.version_of(tx.connection, row.version)
     if draft and not draft.to_all:
         query = select(recipients.c.person).filter_by(document=draft.document)

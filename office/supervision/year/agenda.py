@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import io
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select
@@ -11,16 +10,13 @@ from hub.meeting.base import UserError
 from hub.meeting.kinds import ItemKind, Mark, Stage
 from office.agenda.links import is_coming, placements
 from office.agenda.operations import Agenda, Matter
-from office.documents.operations import Facts, add_document, add_version, refuse_paper_item
-from office.documents.pipeline.erasure import discard
+from office.documents.filing import file_version, typeset_draft
+from office.documents.operations import Facts, refuse_paper_item
 from office.documents.pipeline.queue import start_rendition
 from office.documents.rules import Kind
 from office.documents.tables import documents
 from office.kit.changes import change
-from office.kit.download import make_file
-from office.kit.files.content import save_file
 from office.kit.fingerprints import fingerprint_of
-from office.official.files import official_pdf
 from office.paperwork.drafts import say
 from office.session.access import get_session_by_number
 from office.supervision.rules import COUNCIL
@@ -113,7 +109,6 @@ def file_draft(request: PageRequest, programme: Programme, session: int) -> None
     filing = filing_of(request, programme)
     if filing is None or session not in filing.choices:
         raise UserError("year.moved_on")
-    office, settings = request.site.office, request.site.auth.settings
     official = draft_resolution(programme, request.site.council())
     title = say("year.item", year=programme.year)
     matter = Matter(
@@ -125,15 +120,13 @@ def file_draft(request: PageRequest, programme: Programme, session: int) -> None
     )
     get_session_by_number(request, session)  # the user needs a role there
     item = Agenda.of(request, session).move(matter)
-    pdf = io.BytesIO(make_file(official_pdf, official))
-    digest = save_file(office, settings, pdf, request.now)
     facts = Facts(session=session, item=item.id, title=title, kind=Kind.DRAFT_RESOLUTION)
-    try:
-        with change(office, request.acting_user, request.now) as tx:
-            programme = store.get_programme(tx.connection, request)
-            _add_to_dossier(tx, programme, facts, digest, fingerprint_of(official))
-    finally:
-        discard(office, settings, [digest])
+    with (
+        typeset_draft(request, official) as digest,
+        change(request.site.office, request.acting_user, request.now) as tx,
+    ):
+        programme = store.get_programme(tx.connection, request)
+        _add_to_dossier(tx, programme, facts, digest, fingerprint_of(official))
 
 
 def _add_to_dossier(
@@ -145,8 +138,5 @@ def _add_to_dossier(
     if document and (decision := programme.decisions.get(0)) and decision.filed == words:
         return
     rendition = start_rendition(tx.connection, digest, f"{facts.title}.pdf", tx.by.actor)
-    if document:
-        add_version(tx, document, rendition, say("year.why_newer"))
-    else:
-        add_document(tx, facts, rendition)
+    file_version(tx, facts, rendition, document, say("year.why_newer"))
     operations.set_decision(tx, programme, 0, filed=words)

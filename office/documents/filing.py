@@ -1,0 +1,77 @@
+"""Files the papers that the office makes itself in a session's dossier."""
+
+import io
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import date
+from typing import Any, Protocol
+
+from sqlalchemy import Row
+
+from hub.meeting.base import SECOND
+from hub.web.requests import PageRequest
+from office.documents.operations import Facts, add_document, add_version, issue
+from office.documents.pipeline.erasure import discard
+from office.documents.pipeline.queue import start_rendition
+from office.documents.rules import State
+from office.documents.tables import documents
+from office.kit.changes import Change
+from office.kit.download import make_file
+from office.kit.files.content import save_file
+from office.kit.jobs import JobKind, enqueue
+from office.kit.jobs.kinds import Args
+from office.kit.jobs.queue import queue_time
+from office.official.document import Official
+from office.official.files import MAKERS
+
+
+class IssuedPaper(Protocol):
+    """A row of the outgoing register that has its number and its signed file."""
+
+    title: str
+    notation: str
+    day: date | None
+    pdf: str
+
+
+@contextmanager
+def typeset_draft(request: PageRequest, paper: Official, type: str = "pdf") -> Iterator[str]:
+    """Keep a paper's file and yield its digest. Delete it again unless the block files it."""
+    office, settings = request.site.office, request.site.auth.settings
+    digest = save_file(office, settings, io.BytesIO(make_file(MAKERS[type], paper)), request.now)
+    try:
+        yield digest
+    finally:
+        # A file that no dossier took could not be found again to erase a secret.
+        discard(office, settings, [digest])
+
+
+def file_version(
+    tx: Change, facts: Facts, rendition: int, document: int | None, reason: str, *changed: str
+) -> tuple[int, int]:
+    """Add a version to `document`, which takes the `changed` facts, or else file a new document."""
+    if not document:
+        return add_document(tx, facts, rendition)
+    if changed:
+        tx.update(documents, document, **{name: getattr(facts, name) for name in changed})
+    return document, add_version(tx, document, rendition, reason)
+
+
+def file_issued(
+    tx: Change, paper: IssuedPaper, document: int | None = None, reason: str = "", **place: Any
+) -> tuple[int, int]:
+    """File a signed PDF under its title, number and day. `place` holds its other `Facts`."""
+    facts = Facts(title=paper.title, number=paper.notation, day=paper.day, **place)
+    name = f"{paper.notation.replace('/', '-')}.pdf"
+    rendition = start_rendition(tx.connection, paper.pdf, name, None)
+    return file_version(tx, facts, rendition, document, reason, "title", "number", "day")
+
+
+def issue_when_ready(tx: Change, version: Row[Any] | None, job: JobKind[Args], args: Args) -> bool:
+    """Issue a draft version that has its pages, and say so. Until then, queue the job again."""
+    if version and version.rendition_state == "working":
+        enqueue(tx.connection, job, args, at=queue_time(tx.connection) + 2 * SECOND)
+    elif version and (version.rendition_state, version.state) == ("ready", State.DRAFT):
+        issue(tx, version.id)
+        return True
+    return False
