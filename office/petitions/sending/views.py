@@ -184,8 +184,8 @@ def wording(request: PageRequest) -> Response:
             WORDING.save(tx, form.data)
             choose_days(tx, form.data["before"], form.data["after"])
         return request.redirect(PATH)
-    values = {"form": form, "slots": WORDING.spelled(language).values()}
-    return render(request, "sending/wording.html", sender=sender_of(request), **values)
+    values = {"wording": WORDING, "signers": [sender_of(request)], "parent": PATH}
+    return render(request, "outgoing/wording.html", form=form, **values)
 
 
 @cached_sql

@@ -86,5 +86,5 @@ def wording(request: PageRequest) -> Response:
         with change(request.site.office, request.acting_user, request.now) as tx:
             WORDING.save(tx, form.data)
         return request.redirect(LIST)
-    slots, signers = WORDING.spelled(request.user.language).values(), usual_signers(request, stored)
-    return render(request, "escalation/wording.html", form=form, slots=slots, signers=signers)
+    values = {"wording": WORDING, "signers": usual_signers(request, stored), "parent": LIST}
+    return render(request, "outgoing/wording.html", form=form, **values)
