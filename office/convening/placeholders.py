@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Mapping
-from datetime import date
 from functools import cache
 
 from hub.catalogue import LANGUAGES, text
@@ -13,6 +12,7 @@ from office.kit.tables.words import normalize_text
 from office.members.rules import Delegate
 from office.official.document import DOTS
 from office.official.placeholders import BRACKETS
+from office.official.texts import dated
 
 AGENDA = "agenda"
 NAMES = (
@@ -79,7 +79,7 @@ def _before_day(before_hour: str) -> str:
 def values_of(summons: Summons, language: str, to: Delegate | None) -> dict[str, str]:
     """Return what fills a notice; dots where a pen must go on."""
     details, first = summons.details, summons.events[0]
-    opening = long_day(language, first.day)
+    opening = dated(first.day, language)
     if hour := first.starts[11:16]:
         opening = text(language, "convening.at_hour", hour=hour[:2], minute=hour[3:], day=opening)
     typed = {name: getattr(details, name) or DOTS for name in ("number", "place", "signer")}
@@ -90,18 +90,12 @@ def values_of(summons: Summons, language: str, to: Delegate | None) -> dict[str,
         "session": summons.session,
         "venue": summons.venue or DOTS,
         "opening": opening,
-        "closing": long_day(language, summons.last_day),
-        "answer_by": long_day(language, details.answer_by),
-        "day": long_day(language, details.day),
+        "closing": dated(summons.last_day, language),
+        "answer_by": dated(details.answer_by, language),
+        "day": dated(details.day, language),
         "signer_post": details.signer_post or text(language, "convening.usual_post"),
         "note": details.note,
     }
-
-
-def long_day(language: str, day: date) -> str:
-    """Return a day as Decree 30/2020 writes it: a zero before days below 10 and months 1 and 2."""
-    month = f"{day.month:02}" if day.month < 3 else day.month
-    return text(language, "convening.long_day", day=f"{day:%d}", month=month, year=day.year)
 
 
 def event_heading(language: str, event: Event | None) -> str:

@@ -36,7 +36,7 @@ def print_invitation(request: PageRequest) -> Response:
         symbol = symbol_of(connection, issuer.series("invitation"), request.today)
     secret = {part for item in marked for part in (item, *with_parts(meeting, item))}
     official = Official(
-        kind=text("vi", "invitations.paper_kind"),
+        kind=text("vi", "outgoing.type_invitation").upper(),
         title=meeting.session.name,
         council=issuer.letterhead,
         place=issuer.place,

@@ -42,7 +42,7 @@ def recipients_of(action: str, code: str, body: str) -> tuple[str, ...]:
     return (
         *to,
         *((say("letters.paper_writer", code=code),) if told else ()),
-        say("letters.paper_kept"),
+        say("paperwork.kept_by"),
     )
 
 

@@ -114,4 +114,4 @@ def _check_undone(revision: Revision, id: int, *, noticed: bool) -> None:
         raise UserError("data.not_yours")
     named = revision.table == bodies.name or before.get("answers_due") != after.get("answers_due")
     if noticed and named:
-        raise UserError("supervision.locked")
+        raise UserError("paperwork.locked")

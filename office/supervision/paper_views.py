@@ -56,7 +56,7 @@ def _get_dossier(connection: Connection, request: PageRequest) -> Dossier:
 def _get_ready_dossier(connection: Connection, request: PageRequest, kind: Kind) -> Dossier:
     dossier = _get_dossier(connection, request)
     if dossier.is_locked(kind):
-        raise UserError("supervision.locked")
+        raise UserError("paperwork.locked")
     if reason := dossier.lacks(kind):
         raise UserError(reason)
     return dossier

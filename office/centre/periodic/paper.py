@@ -59,7 +59,7 @@ def name_of(frozen: Frozen, kind: str) -> str:
 def official_of(frozen: Frozen, chart: bytes = b"") -> Official:
     """A page draws the chart itself."""
     return Official(
-        kind=_say("report.kind"),
+        kind=_say("outgoing.type_report").upper(),
         title=frozen.title,
         council=frozen.head.council,
         place=place_of(frozen.head.council),

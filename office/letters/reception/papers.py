@@ -52,7 +52,7 @@ def notice(request: PageRequest, rows: Sequence[RowMapping], year: int, month: i
     title = "reception.notice_month" if month else "reception.schedule_of"
     return _paper(
         request,
-        kind=t("reception.notice_kind"),
+        kind=t("outgoing.type_notice").upper(),
         title=t(title, year=year, month=month),
         blocks=(Table(heads, lines, (21, 18, 31, 30)), Paragraph(t("reception.notice_bring"))),
         signers=(Signer("signer", t("reception.notice_signer"), ""),),

@@ -144,7 +144,7 @@ def minutes(
     connection: Connection, language: str, sender: Sender, row: Row[Any], now: int
 ) -> Official:
     t = partial(text, language)
-    draft = "" if row.state == Stage.HELD else t("meetings.paper_draft")
+    draft = "" if row.state == Stage.HELD else t("paperwork.draft")
     return Official(
         kind=t("meetings.minutes").upper(),
         title=store.title_of(language, row),

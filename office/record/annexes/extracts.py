@@ -83,7 +83,7 @@ def extract_of(
     paper = sheet_of(account, language, text(language, "annexes.extract_kind"), blocks)
     paper = replace(paper, signers=choose_signers(places_of(account, source, language), {}))
     if source.paper is None:
-        marks = text(language, "annexes.extract_draft"), paper.mark
+        marks = text(language, "minutes.mark_draft"), paper.mark
         return replace(paper, mark=" · ".join(filter(None, marks)))
     named = {"number": source.paper.notation, "day": dated(source.paper.day, language)}
     title = text(language, "annexes.extract_title", session=paper.title, **named)

@@ -65,7 +65,7 @@ def official_of(minutes: Minutes, entries: Sequence[Entry], recipients: str, now
     t, export = partial(text, minutes.language), minutes.account.export
     session = _session_of(minutes)
     return Official(
-        kind=t("minutes.kind"),
+        kind=t("outgoing.type_minutes").upper(),
         title=t("minutes.of_closed", session=session) if minutes.closed else session,
         council=export.session.council,
         place=place_of(export.session.council),

@@ -59,7 +59,7 @@ def programme(site: Site, row: Row[Any]) -> Official:
         Paragraph(t("visits.paper_part_content"), Style.PART),
         *_lines(row.programme or t("visits.paper_usual")),
     )
-    return _paper(site, row, t("visits.paper_programme"), "", blocks=blocks)
+    return _paper(site, row, t("outgoing.type_programme"), "", blocks=blocks)
 
 
 def record(site: Site, row: Row[Any]) -> Official:
@@ -73,7 +73,7 @@ def record(site: Site, row: Row[Any]) -> Official:
         site,
         row,
         t("visits.paper_record"),
-        t("visits.paper_draft") if row.closed_at is None else "",
+        t("paperwork.draft") if row.closed_at is None else "",
         blocks=(*_opening(site, row), *_recorded(t, row, grouped, photos)),
         signers=(
             Signer("host", t("visits.paper_for_host"), ""),
