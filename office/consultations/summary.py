@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 from collections import Counter
-from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
 from sqlalchemy import select
 
-from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.base import UserError
 from office.consultations import queries
@@ -30,6 +28,7 @@ from office.kit.jobs.queue import queue_time
 from office.kit.tables.cells import format_value
 from office.official.document import Block, Paragraph, Printout, Table
 from office.official.texts import dated, place_of
+from office.paperwork.drafts import say
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -41,7 +40,6 @@ if TYPE_CHECKING:
 
 
 FILE_NAME = "ban-tong-hop-y-kien"
-_say = partial(text, "vi")  # an official paper is always in Vietnamese
 
 
 class IssueArgs(Struct, frozen=True):
@@ -76,12 +74,12 @@ class Summary(Struct, frozen=True):
         place = place_of(council)
         return Printout(
             key=FILE_NAME,
-            kind=_say("consultations.summary_title"),
-            title=_say("consultations.paper_about", title=title[:1].lower() + title[1:]),
+            kind=say("consultations.summary_title"),
+            title=say("consultations.paper_about", title=title[:1].lower() + title[1:]),
             council=self.consultation.drafter,
             dateline=f"{place}, {dated(today)}" if place else dated(today),
             blocks=self.blocks,
-            mark=_say("consultations.paper_unfinished") if self.obstacle(today) else mark,
+            mark=say("consultations.paper_unfinished") if self.obstacle(today) else mark,
             made_at=now,
         )
 
@@ -92,10 +90,10 @@ def summarise(connection: Connection, settings: Settings, consultation: Consulta
     parts = queries.by_key(queries.parts_of(connection, id))
     names = {key: queries.name_of("vi", part) for key, part in parts.items()}
     rejected = queries.count_comments(connection, id, comments.c.state == State.REJECTED)
-    heads = tuple(_say(f"consultations.head_{name}") for name in ("part", "who", "text", "answer"))
+    heads = tuple(say(f"consultations.head_{name}") for name in ("part", "who", "text", "answer"))
     senders = Senders(connection, settings, rows)
     table = Table(heads, tuple(_table_rows(names, rows, senders)), (25, 28, 56, 56))
-    results = (Paragraph(_say("consultations.paper_results")), table) if rows else ()
+    results = (Paragraph(say("consultations.paper_results")), table) if rows else ()
     return Summary(
         consultation,
         (*map(Paragraph, _introduction(consultation, rows, rejected)), *results),
@@ -106,16 +104,16 @@ def summarise(connection: Connection, settings: Settings, consultation: Consulta
 
 def _introduction(it: Consultation, rows: Sequence[Row[Any]], rejected: int) -> Iterator[str]:
     period = {"first": format_value(it.opens), "last": format_value(it.closes)}
-    yield _say("consultations.paper_period", drafter=it.drafter, title=it.title, **period)
+    yield say("consultations.paper_period", drafter=it.drafter, title=it.title, **period)
     on_paper = sum(row.submission is None for row in rows)
     online = len(rows) - on_paper
-    yield _say("consultations.paper_total", count=len(rows), online=online, paper=on_paper)
+    yield say("consultations.paper_total", count=len(rows), online=online, paper=on_paper)
     verdicts = Counter(row.verdict for row in rows)
     for verdict in Verdict if rows else ():
-        name = _say(f"consultations.verdict_{verdict}")
-        yield _say("consultations.paper_count", name=name, count=verdicts[verdict])
+        name = say(f"consultations.verdict_{verdict}")
+        yield say("consultations.paper_count", name=name, count=verdicts[verdict])
     if rejected:
-        yield _say("consultations.paper_rejected", count=rejected)
+        yield say("consultations.paper_rejected", count=rejected)
 
 
 def _table_rows(
@@ -127,12 +125,12 @@ def _table_rows(
     ordered = sorted(rows, key=lambda row: (order[row.part], row.answer or 0, row.id))
     for number, row in enumerate(ordered, 1):
         if row.answer is None:
-            answer = _say("consultations.view_unanswered")
+            answer = say("consultations.view_unanswered")
         elif (first := first_with.setdefault(row.answer, number)) < number:
-            answer = _say("consultations.paper_as_above", number=first)
+            answer = say("consultations.paper_as_above", number=first)
         else:
-            answer = f"{_say(f'consultations.verdict_{row.verdict}')}: {senders.answer(row)}"
-        who = _say("consultations.citizen") if row.submission else row.author
+            answer = f"{say(f'consultations.verdict_{row.verdict}')}: {senders.answer(row)}"
+        who = say("consultations.citizen") if row.submission else row.author
         yield names[row.part], who, f"({number}) {senders.comment(row)}", answer
 
 
@@ -154,11 +152,11 @@ def publish(tx: Change, summary: Summary, pdf: str, docx: str) -> None:
         session=it.session,
         item=it.item,
         kind=Kind.RESPONSE,
-        title=_say("consultations.summary_title"),
+        title=say("consultations.summary_title"),
         day=today,
         body=it.drafter,
     )
-    _, version = file_version(tx, facts, rendition, document, _say("consultations.updated"))
+    _, version = file_version(tx, facts, rendition, document, say("consultations.updated"))
     tx.update(consultations, it.id, summary=version, summary_at=tx.now)
     own = texts.update().filter_by(id=it.id)
     tx.connection.execute(own.values(summary_docx=docx, summary_mark=summary.fingerprint))

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from hub.catalogue import LANGUAGES, text
 from office.kit.tables.cells import format_value
 from office.letters.rules import TO_BODY, TO_WRITER, Act, Originals
 from office.official.document import Official, Paragraph, Signer, Style
 from office.official.finishing import finish
 from office.outgoing.series import LETTER, NOTICE
+from office.paperwork.drafts import say
 from office.privacy.redaction import restore_name
 
 if TYPE_CHECKING:
@@ -29,7 +28,6 @@ SERIES: dict[str, str] = {
     Act.TELL: NOTICE,
 }
 CITED = {Act.URGE: Act.TRANSFER, Act.OBJECT: Act.ANSWER, Act.TELL: Act.ANSWER}
-say = partial(text, LANGUAGES[0])
 
 
 def title_of(action: str, code: str) -> str:

@@ -72,6 +72,11 @@ def dated(day: date, language: str = "vi") -> str:
     return text(language, "official.day", day=f"{day:%d}", month=month, year=day.year)
 
 
+def lower_first(title: str) -> str:
+    """Continue a sentence with a title, unless it starts with an abbreviation."""
+    return title if title[:2].isupper() else title[:1].lower() + title[1:]
+
+
 def dateline(official: Official) -> tuple[str, str]:
     """Return the place with its comma, and the day if the paper has one."""
     place = official.place or place_of(official.council)

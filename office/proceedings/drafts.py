@@ -17,6 +17,7 @@ from office.kit.changes import Change
 from office.kit.shortcuts import or_404
 from office.ledger.tables import FROM_HEARING
 from office.official.document import Official, Paragraph, ReturnedBody, Signer
+from office.official.texts import lower_first
 from office.outgoing.issuers import Issuer, get_issuer, issuer_of
 from office.outgoing.operations import STANDING, State
 from office.outgoing.recipients import addressees
@@ -36,7 +37,6 @@ from office.proceedings.wording import (
     TOPICS,
     Line,
     Writer,
-    lower_first,
     printed_lines,
     promiser,
     say,

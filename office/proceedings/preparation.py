@@ -2,12 +2,10 @@
 
 from collections.abc import Iterator
 from datetime import date, datetime
-from functools import partial
 from typing import Any, NamedTuple
 
 from sqlalchemy import Connection, Row, select
 
-from hub.catalogue import text
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.state.host_state import Host, MeetingPurpose
 from hub.meeting.state.meeting import Meeting
@@ -21,15 +19,13 @@ from office.meetings.rules import GUEST_ROLES, names_body
 from office.official.texts import dated
 from office.outgoing.issuers import issuer_of
 from office.outgoing.operations import State
-from office.paperwork.drafts import Draft
+from office.paperwork.drafts import Draft, say
 from office.paperwork.store import last_editions
 from office.proceedings.papers import open_items
 from office.proceedings.tables import surveys
 
 PLAN, SURVEY = "hearing-plan", "survey"  # the kinds of their subjects
 PURPOSES = (MeetingPurpose.APPRAISAL, MeetingPurpose.HEARING)
-
-say = partial(text, "vi")
 
 
 class DuePaper(NamedTuple):

@@ -15,6 +15,7 @@ from hub.record.shapes import ItemRecord
 from office.kit.formats import format_days_off
 from office.meetings.rules import GUEST_ROLES
 from office.official.document import Style
+from office.official.texts import lower_first
 from office.proceedings.papers import Kind, Paper
 from office.proceedings.results import Result, are_related, results_in
 from office.record.account import Account, substitutes_at
@@ -71,11 +72,6 @@ WORDING = BodyWording()
 
 def say(key: str, /, **values: object) -> str:
     return text("vi", f"proceedings.text_{key}", **values)
-
-
-def lower_first(title: str) -> str:
-    """Continue a sentence with a title, unless it starts with an abbreviation."""
-    return title if title[:2].isupper() else title[:1].lower() + title[1:]
 
 
 def upper_first(words: str) -> str:

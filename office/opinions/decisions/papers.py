@@ -9,6 +9,7 @@ from office.kit.formats import parse_id
 from office.official.document import Table
 from office.official.finishing import tidy_subject
 from office.official.prose import words_of
+from office.official.texts import lower_first
 from office.opinions.decisions import queries
 from office.opinions.decisions.access import Access
 from office.opinions.decisions.rules import (
@@ -44,7 +45,10 @@ def load_draft(kind: str, request: PageRequest, key: str) -> Draft | None:
         facts = _grounds(decision, decision.result, council)
         text = f"QUYẾT NGHỊ:\n{decision.wording}"
     else:
-        type, title = NOTICE, say("decisions.text_title", subject=_lower(_subject_of(decision)))
+        type, title = (
+            NOTICE,
+            say("decisions.text_title", subject=lower_first(_subject_of(decision))),
+        )
         facts = _count(decision, decision.result, ballots)
         text = _remarks(decision, ballots)
     if decision.annulled_at:
@@ -85,14 +89,14 @@ def _count(decision: Decision, result: Result, ballots: dict[str, Ballot]) -> li
         say(
             "decisions.text_asked",
             body=decision.body.name,
-            subject=_lower(_subject_of(decision)),
+            subject=lower_first(_subject_of(decision)),
             sent=_day(decision.sent_at),
             deadline=_time(decision.deadline),
             declared=_day(decision.declared_at),
         ),
         say("decisions.text_figures", **asdict(result)),
         words_of([Table(heads, tuple(rows))]),
-        say("decisions.text_rule", rule=_lower(say(rule_label(decision.body)))),
+        say("decisions.text_rule", rule=lower_first(say(rule_label(decision.body)))),
         *([say("decisions.tie_broken")] if result.tie_broken else []),
         say("decisions.text_passed" if result.passed else "decisions.text_failed"),
     ]
@@ -118,12 +122,7 @@ def _remarks(decision: Decision, ballots: dict[str, Ballot]) -> str:
 def _subject_of(decision: Decision) -> str:
     question = _plain(decision.question).rstrip(".?;: ")
     is_subject = question.lower().startswith("về ")
-    return tidy_subject(question if is_subject else f"Về việc {_lower(question)}")
-
-
-def _lower(words: str) -> str:
-    """Begin with a small letter, unless the first word is an abbreviation."""
-    return words if words[:2].isupper() else words[:1].lower() + words[1:]
+    return tidy_subject(question if is_subject else f"Về việc {lower_first(question)}")
 
 
 def _plain(words: str) -> str:

@@ -1,7 +1,6 @@
 """Lists the discussions that groups have ended, and words the minutes of each."""
 
 from collections.abc import Collection, Iterator
-from functools import partial
 from typing import NamedTuple
 
 from sqlalchemy import select
@@ -19,7 +18,7 @@ from office.kit.formats import parse_id
 from office.kit.roles import RECORD_KEEPERS, RECORD_READERS
 from office.official.document import Signer
 from office.outgoing.series import COUNCIL, MINUTES
-from office.paperwork.drafts import Draft
+from office.paperwork.drafts import Draft, say
 from office.paperwork.secrecy import withhold_paper
 from office.paperwork.store import last_editions
 from office.paperwork.tables import texts
@@ -32,8 +31,6 @@ from office.record.transcripts.queries import speech_texts
 
 KIND = "group-minutes"
 WORDING = Wording()
-
-say = partial(text, "vi")
 
 
 class Discussion(NamedTuple):

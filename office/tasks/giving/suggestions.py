@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 from datetime import date
-from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import Struct
 
-from hub.catalogue import text
 from office.deadlines.calculator import Deadlines
 from office.kit.tables.cells import format_value
+from office.paperwork.drafts import say
 from office.tasks.giving.bodies import Bodies
 from office.tasks.giving.dates import Deadline, deadline_in
 from office.tasks.giving.splitter import Paragraph, asks_for_work, cut, only_states
@@ -23,8 +22,6 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from office.kit.hooks import Passage
-
-say = partial(text, "vi")  # the basis is stored with the task
 
 
 class Draft(Struct, frozen=True, kw_only=True):
