@@ -1,12 +1,11 @@
 """A petition's columns in words, for the list, the history and the exports."""
 
 from office.kit.lists import ListColumn
-from office.petitions.rules import Confirmation, Level, Result, Source, State
+from office.petitions.rules import Confirmation, Level, Result, State
 
 STATES = {state.value: f"petitions.state_{state}" for state in State}
 RESULTS = {result.value: f"petitions.result_{result}" for result in Result}
 LEVELS = {level.value: f"petitions.level_{level}" for level in Level}
-SOURCES = {source.value: f"petitions.source_{source}" for source in Source}
 CONFIRMATIONS = {
     confirmation.value: f"petitions.confirmation_{confirmation}" for confirmation in Confirmation
 }

@@ -12,21 +12,12 @@ from office.kit.derived_columns import derived_values
 from office.kit.rights.actors import covers
 from office.kit.rights.tables import post, unit
 from office.roster import queries
-from office.roster.rules import DETAILS, Delegate, Position, Term, compare, first_term
+from office.roster.rules import DETAILS, Delegate, Position, Term, compare
 from office.roster.tables import details, mandates, terms
 from office.roster.titles import current_title
 from office.units import appointments
 
 ONE_DAY = timedelta(days=1)
-
-
-def set_term(tx: Change, name: str, years: str, today: date) -> Term:
-    """Name the present term. If there is none, begin one with its first year."""
-    term = queries.nearest_term(tx.connection, today)
-    if term is None:
-        return begin_term(tx, name, years, first_term(years, today).first_day)
-    tx.update(terms, term.id, name=name, years=years)
-    return Term(term.id, name, years, term.first_day, term.last_day, term.election_day)
 
 
 def begin_term(

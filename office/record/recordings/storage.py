@@ -29,8 +29,6 @@ if TYPE_CHECKING:
 
 Kind = TypeVar("Kind")
 
-FORMATS = ("mp3", "opus")
-
 
 class Shelf(Struct, frozen=True):
     """The folder of one recorded sitting."""
