@@ -6,13 +6,13 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from db.engine import read_only_engine
 from db.summaries import read_outline_rows
 from hub.app.session_index import outline_from_rows
 from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import UserError
 from office.convening.queries import SUBJECT, load_details
 from office.convening.rules import blanks_in
+from office.kit.database.live import read_live
 from office.outgoing import operations
 from office.outgoing.recipients import Delivery, deliveries_of, note_delivery
 from office.outgoing.series import SUMMONS
@@ -48,12 +48,8 @@ def check_numbering(office: Engine, settings: Settings, paper: int) -> None:
             return
         session = int(subject.removeprefix(SUBJECT))
         details = load_details(connection, session)
-    live = read_only_engine(settings.data_dir, settings.database_url)
-    try:
-        with live.connect() as connection:
-            venue = outline_from_rows(read_outline_rows(connection, session)).session.venue
-    finally:
-        live.dispose()
+    with read_live(settings) as connection:
+        venue = outline_from_rows(read_outline_rows(connection, session)).session.venue
     refuse_blanks(settings.language, blanks_in(venue, details["place"], details["signer"]))
 
 

@@ -9,11 +9,12 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from db.accounts import account
-from db.engine import read_only_engine, write
+from db.engine import write
 from hub.clock import localtime
 from office.delegate_messages.queries import MESSAGES
 from office.delegate_messages.rules import OWN_PATH, State, reminder_due
 from office.delegate_messages.tables import messages, reminders, steps
+from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind
 from office.kit.notices import notify
 from office.publishing.sessions.public import delegate_key
@@ -58,13 +59,9 @@ def _due_for_notice(connection: Connection, today: date) -> list[Row[Any]]:
 
 def _people_by_key(settings: Settings) -> dict[str, str]:
     """The portal knows only a delegate's key. Accounts are in the live database."""
-    live = read_only_engine(settings.data_dir, settings.database_url)
-    try:
-        with live.connect() as connection:
-            people = connection.scalars(select(account.c.person).where(~account.c.closed))
-            return {delegate_key(person): person for person in people}
-    finally:
-        live.dispose()
+    with read_live(settings) as connection:
+        people = connection.scalars(select(account.c.person).where(~account.c.closed))
+        return {delegate_key(person): person for person in people}
 
 
 def _remind_and_erase(job: Job) -> None:

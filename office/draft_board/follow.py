@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from db.engine import read_only_engine
 from db.summaries import read_outline_rows
 from hub.clock import localtime
 from hub.meeting.kinds import Stage
@@ -19,6 +18,7 @@ from office.draft_board.filing import copy_dossier, file_accepted
 from office.draft_board.queries import IS_OPEN, body_named, get_draft, load_drafts, load_dues
 from office.draft_board.rules import LIMITS, Duty
 from office.kit.changes import change
+from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.tables import State, jobs
 from office.kit.rights.bodies import Body
@@ -130,14 +130,10 @@ def _follow(job: Job) -> None:
         sessions = connection.scalars(query).all()
     if not sessions:
         return
-    live = read_only_engine(job.settings.data_dir, job.settings.database_url)
-    try:
-        with live.connect() as journals:
-            meetings = {
-                session: sketch_in(read_outline_rows(journals, session)) for session in sessions
-            }
-    finally:
-        live.dispose()
+    with read_live(job.settings) as journals:
+        meetings = {
+            session: sketch_in(read_outline_rows(journals, session)) for session in sessions
+        }
     for session, meeting in meetings.items():
         if meeting is not None:
             with change(job.office, HUB, job.now) as tx:

@@ -8,13 +8,14 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import func, or_, select
 
 from db import journal
-from db.engine import read_only_engine, write
+from db.engine import write
 from hub.clock import localtime, machine_time
 from hub.meeting.base import SECOND, UserError
 from hub.meeting.state.question_state import QuestionStage
 from hub.record.sketch import council_journals
 from office.documents.access import secrets_of
 from office.kit.changes import change
+from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind
 from office.ledger.suggestions import propose_links
 from office.ledger.tables import FROM_HEARING, promises, proposals, questions, watched
@@ -45,26 +46,18 @@ def follow(office: Engine, settings: Settings) -> set[int]:
     """Bring the copy up to date. Return the sessions that it covers: not the bodies' meetings."""
     with office.connect() as connection:
         seen = {row.id: row for row in connection.execute(select(watched))}
-    live = read_only_engine(settings.data_dir, settings.database_url)
-    try:
-        with live.connect() as journals, office.connect() as connection:
-            heads = {
-                meeting: journal.head(journals, meeting).number
-                for meeting in council_journals(journals)
-            }
-            secrets = {value: _filter_key(connection, value) for value in heads}
-            since = {
-                entry: row.number
-                for entry, row in seen.items()
-                if row.secrets == secrets.get(entry)
-            }
-            changed = {
-                value
-                for value in heads
-                if _has_news(journals, connection, value, since.get(value, 0))
-            }
-    finally:
-        live.dispose()
+    with read_live(settings) as journals, office.connect() as connection:
+        heads = {
+            meeting: journal.head(journals, meeting).number
+            for meeting in council_journals(journals)
+        }
+        secrets = {value: _filter_key(connection, value) for value in heads}
+        since = {
+            entry: row.number for entry, row in seen.items() if row.secrets == secrets.get(entry)
+        }
+        changed = {
+            value for value in heads if _has_news(journals, connection, value, since.get(value, 0))
+        }
     for session, head in heads.items():
         if session in changed:
             _copy(office, settings, session, head, secrets[session])

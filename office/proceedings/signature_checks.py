@@ -6,11 +6,11 @@ from typing import Any
 from sqlalchemy import Engine, Row, select
 
 from db import journal
-from db.engine import read_only_engine
 from hub.catalogue import text
 from hub.meeting.base import UserError
 from hub.settings import Settings
 from hub.web.requests import PageRequest
+from office.kit.database.live import read_live
 from office.kit.slice import SigningNote
 from office.outgoing.operations import State
 from office.outgoing.tables import outgoing
@@ -65,11 +65,7 @@ def _unissued(office: Engine, paper: int) -> Row[Any] | None:
 def _decisions_since(settings: Settings, edition: Row[Any]) -> list[Row[Any]]:
     event = journal.event.c
     own = select(event.number, event.digest).where(event.meeting == edition.session)
-    live = read_only_engine(settings.data_dir, settings.database_url)
-    try:
-        with live.connect() as connection:
-            head = connection.scalar(own.where(event.digest == bytes.fromhex(edition.head))) or 0
-            later = own.where(event.number > head, event.name.in_(DECIDING))
-            return list(connection.execute(later.order_by(event.number)))
-    finally:
-        live.dispose()
+    with read_live(settings) as connection:
+        head = connection.scalar(own.where(event.digest == bytes.fromhex(edition.head))) or 0
+        later = own.where(event.number > head, event.name.in_(DECIDING))
+        return list(connection.execute(later.order_by(event.number)))

@@ -9,7 +9,6 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from db import journal
-from db.engine import read_only_engine
 from db.summaries import read_summaries
 from hub.clock import localtime
 from hub.meeting.base import UserError
@@ -19,6 +18,7 @@ from office.documents.pipeline.queue import start_rendition
 from office.documents.rules import Kind, State
 from office.documents.tables import documents, paper_items, renditions, versions
 from office.kit.changes import change
+from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind
 from office.kit.rights.bodies import Body
 from office.opinions.rules import Stage
@@ -147,16 +147,12 @@ def _follow(job: Job) -> None:
         sessions = set(connection.scalars(select(plans.c.id)))
     if not sessions:
         return
-    live = read_only_engine(job.settings.data_dir, job.settings.database_url)
-    try:
-        with live.connect() as journals:
-            meetings = {
-                session: sketch_in(journal.read(journals, session))
-                for session, summary in read_summaries(journals).items()
-                if session in sessions and summary.stage_event == "SessionPlanned"
-            }
-    finally:
-        live.dispose()
+    with read_live(job.settings) as journals:
+        meetings = {
+            session: sketch_in(journal.read(journals, session))
+            for session, summary in read_summaries(journals).items()
+            if session in sessions and summary.stage_event == "SessionPlanned"
+        }
     for session, meeting in meetings.items():
         with change(job.office, HUB, job.now) as tx:
             if meeting and meeting.deleted:

@@ -8,7 +8,6 @@ from msgspec import Struct
 from sqlalchemy import select
 
 from db import journal
-from db.engine import read_only_engine
 from hub.clock import localtime
 from hub.meeting.questioning.question_groups import GroupChanged, GroupProposed
 from hub.meeting.registry import decode_event
@@ -16,6 +15,7 @@ from office.documents.pipeline.erasure import erase
 from office.documents.pipeline.traces import NO_NAME
 from office.documents.tables import documents, versions
 from office.kit.changes import change, history
+from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.redaction import redact_rows
 from office.kit.registry import erase_subjects
@@ -80,12 +80,8 @@ def _had_topics(job: Job, session: int, items: Collection[str]) -> bool:
     event = journal.event.c
     names = GroupProposed.__name__, GroupChanged.__name__
     query = select(event.body).where(event.meeting == session, event.name.in_(names))
-    live = read_only_engine(job.settings.data_dir, job.settings.database_url)
-    try:
-        with live.connect() as journals:
-            events = list(map(decode_event, journals.scalars(query)))
-    finally:
-        live.dispose()
+    with read_live(job.settings) as journals:
+        events = list(map(decode_event, journals.scalars(query)))
     return any(
         isinstance(one, GroupProposed | GroupChanged) and one.group.item in items for one in events
     )

@@ -4,13 +4,14 @@ from datetime import timedelta
 
 from sqlalchemy import select
 
-from db.engine import read_only_engine, write
+from db.engine import write
 from db.summaries import read_outline_rows
 from hub.app.session_index import outline_from_rows
 from hub.auth.audit import ActingUser
 from hub.clock import localtime
 from hub.meeting.kinds import Stage
 from office.kit.changes import change
+from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind
 from office.submissions.tables import submissions
 from office.voter_questions import operations, queries
@@ -23,12 +24,8 @@ def _close_ended(job: Job) -> None:
         sessions = queries.open_queues(connection, localtime(job.now).date())
     if not sessions:
         return
-    journal = read_only_engine(job.settings.data_dir, job.settings.database_url)
-    try:
-        with journal.connect() as connection:
-            outlines = {it: outline_from_rows(read_outline_rows(connection, it)) for it in sessions}
-    finally:
-        journal.dispose()
+    with read_live(job.settings) as connection:
+        outlines = {it: outline_from_rows(read_outline_rows(connection, it)) for it in sessions}
     for session, outline in outlines.items():
         if outline.session.stage is Stage.CLOSED:
             with change(job.office, ActingUser("hub", ""), job.now) as tx:

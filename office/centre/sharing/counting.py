@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from db.engine import read_only_engine
 from db.summaries import read_outline_rows
 from hub.meeting.kinds import Mark
 from hub.meeting.sitting.outline import outline_of
@@ -13,6 +12,7 @@ from office.centre.figures import Figures
 from office.centre.periods import YEAR, Period
 from office.centre.rules import Work
 from office.convening.rules import events_of
+from office.kit.database.live import read_live
 from office.outgoing.operations import State
 from office.outgoing.series import NORMATIVE, RESOLUTION
 from office.outgoing.tables import outgoing
@@ -44,13 +44,9 @@ def count_totals(office: Engine, settings: Settings, today: date) -> dict[str, i
 
 
 def _sessions(settings: Settings, year: int) -> int:
-    live = read_only_engine(settings.data_dir, settings.database_url)
-    try:
-        with live.connect() as journals:
-            rows = (read_outline_rows(journals, number) for number in council_journals(journals))
-            return sum(_was_held(meeting, year) for meeting in map(sketch_in, rows) if meeting)
-    finally:
-        live.dispose()
+    with read_live(settings) as journals:
+        rows = (read_outline_rows(journals, number) for number in council_journals(journals))
+        return sum(_was_held(meeting, year) for meeting in map(sketch_in, rows) if meeting)
 
 
 def _was_held(meeting: Meeting, year: int) -> bool:

@@ -7,8 +7,8 @@ from sqlalchemy import select
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.accounts import account, identity
-from db.engine import read_only_engine
 from hub.settings import Settings
+from office.kit.database.live import read_live
 
 
 class SignIn(Enum):
@@ -21,14 +21,11 @@ def sign_in_of(settings: Settings, person: str) -> SignIn:
     """Return somebody's strongest way to sign in. Assume a password if that is unknown."""
     query = select(account.c.pin.is_not(None)).filter_by(person=person, password=None)
     query = query.where(account.c.person.not_in(select(identity.c.person)))
-    live = read_only_engine(settings.data_dir, settings.database_url)
     try:
-        with live.connect() as connection:
+        with read_live(settings) as connection:
             has_pin = connection.scalar(query)
     except SQLAlchemyError:  # the mail goes all the same: its staff links lead on after a sign-in
         return SignIn.STAFF
-    finally:
-        live.dispose()
     if has_pin is None:
         return SignIn.STAFF
     return SignIn.PIN if has_pin else SignIn.NONE
@@ -39,9 +36,5 @@ def any_can_sign_in(settings: Settings, people: Collection[str], by_pin: Collect
     as_staff = account.c.password.is_not(None) | account.c.person.in_(select(identity.c.person))
     with_pin = account.c.pin.is_not(None) & account.c.person.in_(by_pin)
     query = select(account.c.person).where(account.c.person.in_(people), as_staff | with_pin)
-    live = read_only_engine(settings.data_dir, settings.database_url)
-    try:
-        with live.connect() as connection:
-            return connection.scalar(query.where(~account.c.closed).limit(1)) is not None
-    finally:
-        live.dispose()
+    with read_live(settings) as connection:
+        return connection.scalar(query.where(~account.c.closed).limit(1)) is not None

@@ -9,9 +9,10 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from db import journal
-from db.engine import read_only_engine, write
+from db.engine import write
 from hub.batch import EMPTY_CHECKPOINT, BrokenJournal, NewerJournal, replay_rows
 from hub.meeting.votes.effective_results import results_of
+from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind
 from office.publishing.editions import State
 from office.publishing.sessions.public import SESSIONS, annulled_results
@@ -33,13 +34,9 @@ def _watch(job: Job) -> None:
         published = list(map(int, connection.scalars(_PUBLISHED)))
     if not published:
         return
-    live = read_only_engine(job.settings.data_dir, job.settings.database_url)
-    try:
-        with live.connect() as journals:
-            for session in published:
-                _follow(job.office, journals, session)
-    finally:
-        live.dispose()
+    with read_live(job.settings) as journals:
+        for session in published:
+            _follow(job.office, journals, session)
 
 
 def _follow(office: Engine, journals: Connection, session: int) -> None:

@@ -10,13 +10,13 @@ import msgspec
 
 from db import journal
 from db.box_lines import CountedLine
-from db.engine import read_only_engine
 from hub.meeting.base import UserError
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.votes import UNDECIDED
 from hub.record.boxes import EMPTY, Box
 from hub.record.folder import boxes_of
 from hub.record.replay import replay
+from office.kit.database.live import read_live
 from office.record.archive.sealed_events import withheld_in
 
 if TYPE_CHECKING:
@@ -40,13 +40,9 @@ class Record(NamedTuple):
 
 
 def record_in(settings: Settings, account: Account) -> Record:
-    engine = read_only_engine(settings.data_dir, settings.database_url)
-    try:
-        with engine.connect() as connection:
-            boxes = boxes_of(connection, account.session)
-            rows = list(journal.read(connection, account.session))
-    finally:
-        engine.dispose()
+    with read_live(settings) as connection:
+        boxes = boxes_of(connection, account.session)
+        rows = list(journal.read(connection, account.session))
     return record_of(account, rows[: account.export.head.number], boxes)
 
 

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 from sqlalchemy import or_, select
 
-from db.engine import read_only_engine, write
+from db.engine import write
 from db.summaries import read_outline_rows
 from hub.auth.audit import ActingUser
 from hub.clock import localtime
@@ -19,6 +19,7 @@ from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import Stage
 from hub.record.sketch import sketch_in
 from office.kit.changes import change
+from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind, enqueue
 from office.outgoing.operations import STANDING, State
 from office.outgoing.tables import outgoing
@@ -62,12 +63,8 @@ def read_meetings(settings: Settings) -> dict[int, Meeting]:
     """Return the outlines of the meetings that have a folder of recordings on this machine."""
     names = (folder.name for folder in settings.recordings_dir.glob("*/"))
     numbers = sorted(int(name) for name in names if name.isdecimal())
-    live = read_only_engine(settings.data_dir, settings.database_url)
-    try:
-        with live.connect() as journals:
-            found = {number: sketch_in(read_outline_rows(journals, number)) for number in numbers}
-    finally:
-        live.dispose()
+    with read_live(settings) as journals:
+        found = {number: sketch_in(read_outline_rows(journals, number)) for number in numbers}
     return {number: meeting for number, meeting in found.items() if meeting}
 
 

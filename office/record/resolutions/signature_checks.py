@@ -8,9 +8,9 @@ from msgspec import convert
 from sqlalchemy import select
 
 from db import journal
-from db.engine import read_only_engine
 from hub.catalogue import text
 from hub.meeting.base import UserError
+from office.kit.database.live import read_live
 from office.kit.slice import SigningNote
 from office.official.document import Signer
 from office.outgoing.operations import State
@@ -76,10 +76,6 @@ def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
 def _last_decision(settings: Settings, session: int) -> str:
     event = journal.event.c
     digests = select(event.digest).where(event.meeting == session, event.name.in_(DECIDING))
-    live = read_only_engine(settings.data_dir, settings.database_url)
-    try:
-        with live.connect() as connection:
-            digest = connection.scalar(digests.order_by(event.number.desc()).limit(1))
-    finally:
-        live.dispose()
+    with read_live(settings) as connection:
+        digest = connection.scalar(digests.order_by(event.number.desc()).limit(1))
     return bytes(digest or b"").hex()

@@ -8,11 +8,12 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from db import journal
-from db.engine import read_only_engine, write
+from db.engine import write
 from hub.catalogue import text
 from hub.meeting.base import SECOND, UserError
 from hub.record.sketch import council_journals
 from office.kit.changes import Change, change
+from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind, Retry, enqueue
 from office.kit.jobs.args import SessionArgs
 from office.kit.jobs.queue import active_args, queue_time
@@ -198,17 +199,13 @@ def _watch(job: Job) -> None:
     """Look for new results. Only the events since the last look are touched."""
     with job.office.connect() as connection:
         seen = {row.id: row.number for row in connection.execute(select(watched))}
-    live = read_only_engine(job.settings.data_dir, job.settings.database_url)
-    try:
-        with live.connect() as connection:
-            heads = {
-                meeting: journal.head(connection, meeting).number
-                for meeting in council_journals(connection)
-            }
-            grown = {value: head for value, head in heads.items() if head != seen.get(value)}
-            voted = [value for value in grown if _has_voted(connection, value, seen.get(value, 0))]
-    finally:
-        live.dispose()
+    with read_live(job.settings) as connection:
+        heads = {
+            meeting: journal.head(connection, meeting).number
+            for meeting in council_journals(connection)
+        }
+        grown = {value: head for value, head in heads.items() if head != seen.get(value)}
+        voted = [value for value in grown if _has_voted(connection, value, seen.get(value, 0))]
     for session, head in grown.items():
         with write(job.office) as connection:
             connection.execute(watched.delete().filter_by(id=session))

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from db import journal
-from db.engine import read_only_engine, write
+from db.engine import write
 from hub.batch import EMPTY_CHECKPOINT, replay_rows
 from hub.catalogue import text
 from hub.meeting.personnel.consequences import is_on_all_delegates
@@ -18,6 +18,7 @@ from hub.meeting.registry import decode_event
 from hub.meeting.sitting.closed import was_private
 from hub.meeting.votes.effective_results import results_of
 from hub.meeting.votes.vote_start import VotePrepared
+from office.kit.database.live import read_live
 from office.kit.hooks import ChecklistItem, Phase
 from office.kit.jobs import Job, JobKind
 from office.kit.notices import notify
@@ -65,16 +66,12 @@ def checklist(request: PageRequest, context: SessionContext) -> Iterator[Checkli
 def notify_keepers(job: Job) -> None:
     with job.office.connect() as connection:
         told = set(connection.scalars(select(notice.c.link).filter_by(key=NOTICE)))
-    live = read_only_engine(job.settings.data_dir, job.settings.database_url)
-    try:
-        with live.connect() as connection:
-            meetings = {
-                link: replay_rows(number, EMPTY_CHECKPOINT, journal.read(connection, number))[0]
-                for number in _sessions_with_repealed_rule(connection)
-                if (link := PAGE.format(session=number)) not in told
-            }
-    finally:
-        live.dispose()
+    with read_live(job.settings) as connection:
+        meetings = {
+            link: replay_rows(number, EMPTY_CHECKPOINT, journal.read(connection, number))[0]
+            for number in _sessions_with_repealed_rule(connection)
+            if (link := PAGE.format(session=number)) not in told
+        }
     with write(job.office) as connection:
         for link, checkpoint in meetings.items():
             _notify(connection, checkpoint.meeting, link, job.now)

@@ -10,13 +10,14 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from db import journal
-from db.engine import read_only_engine, write
+from db.engine import write
 from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import UserError
 from hub.meeting.kinds import Form, ItemKind, RequestKind, Stage, VoteStage
 from hub.meeting.state.question_state import QuestionStage
 from hub.record.sketch import council_journals
 from office.documents.access import secrets_of
+from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind
 from office.kit.tables.words import normalize_text
 from office.record.account import to_local_time
@@ -41,21 +42,17 @@ _ENDS = ("SittingClosed", "SessionClosed")
 
 def count(job: Job) -> None:
     office, settings = job.office, job.settings
-    live = read_only_engine(settings.data_dir, settings.database_url)
-    try:
-        with live.connect() as journals, office.connect() as connection:
-            seen = {row.id: row for row in connection.execute(select(sessions))}
-            secrets = {
-                meeting: secrets_of(connection, meeting) for meeting in council_journals(journals)
-            }
-            stale = [
-                value
-                for value in secrets
-                if _has_news(journals, value, seen.get(value), secrets[value])
-            ]
-            heads = {value: journal.head(journals, value).number for value in stale}
-    finally:
-        live.dispose()
+    with read_live(settings) as journals, office.connect() as connection:
+        seen = {row.id: row for row in connection.execute(select(sessions))}
+        secrets = {
+            meeting: secrets_of(connection, meeting) for meeting in council_journals(journals)
+        }
+        stale = [
+            value
+            for value in secrets
+            if _has_news(journals, value, seen.get(value), secrets[value])
+        ]
+        heads = {value: journal.head(journals, value).number for value in stale}
     for done, (session, head) in enumerate(heads.items()):
         job.progress(done, len(heads))
         if values := _read(office, settings, session):
