@@ -18,6 +18,7 @@ NUMBER_FIELD, DATE_FIELD, SEAL_FIELD = "number", "date", "seal"
 # On a `Printout`, a table cell that holds only one of these is drawn as a tick box.
 EMPTY = "\u2610"
 TICKED = "\u2612"
+MAKER = "Nghị Trường"  # the program, as a PDF names it
 DOTS = "…………"  # a blank to fill in by hand
 
 # A text in stretches, each with its look: some of "biu", for bold, italic and underlined.

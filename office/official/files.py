@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from office.kit.processes import apart
-from office.official.document import Block, Official, ReturnedBody
+from office.official.document import MAKER, Block, Official, ReturnedBody
 from office.official.texts import place_of
 
 __all__ = [
@@ -22,6 +22,11 @@ def official_pdf(official: Official) -> bytes:
     from office.official.pdf.paper import as_pdf
 
     return as_pdf(official)
+
+
+def is_own_pdf(content: bytes) -> bool:
+    """Whether `official_pdf` made a file, which a scanner's never is."""
+    return f"<xmp:CreatorTool>{MAKER}<".encode() in content
 
 
 def official_docx(official: Official) -> bytes:

@@ -22,7 +22,7 @@ _COUNCIL = re.compile(r"(hội đồng nhân dân|hđnd|đoàn đại biểu qu�
 _LEVEL = re.compile(
     r"(tỉnh|thành phố|tp\.?|thị xã|thị trấn|xã|phường|đặc khu|huyện|quận) (.+)", re.I
 )
-ARTICLE = re.compile(r"Điều \d+[a-zđ]?\.(?=\s)")
+ARTICLE = re.compile(r"Điều \d+[a-zđ]?[.:](?=\s)")
 _ABOUT = re.compile(r"^(v/v|về việc|về)[:.]? ", re.IGNORECASE)
 _ANNEXED = re.compile(r"(^|\()(ban hành )?kèm theo ")
 _ROMAN = ("", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX")

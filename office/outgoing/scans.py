@@ -17,11 +17,13 @@ from office.documents.pipeline.queue import start_rendition
 from office.documents.tables import documents, renditions, versions
 from office.kit.changes import change
 from office.kit.files.attachments import attach_upload
+from office.kit.files.content import read_stored_file
 from office.kit.files.tables import attachments, files
 from office.kit.files.upload_jobs import upload_job
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import PaperArgs
 from office.kit.jobs.queue import queue_time
+from office.official.files import is_own_pdf
 from office.outgoing.operations import State, issue_scan
 from office.outgoing.queries import ON_SECRET_ITEM, not_withheld
 from office.outgoing.tables import outgoing
@@ -30,6 +32,7 @@ from office.registers.secrecy import refuse_unfit
 if TYPE_CHECKING:
     from sqlalchemy import ColumnElement
 
+    from hub.settings import Settings
     from office.kit.changes import Change
     from office.kit.files.upload_jobs import ReceivedFile
 
@@ -49,7 +52,7 @@ def issue_attached(tx: Change, paper: int, notation: str) -> None:
     issue_scan(tx, paper, scan)
 
 
-def _use_upload(tx: Change, file: ReceivedFile) -> None:
+def _use_upload(tx: Change, settings: Settings, file: ReceivedFile) -> None:
     """Issue the paper with an upload, or replace its scan. A refused file stays attached."""
     purpose = file.args.get("purpose")
     if purpose not in tuple(Purpose):
@@ -59,13 +62,14 @@ def _use_upload(tx: Change, file: ReceivedFile) -> None:
         raise UserError("outgoing.scan_withheld")
     if file.type != "pdf":
         raise UserError("outgoing.scan_not_pdf")
-    same = select(outgoing.c.id, outgoing.c.notation).filter_by(pdf=file.digest)
-    if other := tx.connection.execute(same.where(outgoing.c.state != State.ANNULLED)).first():
-        if other.id == paper.id and paper.state == State.ISSUED:
-            return
-        is_scan = other.id != paper.id and other.notation
-        reason = "outgoing.scan_of_other" if is_scan else "outgoing.scan_unsigned"
-        raise UserError(reason, number=other.notation)
+    if paper.pdf == file.digest and paper.state == State.ISSUED:
+        return
+    if paper.pdf == file.digest or is_own_pdf(read_stored_file(settings, file.digest)):
+        raise UserError("outgoing.scan_unsigned")
+    same = select(outgoing.c.notation).filter_by(pdf=file.digest, state=State.ISSUED)
+    # Two scans that were mixed up can be replaced in either order.
+    if purpose == Purpose.ISSUE and (number := tx.connection.scalar(same)):
+        raise UserError("outgoing.scan_of_other", number=number)
     if purpose == Purpose.ISSUE:
         issue_scan(tx, paper.id, file.digest)
     elif paper.state == State.ISSUED and paper.by_hand and paper.pdf:

@@ -8,13 +8,14 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from msgspec.structs import asdict, replace
-from sqlalchemy import Text, cast, select
+from sqlalchemy import select
 
 from office.kit.formats import parse_id
 from office.official.document import Block, Paragraph
 from office.official.prose import words_of
 from office.official.texts import dated
 from office.outgoing.operations import State
+from office.outgoing.recipients import addressees
 from office.outgoing.series import kind_of
 from office.outgoing.tables import deliveries, outgoing
 from office.paperwork import store
@@ -32,11 +33,10 @@ if TYPE_CHECKING:
     from office.paperwork.drafts import Draft
     from office.paperwork.store import Edition
 
-_old, _new = outgoing.alias(), outgoing.alias()
 CORRECTED = (
-    select(_old.c.id)
-    .join(_new, _new.c.subject == f"{CORRECTION}:" + cast(_old.c.id, Text))
-    .where(_old.c.state == State.ISSUED, _new.c.state == State.ISSUED)
+    select(outgoing.c.id)
+    .where(outgoing.c.state == State.ISSUED, store.REPLACED_BY.is_not(None))
+    .correlate(None)
 )
 
 
@@ -51,8 +51,17 @@ def load_correction(request: PageRequest, key: str) -> Draft | None:
     if draft is None:
         return None
     lacks = "" if stands else "paperwork.nothing_to_correct"
+    # Whoever got the first paper must get its correction.
+    recipients = dict.fromkeys((*addressees(corrected.recipients)[0], *draft.recipients))
     return replace(
-        draft, lacks=lacks, obsolete="", settled=None, notes=(), links=(), on_submit=None
+        draft,
+        recipients=tuple(recipients),
+        lacks=lacks,
+        obsolete="",
+        settled=None,
+        notes=(),
+        links=(),
+        on_submit=None,
     )
 
 

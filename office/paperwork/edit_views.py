@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING
 
 from hub.meeting.base import UserError
@@ -99,12 +100,24 @@ def add_recipients(request: PageRequest) -> Response:
 
 
 def upload(request: PageRequest) -> Response:
-    """Take a paper that was finished in Word. With `discard`, drop that body again."""
+    """Take a paper that was finished in Word. With `discard`, undo all that its files changed."""
     paper = views.get_paper(request, to_edit=True)
-    discards = "discard" in request.form
+
+    def take(tx: Change, values: dict[str, str]) -> int:
+        now = _reload(tx.connection, paper)
+        former = {"former_title": now.stored.title, "former_recipients": now.stored.recipients}
+        return _save(tx, now, **values, **({} if now.upload else former))
+
+    def discard(tx: Change) -> int:
+        stored = _reload(tx.connection, paper).stored
+        former = {"title": stored.former_title, "recipients": stored.former_recipients}
+        return _save(tx, paper, upload="", **former) if stored.upload else 1
+
     try:
-        values = {"upload": ""} if discards else uploaded_values(request, paper.official)
-        run_idempotent(request, lambda tx: _save(tx, _reload(tx.connection, paper), **values))
+        if "discard" in request.form:
+            run_idempotent(request, discard)
+        else:
+            run_idempotent(request, partial(take, values=uploaded_values(request, paper.official)))
     except UserError as error:
         return views.show(request, error)
     return request.redirect(paper.path)

@@ -8,12 +8,13 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
+from hub.meeting.base import UserError
 from office.official.prose import blocks_of, words_of
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from office.official.document import Block
+    from office.official.document import Block, Official
 
 _FIGURE = re.compile(r"\d+(?:[.,/:]\d+)*")
 _LEADING_ZERO = re.compile(r"(?<![\d.,])0+(?=\d)")
@@ -77,3 +78,9 @@ def _keeps_figures(recorded: str, uploaded: str) -> bool:
     """Whether all recorded figures are there, in their order."""
     remaining = iter(_figures(uploaded))
     return all(figure in remaining for figure in _figures(recorded))
+
+
+def require_figures(recorded: str, official: Official) -> None:
+    """Refuse a paper that changes or omits a figure of these words, such as a vote's count."""
+    for difference in find_differences("", recorded, official.blocks):
+        raise UserError("paperwork.figure_fixed", line=difference.recorded[:300])

@@ -14,7 +14,6 @@ from office.official.document import Official, Paragraph, ReturnedBody, Style
 from office.official.prose import blocks_of, words_of
 from office.official.texts import territory_of
 from office.outgoing.issuers import get_issuer
-from office.outgoing.operations import State
 from office.outgoing.recipients import addressees
 from office.outgoing.series import LETTER, RESOLUTION, TYPE_CODES
 from office.paperwork import corrections, store
@@ -40,7 +39,6 @@ class Paper:
     stored: StoredText
     edition: Edition | None
     replaces: Edition | None  # the issued or annulled paper that this one names
-    correction: Edition | None  # the standing paper that replaces this one
     withheld: bool  # its standing edition tells of a state secret
 
     @property
@@ -103,7 +101,7 @@ class Paper:
             edited = (self.stored.text or self.upload) and not self.draft.settled
             unchanged = ("", fingerprint_of(self.draft.text))  # a migrated text has no fingerprint
             return bool(edited) and self.stored.proposed not in unchanged
-        replaced = self.correction is not None and self.correction.state == State.ISSUED
+        replaced = self.edition is not None and self.edition.replaced_by is not None
         comparable = self.words_kept and not (self.stored.old_wording or self.draft.snapshot)
         same = {self.facts, self.draft.same_facts or self.facts}
         return comparable and not replaced and self.stored.submitted_facts not in same
@@ -169,7 +167,6 @@ def build_paper(connection: Connection, subject: str, draft: Draft, council: str
         store.stored_text(connection, subject),
         edition,
         replaces=None if draft.settled else corrections.replaced_edition(connection, subject),
-        correction=corrections.correction_of(connection, edition) if edition else None,
         withheld=edition is not None and is_withheld(connection, edition),
     )
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec import Struct
-from sqlalchemy import or_, select
+from sqlalchemy import Text, cast, or_, select
 
 from db.engine import chunked
 from office.official.document import ReturnedBody
@@ -27,6 +27,13 @@ if TYPE_CHECKING:
 
 UNNUMBERED = (State.SIGNING, State.SIGNED)
 CORRECTION = "correction"  # `correction:12` is the subject of the paper that replaces edition 12
+_newer = outgoing.alias()
+REPLACED_BY = (
+    select(_newer.c.notation)
+    .where(_newer.c.subject == f"{CORRECTION}:" + cast(outgoing.c.id, Text))
+    .where(_newer.c.state == State.ISSUED)
+    .scalar_subquery()
+)
 
 
 class Edition(Struct, frozen=True):
@@ -50,6 +57,7 @@ class Edition(Struct, frozen=True):
     notation: str
     day: date | None
     by_hand: bool
+    replaced_by: str | None  # the notation of its issued correction
 
     @property
     def stands(self) -> bool:
@@ -65,6 +73,8 @@ class StoredText(Struct, frozen=True):
     title: str = ""
     recipients: str = ""
     upload: str = ""
+    former_title: str = ""
+    former_recipients: str = ""
     submitted_facts: str = ""
     submitted_text: str = ""
     old_wording: bool = False
@@ -72,7 +82,8 @@ class StoredText(Struct, frozen=True):
 
 def load_editions(connection: Connection, *where: ColumnElement[bool]) -> list[Edition]:
     """Return the editions that meet all conditions, the oldest first."""
-    rows = connection.execute(select(outgoing).where(*where).order_by(outgoing.c.id)).all()
+    query = select(outgoing, REPLACED_BY.label("replaced_by")).where(*where)
+    rows = connection.execute(query.order_by(outgoing.c.id)).all()
     return msgspec.convert([row._mapping for row in rows], list[Edition])
 
 

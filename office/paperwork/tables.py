@@ -15,6 +15,9 @@ texts = Table(
     Column("title", Text, nullable=False, server_default=""),  # empty: the proposed one
     Column("recipients", Text, nullable=False, server_default=""),  # one a line; likewise
     Column("upload", Text, nullable=False, server_default=""),  # a `ReturnedBody`, as JSON
+    # `title` and `recipients` before the upload, to which discarding it returns.
+    Column("former_title", Text, nullable=False, server_default=""),
+    Column("former_recipients", Text, nullable=False, server_default=""),
     # The last edition as it was submitted, since the record may change later.
     Column("submitted_facts", Text, nullable=False, server_default=""),
     Column("submitted_text", Text, nullable=False, server_default=""),

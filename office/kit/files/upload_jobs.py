@@ -13,6 +13,7 @@ from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
 from hub.meeting.base import UserError
+from hub.settings import Settings
 from hub.web.download import safe_name
 from office.kit.changes import Change, change
 from office.kit.files import viruses
@@ -40,6 +41,7 @@ class ReceivedFile(Struct, frozen=True):
 
 
 UploadHandler = Callable[[Change, ReceivedFile], Outcome | None]
+UploadSequel = Callable[[Change, Settings, ReceivedFile], None]
 UploadValidator = Callable[[Job, "UploadRow", IO[bytes], str], None]  # the last is the file's type
 
 
@@ -47,7 +49,7 @@ def upload_job(
     name: str,
     keep: UploadHandler,
     screen: UploadValidator | None = None,
-    then: UploadHandler | None = None,
+    then: UploadSequel | None = None,
 ) -> JobKind[UploadArgs]:
     """Return a job kind that calls `keep` once per upload, in a change made as the uploader.
 
@@ -60,7 +62,7 @@ def upload_job(
 def _receive(
     keep: UploadHandler,
     screen: UploadValidator | None,
-    then: UploadHandler | None,
+    then: UploadSequel | None,
     job: Job[UploadArgs],
 ) -> Outcome | None:
     with job.office.connect() as connection:
@@ -88,7 +90,7 @@ def _receive(
     delete_parts(job, upload)
     if then:
         with change(job.office, uploader, job.now) as tx:
-            then(tx, file)
+            then(tx, job.settings, file)
     return outcome
 
 

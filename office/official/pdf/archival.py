@@ -13,6 +13,7 @@ from fpdf.util import builtin_srgb2014_bytes
 
 from hub.clock import localtime
 from office.kit.fonts import clean_for_print
+from office.official.document import MAKER
 
 if TYPE_CHECKING:
     from fpdf import FPDF
@@ -20,7 +21,6 @@ if TYPE_CHECKING:
     from office.official.document import Official
     from office.official.pdf.strips import Box
 
-MAKER = "Nghị Trường"
 # Each value must equal the one in the Info dictionary.
 _XMP = """<x:xmpmeta xmlns:x="adobe:ns:meta/">
 <rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">

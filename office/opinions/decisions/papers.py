@@ -1,5 +1,7 @@
 """Words the notice of a written decision's result, and the Standing Committee's resolution."""
 
+from functools import partial
+
 from msgspec.structs import asdict
 
 from hub.clock import localtime
@@ -24,6 +26,7 @@ from office.opinions.decisions.tables import decisions
 from office.outgoing.issuers import issuer_of
 from office.outgoing.series import NOTICE, RESOLUTION
 from office.paperwork.drafts import Draft, say
+from office.paperwork.figures import require_figures
 from office.paperwork.recipients import named_bodies
 
 
@@ -51,6 +54,7 @@ def load_draft(kind: str, request: PageRequest, key: str) -> Draft | None:
         )
         facts = _count(decision, decision.result, ballots)
         text = _remarks(decision, ballots)
+    voted = decision.wording if kind == RESOLUTION_PAPER else ""
     if decision.annulled_at:
         facts.append(say("decisions.why_annulled", reason=decision.reason))
     return Draft(
@@ -62,6 +66,7 @@ def load_draft(kind: str, request: PageRequest, key: str) -> Draft | None:
         recipients=(*bound, say("decisions.text_recipients", body=decision.body.name)),
         parent=(decision.question, f"{OFFICE_PATH}/{decision.id}"),
         may_edit=may_edit,
+        check=partial(require_figures, "\n".join([*facts, voted])),
         lacks="decisions.is_annulled" if decision.annulled_at else "",
     )
 

@@ -5,7 +5,7 @@ from alembic import op
 
 
 def upgrade() -> None:
-    for name in ("title", "recipients", "upload"):
+    for name in ("title", "recipients", "upload", "former_title", "former_recipients"):
         op.add_column(
             "paperwork_text", sa.Column(name, sa.Text(), nullable=False, server_default="")
         )

@@ -15,6 +15,8 @@ from office.documents.pipeline.queue import start_rendition
 from office.documents.tables import renditions, versions
 from office.kit.files.content import save_file
 from office.kit.files.tables import attachments
+from office.official.document import Official
+from office.official.files import official_pdf
 from office.outgoing.slice import SLICE
 from office.outgoing.tables import outgoing
 from tests.office.kit.register.stock import on_sqlite
@@ -55,6 +57,23 @@ def test_a_scan_issues_its_paper_and_the_page_asks_for_the_meetings_next(backoff
     ]
     assert "tệp của văn bản số 01/NQ-HĐND" in upload(backoffice, second, scan)
     assert backoffice.rows(outgoing, "state")[1] == ("numbered",)
+
+
+def test_two_scans_that_were_mixed_up_are_put_right(backoffice):
+    papers, scans = (
+        (numbered(backoffice), numbered(backoffice, "other")),
+        (pdf_of("1"), pdf_of("2")),
+    )
+    for purpose, files in (("issue", scans[::-1]), ("replace", scans)):
+        for paper, scan in zip(papers, files, strict=True):
+            upload(backoffice, paper, scan, purpose)
+    assert backoffice.rows(outgoing, "pdf") == [(digest(scan),) for scan in scans]
+
+
+def test_any_pdf_that_the_program_made_is_only_attached(backoffice):
+    draft = Official(kind="KẾ HOẠCH", title="Giám sát", council="HĐND tỉnh A", blocks=())
+    assert "bản in chưa ký" in upload(backoffice, numbered(backoffice), official_pdf(draft))
+    assert backoffice.rows(outgoing, "state") == [("numbered",)]
 
 
 def test_a_photo_and_the_unsigned_printout_are_only_attached(backoffice):

@@ -11,7 +11,7 @@ from office.paperwork.drafts import paper_path
 from office.paperwork.secrecy import erase_papers, withhold_paper
 from office.paperwork.tables import texts
 from tests.hub.auth.hall import CLERK, SON
-from tests.office.paperwork.issuing import annul_paper, issue_paper
+from tests.office.paperwork.issuing import annul_paper, issue_paper, last_edition
 from tests.office.paperwork.test_pages import PATH, SUBJECT
 from tests.office.secretariat import read_pdf
 from tests.office.supervision.test_pages import said
@@ -41,9 +41,10 @@ def test_a_correction_keeps_the_edits_follows_the_record_and_names_the_paper(bac
     record.draft = replace(record.draft, on_submit=lambda tx, id: submitted.append(id))
     clerk.open(f"{PATH}/text")
     clerk.fill_in(f"{PATH}/text", text="Giao Văn phòng theo dõi.")
+    record.draft = replace(record.draft, recipients=("Sở Y tế",))
     first = issue_paper(backoffice, SUBJECT)
     assert clerk.open(f"/office/papers/correction/{first.id}").status_code == 404
-    record.draft = replace(record.draft, facts="Có 2 phiếu tán thành.")
+    record.draft = replace(record.draft, facts="Có 2 phiếu tán thành.", recipients=("Sở Nội vụ",))
     subject = begin(backoffice, SUBJECT)
     assert "Đang có bản sửa đổi" in said(clerk, PATH)
     assert corrected(backoffice) == set()
@@ -53,6 +54,8 @@ def test_a_correction_keeps_the_edits_follows_the_record_and_names_the_paper(bac
         "Có 2 phiếu tán thành. Giao Văn phòng theo dõi. Thông báo này thay thế Thông báo số "
         "01/TB-TTHĐND ngày"
     ) in printed(backoffice, subject)
+    assert second.recipients == ("Sở Y tế", "Sở Nội vụ", "Lưu: VT")
+    assert last_edition(backoffice, SUBJECT).replaced_by == "02/TB-TTHĐND"
     page = said(clerk, PATH)
     assert "thay thế bằng văn bản số 02/TB-TTHĐND" in page
     assert "Có 3 phiếu" in page

@@ -117,6 +117,19 @@ def test_a_word_file_becomes_the_paper_and_its_signer_sees_a_changed_figure(back
     assert "Hồ sơ: Có 2 phiếu tán thành" in said(clerk, PATH)
 
 
+def test_discarding_undoes_all_that_the_files_changed(backoffice, record):
+    clerk = backoffice.clerk
+    clerk.open(f"{PATH}/text")
+    clerk.fill_in(f"{PATH}/text", title="Kết quả biểu quyết")
+    for changes in ({"biểu quyết": "họp", "Lưu: VT": "Sở Nội vụ"}, {"Kết quả họp": "Tệp khác"}):
+        upload(clerk, PATH, finished_in_word(clerk, PATH, changes | {"Có 3": "Có 4"}))
+    assert "Tệp khác Có 4 phiếu" in said(clerk, PATH)
+    sent = forms_of(clerk.page)[f"{PATH}/word"] | {"discard": "1"}
+    clerk.browser.post(f"{PATH}/word", data=sent, headers={"origin": clerk.origin})
+    assert "Kết quả biểu quyết Có 3 phiếu" in said(clerk, PATH)
+    assert submit_paper(backoffice, SUBJECT).recipients == ("Lưu: VT",)
+
+
 def test_a_file_that_is_no_word_file_changes_nothing(backoffice, record):
     clerk = backoffice.clerk
     answer = upload(clerk, PATH, b"%PDF-1.4")

@@ -56,7 +56,7 @@ def test_a_resolution_begins_with_the_body_that_enacts_it(record, name):
     issuer = Issuer("standing", name, "HĐND tỉnh Nghệ An")
     draft = replace(record.draft, facts="Căn cứ A;", text="")
     notice, resolution = (
-        Paper(SUBJECT, replace(draft, type=type), issuer, StoredText(), None, None, None, False)
+        Paper(SUBJECT, replace(draft, type=type), issuer, StoredText(), None, None, False)
         for type in ("notice", "resolution")
     )
     heading = Paragraph("THƯỜNG TRỰC HỘI ĐỒNG NHÂN DÂN TỈNH NGHỆ AN", Style.CENTRED)

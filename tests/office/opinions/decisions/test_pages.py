@@ -24,6 +24,7 @@ from tests.office.opinions.decisions.bodies import (
     step,
     without_button,
 )
+from tests.office.paperwork.test_editing import finished_in_word, upload
 from tests.office.profile.test_profile import save_profile
 
 POLL = "/office/opinions/new"
@@ -64,6 +65,10 @@ def test_a_tie_is_decided_by_the_chair_and_becomes_a_resolution(bodies):
     assert "Về việc phê chuẩn kết quả bầu" in resolution
     assert "(2/4 thành viên tán thành, 2 không tán thành, 0 không biểu quyết" in resolution
     assert f"ý kiến của người đứng đầu). QUYẾT NGHỊ: {ARTICLE}" in resolution
+    page = "/office/papers/written_resolution/1"
+    upload(clerk, page, finished_in_word(clerk, page, {"2/4": "4/4"}))
+    clerk.open(page)
+    assert "đã biểu quyết không được sửa" in clerk.fill_in(f"{page}/submit").text
     notice = said(clerk, "/office/papers/written_result/1")
     for paper in (resolution, notice):
         assert "Nơi nhận HĐND xã Tân Phú UBND tỉnh Các thành viên" in paper
