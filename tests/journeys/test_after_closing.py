@@ -14,7 +14,7 @@ from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from office.kit.changes import change
 from office.kit.council.store import save
-from office.outgoing.tables import outgoing
+from office.outgoing.tables import deliveries, outgoing
 from office.publishing.sessions.public import session
 from tests.chair_console.page import settled
 from tests.hub.meeting.sentences import CHAIR, CLERK
@@ -101,8 +101,10 @@ async def test_ten_clicks_from_the_closed_desk_to_the_portal(office, closed, use
     assert len(clicks) == 10, clicks
     with closed.office.connect() as connection:
         rows = connection.execute(select(outgoing).order_by(outgoing.c.number)).all()
+        sent = connection.scalars(select(deliveries.c.name).filter_by(state="sent")).all()
         public = session(connection, 1, soon())
     assert [row.state for row in rows] == ["issued", "issued"]
+    assert sent == ["Đại biểu HĐND"]  # the resolution is in their dossier
     assert [bool(vote.names) for vote in public.votes] == [False]
     assert "/NQ-HĐND" in read_pdf(printed[1])
     assert rows[0].head in "".join(read_pdf(printed[0]).split())

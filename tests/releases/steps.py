@@ -1,7 +1,9 @@
 """Takes a paper through each step of its life, with the forms and links that its page offers."""
 
 from functools import cache
+from io import BytesIO
 
+import docx
 from lxml import html
 
 from office.documents.dossiers.paths import item_path
@@ -47,40 +49,96 @@ def text_of(office, id):
     return " ".join(read_pdf(pdf).split())
 
 
-def edit(office, kind, words):
-    """Add words to a draft."""
+def _open_draft(office, kind):
+    """Return the draft's reader, who has opened its page, and that page's address."""
     if not kind.page:
         raise NotOfferedError
     visitor = office.visitor(kind.reader)
     page = open_page(visitor, kind.page)
     if page.startswith("/office/petitions/sending/"):  # its petitions are chosen first
         page = open_page(visitor, send(visitor, page, edit="1"))
+    return visitor, page
+
+
+def _with_words(value, field, words):
+    return value.strip() + ("\n" if field != "title" else " ") + words
+
+
+def _add_to_field(visitor, action, field, words, **others):
+    value = _with_words(filled(visitor.page, action)[field], field, words)
+    send(visitor, action, **{field: value}, **others)
+
+
+def edit(office, kind, field, words):
+    """Add words to a draft's "text", "title" or "recipients".
+
+    Where they are typed in the form that submits it, return the fields to submit it with.
+    """
+    visitor, page = _open_draft(office, kind)
     if (editor := f"{page}/text") in links_of(visitor):
         open_page(visitor, editor)
-        send(visitor, editor, text=f"{filled(visitor.page, editor)['text']}\n{words}")
-    elif kind.name == "minutes":
-        assert write(visitor, "part:who", words, "insert", path=page).is_redirect
-    elif kind.name.startswith("proceedings/"):
-        _edit_line(visitor, page, words)
+        _add_to_field(visitor, editor, field, words)
     elif kind.name.startswith("resolution/"):
-        details = f"{page}#details"
-        send(visitor, details, title=f"{filled(visitor.page, details)['title']} {words}")
+        _edit_resolution(visitor, page, field, words)
+    elif kind.name == "minutes" and field == "text":
+        assert write(visitor, "part:who", words, "insert", path=page).is_redirect
+    elif typed := html.fromstring(visitor.page).xpath(f"//form//*[@id='{field}']"):
+        return {field: _with_words(typed[0].value, field, words)}
+    elif kind.name.startswith("proceedings/"):
+        _edit_line(visitor, page, field, words)
     else:
         raise NotOfferedError
+    return {}
 
 
-def _edit_line(visitor, page, words):
-    for link in (link for link in links_of(visitor) if "?line=" in link):
+def _edit_resolution(visitor, page, field, words):
+    if field != "text":
+        _add_to_field(visitor, f"{page}#details", field, words)
+        return
+    open_page(visitor, page + [link for link in links_of(visitor) if link.startswith("?at=")][-1])
+    [form] = html.fromstring(visitor.page).xpath("//form[.//*[@name='at']][.//textarea]")
+    _add_to_field(visitor, form.action, "text", words, reason="Sửa lỗi kỹ thuật", act="edit")
+
+
+def _edit_line(visitor, page, field, words):
+    lines = [link for link in links_of(visitor) if "?line=" in link]
+    for link in (link for link in lines if link.endswith("=title") == (field == "title")):
         visitor.open(link)
         if f"{page}/line" in forms_of(visitor.page):  # a note has another form
-            break
-    send(visitor, f"{page}/line", text=words)
+            _add_to_field(visitor, f"{page}/line", "text", words)
+            return
+    raise NotOfferedError
 
 
-def submit(office, kind):
+def finish_in_word(office, kind, old, new):
+    """Download a draft's DOCX, replace some words in it, and upload it."""
+    visitor, page = _open_draft(office, kind)
+    links, action = links_of(visitor), f"{page}/word"
+    if action in links:
+        open_page(visitor, action)
+        download = f"{page}/file"
+    elif action in forms_of(visitor.page):
+        download = next(link for link in links if "docx" in link)
+    else:
+        raise NotOfferedError
+    file = docx.Document(BytesIO(visitor.browser.get(download).content))
+    nodes = [node for node in file.element.body.xpath(".//w:t") if old in node.text]
+    nodes[-1].text = nodes[-1].text.replace(old, new)
+    file.save(content := BytesIO())
+    form = html.fromstring(visitor.page).xpath(f"//form[@action='{action}'][.//*[@type='file']]")
+    files, headers = {"file": ("van-ban.docx", content.getvalue())}, {"origin": visitor.origin}
+    data = dict(form[0].form_values())
+    answer = visitor.browser.post(action, data=data, files=files, headers=headers)
+    if answer.is_success:  # the minutes ask which of the changes to take
+        visitor.page = answer.text
+        answer = visitor.fill_in(action, reason="Hoàn thiện trong Word")
+    assert answer.is_redirect, answer.status_code
+
+
+def submit(office, kind, **fields):
     """Return the id of the new paper."""
     before = signing.newest_paper(office)
-    kind.submit()
+    kind.submit(**fields)
     assert signing.newest_paper(office) == before + 1
     return before + 1
 
@@ -157,8 +215,8 @@ def correct(office, kind, id, words):
         )
     elif kind.name != "minutes":
         raise NotOfferedError
-    edit(office, kind, words)
-    return submit(office, kind)
+    field = "text" if kind.name == "minutes" else "title"  # their correction lists changed lines
+    return submit(office, kind, **edit(office, kind, field, words))
 
 
 def annul(office, id):

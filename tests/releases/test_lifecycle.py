@@ -11,7 +11,9 @@ import pytest
 from hub.clock import machine_time
 from hub.meeting.base import UserError
 from office.kit.files.content import read_stored_file
+from office.outgoing import reached
 from office.outgoing.operations import UNISSUED, State
+from office.outgoing.recipients import deliveries_of
 from office.outgoing.tables import outgoing
 from office.signing.report import Verdict
 from office.signing.verification import check_pdf
@@ -21,31 +23,69 @@ from tests.releases.serving import served
 from tests.releases.test_opening import NOW, unpack
 from tests.releases.test_papers import council_at, papers_at
 from tests.releases.writing.kinds import list_kinds
-from tests.releases.writing.papers import WITHHELD, secret_items
+from tests.releases.writing.papers import secret_items
+from tests.releases.writing.sessions import FIRST
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 
 FROZEN = list(papers_at("submitted"))
 KINDS = [*FROZEN]  # add those of `list_kinds` that no release holds yet
 SIGNED_OUTSIDE = ("convening", "voter-meeting", "letter", "typed")
+WRITTEN_OUTSIDE = {"it is written outside, and the register only numbers it": SIGNED_OUTSIDE}
 # What a kind cannot do, and why. A name stands also for the kinds that begin with it and a slash.
 # A test fails if a listed kind can take the step, so remove it here when it does.
 EXCEPTIONS = {
-    "edit": {
+    "edit its text": {"it quotes issued minutes": ("extract",), **WRITTEN_OUTSIDE},
+    "edit its title": {"it names the vote that it quotes": ("extract",), **WRITTEN_OUTSIDE},
+    "edit its recipients": WRITTEN_OUTSIDE,
+    "finish in Word": {
         "it quotes issued minutes": ("extract",),
-        "it is written outside, and the register only numbers it": SIGNED_OUTSIDE,
+        "its text was adopted, so each change needs a reason": ("resolution",),
+        **WRITTEN_OUTSIDE,
     },
     "submit again": {"the letter stays filed when its slip is withdrawn": ("letter/file",)},
     "correct": {
         "it is annulled and issued again": ("resolution", "extract", *SIGNED_OUTSIDE),
     },
     "mark secret": {
-        "it quotes no agenda item, and only an item can be marked": tuple(
-            kind for kind in KINDS if not kind.startswith((*WITHHELD, *SIGNED_OUTSIDE))
+        "it tells of no agenda item, and only an item or a typed entry can be marked": (
+            "topics_call",
+            "topics_compile",
+            "question-letter",
+            "programme_plan",
+            "programme_letter",
+            "supervision_report",
+            "coordination",
+            "legal-finding",
+            "written_result",
+            "written_resolution",
+            "survey",
+            "supervision",
+            "escalation",
+            "petitions",
+            "periodic-report",
+            "bill",
+        ),
+        "it comes before its item, whose mark hides only the dossier's copy": (
+            "programme",
+            "legal-submission",
         ),
     },
 }
-ADDED, CORRECTED = "Đề nghị phúc đáp trước Tết", "Đính chính số liệu trồng rừng"
+# The bodies with an account to which a paper gives work. All other recipients stay unsent.
+REACHED = {
+    "question-letter": ["Giám đốc Sở Y tế"],
+    "supervision/notice": ["UBND xã Ưu Lộc"],
+    "escalation/urge_again": ["Sở Y tế"],
+    "escalation/supervision": ["Sở Y tế"],
+    "proceedings/conclusions": ["Sở Y tế"],
+}
+ADDED = {
+    "text": "Đề nghị phúc đáp trước Tết",
+    "title": "đợt cuối đông",
+    "recipients": "Hội Nghề cá",
+}
+IN_WORD, CORRECTED = "Đề nghị phúc đáp sau Tết", "đã đính chính số liệu"
 
 
 def exception_for(kind, step):
@@ -110,20 +150,27 @@ def test_a_draft_goes_through_its_whole_life(name, drafts):
     if office.paper(first).pdf:
         assert re.findall(r"\b(?:CV|NV|KN)-\d{4}", steps.text_of(office, first)) == []
     steps.take_back(office, first, kind.reader)
-    with unless_excepted(name, "edit"):
-        steps.edit(office, kind, ADDED)
+    typed, added = {}, {}
+    for field, words in ADDED.items():
+        with unless_excepted(name, f"edit its {field}"):
+            typed |= steps.edit(office, kind, field, words)
+            added[field] = words
+    with unless_excepted(name, "finish in Word"):
+        steps.finish_in_word(office, kind, ADDED["text"], IN_WORD)
+        added["text"] = IN_WORD
     if exception_for(name, "submit again"):
         with pytest.raises(UserError, match="moved_on"):
             kind.submit()
         return
-    id = steps.submit(office, kind)
-    if not exception_for(name, "edit"):
-        assert ADDED not in steps.text_of(office, first)
-        assert ADDED in steps.text_of(office, id)
+    id = steps.submit(office, kind, **typed)
+    if added:
+        text = steps.text_of(office, id).casefold()
+        assert [words for words in added.values() if words.casefold() not in text] == []
+        assert ADDED["recipients"] in office.paper(id).recipients
     steps.sign_in_ink(office, id)
     with unless_excepted(name, "correct"):
         correction = steps.correct(office, kind, id, CORRECTED)
-        assert CORRECTED in (text := steps.text_of(office, correction))
+        assert CORRECTED in (text := steps.text_of(office, correction)).casefold()
         assert office.paper(id).notation in text
         steps.sign_in_ink(office, correction)
         steps.annul(office, correction)
@@ -131,9 +178,14 @@ def test_a_draft_goes_through_its_whole_life(name, drafts):
 
 
 @at_stages("submitted", "numbered")
-def test_a_waiting_paper_is_issued_in_ink(council, name):
+def test_a_waiting_paper_is_issued_in_ink(council, name, monkeypatch):
     office, papers = council
-    steps.sign_in_ink(office, papers[name]["paper"])
+    monkeypatch.setattr(reached, "any_can_sign_in", lambda *_: True)  # nobody there has a password
+    steps.sign_in_ink(office, id := papers[name]["paper"])
+    office.work(reached.NOTE_SHOWN.name)
+    with office.office.connect() as connection:
+        copies = deliveries_of(connection, [id])[id]
+    assert [copy.name for copy in copies if copy.sent_on] == REACHED.get(name, [])
 
 
 @at_stages("partly_signed", "signed")
@@ -152,7 +204,7 @@ def marked(request, tmp_path_factory, bundled):
     """A council whose items have just become state secrets."""
     with council_at(request.param, tmp_path_factory.mktemp("marked")) as office:
         assert all(has_pdf(office, name) == (not is_signed_outside(name)) for name in FROZEN)
-        steps.mark_items_secret(office, secret_items(office))
+        steps.mark_items_secret(office, [*secret_items(office), (FIRST, "closed")])
         yield office
 
 

@@ -51,7 +51,7 @@ LETTERS = {
 class Kind(NamedTuple):
     name: str
     page: str  # of its draft, if it has one before it enters the register
-    submit: Callable[[], object]
+    submit: Callable[..., object]  # takes further fields of its form
     reader: str = CLERK
 
 
@@ -123,8 +123,9 @@ def _escalate(office, page):
     """Fill in the blanks of the template, and submit it."""
     page = office.clerk.follow(office.clerk.open(page))
     office.clerk.open(editor := f"{page}/text")
-    words = filled(office.clerk.page, editor)["text"]
-    office.send(editor, text=re.sub("…{2,}", "kỳ họp tới", words))
+    words = filled(office.clerk.page, editor).get("text", "")  # none after an upload from Word
+    if "……" in words:
+        office.send(editor, text=re.sub("…{2,}", "kỳ họp tới", words))
     matters.submit_worded(office, page)
 
 
@@ -138,8 +139,8 @@ def _of_sessions(office):
     yield Kind("extract", ANNEXES, partial(_submit_extract, office))
 
 
-def _submit_extract(office):
-    office.send(ANNEXES)
+def _submit_extract(office, **fields):
+    office.send(ANNEXES, **fields)
     office.work("annexes.submitting")
 
 

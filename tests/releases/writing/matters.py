@@ -64,9 +64,9 @@ def submit_worded(office, path):
     office.send(path, f"{path}/submit", **typed)
 
 
-def submit_minutes(office, session):
+def submit_minutes(office, session, **fields):
     page = f"/office/sessions/{session}/minutes"
-    office.send(page, f"{page}/submit", item=None)
+    office.send(page, f"{page}/submit", item=None, **fields)
     office.work("minutes.submitting")
 
 
