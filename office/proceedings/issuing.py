@@ -16,7 +16,6 @@ from office.kit.rights import Actor
 from office.kit.rights.bodies import Body
 from office.ledger.tables import promises
 from office.outgoing.operations import State
-from office.outgoing.reached import names_body
 from office.outgoing.tables import outgoing
 from office.petitions.directory import Directory
 from office.proceedings.appraisals import FILE_APPRAISAL, withdraw_copy
@@ -81,9 +80,6 @@ def follow_edition(tx: Change, paper: Row[Any]) -> None:
     query = select(duties.c.subject).where(duties.c.paper.in_([row.id for row in history]))
     if subjects := tx.connection.scalars(query).all():
         withdraw(tx, subjects)
-    linked = select(tasks.c.id).where(tasks.c.paper.in_([row.id for row in history]))
-    for task in tx.connection.scalars(linked).all():
-        store.amend(tx, task, paper=None)
     if current is None:
         return
     if own.kind == Kind.APPRAISAL:
@@ -106,9 +102,6 @@ def _enforce(tx: Change, paper: Row[Any]) -> None:
             _cite_new_number(tx, task)
         if duty.assignee and duty.due and not earlier:
             _give(tx, duty, lead)
-        for task in tx.connection.execute(given).all():
-            if any(names_body(line, task.body) for line in paper.recipients):
-                store.amend(tx, task.id, paper=paper.id)  # so that the lead can read it
 
 
 def _enter_promise(tx: Change, duty: Row[Any], lead: Body) -> None:
