@@ -9,11 +9,10 @@ from office.citizen_inbox.rules import Kind, Way
 from office.delegate_messages.queries import recipients
 from office.feedback.intake import LONGEST_WORDS
 from office.feedback.screening.forms import KIND_WORDS, YES_NO
-from office.kit.forms import ChoiceField, Form, LongTextField, TextField
+from office.kit.forms import ChoiceField, Form, LongTextField, NameField, TextField
 from office.letters.forms import LONGEST_TEXT, NeutralSummaryField, placeholder
 from office.letters.labels import KIND
 from office.petitions.online import OnlinePetitionForm
-from office.tasks.detail.forms import NameField
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, Row

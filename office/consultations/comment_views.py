@@ -216,7 +216,7 @@ def _comment_form(
     form = CommentForm(request.user.language, request.form or None, initial)
     parts = queries.by_key(queries.parts_of(connection, id))
     name_of = partial(queries.name_of, request.user.language)
-    form.part.labels = {key: name_of(part) for key, part in parts.items()}
+    form.part.choices = {key: name_of(part) for key, part in parts.items()}
     return form
 
 

@@ -59,9 +59,9 @@ def new(request: PageRequest) -> Response:
     form = NewForm(request.user.language, request.form or None, usual)
     with site.office.connect() as connection:
         offered = drafts.on_offer(site, connection)
-        form.today, form.unit.labels = request.today, _units(connection, request)
+        form.today, form.unit.choices = request.today, _units(connection, request)
     sessions = site.sessions.schedule().outlines
-    form.version.labels = {
+    form.version.choices = {
         str(id): t(
             "consultations.offer",
             title=row.title,
@@ -89,7 +89,7 @@ def edit(request: PageRequest) -> Response:
         form = DetailsForm(
             request.user.language, request.form or None, stored | {"about": it.about}
         )
-        form.today, form.unit.labels = request.today, _units(connection, request, it.unit)
+        form.today, form.unit.choices = request.today, _units(connection, request, it.unit)
     words = [form.title.data, form.about.data] if it.published_at and request.form else []
     if not (request.form and form.accepted()):
         return page(request, "edit", it=it, form=form, words=words)

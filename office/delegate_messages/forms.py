@@ -6,10 +6,10 @@ from office.kit.forms import (
     Form,
     Invalid,
     LongTextField,
+    NameField,
     NumberField,
     TextField,
 )
-from office.tasks.detail.forms import NameField
 
 LONGEST = 5000
 ANSWER_DAYS = range(5, 91)

@@ -1,7 +1,7 @@
 """What is typed of a member of the delegation."""
 
 from hub.catalogue import text
-from office.kit.forms import ChoiceField, DateField, Invalid, TextField
+from office.kit.forms import ChoiceField, DateField, TextField
 from office.units.forms import DatedForm, OfferedField
 
 TITLES = {"member": "Đại biểu Quốc hội", "deputy": "Phó Trưởng đoàn", "head": "Trưởng đoàn"}
@@ -18,10 +18,6 @@ class MemberForm(DatedForm):
     )
     first_day = DateField("units.first_day", required=True, width=2)
     last_day = DateField("units.last_day", width=2)
-
-    def validate_person(self, field: OfferedField) -> None:
-        if field.data not in field.choices:
-            raise Invalid(field, "units.not_offered")
 
     def accepted(self) -> bool:
         accepted = super().accepted()

@@ -5,8 +5,7 @@ from __future__ import annotations
 from datetime import date
 
 from office.draft_board.rules import Kind
-from office.kit.forms import ChoiceField, DateField, Form, Invalid, TextField
-from office.tasks.detail.forms import NameField
+from office.kit.forms import ChoiceField, DateField, Form, Invalid, NameField, TextField
 
 KINDS = {kind.value: f"draft_board.kind_{kind}" for kind in Kind}
 DECISIONS = {name: f"draft_board.decision_{name}" for name in ("approved", "refused")}

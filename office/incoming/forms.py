@@ -1,7 +1,6 @@
 """What is typed of a paper that has arrived, read from an older book, or ordered about it."""
 
 import re
-from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
@@ -13,6 +12,7 @@ from office.kit.forms import (
     Form,
     Invalid,
     LongTextField,
+    NameField,
     TextField,
 )
 from office.kit.forms.fields import EMPTY_INPUTS, check_not_before
@@ -38,16 +38,6 @@ class SerialField(TextField):
         ):
             return match[1] + match[2]
         raise Invalid(self, "incoming.serial_unreadable")
-
-
-class PersonField(Field):
-    """`choices` gives the name of each account."""
-
-    control = "select"
-    choices: Mapping[str, str] = {}
-
-    def format(self, value: Any) -> str:
-        return self.choices.get(value, value or "")
 
 
 class Arrival(Form):
@@ -107,15 +97,11 @@ class BookForm(Arrival):
 
 
 class OrderForm(Form):
-    assignee = PersonField("incoming.assignee")
+    assignee = NameField("incoming.assignee", unknown="incoming.nobody")
     handler = TextField("incoming.other_handler")
     instruction = LongTextField("incoming.instruction", longest=1000)
     due = DateField("incoming.due", deadline=True)
     arrived = date.min
-
-    def validate_assignee(self, field: PersonField) -> None:
-        if field.data not in field.choices:
-            raise Invalid(field, "incoming.nobody")
 
     def validate_due(self, field: Field) -> None:
         if field.data < self.arrived:

@@ -1,7 +1,6 @@
 """The forms that set up a meeting and answer an invitation."""
 
 import re
-from collections.abc import Mapping
 from hashlib import sha256
 from typing import Any, NamedTuple
 
@@ -19,6 +18,7 @@ from office.kit.forms import (
     Invalid,
     LongTextField,
     NumberField,
+    SelectField,
     TextField,
 )
 from office.kit.forms.fields import normalize_email
@@ -47,20 +47,6 @@ class OutsideGuest(NamedTuple):
 
 def account_prefix(scope: str) -> str:
     return OUTSIDE_PREFIX + sha256(scope.encode()).hexdigest()[:12]
-
-
-class OptionField(Field):
-    """One of `choices`, whose values are labels and not catalogue keys."""
-
-    control = "select"
-    choices: Mapping[str, str] = {}
-
-    def format(self, value: Any) -> str:
-        return self.choices.get(value, "")
-
-    def post_validate(self, form: object, validation_stopped: bool) -> None:
-        if self.data and self.data not in self.choices:
-            raise Invalid(self, "parts.not_offered")
 
 
 class AgendaField(LongTextField):
@@ -121,7 +107,7 @@ class GuestsField(LongTextField):
 
 
 class MeetingForm(Form):
-    body = OptionField("invitations.body", required=True, width=4)
+    body = SelectField("invitations.body", required=True, width=4)
     purpose = ChoiceField(
         "invitations.purpose",
         {purpose: f"invitations.purpose_{purpose}" for purpose in MeetingPurpose},
@@ -150,8 +136,8 @@ class MeetingForm(Form):
         width=4,
     )
     name = TextField("invitations.name", width=6, longest=300)
-    chair = OptionField("invitations.chair")
-    secretary = OptionField("invitations.secretary")
+    chair = SelectField("invitations.chair")
+    secretary = SelectField("invitations.secretary")
 
     @property
     def bodies(self) -> tuple[str, ...]:
@@ -182,7 +168,7 @@ class MeetingForm(Form):
 
 class ReplyForm(Form):
     note = TextField("invitations.note", width=6, longest=300)
-    colleague = OptionField("invitations.colleague", width=6)
+    colleague = SelectField("invitations.colleague", width=6)
     name = TextField("invitations.substitute_name", width=6, longest=MAX_NAME)
     title = TextField("invitations.substitute_title", longest=MAX_NAME)
     address = EmailField("invitations.substitute_address")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
-from office.kit.forms import ChoiceField, Field, Form, Invalid, LongTextField
+from office.kit.forms import ChoiceField, Form, LongTextField
 from office.kit.rights import actor_of, may
 from office.legal_review.queries import STANDING_COMMITTEE, WRITE
 from office.legal_review.rules import Verdict
@@ -21,7 +21,7 @@ _HINT = "legal_review.if_unlawful"
 
 
 class FindingForm(Form):
-    reviewer = OfferedField("legal_review.reviewer", width=3)
+    reviewer = OfferedField("legal_review.reviewer", width=3, unknown="parts.required")
     verdict = ChoiceField(
         "legal_review.verdict",
         {verdict.value: f"legal_review.verdict_{verdict}" for verdict in Verdict},
@@ -30,10 +30,6 @@ class FindingForm(Form):
     passage = LongTextField("legal_review.passage", optional_hint=_HINT)
     grounds = LongTextField("legal_review.grounds", optional_hint=_HINT)
     request = LongTextField("legal_review.request", optional_hint=_HINT)
-
-    def validate_reviewer(self, field: Field) -> None:
-        if field.data not in self.reviewer.choices:
-            raise Invalid(field, "parts.required")
 
 
 def reviewers(connection: Connection, request: PageRequest) -> dict[str, str]:

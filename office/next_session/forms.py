@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Mapping
 from datetime import time
-from typing import Any
 
 from hub.meeting.base import UserError
 from hub.meeting.people import Person
@@ -16,6 +15,7 @@ from office.kit.forms import (
     Invalid,
     LongTextField,
     NumberField,
+    SelectField,
     TextField,
 )
 from office.kit.forms.fields import check_not_before
@@ -40,10 +40,9 @@ class HourField(Field):
             raise Invalid(self, "office.hour_unreadable", typed=raw_value[:40]) from None
 
 
-class PersonField(Field):
-    control = "select"
+class PersonField(SelectField):
     width = 2
-    choices: Mapping[str, str] = {}
+    unknown = "next_session.not_listed"
 
     def offer(self, people: Iterable[Person]) -> None:
         listed = sorted(people, key=lambda person: sort_key(person.name))
@@ -54,9 +53,6 @@ class PersonField(Field):
             else person.name
             for person in listed
         }
-
-    def format(self, value: Any) -> str:
-        return self.choices.get(value, "")
 
 
 class ProgrammeField(LongTextField):
@@ -184,13 +180,6 @@ class NextSessionForm(DayForm):
         if self.chair.data != self.proposal.unused_id:
             raise Invalid(field, "next_session.outgoing_not_chosen")
 
-    def validate_chair(self, field: PersonField) -> None:
-        if field.data not in field.choices:
-            raise Invalid(field, "next_session.not_listed")
-
-    validate_signer = validate_chair
-
     def validate_secretary(self, field: PersonField) -> None:
-        self.validate_chair(field)
         if field.data == self.chair.data:
             raise Invalid(field, "next_session.same_signer")

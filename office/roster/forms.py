@@ -55,10 +55,6 @@ class DatedForm(Form):
         if self.last and field.data > self.last:
             raise Invalid(field, "roster.too_late", day=field.format(self.last))
 
-    def validate_person(self, field: OfferedField) -> None:
-        if field.data not in field.choices:
-            raise Invalid(field, "units.not_offered")
-
 
 class DelegateForm(DatedForm):
     name = TextField("roster.field_name", required=True)
@@ -75,33 +71,21 @@ class DelegateForm(DatedForm):
 
 
 class PostForm(DatedForm):
-    body = OfferedField("roster.body")
+    body = OfferedField("roster.body", unknown="units.heir_not_offered")
     title = TextField("roster.post_title", longest=100, width=6)
     rank = ChoiceField(
         "units.rank", {rank: f"units.rank_{rank}" for rank in RANKS}, default="member"
     )
     day = DateField("roster.from_day", required=True)
 
-    def validate_body(self, field: OfferedField) -> None:
-        if field.data not in field.choices:
-            raise Invalid(field, "units.heir_not_offered")
-
 
 class MoveForm(DatedForm):
-    source = OfferedField("roster.move_from")
-    body = OfferedField("roster.move_to")
+    source = OfferedField("roster.move_from", unknown="roster.not_in_committee")
+    body = OfferedField("roster.move_to", unknown="units.heir_not_offered")
     post = ChoiceField(
         "units.post", {key: f"roster.committee_{key}" for key in COMMITTEE_TITLES}, default="member"
     )
     day = DateField("roster.from_day", required=True)
-
-    def validate_source(self, field: OfferedField) -> None:
-        if field.data not in field.choices:
-            raise Invalid(field, "roster.not_in_committee")
-
-    def validate_body(self, field: OfferedField) -> None:
-        if field.data not in field.choices:
-            raise Invalid(field, "units.heir_not_offered")
 
 
 class ContactForm(Form):

@@ -3,7 +3,7 @@
 from typing import Any
 
 from office.kit.council.profile import current_profile
-from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, TextField
+from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, SelectField, TextField
 from office.kit.rights.tables import KINDS, RANKS
 from office.kit.tables.words import normalize_text, search_words
 
@@ -26,17 +26,14 @@ KINDS_IN_FILES = {
 }
 
 
-class OfferedField(Field):
+class OfferedField(SelectField):
     """One of the people or units that the page offers."""
 
-    control, width = "select", 6
+    width = 6
+    unknown = "units.not_offered"
 
     def __init__(self, label: str, *, required: bool = True, **more: Any) -> None:
         super().__init__(label, required=required, **more)
-        self.choices: dict[str, str] = {}
-
-    def format(self, value: Any) -> str:
-        return self.choices.get(value, "")
 
 
 class DatedForm(Form):
@@ -69,10 +66,6 @@ class UnitForm(DatedForm):
 class AppointmentForm(DatedForm):
     person = OfferedField("units.person")
 
-    def validate_person(self, field: OfferedField) -> None:
-        if field.data not in field.choices:
-            raise Invalid(field, "units.not_offered")
-
 
 class PostForm(AppointmentForm):
     title = TextField("units.post", required=True, longest=100)
@@ -89,14 +82,10 @@ class DeputyForm(AppointmentForm):
 
 
 class MergerForm(Form):
-    heir = OfferedField("units.heir")
+    heir = OfferedField("units.heir", unknown="units.heir_not_offered")
     day = DateField("units.merger_day", required=True)
     people = ChoiceField(
         "units.people",
         {value: f"units.people_{value}" for value in ("stay", "follow")},
         default="stay",
     )
-
-    def validate_heir(self, field: OfferedField) -> None:
-        if field.data not in field.choices:
-            raise Invalid(field, "units.heir_not_offered")

@@ -1,7 +1,14 @@
 """The secretariat's forms: a decision on a question, and a question that came by hotline."""
 
-from office.kit.forms import ChoiceField, DateField, Form, LongTextField, PhoneField, TextField
-from office.tasks.detail.forms import NameField
+from office.kit.forms import (
+    ChoiceField,
+    DateField,
+    Form,
+    LongTextField,
+    NameField,
+    PhoneField,
+    TextField,
+)
 from office.voter_questions.rules import LONGEST, Decision, Reason, State
 
 REASONS = {reason.value: f"voter_questions.reason_{reason}" for reason in Reason}

@@ -2,8 +2,16 @@
 
 from datetime import date
 
-from office.invitations.forms import OptionField
-from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, LongTextField, TextField
+from office.kit.forms import (
+    ChoiceField,
+    DateField,
+    Field,
+    Form,
+    Invalid,
+    LongTextField,
+    SelectField,
+    TextField,
+)
 from office.kit.tables.cells import format_value
 from office.written_questions.rules import WISHES, Ruling
 
@@ -21,9 +29,9 @@ class DatedForm(Form):
 
 
 class QuestionForm(DatedForm):
-    person = OptionField("written_questions.asker", required=True, width=4)
+    person = SelectField("written_questions.asker", required=True, width=4)
     day = DateField("written_questions.day", required=True, width=2)
-    body = OptionField("written_questions.body", optional_hint="written_questions.body_hint")
+    body = SelectField("written_questions.body", optional_hint="written_questions.body_hint")
     respondent = TextField(
         "written_questions.respondent", optional_hint="written_questions.respondent_hint"
     )

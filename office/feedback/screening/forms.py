@@ -14,13 +14,12 @@ from office.feedback.screening.queries import Leads
 from office.feedback.tables import answers
 from office.kit.derived_columns import text_key
 from office.kit.formats import parse_id
-from office.kit.forms import ChoiceField, Field, Form, Invalid, LongTextField, TextField
+from office.kit.forms import ChoiceField, Field, Form, Invalid, LongTextField, NameField, TextField
 from office.kit.rights.bodies import Body
 from office.letters.forms import NeutralSummaryField
 from office.letters.rules import Kind
 from office.petitions.directory import Directory
 from office.privacy.reporters import numbers_in
-from office.tasks.detail.forms import NameField
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

@@ -18,12 +18,11 @@ from office.feedback.store import PATH
 from office.feedback.tables import limits
 from office.kit.acts import run_idempotent
 from office.kit.formats import parse_id
-from office.kit.forms import ChoiceField, DialField, Field, Form, Invalid, NumberField
+from office.kit.forms import ChoiceField, DialField, Field, Form, Invalid, NameField, NumberField
 from office.kit.forms.views import render_form, save_form
 from office.kit.rights.tables import unit
 from office.kit.roles import ORGANIZERS
 from office.maps.queries import has_map
-from office.tasks.detail.forms import NameField
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection

@@ -9,8 +9,10 @@ from office.kit.forms.fields import (
     Field,
     Invalid,
     LongTextField,
+    NameField,
     NumberField,
     PhoneField,
+    SelectField,
     TextField,
 )
 from office.kit.forms.form import Form, with_ticks
@@ -25,8 +27,10 @@ __all__ = (
     "Form",
     "Invalid",
     "LongTextField",
+    "NameField",
     "NumberField",
     "PhoneField",
+    "SelectField",
     "TextField",
     "with_ticks",
 )

@@ -326,3 +326,35 @@ class ChoiceField(Field):
     def format(self, value: Any) -> str:
         key = self.choices.get(value)
         return text(self.language, key) if key else super().format(value)
+
+
+class SelectField(Field):
+    """A select field whose `choices` are set for each form, and map values to names.
+
+    `unknown` is the catalogue key of the error for a value that is not among them.
+    """
+
+    control = "select"
+    unknown = "parts.not_offered"
+
+    def __init__(self, label: str, *, unknown: str = "", **kwargs: Any) -> None:
+        super().__init__(label, **kwargs)
+        self.choices: Mapping[str, str] = {}
+        self.unknown = unknown or self.unknown
+
+    def pre_validate(self, form: BaseForm) -> None:
+        super().pre_validate(form)
+        if self.data not in self.choices:
+            raise StopValidation(text(self.language, self.unknown))
+
+    def format(self, value: Any) -> str:
+        return self.choices.get(value, "")
+
+
+class NameField(SelectField):
+    """A select field that formats a value as itself if it is no longer offered."""
+
+    unknown = "parts.no_longer_offered"
+
+    def format(self, value: Any) -> str:
+        return self.choices.get(value, value or "")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, TextField
+from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, SelectField, TextField
 from office.kit.tables.cells import as_time
 from office.letters.reception.rules import LONGEST_SERIES, Repeat
 
@@ -24,22 +24,14 @@ class HourField(Field):
         return f"{hour:%H:%M}"
 
 
-class HostField(Field):
+class HostField(SelectField):
     """One of the form's `hosts`, whose names are no keys of the catalogue."""
 
-    control = "select"
+    unknown = "reception.host_unknown"
 
     def __init__(self, label: str, **more: Any) -> None:
         super().__init__(label, **more)
-        self.choices: Mapping[str, str] = more["_form"].hosts
-
-    def parse(self, raw_value: str) -> str:
-        if raw_value not in self.choices:
-            raise Invalid(self, "reception.host_unknown")
-        return raw_value
-
-    def format(self, value: Any) -> str:
-        return self.choices.get(value, "")
+        self.choices = more["_form"].hosts
 
 
 class DayForm(Form):

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from msgspec.structs import asdict
 
 from hub.meeting.state.host_state import BodyRules, Threshold
-from office.kit.forms import ChoiceField, Form, Invalid, LongTextField
+from office.kit.forms import ChoiceField, Form, LongTextField
 from office.meetings.tables import SWITCHES
 from office.units.forms import OfferedField
 
@@ -30,10 +30,6 @@ class RulesForm(Form):
     office_serves = _choice("office_serves")
     secretary = OfferedField("bodies.field_secretary", required=False)
     invited = LongTextField("bodies.field_invited", longest=2000)
-
-    def validate_secretary(self, field: OfferedField) -> None:
-        if field.data not in field.choices:
-            raise Invalid(field, "units.not_offered")
 
     def row(self) -> dict[str, object]:
         """Return the values for the table."""

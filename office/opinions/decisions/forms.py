@@ -3,7 +3,6 @@
 import re
 from collections.abc import Mapping
 from datetime import datetime
-from typing import Any
 
 from msgspec import to_builtins
 
@@ -12,7 +11,7 @@ from hub.meeting.base import UserError
 from hub.meeting.state.host_state import Body, BodyKind
 from office.kit.council.profile import current_profile
 from office.kit.formats import to_iso_datetime
-from office.kit.forms import DateField, Field, Form, Invalid, LongTextField, TextField
+from office.kit.forms import DateField, Field, Form, Invalid, LongTextField, SelectField, TextField
 from office.opinions.decisions.rules import TYPED_FIELDS, Decision
 from office.opinions.forms import HourField, deadline_of
 from office.paperwork.drafts import say
@@ -23,16 +22,8 @@ COMMON_MATTERS = ("committee_size", "committee_members", "committee_leaving", "r
 BLANK = re.compile(r"\[[^\[\]]*…\]")
 
 
-class BodyField(Field):
-    control = "select"
-    choices: Mapping[str, str] = {}
-
-    def format(self, value: Any) -> str:
-        return self.choices.get(value, "")
-
-
 class DecisionForm(Form):
-    body = BodyField("decisions.body", required=True, width=6)
+    body = SelectField("decisions.body", required=True, width=6, unknown="decisions.choose_body")
     question = TextField("decisions.question", required=True, width=6, longest=300)
     about = LongTextField("opinions.about")
     submission = TextField("decisions.submission", width=6, longest=300)
@@ -50,10 +41,6 @@ class DecisionForm(Form):
         super().__init__(language, sent, stored)
         self.bodies = bodies
         self.body.choices = {key: body.name for key, body in bodies.items()}
-
-    def validate_body(self, field: Field) -> None:
-        if field.data not in self.bodies:
-            raise Invalid(field, "decisions.choose_body")
 
     def validate_question(self, field: Field) -> None:
         _refuse_blanks(field)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from office.kit.forms import (
     ChoiceField,
@@ -11,6 +11,7 @@ from office.kit.forms import (
     Form,
     Invalid,
     LongTextField,
+    NameField,
     NumberField,
     TextField,
 )
@@ -18,7 +19,6 @@ from office.kit.tables.cells import format_value
 from office.tasks.giving.forms import in_force
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
     from datetime import date
 
     from office.petitions.directory import Directory
@@ -26,20 +26,6 @@ if TYPE_CHECKING:
 COUNTS = "counts"
 IN_ERROR = "in_error"
 MISSED = {COUNTS: "detail.missed_counts", IN_ERROR: "detail.missed_in_error"}
-
-
-class NameField(Field):
-    """A choice among names, which the page sets before the form is checked."""
-
-    control = "select"
-    choices: Mapping[str, str] = {}
-
-    def format(self, value: Any) -> str:
-        return self.choices.get(value, value or "")
-
-    def post_validate(self, form: Any, validation_stopped: bool) -> None:
-        if self.data and self.data not in self.choices:
-            raise Invalid(self, "detail.not_offered")
 
 
 class RemarkForm(Form):

@@ -2,8 +2,16 @@
 
 from datetime import date
 
-from office.incoming.forms import PersonField
-from office.kit.forms import DateField, Field, Form, Invalid, LongTextField, NumberField, TextField
+from office.kit.forms import (
+    DateField,
+    Field,
+    Form,
+    Invalid,
+    LongTextField,
+    NameField,
+    NumberField,
+    TextField,
+)
 from office.kit.tables.cells import format_value
 from office.petitions.directory import Directory
 from office.tasks.giving.operations import bodies_in
@@ -26,24 +34,17 @@ def in_force(field: Field, raw_value: str, directory: Directory, today: date) ->
 
 
 class LineForm(Form):
-    piece = PersonField("giving.piece", required=True, width=6)
+    piece = NameField("giving.piece", required=True, width=6, unknown="giving.changed_meanwhile")
     title = TitleField("giving.task", required=True)
     lead = TextField("giving.lead", width=4, longest=500)
     due = DateField("giving.due", deadline=True, width=2)
     helping = TextField("giving.helping", width=6, longest=1000)
-    person = PersonField("giving.person", width=6)
+    person = NameField("giving.person", width=6, unknown="giving.changed_meanwhile")
     product = TextField("giving.product", width=6)
     amount = NumberField("giving.amount")
     amount_of = TextField("giving.amount_of", longest=40)
     directory: Directory
     today = since = date.min
-
-    def validate_piece(self, field: PersonField) -> None:
-        if field.data not in field.choices:
-            raise Invalid(field, "giving.changed_meanwhile")
-
-    def validate_person(self, field: PersonField) -> None:
-        self.validate_piece(field)
 
     def validate_lead(self, field: Field) -> None:
         field.data = self._in_force(field, field.data)

@@ -53,9 +53,8 @@ class AbsenceForm(DatedForm):
         super().__init__(request.user.language, request.form or None)
         self._connection, self._ask = connection, request
         for held in in_own_right(request).posts:
-            self.deputy.choices |= colleagues(
-                connection, request, {"unit": held.unit, "person": held.holder}
-            )
+            more = colleagues(connection, request, {"unit": held.unit, "person": held.holder})
+            self.deputy.choices = {**self.deputy.choices, **more}
 
     def validate_last_day(self, field: Field) -> None:
         super().validate_last_day(field)
@@ -69,8 +68,6 @@ class AbsenceForm(DatedForm):
             raise Invalid(field, "reminders.overlaps", "", **days)
 
     def validate_deputy(self, field: OfferedField) -> None:
-        if field.data not in field.choices:
-            raise Invalid(field, "units.not_offered")
         first, last = self.first_day.data, self.last_day.data
         if first and last and (row := leave.overlapping(self._connection, field.data, first, last)):
             days = {"first": format_value(row.first_day), "last": format_value(row.last_day)}
