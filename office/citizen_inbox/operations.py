@@ -41,10 +41,7 @@ if TYPE_CHECKING:
 
 
 def set_switch(tx: Change, *, on: bool) -> None:
-    if row := tx.connection.scalar(select(switches.c.id)):
-        tx.update(switches, row, takes_submissions=on)
-    else:
-        tx.insert(switches, takes_submissions=on)
+    tx.update_or_insert(switches, {}, takes_submissions=on)
 
 
 def receive(tx: Change, settings: Settings, submission: int, kind: Kind) -> None:

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, to_builtins
 from msgspec.structs import asdict, replace
-from sqlalchemy import select
 
 from db.engine import write
 from hub.catalogue import text
@@ -51,10 +50,7 @@ class TrialArgs(Struct, frozen=True):
 
 
 def keep_details(tx: Change, session: int, details: Mapping[str, object]) -> None:
-    if id := tx.connection.scalar(select(notices.c.id).filter_by(session=session)):
-        tx.update(notices, id, **details)
-    else:
-        tx.insert(notices, session=session, **details)
+    tx.update_or_insert(notices, {"session": session}, **details)
 
 
 def take_number(tx: Change, paper: Row[Any]) -> None:

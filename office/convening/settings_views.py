@@ -6,7 +6,6 @@ from typing import Any
 
 import msgspec
 from msgspec.structs import asdict
-from sqlalchemy import select
 from starlette.responses import Response
 
 from hub.meeting.base import UserError
@@ -94,7 +93,4 @@ def _keep(tx: Change, values: Mapping[str, object]) -> None:
     row = msgspec.to_builtins(
         {**asdict(customs_of(tx.connection)), **values, "days_unchosen": None}
     )
-    if id := tx.connection.scalar(select(settings.c.id)):
-        tx.update(settings, id, **row)
-    else:
-        tx.insert(settings, **row)
+    tx.update_or_insert(settings, {}, **row)

@@ -96,10 +96,7 @@ def _add(tx: Change, form: Form) -> str:
     said = form.data
     values = {"works": said["kind"] == "works", "note": said["note"]}
     for day in stretch(said["first_day"], said["last_day"] or said["first_day"]):
-        if entered := tx.connection.scalar(select(days.c.id).filter_by(day=day)):
-            tx.update(days, entered, **values)
-        else:
-            tx.insert(days, day=day, **values)
+        tx.update_or_insert(days, {"day": day}, **values)
     return f"{LIMITS_PATH}?year={said['first_day'].year}&"
 
 

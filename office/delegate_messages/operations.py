@@ -165,10 +165,7 @@ def erase(tx: Change, settings: Settings, message: int) -> list[str]:
 
 
 def save_switches(tx: Change, new: queries.Switches) -> None:
-    if row := tx.connection.scalar(select(switches.c.id)):
-        tx.update(switches, row, **new._asdict())
-    else:
-        tx.insert(switches, **new._asdict())
+    tx.update_or_insert(switches, {}, **new._asdict())
 
 
 def without_sender(seal: Key, row: Row[Any], text: str) -> str:

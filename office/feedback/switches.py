@@ -34,7 +34,4 @@ def takes_reports(connection: Connection) -> bool:
 
 
 def save(tx: Change, new: Switches) -> None:
-    if row := tx.connection.scalar(select(switches.c.id)):
-        tx.update(switches, row, **structs.asdict(new))
-    else:
-        tx.insert(switches, **structs.asdict(new))
+    tx.update_or_insert(switches, {}, **structs.asdict(new))

@@ -117,6 +117,17 @@ class Change:
         row = self.connection.execute(statement.returning(table)).mappings().one()
         self._log_and_index(table, id, before, encode(row))
 
+    def update_or_insert(self, table: Table, key: Values, /, **values: object) -> None:
+        """Update the row that has the values of `key`, or add one with them.
+
+        The key is empty for a table of one row.
+        """
+        id = self.connection.scalar(select(primary_key_of(table)).filter_by(**key))
+        if id is None:
+            self.insert(table, **key, **values)
+        else:
+            self.update(table, id, **values)
+
     def delete(self, table: Table, id: Id, /) -> None:
         """Delete a row. Raise Stale if it no longer exists."""
         before = self._read(table, id)

@@ -245,10 +245,7 @@ def _save_answer(
     values = {"ratified": ratified, "document": form.document.data, "day": form.day.data}
 
     def work(tx: Change) -> bool:
-        if id := tx.connection.scalar(select(answers.c.id).filter_by(**own)):
-            tx.update(answers, id, **values)
-        else:
-            tx.insert(answers, **own, **values)
+        tx.update_or_insert(answers, own, **values)
         return True
 
     run_idempotent(request, work)

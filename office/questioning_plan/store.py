@@ -42,10 +42,7 @@ def get_plan(connection: Connection, session: int) -> Plan:
 
 
 def save_plan(tx: Change, session: int, **values: object) -> None:
-    if tx.connection.scalar(select(plans.c.id).filter_by(id=session)):
-        tx.update(plans, session, **values)
-    else:
-        tx.insert(plans, id=session, **values)
+    tx.update_or_insert(plans, {"id": session}, **values)
 
 
 def standing_form(connection: Connection, id: int | None, today: date) -> Inquiry | None:

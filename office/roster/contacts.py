@@ -58,7 +58,7 @@ def save_contacts(tx: Change, contacts: Mapping[str, Contact], language: str) ->
         if contact.email != before.email:
             keep_address(tx, person, contact.email, language)
         if contact.phone != before.phone:
-            _keep_phone(tx, person, contact.phone)
+            tx.update_or_insert(phones, {"person": person}, phone=contact.phone)
 
 
 def keep_address(tx: Change, person: str, address: str, language: str) -> None:
@@ -66,10 +66,3 @@ def keep_address(tx: Change, person: str, address: str, language: str) -> None:
         tx.update(mailbox, box.id, address=address)
     else:
         tx.insert(mailbox, person=person, address=address, language=language, muted="")
-
-
-def _keep_phone(tx: Change, person: str, phone: str) -> None:
-    if id := tx.connection.scalar(select(phones.c.id).filter_by(person=person)):
-        tx.update(phones, id, phone=phone)
-    else:
-        tx.insert(phones, person=person, phone=phone)

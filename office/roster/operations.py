@@ -174,10 +174,7 @@ def _mandate_on(tx: Change, person: str, day: date) -> Row[Any]:
 
 def _set_detail(tx: Change, mandate: int, field: str, value: str, day: date) -> None:
     key = {"mandate": mandate, "field": field, "first_day": day}
-    if id := tx.connection.scalar(select(details.c.id).filter_by(**key)):
-        tx.update(details, id, value=value)
-    else:
-        tx.insert(details, value=value, **key)
+    tx.update_or_insert(details, key, value=value)
 
 
 def _set_positions(tx: Change, mandate: Row[Any], day: date, wanted: Iterable[Position]) -> None:

@@ -67,10 +67,7 @@ def share(tx: Change, own_id: str, names: Collection[str], counted: Mapping[str,
     if (superior := superior_of(tx.connection)) is None:
         raise UserError("passing.no_superior")
     values = {"superior": superior.code, "totals": " ".join(n for n in TOTALS if n in names)}
-    if given := tx.connection.scalar(select(consent.c.id)):
-        tx.update(consent, given, **values)
-    else:
-        tx.insert(consent, **values)
+    tx.update_or_insert(consent, {}, **values)
     _send_if_changed(tx, own_id, counted)
 
 

@@ -1,7 +1,7 @@
 """Lists the bodies that a user organizes for, and edits their rules."""
 
 from msgspec.structs import replace
-from sqlalchemy import Connection, select
+from sqlalchemy import Connection
 from starlette.responses import Response
 
 from hub.auth import accounts
@@ -43,7 +43,7 @@ def edit(request: PageRequest) -> Response:
     def save(tx: Change, form: RulesForm) -> int:
         old = body_settings(tx.connection, body.key)
         save_rules(tx, schedule, body.key, RuleSet(old), RuleSet(replace(old, **parsed.changes)))
-        _save(tx, body, form)
+        tx.update_or_insert(body_rules, {"body": body.key}, **form.row())
         return body.unit
 
     refusal = None
@@ -77,11 +77,3 @@ def _load(
     offered = (body.rules.secretary, *list_clerks(request.site), *staff, *body.members)
     form.secretary.choices = {person: names[person] for person in offered if person in names}
     return body, form
-
-
-def _save(tx: Change, body: Body, form: RulesForm) -> None:
-    row_id = tx.connection.scalar(select(body_rules.c.id).filter_by(body=body.key))
-    if row_id is None:
-        tx.insert(body_rules, body=body.key, **form.row())
-    else:
-        tx.update(body_rules, row_id, **form.row())

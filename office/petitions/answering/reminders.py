@@ -35,10 +35,7 @@ def chosen_days(connection: Connection) -> dict[str, str]:
 
 
 def choose_days(tx: Change, before: str, after: str) -> None:
-    if known := tx.connection.scalar(select(schedule.c.id)):
-        tx.update(schedule, known, before=before, after=after)
-    else:
-        tx.insert(schedule, before=before, after=after)
+    tx.update_or_insert(schedule, {}, before=before, after=after)
 
 
 def _notice(petition: RowMapping, today: date) -> str:

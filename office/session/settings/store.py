@@ -80,10 +80,7 @@ def save_rules(tx: Change, schedule: Schedule, body: str, old: RuleSet, new: Rul
     """Save a body's rules, and queue the change for each of its unopened meetings."""
     if new == old:
         return
-    if row_id := tx.connection.scalar(select(rule_sets.c.id).filter_by(body=body)):
-        tx.update(rule_sets, row_id, content=_as_json(new))
-    else:
-        tx.insert(rule_sets, body=body, content=_as_json(new))
+    tx.update_or_insert(rule_sets, {"body": body}, content=_as_json(new))
     update = rule_updates.insert().values(old=_as_json(old), new=_as_json(new))
     for number in schedule.order:
         outline = schedule.outlines[number]

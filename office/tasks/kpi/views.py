@@ -100,11 +100,7 @@ def set_target(request: PageRequest) -> Response:
     form = TargetForm(language, request.form or None, stored)
 
     def save(tx: Change) -> bool:
-        own = {"measure": measure, "year": period.year}
-        if result := tx.connection.scalar(select(targets.c.id).filter_by(**own)):
-            tx.update(targets, result, **form.data)
-        else:
-            tx.insert(targets, **own, **form.data)
+        tx.update_or_insert(targets, {"measure": measure, "year": period.year}, **form.data)
         return True
 
     if request.form and form.accepted():
