@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from hashlib import sha256
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, json, structs
@@ -11,6 +10,7 @@ from sqlalchemy import Text, bindparam, cast, select
 from hub.meeting.base import UserError
 from office.feedback.tables import looks, reporters
 from office.kit.files.encryption import key_for
+from office.kit.fingerprints import digest_of
 from office.kit.zalo.tables import consents
 from office.letters.identity import Identities, Writer, release_writers
 
@@ -43,10 +43,6 @@ def key_of(settings: Settings) -> Key:
 
 def zalo_recipient(reporter: int) -> str:
     return f"{ZALO_PREFIX}{reporter}"
-
-
-def digest_of(key: str) -> str:
-    return sha256(key.encode(errors="replace")).hexdigest()
 
 
 def reporter_by(connection: Connection, key: str) -> RowMapping | None:

@@ -17,6 +17,7 @@ from office.feedback.identity import Contact
 from office.feedback.rules import OPEN, Channel, State, Step, check_state, with_check_digit
 from office.feedback.tables import cases, photos, reporters, steps
 from office.kit.derived_columns import derived_values, empty_text_values
+from office.kit.fingerprints import digest_of
 from office.maps.shapes import Point
 
 if TYPE_CHECKING:
@@ -63,7 +64,7 @@ def receive_all(
     tx: Change, seal: Key, reports: Sequence[Report], timing: Timing | None = None
 ) -> list[RowMapping]:
     """Return the case of each report. Many take no more statements than one."""
-    keys = [identity.digest_of(entry.key) for entry in reports]
+    keys = [digest_of(entry.key) for entry in reports]
     existing = tx.connection.execute(_BY_KEYS, {"keys": keys}).all()
     result = {key: store.read(tx.connection, case) for key, case in existing}
     new: dict[str, Report] = {}
@@ -169,7 +170,7 @@ def _add_reporters(
 
 def _reporter_of(seal: Key, report: Report) -> dict[str, object]:
     row = empty_text_values(reporters) | {"consents": report.consents, "language": report.language}
-    row |= {"key": identity.digest_of(report.key), "contact": identity.sealed(seal, report.contact)}
+    row |= {"key": digest_of(report.key), "contact": identity.sealed(seal, report.contact)}
     return row | {
         "sender": report.sender,
         "said": clean_input(report.said),

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import secrets
-from hashlib import sha256
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
@@ -11,6 +10,7 @@ from sqlalchemy import BigInteger, Column, ForeignKey, Table, Text, select
 
 from db.tables import office
 from hub.auth.service import DAY
+from office.kit.fingerprints import digest_of
 
 if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection
@@ -41,21 +41,17 @@ class LinkKeys(Struct, frozen=True):
         key = secrets.token_urlsafe(32)
         keys = self.table
         connection.execute(keys.delete().where(keys.c.link == link, keys.c.expires_at <= now))
-        row = {"digest": _digest(key), "link": link, "expires_at": now + VALID_DAYS * DAY}
+        row = {"digest": digest_of(key), "link": link, "expires_at": now + VALID_DAYS * DAY}
         connection.execute(keys.insert().values(row))
         return key
 
     def drop(self, connection: Connection, key: str) -> None:
-        connection.execute(self.table.delete().filter_by(digest=_digest(key)))
+        connection.execute(self.table.delete().filter_by(digest=digest_of(key)))
 
     def url(self, settings: Settings, key: str) -> str:
         return f"{settings.public_origins[0]}{self.path}/{key}"
 
     def opens(self, links: Table, key: str, now: int) -> ColumnElement[bool]:
         """Return a condition that matches the key's link, unless the key has expired."""
-        query = select(self.table.c.link).filter_by(digest=_digest(key))
+        query = select(self.table.c.link).filter_by(digest=digest_of(key))
         return links.c.id.in_(query.where(self.table.c.expires_at > now))
-
-
-def _digest(key: str) -> str:
-    return sha256(key.encode(errors="replace")).hexdigest()

@@ -16,6 +16,7 @@ from office.feedback import store as cases
 from office.feedback.links import link_url
 from office.feedback.messages.jobs import post_message
 from office.feedback.tables import reporters
+from office.kit.fingerprints import digest_of
 from office.letters.identity import Identities
 from office.privacy.reissues import IdentityCheck, record_reissue
 from office.submissions import store, subjects
@@ -73,5 +74,5 @@ def _replace_key(tx: Change, **reporter: object) -> str:
     """The phone's key, the link and a counter's slip all depend on it."""
     key = secrets.token_hex(16)
     update = reporters.update().filter_by(**reporter)
-    tx.connection.execute(update.values(key=identity.digest_of(key)))
+    tx.connection.execute(update.values(key=digest_of(key)))
     return key

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from hashlib import sha256
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, json, structs
@@ -11,6 +10,7 @@ from sqlalchemy import select
 
 from hub.meeting.base import UserError
 from office.kit.files.encryption import key_for
+from office.kit.fingerprints import digest_of
 from office.letters.identity import Identities, Writer, release_writers
 from office.privacy.readers import Reader
 from office.privacy.reporters import extract_reporter_name
@@ -67,7 +67,7 @@ def add(connection: Connection, seal: Key, new: NewSubmission) -> int:
     """Store a submission in a write transaction, and return its id."""
     added = submissions.insert().values(
         track=new.track,
-        key=_digest(new.key),
+        key=digest_of(new.key),
         content=seal_content(seal, new.content),
         language=new.language,
         at=new.at,
@@ -81,7 +81,7 @@ def add(connection: Connection, seal: Key, new: NewSubmission) -> int:
 
 def find_by_key(connection: Connection, key: str) -> int | None:
     """Return the id of the submission that a form with this key has already made."""
-    return connection.scalar(select(submissions.c.id).filter_by(key=_digest(key)))
+    return connection.scalar(select(submissions.c.id).filter_by(key=digest_of(key)))
 
 
 def differs(
@@ -163,7 +163,3 @@ def reopen(connection: Connection, submission: int) -> None:
 def seal_content(seal: Key, content: Content) -> bytes:
     line = json.encode(content)
     return seal.seal(line + b" " * (-len(line) % BLOCK))
-
-
-def _digest(key: str) -> str:
-    return sha256(key.encode(errors="replace")).hexdigest()

@@ -11,9 +11,9 @@ from sqlalchemy import Text, func, select
 from hub.auth.posts import PostRole
 from hub.clock import localtime, machine_time
 from office.centre.api_keys.tables import api_keys
-from office.feedback.identity import digest_of
 from office.feedback.store import today_of
 from office.kit.database.tables import changed_rows, changes
+from office.kit.fingerprints import digest_of
 from office.kit.rights import Policy, actor_of
 from office.kit.rights.closed_accounts import account_is_open
 from office.kit.rights.departures import unit_heads

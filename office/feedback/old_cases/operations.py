@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
-from office.feedback import identity
 from office.feedback.deadlines import Timing
 from office.feedback.intake import clean_input, new_case, new_code
 from office.feedback.old_cases.rules import ImportedStatus
@@ -17,6 +16,7 @@ from office.feedback.rules import AnswerState, Channel, Reason, State, Step
 from office.feedback.tables import answers, cases, reporters, steps
 from office.kit.changes import revisions
 from office.kit.derived_columns import derived_values, empty_text_values
+from office.kit.fingerprints import digest_of
 from office.kit.text import gist
 
 if TYPE_CHECKING:
@@ -84,7 +84,7 @@ def _add_story(tx: Change, case: int, old: OldCase, row: dict[str, Any]) -> None
         more = {"declines": row["state"] == State.DECLINED, "day": row["done_on"]}
         tx.insert(answers, **empty_text_values(answers) | said | more, feedback=case, unit=old.unit)
     # No phone holds this key: the reporter's word can come only at the counter.
-    own = {"key": identity.digest_of(secrets.token_hex(16)), "language": LANGUAGES[0]}
+    own = {"key": digest_of(secrets.token_hex(16)), "language": LANGUAGES[0]}
     own |= {"said": clean_input(old.said), "landmark": clean_input(old.landmark)}
     whose = {"feedback": case, "decides": True, "at": _at(old.received), "contact": old.sealed}
     tx.connection.execute(reporters.insert(), empty_text_values(reporters) | own | whose)

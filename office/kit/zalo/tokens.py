@@ -6,7 +6,6 @@ gets that far, the old token is tried again; once it is spent, an administrator 
 
 import os
 from contextlib import suppress
-from hashlib import sha256
 
 from msgspec import Struct, json
 from sqlalchemy import Connection, Engine, select
@@ -18,6 +17,7 @@ from hub.meeting.base import SECOND, UserError
 from hub.settings import Settings
 from office.kit.connections import ServiceError
 from office.kit.files.encryption import key_for
+from office.kit.fingerprints import digest_of
 from office.kit.jobs.queue import queue_time
 from office.kit.zalo import client
 from office.kit.zalo.tables import account
@@ -40,13 +40,13 @@ def connect(office: Engine, settings: Settings, code: str, verifier: str) -> Non
     key = _key(settings)
     with office.connect() as connection:
         now = queue_time(connection)
-        if connection.scalar(select(account.c.code_digest)) == _digest(code):
+        if connection.scalar(select(account.c.code_digest)) == digest_of(code):
             return
     grant = client.request_tokens(settings, "authorization_code", code=code, code_verifier=verifier)
     sealed = key.seal(_encode(settings, grant, now))
     with write(office) as connection:
         connection.execute(account.delete())
-        connection.execute(account.insert().values(code_digest=_digest(code), tokens=sealed))
+        connection.execute(account.insert().values(code_digest=digest_of(code), tokens=sealed))
 
 
 def is_connected(connection: Connection, settings: Settings) -> bool:
@@ -66,7 +66,7 @@ def access_token(office: Engine, settings: Settings, rejected: str = "") -> str:
             raise ServiceError("zalo.not_connected")
         tokens = _unseal(settings, row.tokens)
         is_fresh = now < tokens.expires_at - MARGIN and tokens.access != rejected
-        if is_fresh and tokens.secret_digest == _digest(settings.zalo_secret):
+        if is_fresh and tokens.secret_digest == digest_of(settings.zalo_secret):
             return tokens.access
         if row.leased_at is not None and abs(now - row.leased_at) < LEASE:
             raise ServiceError(BUSY, temporary=True)
@@ -101,7 +101,7 @@ def _refresh(settings: Settings, old: Tokens, now: int) -> bytes:
 
 def _encode(settings: Settings, grant: client.Grant, now: int) -> bytes:
     expires_at = now + min(grant.seconds * SECOND, 2 * DAY)
-    secret_digest = _digest(settings.zalo_secret)
+    secret_digest = digest_of(settings.zalo_secret)
     return json.encode(Tokens(grant.access_token, grant.refresh_token, expires_at, secret_digest))
 
 
@@ -117,7 +117,3 @@ def _key(settings: Settings) -> Key:
     destination = (settings.zalo_app_id, settings.zalo_oauth_url, settings.zalo_api_url)
     parts = [part.strip(" /") for part in destination]
     return key_for(settings, "zalo tokens").derive("destination", json.encode(parts))
-
-
-def _digest(value: str) -> str:
-    return sha256(value.encode(errors="replace")).hexdigest()
