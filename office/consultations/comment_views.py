@@ -13,10 +13,10 @@ from office.consultations.forms import AnswerForm, CommentForm
 from office.consultations.rules import GENERAL, State, Verdict
 from office.consultations.views import page
 from office.kit.acts import run_idempotent
+from office.kit.confirm import read_remark
 from office.kit.formats import parse_id
 from office.kit.paging import Paginator
 from office.kit.shortcuts import or_404
-from office.kit.tables.cells import tidy
 from office.privacy.detection import require_confirmation
 from office.submissions.mail import tell_sender
 
@@ -30,7 +30,6 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 PAGE_SIZE = 50
-MAX_REASON = 500
 ANSWERED_MEANWHILE = "consultations.answered_meanwhile"
 _COLUMNS = tables.comments.c
 VIEWS = {
@@ -151,9 +150,7 @@ def _approve_as_sent(tx: Change, request: PageRequest, rows: list[Row[Any]]) -> 
 
 
 def _reject(tx: Change, request: PageRequest, rows: list[Row[Any]]) -> None:
-    reason = tidy(request.form.get("reason", ""))
-    if len(reason) > MAX_REASON:
-        raise UserError("parts.too_long", count=len(reason), limit=MAX_REASON)
+    reason = read_remark(request, "reason")
     for row in rows:
         comments.reject(tx, row, reason)
     _tell_senders(tx, request, rows)

@@ -6,6 +6,7 @@ from datetime import date
 from typing import Any
 
 from hub.meeting.base import UserError
+from hub.web.typed_text import within
 from office.kit.forms import DateField, Field, Form, Invalid, LongTextField, NumberField, TextField
 
 MOST_DAYS = 90
@@ -60,6 +61,4 @@ def reply_in(form: Mapping[str, str]) -> tuple[bool, str]:
     reason = " ".join(form.get("reason", "").replace("\0", "").split())
     if not reason:
         raise UserError("convening.reason_needed")
-    if len(reason) > REASON_LETTERS:
-        raise UserError("parts.too_long", count=len(reason), limit=REASON_LETTERS)
-    return False, reason
+    return False, within(reason, REASON_LETTERS)

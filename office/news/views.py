@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import case, select
 
 from hub.meeting.base import NotFound, UserError
+from hub.web.typed_text import within
 from office.kit.changes import change
 from office.kit.formats import parse_id
 from office.kit.paging import Paginator
@@ -169,9 +170,7 @@ def approve(request: PageRequest, tx: Change, row: Row[Any]) -> None:
 
 @_action
 def send_back(request: PageRequest, tx: Change, row: Row[Any]) -> None:
-    remark = tidy(request.form.get("remark", ""))
-    if len(remark) > LONGEST_REMARK:
-        raise UserError("parts.too_long", count=len(remark), limit=LONGEST_REMARK)
+    remark = within(tidy(request.form.get("remark", "")), LONGEST_REMARK)
     operations.send_back(tx, row, remark)
 
 

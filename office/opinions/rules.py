@@ -8,6 +8,7 @@ from typing import NamedTuple
 from msgspec import Struct
 
 from hub.meeting.base import UserError
+from hub.web.typed_text import within
 from office.members.rules import Delegate
 
 REMARK_LETTERS = 4000
@@ -81,9 +82,7 @@ class Result(Struct, frozen=True, kw_only=True):
 
 def clean_remark(typed: str) -> str:
     remark = "\n".join(typed.replace("\0", "").splitlines()).strip()
-    if len(remark) > REMARK_LETTERS:
-        raise UserError("parts.too_long", count=len(remark), limit=REMARK_LETTERS)
-    return remark
+    return within(remark, REMARK_LETTERS)
 
 
 def answer_to(inquiry: Inquiry, ticked: Iterable[str], remark: str) -> Answer:

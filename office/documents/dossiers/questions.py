@@ -20,10 +20,10 @@ from office.documents.redaction.tables import public_copies
 from office.documents.rules import State
 from office.documents.tables import documents, openings, pages, renditions, versions
 from office.kit.acts import run_idempotent
+from office.kit.confirm import MAX_REASON_LENGTH, read_remark
 from office.kit.notices import notify
 from office.kit.rights.departures import owner_or_clerks
 from office.kit.search.index import index
-from office.kit.tables.cells import tidy
 from office.session.access import get_session
 
 if TYPE_CHECKING:
@@ -35,8 +35,6 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.documents.dossiers.folders import Paper, Version
     from office.kit.changes import Change
-
-LONGEST_REASON = 500
 
 
 class Question(NamedTuple):
@@ -50,7 +48,7 @@ class Question(NamedTuple):
         context = get_session(request)
         with request.site.office.connect() as connection:
             paper, row = self._fitting(*get_version(connection, request, context))
-        typed = {"typed": request.form, "longest": LONGEST_REASON, "refusal": refusal}
+        typed = {"typed": request.form, "longest": MAX_REASON_LENGTH, "refusal": refusal}
         return show_dossier(
             request, context, row.item, self.name, about=paper, version=row, **typed
         )
@@ -78,15 +76,8 @@ class Question(NamedTuple):
         return paper, row
 
 
-def _reason(request: PageRequest) -> str:
-    reason = tidy(request.form.get("reason", ""))
-    if len(reason) > LONGEST_REASON:
-        raise UserError("parts.too_long", count=len(reason), limit=LONGEST_REASON)
-    return reason
-
-
 def _return(tx: Change, request: PageRequest, _: Paper, row: Version) -> list[str]:
-    if not (reason := _reason(request)):
+    if not (reason := read_remark(request, "reason")):
         raise UserError("dossiers.return_reason_needed")
     move(tx, row.id, State.DRAFT)
     tx.insert(returns, version=row.id, reason=reason)
@@ -101,7 +92,7 @@ def _return(tx: Change, request: PageRequest, _: Paper, row: Version) -> list[st
 def _withdraw(tx: Change, request: PageRequest, paper: Paper, row: Version) -> list[str]:
     for version in paper.versions:
         if version.id == row.id or ("every" in request.form and version.state == State.ISSUED):
-            move(tx, version.id, State.WITHDRAWN, _reason(request))
+            move(tx, version.id, State.WITHDRAWN, read_remark(request, "reason"))
     return []
 
 

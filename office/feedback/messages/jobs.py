@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select
@@ -14,9 +13,8 @@ from office.feedback import identity, store
 from office.feedback.messages.tables import mails, swept, texts, zalo_news
 from office.feedback.rules import Channel, Reason, State, Step
 from office.feedback.tables import cases, reporters, steps
-from office.kit.forms.fields import normalize_phone
 from office.kit.notices.sender import RETRY_PERIOD
-from office.kit.zalo.consent import get_consent
+from office.kit.zalo.consent import get_consent, mobile_number
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
@@ -35,12 +33,6 @@ NEWS = {
     Step.REJECTED: "rejection",
     Step.MERGED: "merged",
 }
-
-
-def mobile(raw_value: str) -> str:
-    """Return a Vietnamese mobile number, or nothing: a text abroad may cost any amount."""
-    number = normalize_phone(raw_value)
-    return number if re.fullmatch("0[35789][0-9]{8}", number) else ""
 
 
 def sweep(job: Job) -> None:
@@ -139,7 +131,7 @@ def _ways(
     except UserError:  # sealed by a key that is lost: it must not hold up the others
         return []
     seal = identity.key_of(settings)
-    given = (mails, contact.email.lower()), (texts, mobile(contact.phone))
+    given = (mails, contact.email.lower()), (texts, mobile_number(contact.phone))
     return [
         (table, seal.digest("receiver", value.encode()).hex()) for table, value in given if value
     ]

@@ -15,13 +15,14 @@ from hub.meeting.base import UserError
 from office.feedback import identity, store
 from office.feedback.links import link_url
 from office.feedback.messages.gateway import UNREACHABLE, send_text
-from office.feedback.messages.jobs import mobile, sweep
+from office.feedback.messages.jobs import sweep
 from office.feedback.messages.tables import mails, texts, zalo_news
 from office.feedback.rules import Reason, State, format_code
 from office.feedback.tables import reporters, steps
 from office.kit.jobs import Job, JobKind, Retry
 from office.kit.notices.outbox import Outbox, next_mail
 from office.kit.notices.sender import deliver_mail
+from office.kit.zalo.consent import mobile_number
 from office.kit.zalo.outbox import send_to_citizen
 
 if TYPE_CHECKING:
@@ -92,7 +93,7 @@ def _text(job: Job, message: Row[Any]) -> None:
         if sent.scalar_one() >= job.settings.sms_per_day:
             raise Retry(_ENOUGH)
     words = text(language, f"messages.text_{message.key}", **facts)
-    send_text(job.settings, mobile(contact.phone), words, str(message.id))
+    send_text(job.settings, mobile_number(contact.phone), words, str(message.id))
 
 
 def _zalo(job: Job, message: Row[Any]) -> None:

@@ -42,7 +42,7 @@ def has_account(connection: Connection) -> bool:
 
 
 def mobile_number(raw_value: str) -> str:
-    """Return a normalized Vietnamese mobile number, or ""."""
+    """Return a normalized Vietnamese mobile number, or "": a text abroad may cost any amount."""
     number = normalize_phone(raw_value)
     return number if re.fullmatch("0[35789][0-9]{8}", number) else ""
 
