@@ -127,9 +127,7 @@ def _kind_when_taken(connection: Connection, submission: int) -> Kind:
 
 def _act(request: PageRequest) -> bool:
     """Take the way of a valid form. Return False if the form has errors."""
-    way = _chosen_way(request)
-    if way is None:
-        raise NotFound
+    way = or_404(_chosen_way(request))
     with request.site.office.connect() as connection:
         item = or_404(queries.find(connection, parse_id(request.path["id"])))
         form = form_for(way, connection, request, item, Content())

@@ -12,7 +12,7 @@ from sqlalchemy import func, select
 
 from hub.catalogue import LANGUAGES
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.meeting.base import UserError
 from office.exchange.axis_list import FETCH, LONGEST_NAME, NEW, FetchArgs, search
 from office.exchange.levels import ALL_COMMUNES
 from office.exchange.operations import hindrance
@@ -66,8 +66,7 @@ def _paper(connection: Connection, request: PageRequest) -> Row[Any] | None:
     if "paper" not in request.query:
         return None
     query = select(outgoing).filter_by(id=parse_id(request.query["paper"]))
-    if (paper := connection.execute(query.where(~hidden(request))).first()) is None:
-        raise NotFound
+    paper = or_404(connection.execute(query.where(~hidden(request))).first())
     if hindered := hindrance(connection, paper):
         raise hindered
     return paper

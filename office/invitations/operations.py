@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
-from hub.meeting.base import NotFound, UserError
+from hub.meeting.base import UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.state.host_state import MeetingPurpose
 from hub.meeting.state.meeting import Item, Meeting
@@ -27,6 +27,7 @@ from office.invitations.rules import Holidays, Repeat, Reply
 from office.invitations.tables import announcements, invitations
 from office.kit.changes import Change, change
 from office.kit.notices import notify
+from office.kit.shortcuts import or_404
 from office.meetings.excuses import record_excuses
 from office.meetings.operations import create_meeting, draft_of, host_of, update_meeting
 from office.meetings.rules import Guest, MeetingDraft
@@ -295,9 +296,7 @@ def save_reply(
     with change(request.site.office, user, request.now) as tx:
         # Read under the lock, so that two replies cannot announce their lists in the wrong order.
         announce(tx, request.site, load_meetings(request, [context.number]), addresses)
-        row = queries.invitations_to(tx.connection, context.number).get(person)
-        if row is None:
-            raise NotFound
+        row = or_404(queries.invitations_to(tx.connection, context.number).get(person))
         tx.update(invitations, row.id, reply=reply, note=form.note.data)
         organizer = host_of(meeting).organizer
         if reply != Reply.ACCEPTED and (replaced or reply != row.reply) and organizer != user.actor:

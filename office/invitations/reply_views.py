@@ -43,7 +43,7 @@ from office.kit.hooks import Slot
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.rights.closed_accounts import account_is_open
-from office.kit.shortcuts import or_404
+from office.kit.shortcuts import or_404, truthy_or_404
 from office.kit.zalo.views import link_consent
 from office.meetings.operations import SITTING, host_of
 from office.meetings.permissions import may_manage
@@ -236,9 +236,7 @@ def _linked_invitation(request: PageRequest) -> Row[Any]:
 def _linked_meeting(request: PageRequest, row: Row[Any]) -> SessionContext:
     """A link never gives more than a guest's role, and only while the journal still does."""
     sessions = request.site.sessions
-    roles = sessions.schedule().roles_in(row.person, row.session) & GUEST_ROLES
-    if not roles:
-        raise NotFound
+    roles = truthy_or_404(sessions.schedule().roles_in(row.person, row.session) & GUEST_ROLES)
     return SessionContext(row.session, sessions.meeting(row.session, FORM_TIMEOUT), roles)
 
 

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from hub.meeting.base import NotFound, UserError
+from hub.meeting.base import UserError
 from office.documents.access import KEEPERS, select_versions
 from office.documents.compare.tables import responses
 from office.documents.dossiers import paths
@@ -19,6 +19,7 @@ from office.documents.tables import documents, paper_items, versions
 from office.kit.acts import run_idempotent
 from office.kit.jobs import Retry
 from office.kit.redaction import redact_rows
+from office.kit.shortcuts import truthy_or_404
 from office.session.access import SessionContext, get_session
 
 if TYPE_CHECKING:
@@ -87,9 +88,7 @@ def change_item(request: PageRequest) -> Response:
 
 
 def _item(request: PageRequest) -> str:
-    if not (item := paths.item_in(request.path["item"])):
-        raise NotFound
-    return item
+    return truthy_or_404(paths.item_in(request.path["item"]))
 
 
 def _check_reach(

@@ -8,7 +8,6 @@ from starlette.responses import Response
 from db.engine import write
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import NotFound
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from office.kit.changes import change
@@ -20,6 +19,7 @@ from office.kit.notices.inbox import NOTICE_CLOSED, list_notices, mark_read
 from office.kit.notices.mail import PATH, enqueue_trial, get_mailbox
 from office.kit.notices.tables import mailbox, notice
 from office.kit.rendering import render
+from office.kit.shortcuts import or_404
 
 
 class NoticeSummary(NamedTuple):
@@ -63,9 +63,9 @@ def follow(request: PageRequest) -> Response:
     person = request.session.person
     wanted = notice.c.id.in_(parse_ids([request.path["notice"]]))
     with write(request.site.office) as connection:
-        row = connection.execute(select(notice).where(wanted, notice.c.person == person)).first()
-        if row is None:
-            raise NotFound
+        row = or_404(
+            connection.execute(select(notice).where(wanted, notice.c.person == person)).first()
+        )
         mark_read(connection, person, row.id, row.id, request.now)
     is_closed = row.link.startswith("/office/") and not may_see(
         request.site, request.user, row.link

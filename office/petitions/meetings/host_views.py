@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from hub.auth.posts import PostRole
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.meeting.base import UserError
 from hub.web.typed_text import within
 from office.kit.acts import get_action_summary, run_idempotent, submission_key
 from office.kit.formats import parse_id
@@ -17,6 +17,7 @@ from office.kit.rendering import render
 from office.kit.rights.actors import post_is_staffed
 from office.kit.rights.departures import owner_or_clerks
 from office.kit.rights.tables import post, unit
+from office.kit.shortcuts import or_404
 from office.kit.tables.cells import tidy
 from office.petitions.directory import Directory
 from office.petitions.meetings import store
@@ -79,9 +80,9 @@ def confirm(request: PageRequest) -> Response:
 
 def _confirm(tx: Change, request: PageRequest) -> bool:
     wanted = parse_id(request.form.get("meeting", ""))
-    row = next((entry for entry in hosted(tx.connection, request) if entry.id == wanted), None)
-    if row is None:
-        raise NotFound
+    row = or_404(
+        next((entry for entry in hosted(tx.connection, request) if entry.id == wanted), None)
+    )
     if request.form.get("seen") != f"{row.day} {row.hour}":  # the commune agreed to another time
         raise UserError("meetings.moved_on")
     declines = "decline" in request.form

@@ -7,11 +7,12 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import NotFound, UserError
+from hub.meeting.base import UserError
 from hub.web.typed_text import within
 from office.kit.files.attachments import AttachmentPanel
 from office.kit.files.evidence import send_attachment
 from office.kit.rendering import render
+from office.kit.shortcuts import or_404
 from office.petitions.answering.evidence import EVIDENCE as OF_ANSWERS
 from office.petitions.tables import petitions
 from office.privacy.reporters import mask_personal_data
@@ -42,9 +43,9 @@ class ProofChoices:
     def __init__(self, request: PageRequest) -> None:
         kind = kinds().get(request.path["kind"])
         offers = kind.offers(request) if kind else ()
-        draft = next((offer.draft for offer in offers if offer.key == request.path["key"]), None)
-        if draft is None:
-            raise NotFound
+        draft = or_404(
+            next((offer.draft for offer in offers if offer.key == request.path["key"]), None)
+        )
         self.title, self.back = draft.title, ONE.format(**request.path)
         answered = request.path["kind"] == PETITIONS
         tasks = [entry for entry in getattr(draft.content, "tasks", ()) if entry.report]

@@ -5,9 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from db.engine import write
-from hub.meeting.base import NotFound, UserError
+from hub.meeting.base import UserError
 from office.kit.fingerprints import fingerprint_of
 from office.kit.rendering import render
+from office.kit.shortcuts import truthy_or_404
 from office.kit.tables.cells import tidy
 from office.privacy.detection import mask_flagged
 from office.privacy.redaction import MASK
@@ -26,8 +27,7 @@ LONGEST = 20_000  # as an imported answer
 
 def edit(request: PageRequest) -> Response:
     _, offer = requested_offer(request)
-    if not (labels := free_texts(offer.source)):
-        raise NotFound
+    labels = truthy_or_404(free_texts(offer.source))
     sources = {fingerprint_of(value): value for value in labels}
     texts = {
         id: _tidy(request.form.get(id, offer.edits.get(id, source)))

@@ -10,6 +10,7 @@ from db.engine import write
 from hub.meeting.base import NotFound, UserError
 from office.kit.edit_conflicts import merged_text
 from office.kit.rendering import render
+from office.kit.shortcuts import truthy_or_404
 from office.publishing.outcomes.tables import english_titles, guidance, wordings
 from office.publishing.panel import ONE
 from office.publishing.resolutions.amended import as_typed, propose_amended_text
@@ -104,8 +105,7 @@ def keep_title(request: PageRequest) -> Response:
     if len(tidy(request.form.get("title", ""))) > LONGEST_TITLE:
         raise UserError("outcomes.text_too_long", limit=LONGEST_TITLE)
     with write(request.site.office) as connection:
-        if not (resolution := Register(connection, request.today).open.get(key)):
-            raise NotFound
+        resolution = truthy_or_404(Register(connection, request.today).open.get(key))
         stored = select(english_titles.c.title).filter_by(resolution=resolution.key)
         title = tidy(merged_text(request.form, "title", connection.scalar(stored) or ""))
         connection.execute(english_titles.delete().filter_by(resolution=resolution.key))
@@ -119,8 +119,7 @@ def keep_title(request: PageRequest) -> Response:
 def keep_guidance(request: PageRequest) -> Response:
     key = request.path["key"]
     with write(request.site.office) as connection:
-        if not (resolution := Register(connection, request.today).open.get(key)):
-            raise NotFound
+        resolution = truthy_or_404(Register(connection, request.today).open.get(key))
         stored = select(guidance.c.papers).filter_by(resolution=resolution.key)
         lines = merged_text(request.form, "papers", connection.scalar(stored) or "").splitlines()
         papers = "\n".join(filter(None, map(tidy, lines)))
