@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 from functools import cache, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -81,9 +81,9 @@ def _status(request: PageRequest, context: dict[str, object]) -> int:
     return 400 if errors and "check" not in request.form else 200
 
 
-def format_iso_date(text: str) -> str:
-    """Format an ISO date or datetime as `dd/mm/yyyy`."""
-    return f"{datetime.fromisoformat(text):%d/%m/%Y}" if text else ""
+def format_iso_date(value: date | str | None) -> str:
+    """Format a date, or an ISO date or datetime, as `dd/mm/yyyy`."""
+    return f"{datetime.fromisoformat(str(value)):%d/%m/%Y}" if value else ""
 
 
 def hours(starts: str, ends: str) -> str:
