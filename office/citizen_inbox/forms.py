@@ -41,7 +41,7 @@ class ReportForm(Form):
 
 
 class DelegateForm(Form):
-    delegate = NameField("citizen_inbox.delegate", required=True, width=6)
+    delegate = NameField("doors.delegate", required=True, width=6)
 
 
 class ReplyForm(Form):

@@ -118,7 +118,7 @@ class MeetingForm(Form):
     hour = HourField("invitations.hour", default="08:00", width=2)
     until = HourField("invitations.until", width=2)
     venue = TextField(
-        "invitations.venue", width=4, longest=MAX_NAME, optional_hint="invitations.unless_online"
+        "office.room", width=4, longest=MAX_NAME, optional_hint="invitations.unless_online"
     )
     online = CheckboxesField("invitations.online")
     agenda = AgendaField("invitations.agenda")

@@ -13,7 +13,7 @@ class CommuneForm(DatedForm):
     )
     group_name = TextField("places.group")
     district = TextField("places.district")
-    first_day = DateField("places.first_day")
+    first_day = DateField("parts.from_day")
     last_day = DateField("places.last_day")
     successor_name = TextField("places.successor", width=6)
 

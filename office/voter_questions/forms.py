@@ -25,7 +25,7 @@ NEEDS: dict[str, tuple[str, ...]] = {
 
 class DecisionForm(Form):
     text = LongTextField("voter_questions.field_wording", required=True, longest=2 * LONGEST)
-    person = NameField("voter_questions.field_person", width=6)
+    person = NameField("doors.delegate", width=6)
     recipient = TextField("voter_questions.field_recipient", width=4)
     due = DateField("voter_questions.field_due", width=2)
     reason = ChoiceField("voter_questions.field_reason", REASONS, width=6)

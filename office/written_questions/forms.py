@@ -29,7 +29,7 @@ class DatedForm(Form):
 
 
 class QuestionForm(DatedForm):
-    person = SelectField("written_questions.asker", required=True, width=4)
+    person = SelectField("doors.delegate", required=True, width=4)
     day = DateField("written_questions.day", required=True, width=2)
     body = SelectField("written_questions.body", optional_hint="written_questions.body_hint")
     respondent = TextField(

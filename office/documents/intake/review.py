@@ -28,7 +28,7 @@ KINDS = {kind.value: f"documents.kind_{kind}" for kind in Kind}
 
 
 class FactsForm(Form):
-    kind = ChoiceField("intake.kind", KINDS, default=Kind.OTHER)
+    kind = ChoiceField("office.kind", KINDS, default=Kind.OTHER)
     number = TextField("intake.number", longest=100)
     title = LongTextField("intake.subject", required=True, longest=1000)
     day = DateField("intake.day")

@@ -139,7 +139,7 @@ class ScreenForm(WordsForm):
 
 class PassForm(CaseForm):
     body = TextField("screening.body", required=True, width=6)
-    why = LongTextField("screening.why", required=True, longest=1000, validators=[_impersonal])
+    why = LongTextField("office.reason", required=True, longest=1000, validators=[_impersonal])
 
     def validate_body(self, field: Field) -> None:
         self.lead = self.body_in(field)
@@ -150,7 +150,7 @@ class PersonForm(CaseForm):
 
 
 class ElsewhereForm(CaseForm):
-    reason = ChoiceField("screening.why", ELSEWHERE, default=Reason.OUT_OF_SCOPE)
+    reason = ChoiceField("office.reason", ELSEWHERE, default=Reason.OUT_OF_SCOPE)
     where_to = LongTextField("screening.where_to", required=True, longest=1000)
 
 
@@ -173,7 +173,7 @@ class ReplyForm(CaseForm):
 
 class ExtensionForm(CaseForm):
     decision = ChoiceField("screening.decision", DECISIONS, required=True)
-    why = LongTextField("screening.why", required=True, longest=1000)
+    why = LongTextField("office.reason", required=True, longest=1000)
 
 
 class RemindForm(CaseForm):

@@ -11,7 +11,7 @@ class ReviewForm(Form):
     notation = TextField("life.field_notation", longest=60, width=2)
     day = DateField("life.field_issued", width=2)
     effective = DateField("act_import.effective", width=2)
-    kind = ChoiceField("intake.kind", KINDS, required=True, width=2)
+    kind = ChoiceField("office.kind", KINDS, required=True, width=2)
     issuer = TextField("intake.body", width=4)
     title = LongTextField("life.field_title", required=True, longest=2000)
 
