@@ -81,9 +81,9 @@ def _status(request: PageRequest, context: dict[str, object]) -> int:
     return 400 if errors and "check" not in request.form else 200
 
 
-def format_iso_date(value: date | str | None) -> str:
+def format_iso_date(text: date | str | None) -> str:
     """Format a date, or an ISO date or datetime, as `dd/mm/yyyy`."""
-    return f"{datetime.fromisoformat(str(value)):%d/%m/%Y}" if value else ""
+    return f"{datetime.fromisoformat(str(text)):%d/%m/%Y}" if text else ""
 
 
 def hours(starts: str, ends: str) -> str:
