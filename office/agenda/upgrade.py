@@ -31,7 +31,7 @@ _FINDINGS = text("""
 
 
 def link_released_items(live: Engine, connection: Connection) -> None:
-    """Do so unless it is done, on a connection without a transaction."""
+    """Link the items unless that is done. The connection must have no transaction."""
     with connection.execution_options(begin="BEGIN").begin():
         if not connection.scalar(select(pending_upgrade)):
             return

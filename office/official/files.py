@@ -25,7 +25,7 @@ def official_pdf(official: Official) -> bytes:
 
 
 def is_own_pdf(content: bytes) -> bool:
-    """Whether `official_pdf` made a file, which a scanner's never is."""
+    """Return whether `official_pdf` made a file, so that it cannot be a scan."""
     return f"<xmp:CreatorTool>{MAKER}<".encode() in content
 
 

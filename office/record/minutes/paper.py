@@ -53,7 +53,7 @@ def title_of(minutes: Minutes) -> str:
     """Return the title to propose for the paper that is submitted next."""
     t, course = partial(text, minutes.language), minutes.course
     if course.returned and course.returned.subject == course.subject:
-        return str(course.returned.title).removeprefix(f"{t('minutes.kind').capitalize()} ")
+        return str(course.returned.title).removeprefix(f"{t('outgoing.type_minutes')} ")
     if course.issued:
         number = course.issued[0].notation
         return t("minutes.correction_title", number=number, session=_session_of(minutes))
