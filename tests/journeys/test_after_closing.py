@@ -21,6 +21,7 @@ from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.documents.papers import papers_in
 from tests.office.publishing.council import portal_on, soon
 from tests.office.record.resolutions import council
+from tests.office.registers.desk import pdf_of
 from tests.office.secretariat import ONE, read_pdf
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]
@@ -82,12 +83,11 @@ async def test_ten_clicks_from_the_closed_desk_to_the_portal(office, closed, use
         await page.keyboard.insert_text(last)
     await user.follow("Cấp số cả 2 văn bản")
 
-    for number, printout in zip(("04/BB-HĐND", "15/NQ-HĐND"), printed, strict=True):
+    for number in ("04/BB-HĐND", "15/NQ-HĐND"):
         panel = page.get_by_role("region", name=number)
         async with page.expect_file_chooser() as dialog:
             await panel.get_by_role("button", name="Tải bản quét lên").click()
-        scan = printout + b"%signed\n%%EOF\n"
-        file = {"name": "quét.pdf", "mimeType": "application/pdf", "buffer": scan}
+        file = {"name": "quét.pdf", "mimeType": "application/pdf", "buffer": pdf_of(number)}
         async with page.expect_navigation():
             await (await dialog.value).set_files(file)
     assert page.url.endswith(f"{ONE}/minutes")
