@@ -175,6 +175,7 @@ SECRECY_SLICES = (
     "office.draft_board",
     "office.written_questions",
     "office.legal_review",
+    "office.supervision.year",
     "office.citizen_inbox",
     "office.consultations",
     "office.news",

@@ -72,6 +72,14 @@ def linked_sessions(connection: Connection, subjects: Iterable[str]) -> dict[str
     return found
 
 
+def linked_subjects(
+    connection: Connection, session: int, items: Iterable[str], prefix: str
+) -> list[str]:
+    """Return the subjects with a prefix that these items of a meeting stand for."""
+    query = select(links.c.subject).filter_by(session=session).where(links.c.item.in_(list(items)))
+    return list(connection.scalars(query.where(links.c.subject.startswith(prefix))))
+
+
 def is_coming(schedule: Schedule, session: int) -> bool:
     """Say whether a meeting has not opened, and its day has not passed."""
     return not schedule.outlines[session].begun and schedule.timing[session] <= Timing.UPCOMING

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from office.agenda.links import linked_subjects
 from office.deadlines.calculator import Deadlines
 from office.kit.formats import parse_id
 from office.kit.rights import actor_of, may
@@ -26,9 +27,12 @@ from office.library.permissions import READ
 from office.outgoing.issuers import get_issuer
 from office.outgoing.series import issuing_units
 from office.paperwork.drafts import Draft
+from office.paperwork.secrecy import withhold_paper
 from office.tasks.requests import withdraw_requests
 
 if TYPE_CHECKING:
+    from collections.abc import Collection
+
     from sqlalchemy import Row
 
     from hub.web.requests import PageRequest
@@ -135,3 +139,9 @@ def annulled(tx: Change, paper: Row[Any]) -> None:
         withdraw_requests(tx, [request_key(paper)], paper.reason)
     elif paper.subject.startswith(f"{SUBMISSION}:"):
         agenda.withdraw_submission(tx, paper)
+
+
+def made_secret(tx: Change, session: int, items: Collection[str]) -> None:
+    """Withhold the submission that put a finding before the council under one of these items."""
+    for subject in linked_subjects(tx.connection, session, items, f"{SUBMISSION}:"):
+        withhold_paper(tx, f"{subject}-{session}")

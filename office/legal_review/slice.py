@@ -47,5 +47,6 @@ SLICE = Slice(
     annulled=papers.annulled,
     changed=operations.refuse_removal,
     merged=operations.hand_over,
+    made_secret=papers.made_secret,
     subjects_erased=arrivals.erase_acts,
 )

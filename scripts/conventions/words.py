@@ -163,4 +163,5 @@ def _track_words(tree: ast.AST) -> Iterator[ast.Constant]:
 def _quoted_keys(text: str) -> Iterator[tuple[int, str, bool]]:
     for match in QUOTED.finditer(text):
         quote, key, end = match.groups()
-        yield text.count("\n", 0, match.start()) + 1, key, end == quote
+        is_whole = end == quote and not key.endswith("_")  # a macro is given a prefix
+        yield text.count("\n", 0, match.start()) + 1, key, is_whole

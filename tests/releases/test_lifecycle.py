@@ -21,7 +21,7 @@ from tests.machine import needs
 from tests.releases import steps
 from tests.releases.serving import served
 from tests.releases.test_opening import NOW, unpack
-from tests.releases.test_papers import council_at, papers_at
+from tests.releases.test_papers import council_at, manifest, papers_at
 from tests.releases.writing.kinds import list_kinds
 from tests.releases.writing.papers import secret_items
 from tests.releases.writing.sessions import FIRST
@@ -52,6 +52,8 @@ EXCEPTIONS = {
             "topics_call",
             "topics_compile",
             "question-letter",
+            "programme/standing",
+            "programme/committee",
             "programme_plan",
             "programme_letter",
             "supervision_report",
@@ -65,10 +67,6 @@ EXCEPTIONS = {
             "petitions",
             "periodic-report",
             "bill",
-        ),
-        "it comes before its item, whose mark hides only the dossier's copy": (
-            "programme",
-            "legal-submission",
         ),
     },
 }
@@ -204,7 +202,12 @@ def marked(request, tmp_path_factory, bundled):
     """A council whose items have just become state secrets."""
     with council_at(request.param, tmp_path_factory.mktemp("marked")) as office:
         assert all(has_pdf(office, name) == (not is_signed_outside(name)) for name in FROZEN)
-        steps.mark_items_secret(office, [*secret_items(office), (FIRST, "closed")])
+        placed = [
+            (item["session"], item["item"])
+            for item in manifest()["items"]
+            if item["kind"].startswith(("supervision/", "legal_review/council"))
+        ]
+        steps.mark_items_secret(office, [*secret_items(office), *placed, (FIRST, "closed")])
         yield office
 
 

@@ -106,6 +106,7 @@ def test_a_key_that_is_not_there_is_found_where_it_is_asked_for(path: str, text:
 @pytest.mark.parametrize(
     ("path", "text"),
     [
+        ("a.html", '{{ translated_options(kinds, "desk.kind_") }}'),
         ("a.py", 'told("desk.open"); told(f"desk.kind_{kind}"); open("office.db")'),
         ("a.py", 'told(f"{area}.open"); logger("hub.processor")'),
         ("a.ts", 'told("desk.open"); told(`desk.kind_${kind}`); load("hall.png")'),

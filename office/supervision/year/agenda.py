@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from hub.meeting.base import UserError
 from hub.meeting.kinds import ItemKind, Mark, Stage
-from office.agenda.links import is_coming, placements
+from office.agenda.links import is_coming, linked_subjects, placements
 from office.agenda.operations import Agenda, Matter
 from office.documents.filing import file_version, typeset_draft
 from office.documents.operations import Facts, refuse_paper_item
@@ -18,12 +18,15 @@ from office.documents.tables import documents
 from office.kit.changes import change
 from office.kit.fingerprints import fingerprint_of
 from office.paperwork.drafts import say
+from office.paperwork.secrecy import withhold_paper
 from office.session.access import get_session_by_number
 from office.supervision.rules import COUNCIL
 from office.supervision.year import operations, store
 from office.supervision.year.papers import draft_resolution
 
 if TYPE_CHECKING:
+    from collections.abc import Collection
+
     from hub.web.requests import PageRequest
     from hub.web.users import Site
     from office.kit.changes import Change
@@ -140,3 +143,9 @@ def _add_to_dossier(
     rendition = start_rendition(tx.connection, digest, f"{facts.title}.pdf", tx.by.actor)
     file_version(tx, facts, rendition, document, say("year.why_newer"))
     operations.set_decision(tx, programme, 0, filed=words)
+
+
+def made_secret(tx: Change, session: int, items: Collection[str]) -> None:
+    """Withhold the papers of the programmes and changes that these items stand for."""
+    for subject in linked_subjects(tx.connection, session, items, "programme:"):
+        withhold_paper(tx, subject)

@@ -6,7 +6,7 @@ from hub.web.access import SEAT_DOOR
 from office.kit.roles import DELEGATES, ORGANIZERS
 from office.kit.slice import Page, Slice
 from office.supervision.permissions import READ
-from office.supervision.year import operations, papers, proposal_views, reports, views
+from office.supervision.year import agenda, operations, papers, proposal_views, reports, views
 from office.supervision.year.store import OWN, PROGRAMMES
 from office.supervision.year.tables import decisions
 from office.supervision.year.today import today
@@ -41,6 +41,7 @@ SLICE = Slice(
     manual="supervision",
     issued=operations.issued,
     annulled=operations.annulled,
+    made_secret=agenda.made_secret,
     merged=operations.merged,
     typed_numbers=select(*decisions.c["notation", "day"]).where(
         decisions.c.outgoing.is_(None), decisions.c.filed.is_(None)
