@@ -54,6 +54,7 @@ EXCEPTIONS = {
             "question-letter",
             "programme/standing",
             "programme/committee",
+            "programme/change",
             "programme_plan",
             "programme_letter",
             "supervision_report",

@@ -191,7 +191,7 @@ class Outline(Source):
         self.exists = True
 
     def annul(self):
-        self.send(f"{self.path}/unrecord")
+        self.send(numbering(self.path, "unrecord"))
         self.exists = False
 
 
