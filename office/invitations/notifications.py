@@ -143,8 +143,9 @@ def send(tx: Change, settings: Settings, messages: Iterable[Message]) -> None:
         first = rows[0]
         link = OWN if key in mail.ENDED or len(rows) > 1 else f"{OWN}/{first.session}"
         when = mail.format_time(first) + (f" (+{len(rows) - 1})" if len(rows) > 1 else "")
-        # Somebody whose post has ended may have no page left, so they get only the mail.
+        # An outside guest, or somebody whose post has ended, may have no page left to open.
         has_left = key == mail.WITHDRAWN and tx.by.actor == HUB_ACTOR
+        has_left |= key in mail.ENDED and person.startswith(OUTSIDE_PREFIX)
         if person != tx.by.actor and not has_left:
             notify(tx.connection, person, key, tx.now, link=link, name=first.name, when=when)
             occasion = f"{key} {first.invitation} {tx.id}"

@@ -77,7 +77,6 @@ REACHED = {
     "supervision/notice": ["UBND xã Ưu Lộc"],
     "escalation/urge_again": ["Sở Y tế"],
     "escalation/supervision": ["Sở Y tế"],
-    "proceedings/conclusions": ["Sở Y tế"],
 }
 ADDED = {
     "text": "Đề nghị phúc đáp trước Tết",

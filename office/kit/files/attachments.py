@@ -176,7 +176,8 @@ def attachment_history(connection: Connection, table: Table, id: object) -> list
 
 def attach_upload(tx: Change, file: ReceivedFile) -> Outcome:
     attach(tx, file.args["table"], file.args["id"], file.digest, file.name)
-    return Outcome("files.attached", link=file.args["page"])
+    row = {"table": file.args["table"], "row": file.args["id"]}
+    return Outcome("files.attached", row, link=file.args["page"])
 
 
 def _attached_to(table: str, id: object) -> ColumnElement[bool]:

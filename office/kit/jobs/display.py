@@ -6,15 +6,17 @@ from collections import defaultdict
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
-from sqlalchemy import bindparam
+from sqlalchemy import bindparam, select
 
+from db.tables import office
 from hub.auth.service import MINUTE
 from hub.catalogue import catalogue, fill
 from hub.clock import localtime
+from office.kit.database.rows import primary_key_of
 from office.kit.jobs.tables import ACTIVE, State, jobs
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Mapping
 
     from sqlalchemy import Connection
 
@@ -61,12 +63,21 @@ def describe(request: PageRequest, job: JobRow) -> JobSummary:
         percent=100 * job.done // job.total if job.total else None,
         seconds_left=job.seconds_left,
         outcome=_translate(language, outcome["key"], outcome["values"]) if outcome else "",
-        link=outcome["link"] if outcome else "",
+        link=outcome["link"] if outcome and not _is_gone(request, outcome["values"]) else "",
         is_file=bool(outcome and outcome.get("is_file")),
         at=_format_time(job.updated_at, request.now),
         due=_format_time(job.due_at, request.now),
         periodic=bool(job.periodic),
     )
+
+
+def _is_gone(request: PageRequest, values: Mapping[str, Any]) -> bool:
+    """Return whether an outcome names a `table` and a `row` of it that has been deleted since."""
+    if (table := office.tables.get(values.get("table", ""))) is None or "row" not in values:
+        return False
+    id = primary_key_of(table)
+    with request.site.office.connect() as connection:
+        return connection.scalar(select(id).where(id == values["row"])) is None
 
 
 def recent_jobs(
