@@ -192,7 +192,7 @@ class GuardMiddleware:
             if page_exists(self._site, user, rule, session):
                 return user, self._answer_form_check(user, connection)
             # As a handler answers for a number that no session has.
-            error = NotFound()
+            error: UserError = NotFound()
             return user, render_page(self._site, user, "refused.html", 404, refusal=error)
         if target := self._own_page(rule, user, connection):
             return user, with_cookies(self._site, user, RedirectResponse(target, 303))

@@ -15,9 +15,9 @@ from office.kit.shortcuts import or_404
 from office.meetings.operations import host_of
 from office.meetings.permissions import may_manage
 from office.outgoing.operations import State, active_edition
-from office.paperwork.drafts import paper_path
+from office.paperwork.drafts import paper_path, say
 from office.paperwork.store import erase_texts, last_editions, withdraw_paper
-from office.proceedings.preparation import due_papers, is_prepared, say, survey_subject
+from office.proceedings.preparation import due_papers, is_prepared, survey_subject
 from office.proceedings.tables import surveys
 
 SURVEYS = "/office/meetings/{session}/surveys"
