@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
+from difflib import SequenceMatcher
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
@@ -80,7 +81,22 @@ def _keeps_figures(recorded: str, uploaded: str) -> bool:
     return all(figure in remaining for figure in _figures(recorded))
 
 
+def changed_figures(old: str, new: str) -> list[tuple[str, str]]:
+    """Return the figures that were changed, added or removed, each as it was and as it is."""
+    was, now = ([f for line in side.splitlines() for f in _figures(line)] for side in (old, new))
+    changes = SequenceMatcher(None, was, now).get_opcodes()
+    return [
+        ("; ".join(was[a:b]), "; ".join(now[c:d])) for how, a, b, c, d in changes if how != "equal"
+    ]
+
+
 def require_figures(recorded: str, official: Official) -> None:
     """Refuse a paper that changes or omits a figure of these words, such as a vote's count."""
     for difference in find_differences("", recorded, official.blocks):
         raise UserError("paperwork.figure_fixed", line=difference.recorded[:300])
+
+
+def require_filled(official: Official) -> None:
+    """Refuse a paper in which a blank of its proposed text is left."""
+    if re.search(r"……|\.{6}", words_of(official.blocks)):
+        raise UserError("paperwork.blanks_left")

@@ -29,7 +29,12 @@ def read_upload(request: PageRequest) -> ReturnedBody:
 def uploaded_values(request: PageRequest, sent: Official) -> dict[str, str]:
     """Return the uploaded body, and the title and recipients if the file changes them."""
     returned = read_upload(request)
-    values = {"upload": msgspec.json.encode(returned).decode()}
+    return {"upload": msgspec.json.encode(returned).decode()} | changed_details(returned, sent)
+
+
+def changed_details(returned: ReturnedBody, sent: Official) -> dict[str, str]:
+    """Return a file's title and recipients, each only if it differs from what was sent."""
+    values = {}
     if returned.title and returned.title != (letter_subject(sent) or sent.title):
         values["title"] = within(one_line(returned.title), LONGEST_TITLE)
     names = parse_list(expand_recipients(returned, sent))

@@ -128,6 +128,8 @@ def finish_in_word(office, kind, old, new):
     form = html.fromstring(visitor.page).xpath(f"//form[@action='{action}'][.//*[@type='file']]")
     files, headers = {"file": ("van-ban.docx", content.getvalue())}, {"origin": visitor.origin}
     data = dict(form[0].form_values())
+    if form[0].xpath(".//*[@name='reason']"):
+        data["reason"] = "Hoàn thiện trong Word"
     answer = visitor.browser.post(action, data=data, files=files, headers=headers)
     if answer.is_success:  # the minutes ask which of the changes to take
         visitor.page = answer.text
@@ -208,6 +210,12 @@ def correct(office, kind, id, words):
     if f"{page}/correct" in forms_of(visitor.page):
         page = send(visitor, f"{page}/correct")
         kind = kind._replace(page=page, submit=lambda: matters.submit_worded(office, page))
+    elif letters := [link for link in links_of(visitor) if "/erratum/" in link]:
+        open_page(visitor, editor := f"{letters[0]}/text")
+        send(visitor, editor, text=f"Tại Điều 1, {words}.")
+        return submit(
+            office, kind._replace(submit=lambda: matters.submit_worded(office, letters[0]))
+        )
     elif kind.name.startswith("proceedings/"):
         page = next(link for link in links_of(visitor) if "/correct-" in link)
         kind = kind._replace(

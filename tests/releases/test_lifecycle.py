@@ -40,12 +40,13 @@ EXCEPTIONS = {
     "edit its recipients": WRITTEN_OUTSIDE,
     "finish in Word": {
         "it quotes issued minutes": ("extract",),
-        "its text was adopted, so each change needs a reason": ("resolution",),
         **WRITTEN_OUTSIDE,
     },
     "submit again": {"the letter stays filed when its slip is withdrawn": ("letter/file",)},
     "correct": {
-        "it is annulled and issued again": ("resolution", "extract", *SIGNED_OUTSIDE),
+        "it is a copy: the minutes are corrected, and their next extract names it": ("extract",),
+        "a letter of correction would tell of the closed sitting": ("resolution/closed",),
+        "it is annulled and issued again": SIGNED_OUTSIDE,
     },
     "mark secret": {
         "it tells of no agenda item, and only an item or a typed entry can be marked": (

@@ -236,10 +236,15 @@ class Resolution:
     @cached_property
     def pieces(self) -> list[Piece]:
         """The text as it is certified."""
-        session = self.account.export.session
-        return add_enacting_text(
-            self.revised.pieces, session, self.decided.day, self.effective, heading=self.heading
-        )
+        return self.as_printed(self.revised.pieces)
+
+    def as_printed(self, pieces: list[Piece]) -> list[Piece]:
+        session, day = self.account.export.session, self.decided.day
+        return add_enacting_text(pieces, session, day, self.effective, heading=self.heading)
+
+    @property
+    def next_edit(self) -> int:
+        return max((edit.number for edit in self.edits), default=0) + 1
 
     @cached_property
     def blanks(self) -> list[str]:

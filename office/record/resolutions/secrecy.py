@@ -10,6 +10,8 @@ from office.documents.access import SHELF
 from office.documents.tables import documents, paper_items, renditions, versions
 from office.kit.search.index import index
 from office.paperwork.secrecy import erase_papers
+from office.paperwork.store import erase_texts
+from office.record.resolutions.erratum import erratum_subjects
 from office.record.resolutions.store import rows_where, subject_of
 from office.record.resolutions.tables import resolutions, texts
 
@@ -48,7 +50,10 @@ def forget_items(tx: Change, session: int, items: Collection[str]) -> None:
 
 
 def forget(tx: Change, row: Row[Any]) -> None:
-    """Delete its words, and the title and files of each edition that was submitted."""
+    """Delete its words, and the title and files of each edition and of its correction."""
     tx.connection.execute(texts.delete().filter_by(id=row.id))
     index(tx.connection, texts, row.id)
-    erase_papers(tx, [subject_of(row.session, row.item)])
+    subject = subject_of(row.session, row.item)
+    errata = erratum_subjects(tx.connection, subject)
+    erase_texts(tx, errata)
+    erase_papers(tx, [subject, *errata])

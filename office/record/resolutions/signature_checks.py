@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from msgspec import convert
 from sqlalchemy import select
@@ -20,12 +20,13 @@ from office.record.resolutions.resolution import resolutions_of
 from office.record.resolutions.store import path_of, rows_where
 from office.record.resolutions.sync import DECIDING, UNISSUED
 from office.record.resolutions.tables import resolutions
+from office.record.resolutions.text.final_text import Edit
 from office.record.resolutions.voted_draft import is_supplied, voted_draft
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import Engine
+    from sqlalchemy import Engine, Row
 
     from hub.settings import Settings
     from hub.web.requests import PageRequest
@@ -60,17 +61,26 @@ def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
                 f"{path_of(row.session, row.item)}#details",
                 text(request.user.language, "resolutions.details"),
             )
-    for row in (entry for entry in rows if entry.state in unsigned and is_supplied(entry)):
+        signs = any(signer.person == request.session.person for signer in signers)
+        if signs or not row.closed:  # a reason or a figure may tell of a closed sitting
+            path = f"{path_of(row.session, row.item)}/difference"
+            label = text(request.user.language, "resolutions.difference")
+            for note in _changes_by_office(row, request.user.language):
+                yield SigningNote(note, path, label)
+
+
+def _changes_by_office(row: Row[Any], language: str) -> Iterator[str]:
+    """Yield a sentence on a supplied text, on the edits by hand, and on the figures they change."""
+    if is_supplied(row):
         key = (
             "resolutions.sign_replaced" if voted_draft(row).pieces else "resolutions.sign_supplied"
         )
-        signs = any(entry["person"] == request.session.person for entry in row.locked["signers"])
-        if signs or not row.closed:  # the reason may tell of a closed sitting
-            yield SigningNote(
-                text(request.user.language, key, reason=row.chosen["reason"]),
-                f"{path_of(row.session, row.item)}/difference",
-                text(request.user.language, "resolutions.difference"),
-            )
+        yield text(language, key, reason=row.chosen["reason"])
+    if edits := [edit for edit in convert(row.edits or [], list[Edit]) if edit.key]:
+        note = text(language, "resolutions.sign_edited", count=len(edits))
+        if count := sum(bool(edit.figures) for edit in edits):
+            note += " " + text(language, "resolutions.sign_figures", count=count)
+        yield note
 
 
 def _last_decision(settings: Settings, session: int) -> str:

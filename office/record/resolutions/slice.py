@@ -1,7 +1,8 @@
 """Registers the resolutions of a session."""
 
+from office.kit.hooks import Section, Slot
 from office.kit.slice import Area, Entry, Page, Period, Slice
-from office.record.resolutions import actions, issued_views, source_views, sync, views
+from office.record.resolutions import actions, erratum, issued_views, source_views, sync, views
 from office.record.resolutions.checklist import checklist
 from office.record.resolutions.secrecy import forget_items, forget_secrets
 from office.record.resolutions.signature_checks import check_signing, signing_notes
@@ -15,6 +16,7 @@ SLICE = Slice(
         Page(ONE, READERS, views.index, actions.act, fields=100, file=True),  # for a long table
         Page(f"{ONE}/difference", READERS, get=views.difference),
         Page(f"{ONE}/preview", READERS, get=views.preview),
+        Page(f"{ONE}/word", WRITERS, post=actions.upload, file=True),
         Page(f"{ONE}/source", WRITERS, source_views.index, source_views.choose, file=True),
         Page(ISSUED + "/{id}/pdf", READERS, get=issued_views.signed),
     ],
@@ -29,6 +31,8 @@ SLICE = Slice(
         ),
     ],
     jobs=[sync.WATCH, sync.FOLLOW, sync.READ, SUBMIT, FILE],
+    sections=[Section(Slot.RESOLUTION, "resolutions/erratum.html", "section", erratum.section)],
+    papers={erratum.ERRATUM: erratum.load_erratum},
     paper_page=views.paper_page,
     today=today,
     checklist=checklist,

@@ -23,8 +23,10 @@ from office.outgoing import operations as outgoing_operations
 from office.outgoing.reached import note_filed
 from office.outgoing.series import NORMATIVE, RESOLUTION
 from office.paperwork.corrections import replaced_edition
+from office.paperwork.store import withdraw_paper
 from office.paperwork.submitting import Typeset, submit_typeset, typesetting
 from office.record.resolutions import sources
+from office.record.resolutions.erratum import erratum_subject
 from office.record.resolutions.resolution import Resolution, resolutions_of
 from office.record.resolutions.store import HUB, list_path, rows_where, store_text, subject_of
 from office.record.resolutions.sync import account_of, follow_soon
@@ -146,8 +148,9 @@ def on_issued(tx: Change, paper: Row[Any]) -> None:
 
 
 def on_annulled(tx: Change, paper: Row[Any]) -> None:
-    """While it was locked, its text could not follow a later vote."""
+    """Take back its waiting correction, and let its text follow a vote that was held since."""
     for row in rows_where(tx.connection, resolutions.c.paper == paper.id):
+        withdraw_paper(tx, erratum_subject(paper.id), text("vi", "resolutions.erratum_needless"))
         if row.submitted_on != row.basis:
             store_text(tx.connection, row.id, basis="")
             follow_soon(tx.connection, row.session)

@@ -2,20 +2,18 @@
 
 from __future__ import annotations
 
-import re
 from functools import partial
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
 from office.kit.formats import parse_id
 from office.kit.rights import actor_of, may
 from office.kit.tables.cells import format_value
-from office.official.prose import words_of
 from office.outgoing.operations import STANDING, UNISSUED, State
 from office.paperwork.drafts import Draft, own_issuer, own_leaders, say
+from office.paperwork.figures import require_filled
 from office.tasks.escalation import operations
 from office.tasks.escalation.lists import LIST
 from office.tasks.escalation.next_steps import ways_on
@@ -36,7 +34,6 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from hub.web.requests import PageRequest
-    from office.official.document import Official
     from office.tasks.escalation.rules import Rung
     from office.tasks.escalation.steps import Ladder, Step
 
@@ -75,14 +72,9 @@ def load_draft(request: PageRequest, key: str) -> Draft | None:
         obsolete="escalation.outdated" if is_obsolete else "",
         notes=() if ladder.obstacle or standing else tuple(_notes(language, ladder, rung)),
         links=tuple(_links(request, ladder, rung, standing)),
-        check=_check_blanks,
+        check=require_filled,
         on_submit=partial(operations.add_paper, ladder, rung),
     )
-
-
-def _check_blanks(official: Official) -> None:
-    if re.search(r"……|\.{6}", words_of(official.blocks)):
-        raise UserError("escalation.blanks_left")
 
 
 def _notes(language: str, ladder: Ladder, rung: Rung) -> Iterator[str]:

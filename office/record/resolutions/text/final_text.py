@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
+from office.paperwork.figures import changed_figures
 from office.record.resolutions.text.amendments import Amending, Doubt
 from office.record.resolutions.text.orders import order_of, place_in
 from office.record.resolutions.text.pieces import Piece, citing, renumber_pieces, rewritten
@@ -16,6 +17,7 @@ if TYPE_CHECKING:
 
 REFERENCES = "references"
 VOTES = "votes"
+MOST_EDITS = 300
 
 
 class Matter(Struct, frozen=True, kw_only=True):
@@ -42,6 +44,11 @@ class Edit(Struct, frozen=True, kw_only=True):
     reason: str
     by: str
     at: int
+
+    @property
+    def figures(self) -> list[tuple[str, str]]:
+        """The figures that it changes, each as it was and as it is."""
+        return changed_figures(self.was, self.text)
 
 
 class Point(Struct, kw_only=True):
@@ -75,14 +82,12 @@ def revise_draft(
     pieces = renumber_pieces(draft, amending.pieces)
     result, lapsed = [], []
     for edit in edits:
-        at = next((at for at, piece in enumerate(pieces) if piece.key == edit.key), None)
-        fits = not edit.key or (at is not None and pieces[at].text == edit.was)
+        fits = not edit.key or any(p.key == edit.key and p.text == edit.was for p in pieces)
         if not fits or edit.matter not in {"", REFERENCES, VOTES, *points}:
             lapsed.append(edit)
             continue
-        if at is not None:
-            new = rewritten(pieces[at], edit.text, f"e{edit.number}")
-            pieces = renumber_pieces(pieces, [*pieces[:at], *new, *pieces[at + 1 :]])
+        if edit.key:
+            pieces = apply_edit(pieces, edit)
         result.append(edit)
     if keys := [piece.key for piece in citing(draft, pieces)]:
         check = Matter(id=REFERENCES, kind="check")
@@ -90,6 +95,12 @@ def revise_draft(
     for edit in (entry for entry in result if entry.matter in points):
         points[edit.matter].settled = edit
     return RevisedText(pieces=pieces, points=list(points.values()), edits=result, lapsed=lapsed)
+
+
+def apply_edit(pieces: list[Piece], edit: Edit) -> list[Piece]:
+    at = [piece.key for piece in pieces].index(edit.key)
+    new = rewritten(pieces[at], edit.text, f"e{edit.number}")
+    return renumber_pieces(pieces, [*pieces[:at], *new, *pieces[at + 1 :]])
 
 
 def _attempt(amending: Amending, matter: Matter) -> Point:

@@ -133,7 +133,8 @@ def draft(papers, item, text, **more):
 
 def settled(visitor, path=LIST):
     """Open a page once no job is at work on it, and return its words."""
-    wait_until(lambda: visitor.open(path) and "data-busy" not in visitor.page, PATIENCE)
+    busy = re.compile("data-busy(?! hidden)")
+    wait_until(lambda: visitor.open(path) and not busy.search(visitor.page), PATIENCE)
     assert visitor.answer.status_code == 200, visitor.text()
     return visitor.text()
 

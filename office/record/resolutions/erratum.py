@@ -1,0 +1,96 @@
+"""The letter that corrects an issued resolution's form or typing: Decree 30/2020, Article 18(3)."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+from sqlalchemy import select
+
+from hub.catalogue import text
+from office.kit.formats import parse_id
+from office.official.document import DOTS
+from office.official.texts import dated, lower_first, territory_of
+from office.outgoing.operations import State
+from office.outgoing.series import LETTER
+from office.outgoing.tables import outgoing
+from office.paperwork.corrections import latest_issued
+from office.paperwork.drafts import Draft, say
+from office.paperwork.figures import require_filled
+from office.paperwork.store import Edition, get_edition, last_editions
+from office.record.resolutions.store import ISSUED, READERS, WRITERS, path_of, rows_where
+from office.record.resolutions.tables import resolutions
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
+    from hub.web.requests import PageRequest
+
+ERRATUM = "erratum"  # `erratum:12` corrects edition 12
+
+
+class Erratum(Struct, frozen=True):
+    """What a resolution's pages say of its correction."""
+
+    subject: str
+    editions: dict[str, Edition]
+    issued: Edition | None
+    may_open: bool
+
+
+def erratum_subject(edition: int) -> str:
+    return f"{ERRATUM}:{edition}"
+
+
+def erratum_subjects(connection: Connection, subject: str) -> list[str]:
+    """Return the subjects of the letters that may correct any edition of a resolution."""
+    editions = connection.scalars(select(outgoing.c.id).filter_by(subject=subject))
+    return [erratum_subject(edition) for edition in editions]
+
+
+def load_erratum(request: PageRequest, key: str) -> Draft | None:
+    """Return the letter's draft. A closed sitting's resolution has none, as letters are open."""
+    with request.site.office.connect() as connection:
+        edition = get_edition(connection, parse_id(key))
+        rows = rows_where(connection, resolutions.c.paper == parse_id(key))
+    if not (edition and edition.day and key == str(edition.id) and rows) or rows[0].withheld:
+        return None
+    row, roles = rows[0], request.user.roles_in(rows[0].session)
+    if not roles & READERS:
+        return None
+    facts = say(
+        "resolutions.erratum_facts",
+        number=edition.notation,
+        day=dated(edition.day),
+        title=lower_first(row.locked["title"]),
+        territory=territory_of(row.locked["council"]),
+    )
+    page = f"{ISSUED}/{row.id}" if row.closed else path_of(row.session, row.item)
+    return Draft(
+        type=LETTER,
+        title=say("resolutions.erratum_title", number=edition.notation),
+        facts=facts,
+        text=say("resolutions.erratum_text", blank=DOTS),
+        recipients=edition.recipients,
+        parent=(edition.title, page),
+        may_edit=bool(roles & WRITERS),
+        lacks="" if edition.state == State.ISSUED else "paperwork.nothing_to_correct",
+        notes=(text(request.user.language, "resolutions.erratum_about"),),
+        check=require_filled,
+    )
+
+
+def section(request: PageRequest, subject: str) -> Erratum | None:
+    """Name the issued letter to every reader of a resolution, and offer its page to the office."""
+    with request.site.office.connect() as connection:
+        rows = rows_where(
+            connection, (outgoing.c.subject == subject) & (outgoing.c.state == State.ISSUED)
+        )
+        if not rows or rows[0].withheld:
+            return None
+        own = erratum_subject(rows[0].paper)
+        editions = last_editions(connection, [own])
+        is_issued = own in editions and editions[own].state == State.ISSUED
+        issued = latest_issued(connection, editions[own]) if is_issued else None
+    may_open = bool(request.user.roles_in(rows[0].session) & (READERS if editions else WRITERS))
+    return Erratum(own, editions, issued, may_open) if issued or may_open else None

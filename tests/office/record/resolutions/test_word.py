@@ -1,0 +1,179 @@
+"""A resolution is finished in Word, and corrected by a letter once it is issued."""
+
+from io import BytesIO
+
+import docx
+import pytest
+
+from hub.meeting.base import UserError
+from office.documents.dossiers.paths import item_path
+from office.official.document import Paragraph, Picture
+from office.outgoing import operations
+from office.paperwork.drafts import paper_path
+from office.paperwork.store import last_editions
+from office.record.resolutions.text.extraction import extract_draft
+from office.record.resolutions.text.final_text import Edit, revise_draft
+from office.record.resolutions.text.pieces import Piece, parse_blocks
+from office.record.resolutions.text.word_edits import edits_from
+from tests.office.record.resolutions import council
+from tests.office.record.resolutions.council import page_of, settled, sheet
+from tests.office.record.resolutions.test_certifying import SIGNING, printed
+from tests.office.signing.signed import signed_and_issued
+
+pytestmark = pytest.mark.timeout(240)
+TEXT = """Điều 1. Mức hỗ trợ
+1. Đối với lúa: hỗ trợ 10.000.000 đồng/ha.
+2. Đối với cây cảnh bị gãy đổ: hỗ trợ 2.000.000 đồng/ha.
+3. Đối với ao, đầm nuôi cá: hỗ trợ 30.000.000 đồng/ha.
+| Vùng | Mức |
+| Núi | 12 |
+Điều 2. Ủy ban nhân dân chi trả trong 15 ngày."""
+SECOND = "2. Đối với cây cảnh bị gãy đổ: hỗ trợ 2.000.000 đồng/ha.\n"
+CLAUSE = Piece("enacted", Paragraph("Thông qua ngày 05 tháng 12./."))
+_, DRAFT = extract_draft(parse_blocks(TEXT))
+
+
+def edits_for(blocks):
+    first = Edit(number=1, reason="Sửa lỗi", by="S1", at=0)
+    return edits_from(blocks, DRAFT, lambda pieces: [*pieces, CLAUSE], first)
+
+
+@pytest.mark.parametrize(
+    ("text", "figures"),
+    [
+        (TEXT, []),
+        (TEXT.replace("chi trả", "thanh toán"), [[]]),
+        (TEXT.replace("10.000.000", "100.000.000"), [[("10.000.000", "100.000.000")]]),
+        (TEXT.replace("| 12 |", "| 21 |"), [[("12", "21")]]),
+        (f"Căn cứ Luật số 83;\n{TEXT}", [[("", "83")]]),
+        (TEXT.replace(SECOND, "").replace("3. Đối", "2. Đối"), [[("2.000.000", "")]]),
+        (
+            TEXT.replace(SECOND, "").replace("3. Đối", "2. Đối").replace("nuôi cá", "nuôi tôm"),
+            [[("2.000.000", "")], []],
+        ),
+        (
+            TEXT.replace(SECOND, f"{SECOND}3. Đối với ngô.\n").replace(
+                "3. Đối với ao", "4. Đối với ao"
+            ),
+            [[]],
+        ),
+        (TEXT.replace("Điều 2.", "Điều 3."), [[]]),
+    ],
+)
+def test_the_edits_give_the_uploaded_text_and_name_its_changed_figures(text, figures):
+    edits = edits_for([*parse_blocks(text), CLAUSE.block])
+    revised = revise_draft(DRAFT, [], edits)
+    assert "\n".join(piece.text for piece in revised.pieces) == text
+    assert [edit.figures for edit in revised.edits] == figures
+
+
+@pytest.mark.parametrize(
+    ("blocks", "refusal"),
+    [
+        (parse_blocks(f"{TEXT}\nThông qua ngày 06 tháng 12./."), "line_fixed"),
+        (parse_blocks(TEXT), "line_fixed"),
+        ([*parse_blocks(TEXT), Picture(b"", "Bản đồ"), CLAUSE.block], "line_fixed"),
+        (parse_blocks(council.SHORT), "file_foreign"),
+    ],
+)
+def test_what_no_edit_can_hold_is_refused(blocks, refusal):
+    with pytest.raises(UserError, match=refusal):
+        edits_for(blocks)
+
+
+def upload(visitor, item, changes, reason="Sửa lỗi đánh máy"):
+    """Download the DOCX, replace words in it, and upload it. Return why it was refused."""
+    settled(visitor, page := page_of(item))
+    file = docx.Document(BytesIO(visitor.browser.get(f"{page}/preview?as=docx").content))
+    for node in file.element.body.xpath(".//w:t"):
+        for old, new in changes.items():
+            node.text = node.text.replace(old, new)
+    file.save(content := BytesIO())
+    answer = visitor.hand_in(f"{page}/word", "nq.docx", content.getvalue(), reason=reason)
+    return "" if answer.is_redirect else visitor.refusal()
+
+
+@pytest.mark.slow
+def test_changes_in_word_become_edits_that_the_signer_sees(office, papers, secretary):
+    before = sheet(secretary, "aid")
+    assert "changes no word" in upload(secretary, "aid", {})
+    assert upload(secretary, "aid", {"15 ngày": "45 ngày"}, reason=" ")
+    assert "cannot be changed in Word" in upload(secretary, "aid", {"thứ 31": "thứ 32"})
+    assert sheet(secretary, "aid") == before
+
+    changes = {"15 ngày": "45 ngày", "Hộ gia đình": "Hộ dân", "Lưu: VT": "Lưu: VT, TH"}
+    assert not upload(secretary, "aid", changes)
+    assert "changes a figure: 15 to 45" in settled(secretary, page_of("aid"))
+    assert "Lưu: VT, TH" in secretary.text()
+    while 'value="confirm"' in secretary.page:
+        assert not council.act(secretary, "aid", "confirm", reason="Đã đối chiếu")
+        settled(secretary, page_of("aid"))
+    assert council.submit(secretary, "aid") == SIGNING
+    paper = council.paper_of(papers, "aid")
+    assert all(words in printed(papers, paper) for words in ("45 ngày", "Hộ dân"))
+
+    chair = office.visitor(council.CHAIR)
+    chair.browser.cookies.set("nt-language", "en")
+    shown = settled(chair, page_of("aid"))
+    assert "made 2 edits after the vote. 1 of them changes a figure." in shown
+    shown = settled(chair, f"{page_of('aid')}/difference")
+    assert "changes a figure: 15 to 45" in shown
+    assert shown.count("Sửa lỗi đánh máy") == 2
+
+
+def submit_erratum(papers, visitor, subject):
+    visitor.open(editor := f"{paper_path(subject)}/text")
+    visitor.follow(
+        visitor.fill_in(editor, text="Tại Điều 1, “Trầm Hương” được viết là “Trầm hương”.")
+    )
+    visitor.follow(visitor.fill_in(f"{paper_path(subject)}/submit"))
+    return edition_of(papers, subject)
+
+
+def edition_of(papers, subject):
+    with papers.office.connect() as connection:
+        return last_editions(connection, [subject])[subject]
+
+
+def issue_roads(papers, secretary):
+    assert council.submit(secretary, "roads") == SIGNING
+    assert "Letter of correction" not in settled(secretary, page_of("roads"))
+    paper = council.issue(papers, "roads")
+    return paper, f"erratum:{paper.id}"
+
+
+@pytest.mark.slow
+def test_a_letter_corrects_an_issued_resolution_and_goes_with_its_secret(office, papers, secretary):
+    paper, subject = issue_roads(papers, secretary)
+    settled(secretary, page_of("roads"))
+    path = paper_path(subject)
+    assert f'href="{path}"' in secretary.page
+    assert office.visitor("A4").open(path).status_code in (403, 404)
+    secretary.open(path)
+    secretary.fill_in(f"{path}/submit")
+    assert "still have dots" in secretary.refusal()
+
+    letter = submit_erratum(papers, secretary, subject)
+    assert list(letter.recipients) == list(paper.recipients)
+    letter = signed_and_issued(papers.office, papers.settings, letter.id)
+    assert f"đã ban hành Nghị quyết số {paper.notation} ngày" in printed(papers, letter)
+    assert f"Corrected by letter {letter.notation}" in settled(secretary, page_of("roads"))
+    library = secretary.page.split('href="/office/library/')[-1].partition('"')[0]
+    assert f"Corrected by letter {letter.notation}" in settled(
+        secretary, f"/office/library/{library}"
+    )
+
+    secretary.open(marking := f"{item_path(1, 'roads')}/paper")
+    assert secretary.fill_in(marking, act="mark").is_redirect
+    assert edition_of(papers, subject).pdf is None
+    assert secretary.open(path).status_code == 404
+
+
+@pytest.mark.slow
+def test_annulling_a_resolution_takes_back_its_waiting_correction(papers, secretary):
+    paper, subject = issue_roads(papers, secretary)
+    assert submit_erratum(papers, secretary, subject).state == "signing"
+    with papers.change() as tx:
+        operations.annul(tx, paper.id, "Ghi sai")
+    assert edition_of(papers, subject).state == "returned"
+    assert "/submit" not in secretary.open(paper_path(subject)).text
