@@ -160,6 +160,7 @@ SECRECY_SLICES = (
     "office.record.resolutions",
     "office.library",
     "office.paperwork",
+    "office.convening",
     "office.personnel",
     "office.petitions",
     "office.record.annexes",

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from functools import cache, partial
+from functools import lru_cache, partial
 from typing import TYPE_CHECKING, Any
 
 import msgspec
@@ -11,10 +11,12 @@ from hub.catalogue import text
 from hub.clock import machine_time
 from hub.meeting.base import UserError
 from office.convening.placeholders import AGENDA, event_heading, format_placeholder, values_of
+from office.convening.rules import Wording
 from office.kit.download import make_file
 from office.kit.files.content import read_stored_file
 from office.official.document import Annex, Paragraph, Printout, Signer, Style
 from office.official.files import official_docx
+from office.official.prose import blocks_of
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
@@ -37,20 +39,41 @@ def usual_text(language: str) -> list[str]:
 
 def ingredients(
     settings: Settings, summons: Summons, to: Delegate | None, papers: Papers
-) -> tuple[bytes, str, dict[str, str], list[Sequence[str]], str]:
+) -> tuple[bytes | Wording, str, dict[str, str], list[Sequence[str]], str]:
     """Return the arguments of `notice_docx`."""
     language = settings.language
-    template = read_stored_file(settings, summons.template) if summons.template else b""
-    rows = _agenda(language, summons, papers)
-    return template, language, values_of(summons, language, to), rows, summons.mark
+    rows = agenda_rows(language, summons, papers)
+    return (
+        _template_of(settings, summons),
+        language,
+        values_of(summons, language, to),
+        rows,
+        summons.mark,
+    )
+
+
+def _template_of(settings: Settings, summons: Summons) -> bytes | Wording:
+    if summons.wording:
+        return summons.wording
+    return read_stored_file(settings, summons.template) if summons.template else b""
+
+
+def _as_file(template: bytes | Wording, language: str) -> bytes:
+    if isinstance(template, Wording):
+        return usual_template(language, template)
+    return template or usual_template(language)
 
 
 def notice_docx(
-    template: bytes, language: str, values: dict[str, str], rows: list[Sequence[str]], mark: str
+    template: bytes | Wording,
+    language: str,
+    values: dict[str, str],
+    rows: list[Sequence[str]],
+    mark: str,
 ) -> bytes:
     from office.convening.word_file import filled
 
-    return filled(template or usual_template(language), values, rows, mark)
+    return filled(_as_file(template, language), values, rows, mark)
 
 
 def make_copies(
@@ -58,18 +81,20 @@ def make_copies(
 ) -> bytes:
     """Return one DOCX with each recipient's own notice."""
     language = settings.language
-    template = read_stored_file(settings, summons.template) if summons.template else b""
+    template = _template_of(settings, summons)
     copies = [
-        (values_of(summons, language, to), _agenda(language, summons, papers))
+        (values_of(summons, language, to), agenda_rows(language, summons, papers))
         for to, papers in recipients
     ]
     return make_file(_copies_docx, template, language, copies, summons.mark)
 
 
-def _copies_docx(template: bytes, language: str, copies: Sequence[Copy], mark: str) -> bytes:
+def _copies_docx(
+    template: bytes | Wording, language: str, copies: Sequence[Copy], mark: str
+) -> bytes:
     from office.convening.word_file import filled_copies
 
-    return filled_copies(template or usual_template(language), copies, mark)
+    return filled_copies(_as_file(template, language), copies, mark)
 
 
 def verdict_on(template: bytes, language: str) -> bytes:
@@ -82,8 +107,8 @@ def verdict_on(template: bytes, language: str) -> bytes:
         return msgspec.json.encode({"reason": error.reason, "values": error.values})
 
 
-@cache
-def usual_template(language: str) -> bytes:
+@lru_cache(maxsize=8)
+def usual_template(language: str, wording: Wording | None = None) -> bytes:
     """Return the built-in template, in the layout of Decree 30/2020."""
     t = partial(text, language)
     slot = partial(format_placeholder, language)
@@ -102,10 +127,15 @@ def usual_template(language: str) -> bytes:
         annexes=(Annex(t("convening.paper_annex"), (Paragraph(slot(AGENDA)),)),),
         made_at=machine_time(),
     )
+    if wording:
+        own = {"title": wording.title, "recipients": wording.recipients}
+        template = msgspec.structs.replace(
+            template, **own, blocks=blocks_of(wording.text), annexes=()
+        )
     return official_docx(template)
 
 
-def _agenda(language: str, summons: Summons, papers: Papers) -> list[Sequence[str]]:
+def agenda_rows(language: str, summons: Summons, papers: Papers) -> list[Sequence[str]]:
     t = partial(text, language)
     rows: list[Sequence[str]] = [
         [t(f"convening.head_{value}") for value in ("item", "what", "who")]

@@ -33,6 +33,7 @@ from office.members.rules import Delegate
 from office.official.texts import place_of
 from office.outgoing.operations import State
 from office.outgoing.tables import outgoing
+from office.paperwork.store import with_corrections
 from office.registers.notation import number_key
 from office.session.agenda import renumbered
 
@@ -103,8 +104,8 @@ def annulled_number(connection: Connection, session: int) -> str:
     notice = connection.execute(select(notices).filter_by(session=session)).first()
     if notice is None or not notice.number:
         return ""
-    own = {"subject": f"{SUBJECT}{session}", "state": State.ANNULLED}
-    query = select(outgoing.c.notation).filter_by(**own)
+    own = outgoing.c.subject.in_(with_corrections(connection, [f"{SUBJECT}{session}"]))
+    query = select(outgoing.c.notation).filter_by(state=State.ANNULLED).where(own)
     if notice.day:
         query = query.filter_by(year=notice.day.year)
     annulled = {number_key(notation, ()) for notation in connection.scalars(query)}

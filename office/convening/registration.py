@@ -17,17 +17,20 @@ from office.outgoing import operations
 from office.outgoing.recipients import Delivery, deliveries_of, note_delivery
 from office.outgoing.series import SUMMONS
 from office.outgoing.tables import outgoing
+from office.paperwork.store import Edition, load_editions, with_corrections
 from office.registers.notation import number_key, tidy_notation
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
     from datetime import date
 
-    from sqlalchemy import Engine
+    from sqlalchemy import Connection, Engine
 
     from hub.settings import Settings
     from office.convening.rules import Summons
     from office.kit.changes import Change
+
+ADDRESSEES = text(LANGUAGES[0], "convening.addressees")
 
 
 def blank_labels(language: str, blanks: Sequence[str]) -> str:
@@ -62,6 +65,8 @@ def update_signer(tx: Change, session: int, signer: str) -> None:
 
 def enter(tx: Change, session: int, summons: Summons) -> int:
     """Return the notice's row that waits for a number, made now if there is none."""
+    if is_submitted(tx.connection, session):
+        raise UserError("outgoing.already_submitted")
     subject = f"{SUBJECT}{session}"
     facts = {"title": summons.session, "signer": summons.details.signer}
     waiting = select(outgoing).filter_by(subject=subject, state=operations.State.ENTERED)
@@ -69,21 +74,30 @@ def enter(tx: Change, session: int, summons: Summons) -> int:
         operations.amend(tx, row, **facts)
         return int(row.id)
     own = {"subject": subject, "link": f"/office/sessions/{session}/convening", "series": SUMMONS}
-    to = [text(LANGUAGES[0], "convening.addressees")]
-    return operations.enter(tx, {**own, **facts, "recipients": to}, tx.by.actor)
+    return operations.enter(tx, {**own, **facts, "recipients": [ADDRESSEES]}, tx.by.actor)
+
+
+def _standing(connection: Connection, session: int) -> list[Edition]:
+    """Return the notice's editions that are on their way or issued, with their corrections."""
+    own = outgoing.c.subject.in_(with_corrections(connection, [f"{SUBJECT}{session}"]))
+    return load_editions(connection, own, outgoing.c.state.in_(operations.STANDING))
+
+
+def is_submitted(connection: Connection, session: int) -> bool:
+    """Whether the notice has an edition for signing here, which then decides signer and number."""
+    return not all(edition.only_entered for edition in _standing(connection, session))
 
 
 def record_sending(tx: Change, session: int, summons: Summons, today: date) -> None:
     """Note in the register that a notice goes out. One without a number waits there for it."""
     notation = tidy_notation(summons.details.number)
-    query = select(outgoing).filter_by(subject=f"{SUBJECT}{session}", state=operations.State.ISSUED)
-    own = {number_key(row.notation, ()): row.id for row in tx.connection.execute(query)}
+    own = {number_key(row.notation, ()): row.id for row in _standing(tx.connection, session)}
     paper = own.get(number_key(notation, ()))
     if paper is None:
         paper = enter(tx, session, summons)
         if not notation:
             return
         operations.issue_as_written(tx, paper, notation, summons.details.day)
-    for row in deliveries_of(tx.connection, [paper])[paper][:1]:
-        if row.state == Delivery.UNSENT:
+    for row in deliveries_of(tx.connection, [paper])[paper]:
+        if row.name == ADDRESSEES and row.state == Delivery.UNSENT:
             note_delivery(tx, row, Delivery.SENT, today, "")

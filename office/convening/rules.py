@@ -51,6 +51,14 @@ class Details(Struct, frozen=True, kw_only=True):
     note: str = ""
 
 
+class Wording(Struct, frozen=True):
+    """A notice that the clerk has reworded. `text` has placeholders for name and programme."""
+
+    title: str
+    text: str
+    recipients: tuple[str, ...]
+
+
 class Summons(Struct, frozen=True, kw_only=True):
     """All that a notice says to everybody alike. Another value is a changed notice."""
 
@@ -62,6 +70,7 @@ class Summons(Struct, frozen=True, kw_only=True):
     events: tuple[Event, ...]
     lines: tuple[AgendaLine, ...]
     template: str | None = None
+    wording: Wording | None = None  # takes the template's place
 
     @property
     def first_day(self) -> date:
@@ -76,8 +85,9 @@ class Summons(Struct, frozen=True, kw_only=True):
         return blanks_in(self.venue, self.details.place, self.details.signer)
 
     def masked(self, secret: Iterable[str | None]) -> "Summons":
-        """Return it without items that have become secret since."""
-        return replace(self, lines=_masked(self.lines, secret))
+        """Return it without items that have become secret since, and words that may name them."""
+        lines = _masked(self.lines, secret)
+        return self if lines == self.lines else replace(self, lines=lines, wording=None)
 
     def by_event(self) -> list[tuple[Event | None, list[AgendaLine]]]:
         """Return each sitting with its items, and last those of no dated sitting."""
@@ -98,8 +108,11 @@ def blanks_in(venue: str, place: str, signer: str) -> list[str]:
 
 def signer_fields(person: Person) -> dict[str, str]:
     """Return a signer's name and post. An empty post stands for the council's chair."""
-    deputy = re.search(r"(?i)phó chủ tịch|\bPCT\b", person.title)
-    return {"signer": person.name, "signer_post": "Phó Chủ tịch" if deputy else ""}
+    return {"signer": person.name, "signer_post": post_of(person.title)}
+
+
+def post_of(title: str) -> str:
+    return "Phó Chủ tịch" if re.search(r"(?i)phó chủ tịch|\bPCT\b", title) else ""
 
 
 def lines_of(meeting: Meeting, on_paper: Iterable[str]) -> tuple[AgendaLine, ...]:

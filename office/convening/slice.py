@@ -4,6 +4,7 @@ from hub.web.access import SEAT_DOOR, InAnySession
 from office.convening import (
     answer_views,
     delegate_views,
+    draft,
     mail,
     registration,
     session_deadlines,
@@ -73,6 +74,8 @@ SLICE = Slice(
         Section(Slot.PREPARATION, "deadlines/parts.html", "due_panel", session_deadlines.section)
     ],
     checklist=checklist,
+    papers={"convening": draft.load_notice},
+    made_secret=draft.withhold,
     paper_page=views.paper_page,
     manual="convening",
     before_signing=registration.check_numbering,

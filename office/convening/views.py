@@ -9,6 +9,7 @@ from db.engine import write
 from hub.meeting.base import UserError
 from hub.meeting.conditions import has_begun
 from office.convening import mail, queries, registration
+from office.convening.draft import as_edited, paper_of
 from office.convening.forms import DetailsForm
 from office.convening.paper import FILE_NAME, ingredients, make_copies, notice_docx, usual_text
 from office.convening.placeholders import event_heading, fill, values_of
@@ -25,6 +26,7 @@ from office.kit.roles import ORGANIZERS
 from office.members.mail import Delivery, Mailing, addresses
 from office.members.rules import Delegate, roster_of
 from office.official.document import DOTS
+from office.outgoing.queries import is_entered
 from office.outgoing.tables import outgoing
 from office.session.access import SessionContext, get_session, require_unchanged
 from office.session.agenda import renumber
@@ -74,7 +76,8 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
-    if not paper.subject.startswith(queries.SUBJECT):
+    """Return the page of a notice that only takes its number. `paperwork` shows a signed one."""
+    if not (paper.subject.startswith(queries.SUBJECT) and is_entered(paper)):
         return None
     session = parse_id(paper.subject.removeprefix(queries.SUBJECT))
     return chosen_path(paper) if request.user.roles_in(session) & ORGANIZERS else None
@@ -138,11 +141,7 @@ def trial(request: PageRequest) -> Response:
 def details(request: PageRequest) -> Response:
     context = get_session(request)
     with request.site.office.connect() as connection:
-        form = DetailsForm(
-            request.user.language,
-            None,
-            queries.load_details(connection, context.number, context.meeting),
-        )
+        form = _details_form(connection, request, context)
     return render(request, "convening/details.html", held=context, form=form)
 
 
@@ -150,13 +149,25 @@ def save_details(request: PageRequest) -> Response:
     context = get_session(request)
     with change(request.site.office, request.acting_user, request.now) as tx:
         stored = queries.load_details(tx.connection, context.number, context.meeting)
-        form = DetailsForm(request.user.language, request.form, stored)
-        form.opening = next((event.day for event in events_of(context.meeting)), None)
+        form = _details_form(tx.connection, request, context)
         if form.accepted():
-            mail.keep_details(tx, context.number, form.data)
-            registration.update_signer(tx, context.number, form.signer.data)
+            typed = stored | form.data
+            mail.keep_details(tx, context.number, typed)
+            registration.update_signer(tx, context.number, typed["signer"])
             return request.redirect(f"{context.path}/convening")
     return render(request, "convening/details.html", held=context, form=form)
+
+
+def _details_form(
+    connection: Connection, request: PageRequest, context: SessionContext
+) -> DetailsForm:
+    stored = queries.load_details(connection, context.number, context.meeting)
+    form = DetailsForm(request.user.language, request.form or None, stored)
+    form.opening = next((event.day for event in events_of(context.meeting)), None)
+    if registration.is_submitted(connection, context.number):
+        for name in ("number", "day", "signer_post", "signer"):
+            del form[name]
+    return form
 
 
 def preview(request: PageRequest) -> Response:
@@ -240,7 +251,8 @@ def notice_context(
 
 def draft(connection: Connection, request: PageRequest, context: SessionContext) -> Summons | None:
     language = request.site.auth.settings.language
-    return queries.draft_of(connection, context.number, context.meeting, request.today, language)
+    summons = queries.draft_of(connection, context.number, context.meeting, request.today, language)
+    return summons and as_edited(connection, context.number, summons)
 
 
 def _required(connection: Connection, request: PageRequest, context: SessionContext) -> Summons:
@@ -260,14 +272,14 @@ def _before_sending(
     late = None if has_begun(context.meeting) else (today - due).days
     folders = folders_of(connection, request, context)
     partly = partly_sent(papers_in(folders))
+    excerpt = summons.wording.text.splitlines()[:2] if summons.wording else customs.excerpt
     return {
         "items": _item_statuses(folders, summons, late),
         "partly": len(partly),
         "widen_path": widen_path(context.number, partly),
         "view": request.query.get("view", ""),
-        "excerpt": [
-            "".join(fill(value, values)) for value in customs.excerpt or usual_text(language)[:2]
-        ],
+        "excerpt": ["".join(fill(value, values)) for value in excerpt or usual_text(language)[:2]],
+        "notice": paper_of(connection, context.number, summons),
         "annulled": queries.annulled_number(connection, context.number),
         "begun": has_begun(context.meeting),
         "send_by": notice_due(connection, context.meeting, opening).day,

@@ -97,6 +97,7 @@ PAPERS: dict[str, Select[Any]] = {
     "escalation": _TASK,
     LETTER_PAPER: select(choices.c.workspace).filter_by(id=_ID),
     "supervision": _SUPERVISION,
+    "voter-meeting": _MEETING,
 }
 
 

@@ -54,6 +54,7 @@ STANDING = (State.SIGNING, State.SIGNED, State.NUMBERED, State.ISSUED)
 UNISSUED = (State.SIGNING, State.SIGNED, State.ENTERED, State.NUMBERED)
 IN_BOOK = (State.NUMBERED, State.ISSUED, State.ANNULLED)
 TURN = "signing.notice_turn"
+CORRECTION = "correction"  # `correction:12` is the subject of the paper that replaces row 12
 
 
 def active_edition(connection: Connection, subject: str) -> Row[Any] | None:

@@ -17,7 +17,7 @@ from office.kit.rights.groups import DELEGATION_STAFF
 from office.kit.search.sources import Hit, joined
 from office.kit.tables.cells import format_value
 from office.kit.tables.words import normalize_text
-from office.outgoing.operations import IN_BOOK, State
+from office.outgoing.operations import CORRECTION, IN_BOOK, STANDING, State
 from office.outgoing.recipients import Delivery, addressees, deliveries_of
 from office.outgoing.series import DELEGATION, LETTER, kind_of
 from office.outgoing.tables import outgoing
@@ -92,6 +92,23 @@ def at_same_step(connection: Connection, request: PageRequest, paper: Row[Any]) 
 def is_entered(row: Row[Any]) -> bool:
     """Say that a paper was typed into the register, and not submitted for signing."""
     return row.by_hand and row.pdf is None and row.session is None
+
+
+def is_typed(row: Row[Any]) -> bool:
+    """Say that a clerk typed a paper in, so that no module knows its words."""
+    return not row.subject or (is_entered(row) and corrected_id(row) != 0)
+
+
+def corrected_id(row: Row[Any]) -> int:
+    """Return the id of the paper that this one corrects, or 0."""
+    kind, _, key = row.subject.partition(":")
+    return parse_id(key) if kind == CORRECTION else 0
+
+
+def correction_of(connection: Connection, paper: int) -> Row[Any] | None:
+    """Return a paper's correction, if that waits for its number or is issued."""
+    query = select(outgoing).filter_by(subject=f"{CORRECTION}:{paper}")
+    return connection.execute(query.where(outgoing.c.state.in_((*STANDING, State.ENTERED)))).first()
 
 
 def heading_of(series: str, title: str) -> str:

@@ -15,7 +15,16 @@ from office.outgoing.ink import needs_ink
 from office.outgoing.numbers import unused_series
 from office.outgoing.operations import State, signing_notes
 from office.outgoing.paper import FILES
-from office.outgoing.queries import at_same_step, heading_of, hidden, is_entered, lines_of
+from office.outgoing.queries import (
+    at_same_step,
+    corrected_id,
+    correction_of,
+    heading_of,
+    hidden,
+    is_entered,
+    is_typed,
+    lines_of,
+)
 from office.outgoing.recipients import Delivery
 from office.outgoing.series import clock_doubt, next_number
 from office.outgoing.tables import outgoing
@@ -74,6 +83,13 @@ class RegisterEntry:
     doubt: UserError | None
     today: date
     typed: Mapping[str, str]
+    corrects: Row[Any] | None
+    correction: Row[Any] | None
+
+    @property
+    def may_correct(self) -> bool:
+        """Whether its correction is typed in too. Other papers are corrected on their own page."""
+        return self.may_send and is_typed(self.row) and self.correction is None
 
     @property
     def entered(self) -> bool:
@@ -132,6 +148,8 @@ def load_entry(
             doubt=clock_doubt(connection, row.series, today) if unnumbered else None,
             today=today,
             typed=typed,
+            corrects=connection.execute(select(outgoing).filter_by(id=corrected_id(row))).first(),
+            correction=correction_of(connection, row.id),
         )
 
 

@@ -32,6 +32,7 @@ SLICE = Slice(
         Page(f"{OUT}/codes", KEEPERS, numbers.body_codes, numbers.body_codes, 400),
         Page(f"{OUT}/new", KEEPERS, entry_views.form, entry_views.form),
         Page(f"{ONE}/edit", KEEPERS, entry_views.form, entry_views.form),
+        Page(f"{ONE}/correct", KEEPERS, entry_views.correct, entry_views.correct),
         Page(f"{ONE}/annul", KEEPERS, paper.annul, paper.annul),
         Page(f"{ONE}/withdraw", KEEPERS, paper.withdraw, paper.withdraw),
         Page(f"{ONE}/secret", KEEPERS, paper.erase, paper.erase),

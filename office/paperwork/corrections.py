@@ -14,14 +14,14 @@ from office.kit.formats import parse_id
 from office.official.document import Block, Paragraph
 from office.official.prose import words_of
 from office.official.texts import dated
-from office.outgoing.operations import State
+from office.outgoing.operations import CORRECTION, State
 from office.outgoing.recipients import addressees
 from office.outgoing.series import kind_of
 from office.outgoing.tables import deliveries, outgoing
 from office.paperwork import store
 from office.paperwork.drafts import load_draft, say
 from office.paperwork.secrecy import is_withheld
-from office.paperwork.store import CORRECTION, correction_subject
+from office.paperwork.store import correction_subject
 from office.paperwork.tables import texts
 
 if TYPE_CHECKING:

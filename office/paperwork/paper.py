@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import TYPE_CHECKING
 
@@ -14,6 +14,7 @@ from office.official.document import Official, Paragraph, ReturnedBody, Style
 from office.official.prose import blocks_of, words_of
 from office.official.texts import territory_of
 from office.outgoing.issuers import get_issuer
+from office.outgoing.operations import CORRECTION, State
 from office.outgoing.recipients import addressees
 from office.outgoing.series import LETTER, RESOLUTION, TYPE_CODES
 from office.paperwork import corrections, store
@@ -51,12 +52,20 @@ class Paper:
 
     @property
     def locked(self) -> bool:
-        return self.edition is not None and self.edition.stands
+        edition = self.edition
+        return edition is not None and (edition.stands or edition.state == State.ENTERED)
+
+    @property
+    def only_entered(self) -> bool:
+        """Whether the register has it without its words. It is then worded as the record is now."""
+        return (
+            bool(self.edition and self.locked and self.edition.only_entered) and not self.withheld
+        )
 
     @property
     def corrects(self) -> bool:
         """Whether it is the correction of an issued paper."""
-        return self.subject.startswith(f"{store.CORRECTION}:")
+        return self.subject.startswith(f"{CORRECTION}:")
 
     @property
     def title(self) -> str:
@@ -92,7 +101,8 @@ class Paper:
     @property
     def words_kept(self) -> bool:
         """Whether its words are known. A module once kept them only in the edition's files."""
-        return not self.locked or bool(self.stored.submitted_facts or self.stored.submitted_text)
+        kept = self.stored.submitted_facts or self.stored.submitted_text
+        return not self.locked or (bool(kept) and not self.only_entered)
 
     @property
     def outdated(self) -> bool:
@@ -132,11 +142,24 @@ class Paper:
             numbered=type in TYPE_CODES,
         )
 
+    def up_to_date(self) -> Paper:
+        """Return it for copies that must tell what the record says now.
+
+        An outdated edition gives way to a draft of its text. So does an unsigned Word file whose
+        figures differ.
+        """
+        if self.locked:
+            is_stale = self.outdated or self.withheld
+        else:
+            is_stale = any(difference.in_figures for difference in self.differences)
+        stored = msgspec.structs.replace(self.stored, upload="")
+        return replace(self, edition=None, stored=stored) if is_stale else self
+
     def _words(self) -> tuple[str, str]:
         """Return facts and text: as they were submitted, or else as they are now."""
         if self.draft.settled:
             return self.draft.settled.words, ""
-        if self.locked:
+        if self.locked and not self.only_entered:
             return self.stored.submitted_facts, self.stored.submitted_text
         return self.facts, self.text
 
@@ -169,6 +192,15 @@ def build_paper(connection: Connection, subject: str, draft: Draft, council: str
         replaces=None if draft.settled else corrections.replaced_edition(connection, subject),
         withheld=edition is not None and is_withheld(connection, edition),
     )
+
+
+def paper_in_force(connection: Connection, subject: str, draft: Draft, council: str) -> Paper:
+    """Return a draft's paper, or the last correction of it that was issued."""
+    paper = build_paper(connection, subject, draft, council)
+    if paper.edition and paper.edition.replaced_by:
+        latest = corrections.latest_issued(connection, paper.edition)
+        return build_paper(connection, latest.subject, draft, council)
+    return paper
 
 
 def load_paper(request: PageRequest, subject: str) -> Paper | None:

@@ -3,6 +3,7 @@
 from office.kit.rights import INSIDE
 from office.kit.rights.groups import LEADERS, OFFICE
 from office.kit.slice import Page, Slice
+from office.outgoing.operations import CORRECTION
 from office.paperwork import corrections, edit_views, secrecy, store, views
 from office.paperwork.drafts import PATH, paper_path
 
@@ -22,7 +23,7 @@ SLICE = Slice(
         Page(f"{ONE}/correct", READERS, post=views.correct),
     ],
     jobs=[secrecy.ERASE],
-    papers={store.CORRECTION: corrections.load_correction},
+    papers={CORRECTION: corrections.load_correction},
     for_macros={"paperwork_path": paper_path},
     manual="signing",
     paper_page=views.paper_page,

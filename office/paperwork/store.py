@@ -10,10 +10,10 @@ from msgspec import Struct
 from sqlalchemy import Text, cast, or_, select
 
 from db.engine import chunked
-from office.official.document import ReturnedBody
+from office.official.document import ReturnedBody, Signer
 from office.official.prose import blocks_of, words_of
-from office.outgoing.operations import STANDING, State, give_back
-from office.outgoing.tables import outgoing
+from office.outgoing.operations import CORRECTION, STANDING, State, give_back
+from office.outgoing.tables import outgoing, signers
 from office.paperwork.drafts import PATH, say
 from office.paperwork.tables import texts
 
@@ -26,7 +26,6 @@ if TYPE_CHECKING:
     from office.official.document import Block
 
 UNNUMBERED = (State.SIGNING, State.SIGNED)
-CORRECTION = "correction"  # `correction:12` is the subject of the paper that replaces edition 12
 _newer = outgoing.alias()
 REPLACED_BY = (
     select(_newer.c.notation)
@@ -64,6 +63,11 @@ class Edition(Struct, frozen=True):
         """Whether it is on its way or issued."""
         return self.state in STANDING
 
+    @property
+    def only_entered(self) -> bool:
+        """Whether it was signed outside, and came into the register only for its number."""
+        return self.by_hand and self.pdf is None and self.session is None
+
 
 class StoredText(Struct, frozen=True):
     """What people have written of a paper. The columns of `texts` explain the fields."""
@@ -98,6 +102,13 @@ def last_editions(connection: Connection, subjects: Collection[str]) -> dict[str
         for some in chunked(list(subjects))
         for edition in load_editions(connection, outgoing.c.subject.in_(some))
     }
+
+
+def last_signer(connection: Connection, edition: Edition) -> Signer | None:
+    """Return who signs for the issuer. A paper that was only entered has no signers."""
+    query = select(*signers.c[Signer.__struct_fields__]).filter_by(outgoing=edition.id)
+    row = connection.execute(query.order_by(signers.c.id.desc())).first()
+    return Signer(*row) if row else None
 
 
 def correction_subject(edition: Edition) -> str:

@@ -21,7 +21,7 @@ from office.kit.slice import SigningNote
 from office.official.files import MAKERS, read_returned
 from office.official.finishing import finish
 from office.official.prose import words_of
-from office.outgoing.operations import UNISSUED, State, active_edition, give_back
+from office.outgoing.operations import UNISSUED, State, give_back
 from office.outgoing.series import workspace_of
 from office.paperwork import corrections, store, submitting
 from office.paperwork.drafts import paper_path, say
@@ -118,6 +118,9 @@ def file(request: PageRequest) -> Response:
         mark=say("paperwork.copy" if paper.draft.settled else "paperwork.draft"),
         made_at=request.now,
     )
+    if paper.only_entered and (row := paper.edition):
+        day, mark = row.day.isoformat() if row.day else "", say("paperwork.copy")
+        official = replace(official, number=row.notation, day=day, mark=mark, signers=())
     return download(request, make_file(MAKERS[type], official), name)
 
 
@@ -158,13 +161,13 @@ def take_back(request: PageRequest) -> Response:
     filed = _filed_text(request, paper)
 
     def work(tx: Change) -> int:
-        edition = active_edition(tx.connection, paper.subject)
+        edition = store.last_editions(tx.connection, [paper.subject]).get(paper.subject)
         if edition is None or request.form.get("seen") != str(edition.id):
             raise UserError("outgoing.moved_on")
         give_back(tx, edition.id, say("paperwork.why_taken_back"))
         if filed:
             store.store_text(tx.connection, paper.subject, text=filed)
-        return int(edition.id)
+        return edition.id
 
     try:
         run_idempotent(request, work)

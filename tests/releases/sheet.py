@@ -1,6 +1,6 @@
 """Draws the first page of every kind of paper: `python -m tests.releases.sheet FOLDER`.
 
-It submits each kind from the released drafts, and needs Poppler and LibreOffice.
+It submits each kind from the released drafts, and needs Poppler.
 """
 
 import io
@@ -21,18 +21,11 @@ from tests.releases.writing.kinds import list_kinds
 WIDTH, HEIGHT, COLUMNS, ROWS = 660, 934, 3, 2
 
 
-def pdf_of(office, kind, scratch):
+def pdf_of(office):
     """Return the PDF of the newest paper, or None for one that was only typed into the register."""
     row = office.paper(signing.newest_paper(office))
     if row.pdf:
         return read_stored_file(office.settings, row.pdf)
-    if kind.name == "convening":
-        (scratch / "notice.docx").write_bytes(office.clerk.open(f"{kind.page}/file").content)
-        command = ["soffice", f"-env:UserInstallation={scratch.as_uri()}", "--convert-to", "pdf"]
-        subprocess.run([*command, "notice.docx"], cwd=scratch, check=True, capture_output=True)
-        return (scratch / "notice.pdf").read_bytes()
-    if kind.name == "voter-meeting":
-        return office.clerk.open(f"{kind.page}/files/giay-moi.pdf").content
     with office.office.connect() as connection:
         step = connection.execute(select(steps).filter_by(paper=row.id)).first()
     return step and office.clerk.open(f"/office/letters/{step.letter}/papers/{step.id}/pdf").content
@@ -42,7 +35,7 @@ def first_pages(scratch):
     with council_at("draft", scratch) as office:
         for kind in list_kinds(office):
             kind.submit()
-            if pdf := pdf_of(office, kind, scratch):
+            if pdf := pdf_of(office):
                 command = ["pdftoppm", "-png", "-singlefile", "-scale-to", str(HEIGHT), "-"]
                 png = subprocess.run(command, input=pdf, capture_output=True, check=True).stdout
                 page = Image.open(io.BytesIO(png))

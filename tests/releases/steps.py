@@ -1,6 +1,6 @@
 """Takes a paper through each step of its life, with the forms and links that its page offers."""
 
-from functools import cache
+from functools import cache, partial
 from io import BytesIO
 
 import docx
@@ -45,6 +45,9 @@ def send(visitor, action, **fields):
 
 
 def text_of(office, id):
+    """Return a paper's words, or its page in the register if it has no file."""
+    if not office.paper(id).pdf:
+        return office.read(f"{OUT}/{id}")
     pdf = read_stored_file(office.settings, office.paper(id).pdf)
     return " ".join(read_pdf(pdf).split())
 
@@ -74,6 +77,8 @@ def edit(office, kind, field, words):
 
     Where they are typed in the form that submits it, return the fields to submit it with.
     """
+    if kind.name == "typed" and field != "text":
+        return {field: words}
     visitor, page = _open_draft(office, kind)
     if (editor := f"{page}/text") in links_of(visitor):
         open_page(visitor, editor)
@@ -216,6 +221,8 @@ def correct(office, kind, id, words):
         return submit(
             office, kind._replace(submit=lambda: matters.submit_worded(office, letters[0]))
         )
+    elif (entry := f"{page}/correct") in links_of(visitor):
+        kind = kind._replace(submit=partial(office.send, entry))
     elif kind.name.startswith("proceedings/"):
         page = next(link for link in links_of(visitor) if "/correct-" in link)
         kind = kind._replace(

@@ -24,29 +24,31 @@ from tests.releases.test_opening import NOW, unpack
 from tests.releases.test_papers import council_at, manifest, papers_at
 from tests.releases.writing.kinds import list_kinds
 from tests.releases.writing.papers import secret_items
-from tests.releases.writing.sessions import FIRST
+from tests.releases.writing.sessions import COMING, FIRST
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 
 FROZEN = list(papers_at("submitted"))
 KINDS = [*FROZEN]  # add those of `list_kinds` that no release holds yet
-SIGNED_OUTSIDE = ("convening", "voter-meeting", "letter", "typed")
-WRITTEN_OUTSIDE = {"it is written outside, and the register only numbers it": SIGNED_OUTSIDE}
+SIGNED_OUTSIDE = ("convening", "voter-meeting", "letter", "typed")  # in the frozen release
+WRITTEN_OUTSIDE = {"it is written outside, and the register only numbers it": ("letter",)}
+NO_TEXT = {"the register has only its entry, not its text": ("typed",)}
 # What a kind cannot do, and why. A name stands also for the kinds that begin with it and a slash.
 # A test fails if a listed kind can take the step, so remove it here when it does.
 EXCEPTIONS = {
-    "edit its text": {"it quotes issued minutes": ("extract",), **WRITTEN_OUTSIDE},
+    "edit its text": {"it quotes issued minutes": ("extract",), **NO_TEXT, **WRITTEN_OUTSIDE},
     "edit its title": {"it names the vote that it quotes": ("extract",), **WRITTEN_OUTSIDE},
     "edit its recipients": WRITTEN_OUTSIDE,
     "finish in Word": {
         "it quotes issued minutes": ("extract",),
+        **NO_TEXT,
         **WRITTEN_OUTSIDE,
     },
     "submit again": {"the letter stays filed when its slip is withdrawn": ("letter/file",)},
     "correct": {
         "it is a copy: the minutes are corrected, and their next extract names it": ("extract",),
         "a letter of correction would tell of the closed sitting": ("resolution/closed",),
-        "it is annulled and issued again": SIGNED_OUTSIDE,
+        "it is annulled and issued again": ("letter",),
     },
     "mark secret": {
         "it tells of no agenda item, and only an item or a typed entry can be marked": (
@@ -84,6 +86,7 @@ ADDED = {
     "title": "đợt cuối đông",
     "recipients": "Hội Nghề cá",
 }
+CODE = re.compile(r"\b(?:CV|NV|KN)-\d{4}")
 IN_WORD, CORRECTED = "Đề nghị phúc đáp sau Tết", "đã đính chính số liệu"
 
 
@@ -147,7 +150,10 @@ def test_a_draft_goes_through_its_whole_life(name, drafts):
     office, kind = drafts[0], drafts[1][name]
     first = steps.submit(office, kind)
     if office.paper(first).pdf:
-        assert re.findall(r"\b(?:CV|NV|KN)-\d{4}", steps.text_of(office, first)) == []
+        # The notice quotes the agenda, and the release put a code into an item's title.
+        items = office.meeting(COMING).items.values() if name == "convening" else ()
+        quoted = CODE.findall(" ".join(item.title for item in items))
+        assert CODE.findall(steps.text_of(office, first)) == quoted
     steps.take_back(office, first, kind.reader)
     typed, added = {}, {}
     for field, words in ADDED.items():

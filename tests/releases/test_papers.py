@@ -45,7 +45,7 @@ STATE_WORDS = {
     State.ANNULLED: ("Ghi sai số liệu",),
 }
 # These drafts are on their subject's page, which lacks the title that the register will have.
-DRAFT_TITLES = {"bill": "Luật Đất đai (sửa đổi)", "voter-meeting": "Vào sổ văn bản đi"}
+DRAFT_TITLES = {"bill": "Luật Đất đai (sửa đổi)", "voter-meeting": "Soạn và trình ký"}
 
 
 @cache

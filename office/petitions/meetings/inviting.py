@@ -197,9 +197,7 @@ def _compose(job: Job, letter: Row[Any], language: str) -> Letter | None:
         about, dropped = (sent.sender, row, job.now), to in sent.dropped
         address = addresses(connection).get(to.id, "")
         event = papers.calendar(connection, job.settings, *about, dropped=dropped, attendee=address)
-        paper = call_in_workspace(
-            row.workspace, papers.invitation, connection, job.settings.language, *about
-        )
+        paper = call_in_workspace(row.workspace, papers.invitation, connection, *about)
     files = [Enclosure(papers.CALENDAR, MEDIA_TYPES["ics"], event)]
     kind = "dropped" if dropped else "off" if row.state == Stage.CANCELLED else "first"
     if kind == "first":

@@ -7,23 +7,28 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
 from msgspec import Struct
-from sqlalchemy import select
+from msgspec.structs import replace
 
-from hub.catalogue import text
+from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import NotFound
 from office.kit.changes import version
 from office.kit.download import download, make_file
+from office.kit.formats import parse_id
 from office.kit.ical import Appointment, build_calendar
 from office.kit.rendering import paper_mark
+from office.kit.rights import actor_of, may
 from office.kit.search.sources import joined
 from office.official.document import Official, Paragraph, Signer, Style
 from office.official.files import MAKERS
+from office.official.finishing import finish
 from office.official.texts import dated
 from office.outgoing import operations
-from office.outgoing.series import own_series
-from office.outgoing.tables import outgoing
+from office.paperwork.drafts import FACTS_HERE, Draft, own_issuer, own_leaders, say
+from office.paperwork.paper import build_paper, paper_in_force
+from office.paperwork.store import last_signer
 from office.petitions.meetings import lines, store
 from office.petitions.meetings.rules import Stage
+from office.petitions.permissions import KEEP, READ
 from office.petitions.tables import meetings
 
 if TYPE_CHECKING:
@@ -38,6 +43,7 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 INVITATION, MINUTES, CALENDAR = "giay-moi", "bien-ban", "lich.ics"
+SUBJECT = "voter-meeting"
 
 
 class Sender(Struct, frozen=True):
@@ -66,8 +72,10 @@ def as_download(
             return download(request, calendar(connection, settings, sender, row, request.now), name)
         if kind not in kinds or ending not in MAKERS:
             raise NotFound
-        make = invitation if kind == INVITATION else minutes
-        paper = make(connection, settings.language, sender, row, request.now)
+        if kind == INVITATION:
+            paper = invitation(connection, sender, row, request.now)
+        else:
+            paper = minutes(connection, settings.language, sender, row, request.now)
     return download(
         request, make_file(MAKERS[ending], paper), f"{kind}-{row.day:%d-%m-%Y}.{ending}"
     )
@@ -99,44 +107,57 @@ def calendar(
     return build_calendar("Voter meetings", [event], settings.smtp_from, attendee=attendee)
 
 
-def registered(connection: Connection, meeting: int) -> Row[Any] | None:
-    """Return the invitation's row in the outgoing register: numbered, or waiting for a number."""
-    alive = outgoing.c.state.in_((operations.State.ENTERED, *operations.STANDING))
-    query = select(outgoing).filter_by(subject=subject_of(meeting)).where(alive)
-    return connection.execute(query).first()
+def register(tx: Change, row: Row[Any]) -> None:
+    """Enter the invitation only for its number, as the meeting's page once offered."""
+    draft = invitation_draft(row)
+    paper = build_paper(tx.connection, subject_of(row.id), draft, "")
+    if not paper.locked:
+        own = {"subject": paper.subject, "series": paper.series, "link": draft.parent[1]}
+        words = {"title": paper.title, "recipients": list(paper.recipients)}
+        operations.enter(tx, own | words, tx.by.actor)
 
 
-def register(tx: Change, language: str, row: Row[Any]) -> None:
-    if registered(tx.connection, row.id) is None:
-        paper = {
-            "subject": subject_of(row.id),
-            "series": own_series("invitation"),
-            "title": f"{store.title_of(language, row)}, {row.day:%d/%m/%Y}",
-            "link": f"{store.PATH}/{row.id}",
-            "recipients": _addressees(language, row),
-        }
-        operations.enter(tx, paper, tx.by.actor)
+def load_invitation(request: PageRequest, key: str) -> Draft | None:
+    with request.site.office.connect() as connection:
+        rows = store.where(connection, meetings.c.id == parse_id(key))
+    actor = actor_of(request)
+    if not (rows and key == str(rows[0].id) and may(actor, READ, rows[0])):
+        return None
+    return invitation_draft(rows[0], may_edit=may(actor, KEEP, rows[0]))
 
 
-def invitation(
-    connection: Connection, language: str, sender: Sender, row: Row[Any], now: int
-) -> Official:
-    t, paper = partial(text, language), registered(connection, row.id)
-    off = t("meetings.look_cancelled") if row.state == Stage.CANCELLED else ""
-    opening = t("meetings.paper_invites", to="; ".join(_addressees(language, row)))
-    body = (opening, *facts(language, row), *row.note.splitlines(), t("meetings.paper_closing"))
-    return Official(
-        kind=t("meetings.invitation").upper(),
-        title=store.title_of(language, row),
-        council=sender.council,
-        blocks=tuple(map(Paragraph, filter(None, body))),
-        signers=(Signer("signer", t("meetings.paper_signer"), paper.signer if paper else ""),),
-        recipients=tuple(t("meetings.paper_recipients").splitlines()),
-        number=paper.notation if paper else "",
-        day=paper.day.isoformat() if paper and paper.day else "",
-        mark=joined(sender.mark, off),
+def invitation_draft(row: Row[Any], *, may_edit: bool = False) -> Draft:
+    title = store.title_of(LANGUAGES[0], row)
+    hosts = [say("meetings.paper_hosts", place=row.place)] if row.commune else []
+    to = (row.group or say("convening.addressees"), *hosts)
+    opening = say("meetings.paper_invites", to="; ".join(to))
+    return Draft(
+        type="invitation",
+        title=f"{title}, {row.day:%d/%m/%Y}",
+        issuer=own_issuer(),
+        signed_for=(own_leaders(),),
+        facts="\n".join((*facts(LANGUAGES[0], row), *row.note.splitlines())),
+        text="\n".join((opening, FACTS_HERE, say("meetings.paper_closing"))),
+        recipients=to,
+        parent=(title, f"{store.PATH}/{row.id}"),
+        may_edit=may_edit,
+        lacks="meetings.look_cancelled" if row.state == Stage.CANCELLED else "",
+    )
+
+
+def invitation(connection: Connection, sender: Sender, row: Row[Any], now: int) -> Official:
+    """Return the delegates' copy. It loses its number when the meeting outdates the signed one."""
+    draft = invitation_draft(row)
+    paper = paper_in_force(connection, subject_of(row.id), draft, sender.council).up_to_date()
+    edition = paper.edition if paper.locked else None
+    unsigned = Signer("signer", say("meetings.paper_signer"), edition.signer if edition else "")
+    return replace(
+        finish(paper.official),
+        signers=((edition and last_signer(connection, edition)) or unsigned,),
+        number=edition.notation if edition else "",
+        day=edition.day.isoformat() if edition and edition.day else "",
+        mark=joined(sender.mark, draft.lacks and say(draft.lacks)),
         made_at=now,
-        language=language,
     )
 
 
@@ -188,10 +209,5 @@ def facts(language: str, row: Row[Any], *, link: bool = True) -> list[str]:
     return [f"{t(label)}: {value}" for label, value in pairs if value]
 
 
-def _addressees(language: str, row: Row[Any]) -> list[str]:
-    hosts = [text(language, "meetings.paper_hosts", place=row.place)] if row.commune else []
-    return [row.group or text(language, "convening.addressees"), *hosts]
-
-
 def subject_of(meeting: int) -> str:
-    return f"voter-meeting:{meeting}"
+    return f"{SUBJECT}:{meeting}"

@@ -16,6 +16,7 @@ from office.petitions.meetings import (
     entry_views,
     host_views,
     inviting,
+    papers,
     store,
     views,
     week,
@@ -72,6 +73,6 @@ SLICE = Slice(
     ],
     today=today,
     calendar=calendar_entries,
-    paper_page=views.paper_page,
+    papers={papers.SUBJECT: papers.load_invitation},
     manual="voter-meetings",
 )

@@ -4,24 +4,20 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import select
-
 from hub.meeting.base import NotFound, UserError
 from office.deadlines.calculator import Deadlines
 from office.kit.acts import get_action_summary, run_idempotent, submission_key
 from office.kit.council.workspace import for_delegation
-from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
-from office.outgoing.tables import outgoing
+from office.paperwork.paper import paper_in_force
 from office.petitions.meetings import host_views, inviting, lines, papers, store
 from office.petitions.meetings.forms import MeetingForm
 from office.petitions.meetings.rules import Stage
 from office.petitions.meetings.store import PATH
 from office.petitions.meetings.week import helpers
-from office.petitions.permissions import KEEP, READ
+from office.petitions.permissions import KEEP
 from office.petitions.tables import meetings
-from office.signing.issuing import chosen_path, load_chosen
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
@@ -69,30 +65,18 @@ def _save(tx: Change, request: PageRequest) -> int | None:
 def one(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         row = store.get_meeting(connection, request)
-        paper = papers.registered(connection, row.id)
+        draft, council = papers.invitation_draft(row), request.site.council()
         values: dict[str, Any] = {
             "said": lines.spoken_at(connection, row.id),
             "done": get_action_summary(connection, request, meetings),
             "invited": inviting.status(connection, request, row),
-            "paper": paper,
+            "paper": paper_in_force(connection, papers.subject_of(row.id), draft, council),
             "keeps": may(actor_of(request), KEEP, row),
         }
         owed = row.state not in (Stage.CANCELLED, Stage.DECLINED) and not for_delegation()
         values["dues"] = [Deadlines(connection).due("petition_summary", row.day)] if owed else []
-    own = outgoing.c.subject == papers.subject_of(row.id)
-    unnumbered = paper.id if paper and not paper.notation else None
-    values["issuing"] = load_chosen(request, own, unnumbered)
     today = request.today
     return render(request, "meetings/one.html", row=row, today=today, **values, **helpers(request))
-
-
-def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
-    if not paper.link.startswith(f"{PATH}/"):
-        return None
-    own = select(meetings).filter_by(id=parse_id(paper.link.rpartition("/")[2]))
-    with request.site.office.connect() as connection:
-        meeting = connection.execute(own).first()
-    return chosen_path(paper) if meeting and may(actor_of(request), READ, meeting) else None
 
 
 def act(request: PageRequest) -> Response:
@@ -107,7 +91,7 @@ def _act(tx: Change, request: PageRequest, name: str) -> int:
     if name == "invite":
         inviting.invite(tx, request, row)
     elif name == "register":
-        papers.register(tx, request.site.auth.settings.language, row)
+        papers.register(tx, row)
     elif name in tuple(Stage):
         store.move(tx, row, Stage(name))
         if name != row.state and name in (Stage.PLANNED, Stage.CANCELLED):

@@ -102,11 +102,12 @@ def test_a_letters_paper_is_refused_and_numbered_on_the_letters_page(backoffice)
     assert "kết quả giám sát" not in read(clerk, f"{counter.PATH}/1?paper={unrelated}")
 
 
-def test_an_invitation_is_numbered_on_the_voter_meetings_page(backoffice):
+def test_a_voter_meetings_invitation_can_still_be_entered_only_for_its_number(backoffice):
     planning.add_communes(backoffice.office)
     planning.plan(clerk := backoffice.clerk, day="10/12/2026")
     clerk.open(planning.ONE)
     clerk.follow(clerk.send(planning.ACT, act="register"))
+    clerk.follow(clerk.open(f"{OUT}/1"))
     clerk.follow(clerk.fill_in(f"{OUT}/1/do/number"))
-    assert clerk.follow(clerk.answer) == f"{planning.ONE}?paper=1"
+    assert clerk.follow(clerk.answer) == "/office/papers/voter-meeting/1"
     assert "01/GM-HĐND" in clerk.text()

@@ -97,6 +97,8 @@ def _worded(office):
         "supervision/report": "supervision:2:report",
         "supervision/conclusion": "supervision:4:conclusion",
         "bill": "bill:1",
+        "convening": f"convening:{COMING}",
+        "voter-meeting": "voter-meeting:40",
         "petitions/report": reports.last.subject if reports.last else reports.next_subject,
         "ratification": matter.requests[0].subject,
     }
@@ -146,13 +148,9 @@ def _submit_extract(office, **fields):
 
 def _entered(office):
     """Yield the papers that are signed outside, and enter the register only for their number."""
-    page = f"/office/sessions/{COMING}/convening"
-    yield Kind("convening", page, partial(office.send, page, f"{page}/number"))
-    page = "/office/voter-meetings/40"
-    yield Kind("voter-meeting", page, partial(office.send, page, f"{page}/act", act="register"))
     for act in LETTERS:
         yield Kind(f"letter/{act}", "", partial(_take_step, office, act))
-    yield Kind("typed", "", partial(desk.enter, office.clerk, "Báo cáo công tác quý"))
+    yield Kind("typed", "", partial(desk.enter, office.clerk, title="Báo cáo công tác quý"))
 
 
 def _take_step(office, act):

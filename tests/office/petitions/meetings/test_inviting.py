@@ -94,8 +94,9 @@ def test_the_group_is_invited_once_and_told_of_each_change(office, postbox, cler
 def test_an_annulled_number_leaves_the_invitation(clerk, act):
     clerk.open("/office/outgoing/1/annul")
     clerk.fill_in("/office/outgoing/1/annul", reason="Nhầm")
-    assert "01/GM-HĐND" not in read_pdf(clerk.open(f"{ONE}/files/giay-moi.pdf").content)
+    copy = " ".join(read_pdf(clerk.open(f"{ONE}/files/giay-moi.pdf").content).split())
+    assert copy.count("01/GM-HĐND") == copy.count("thay thế Giấy mời số 01/GM-HĐND") == 1
     act("register")
-    clerk.open(ONE)
+    clerk.follow(clerk.open("/office/outgoing/2"))
     clerk.send("/office/outgoing/2/do/number")
     assert "02/GM-HĐND" in clerk.open(ONE).text

@@ -1,0 +1,143 @@
+"""Words the notice that is signed, and carries the clerk's edits into the delegates' copies."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from hub.catalogue import LANGUAGES, text
+from hub.meeting.people import Role
+from office.convening import queries
+from office.convening.mail import keep_details
+from office.convening.paper import agenda_rows, usual_text
+from office.convening.placeholders import AGENDA, fill, format_placeholder, values_of
+from office.convening.registration import ADDRESSEES
+from office.convening.rules import Wording, post_of
+from office.kit.formats import parse_id
+from office.kit.roles import ORGANIZERS, ORGANIZERS_AND_CHAIR
+from office.official.addressees import SALUTATION, addressees_in
+from office.official.document import Paragraph, Table
+from office.official.prose import blocks_of, words_of
+from office.outgoing.series import COUNCIL, SUMMONS
+from office.outgoing.tables import outgoing
+from office.paperwork import store
+from office.paperwork.drafts import FACTS_HERE, Draft, say
+from office.paperwork.paper import paper_in_force
+from office.paperwork.secrecy import withhold_paper
+from office.session.access import PAGE_TIMEOUT
+
+if TYPE_CHECKING:
+    from collections.abc import Collection
+
+    from sqlalchemy import Connection
+
+    from hub.web.requests import PageRequest
+    from office.convening.rules import Summons
+    from office.kit.changes import Change
+    from office.official.document import Block
+    from office.paperwork.paper import Paper
+
+READERS = ORGANIZERS_AND_CHAIR | {Role.PRESIDIUM}
+
+
+def load_notice(request: PageRequest, key: str) -> Draft | None:
+    session = parse_id(key)
+    roles = request.user.roles_in(session)
+    if (
+        key != str(session)
+        or not roles & READERS
+        or session not in request.site.sessions.outlines()
+    ):
+        return None
+    meeting = request.site.sessions.meeting(session, PAGE_TIMEOUT)
+    with request.site.office.connect() as connection:
+        summons = queries.draft_of(connection, session, meeting, request.today, LANGUAGES[0])
+    if summons is None or meeting.host or session in request.user.hidden_meetings():
+        return None
+
+    def keep_deadline(tx: Change, edition: int) -> None:
+        """Stop the deadline for replies from following the calendar."""
+        typed = queries.load_details(tx.connection, session, meeting)
+        keep_details(tx, session, typed | {"answer_by": summons.details.answer_by})
+
+    return replace(
+        _draft_of(session, summons),
+        may_edit=bool(roles & ORGANIZERS),
+        notes=(text(request.user.language, "convening.own_template"),) if summons.template else (),
+        on_submit=keep_deadline,
+    )
+
+
+def _draft_of(session: int, summons: Summons) -> Draft:
+    values = values_of(summons, LANGUAGES[0], None)
+    said = ["".join(fill(sentence, values)) for sentence in usual_text(LANGUAGES[0])[1:]]
+    sentences = "\n".join((*said, summons.details.note, say("convening.paper_programme")))
+    heads, *rows = agenda_rows(LANGUAGES[0], summons, {})
+    cells = tuple(tuple(row) if row[1:] else ("", row[0], "") for row in rows)
+    return Draft(
+        type=SUMMONS,
+        title=summons.session,
+        issuer=COUNCIL,
+        signed_for=("standing",),
+        facts=(*blocks_of(sentences), Table(tuple(heads), cells, (0.1, 0.6, 0.3))),
+        text="\n".join((f"{SALUTATION} {ADDRESSEES}", FACTS_HERE, say("convening.paper_closing"))),
+        recipients=(ADDRESSEES,),
+        session=session,
+        parent=(summons.session, f"/office/sessions/{session}/convening"),
+        may_edit=False,
+        lacks="convening.no_venue" if "venue" in summons.blanks else "",
+    )
+
+
+def paper_of(connection: Connection, session: int, summons: Summons) -> Paper:
+    subject = f"{queries.SUBJECT}{session}"
+    return paper_in_force(connection, subject, _draft_of(session, summons), summons.council)
+
+
+def as_edited(connection: Connection, session: int, summons: Summons) -> Summons:
+    """Return a notice with the words that the clerk gave it, and its signer and number."""
+    paper, details = paper_of(connection, session, summons), summons.details
+    edition = paper.edition if paper.locked else None
+    if edition and (signer := store.last_signer(connection, edition)):
+        details = replace(
+            details,
+            number=edition.notation,
+            day=edition.day or details.day,
+            place=details.place or paper.issuer.place,
+            signer=signer.name,
+            signer_post=post_of(signer.capacity),
+        )
+    now = paper.up_to_date()
+    stored = now.stored
+    is_edited = now.corrects or stored.text or stored.title or stored.recipients or stored.upload
+    wording = _wording(now, summons) if is_edited and not paper.withheld else None
+    return replace(summons, details=details, wording=wording)
+
+
+def _wording(paper: Paper, summons: Summons) -> Wording:
+    """Return a paper's words with placeholders for what differs between the delegates."""
+    agenda = Paragraph(format_placeholder(LANGUAGES[0], AGENDA))
+    body = [block for block in paper.official.blocks if not addressees_in(block)]
+    words = words_of(agenda if _is_programme(block, summons) else block for block in body)
+    others = (name for name in paper.recipients if name != ADDRESSEES)
+    return Wording(paper.title, f"{say('convening.paper_to')}\n{words}", tuple(others))
+
+
+def _is_programme(block: Block, summons: Summons) -> bool:
+    if not isinstance(block, Table):
+        return False
+    words = words_of([block])
+    has_items = any(line.title and line.title in words for line in summons.lines)
+    return has_items or block.heads[-1:] == (say("convening.head_who"),)
+
+
+def withhold(tx: Change, session: int, items: Collection[str]) -> None:
+    """Withhold a notice whose programme has an item that is now a secret."""
+    subject = f"{queries.SUBJECT}{session}"
+    subjects = store.with_corrections(tx.connection, [subject])
+    typeset = outgoing.c.subject.in_(subjects), outgoing.c.docx.is_not(None)
+    if store.load_editions(tx.connection, *typeset):
+        withhold_paper(tx, subject)
+    else:
+        store.erase_texts(tx, [subject])

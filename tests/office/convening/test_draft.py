@@ -1,0 +1,111 @@
+"""The notice is signed like any paper, and the delegates' copies follow it."""
+
+import pytest
+
+from hub.auth.service import Door
+from office.documents.dossiers.paths import item_path
+from office.outgoing import operations
+from office.outgoing.recipients import deliveries_of
+from office.outgoing.tables import outgoing
+from office.paperwork.store import get_edition
+from tests.office.convening.notices import saved, template
+from tests.office.convening.test_views import NOTICE, TEMPLATE, opened, page
+from tests.office.documents.papers import papers_in
+from tests.office.forms import filled
+from tests.office.members.council import SECRET, words_of
+from tests.office.secretariat import read_pdf
+
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
+
+PAPER = "/office/papers/convening/1"
+
+
+def add_text(clerk, words):
+    page(clerk, editor := f"{PAPER}/text")
+    clerk.follow(clerk.fill_in(editor, text=f"{filled(clerk.page, editor)['text']}\n{words}"))
+
+
+def issue(office, clerk, path, id):
+    page(clerk, path)
+    clerk.follow(clerk.fill_in(f"{path}/submit", other_signer="Lý Minh Đạt"))
+    clerk.follow(clerk.send(f"/office/outgoing/{id}/do/number"))
+    with papers_in(office.hub.data) as papers, papers.change() as tx:
+        operations.issue_scan(tx, id, get_edition(tx.connection, id).pdf)
+
+
+def send(clerk):
+    page(clerk, NOTICE)
+    clerk.follow(clerk.send(NOTICE))
+
+
+def test_delegates_get_the_signed_words_and_then_their_correction(office):
+    clerk = opened(office)
+    delegate = office.visitor("A5", Door.SEAT)
+    add_text(clerk, "Đại biểu mặc lễ phục.")
+    issue(office, clerk, PAPER, 1)
+    signed = read_pdf(clerk.browser.get(f"{PAPER}/file").content)
+    assert ("lễ phục" in signed, "Báo cáo ngân sách" in signed, SECRET in signed) == (
+        True,
+        True,
+        False,
+    )
+    send(clerk)
+    copy = words_of(delegate.browser.get("/my/convening/1/file").content)
+    for words in ("Nguyễn Văn A5", "lễ phục", "01/GTT-HĐND", "Lý Minh Đạt", "Báo cáo ngân sách"):
+        assert copy.count(words) == 1, words
+    assert "Gửi bản sửa của giấy" not in page(clerk, "/office")
+
+    page(clerk, f"{NOTICE}/details")
+    clerk.follow(clerk.fill_in(f"{NOTICE}/details", note="Có xe đưa đón"))
+    assert "đã thay đổi sau khi trình ký" in clerk.text()
+    assert "Gửi bản sửa của giấy" in page(clerk, "/office")
+    page(clerk, PAPER)
+    issue(office, clerk, clerk.follow(clerk.send(f"{PAPER}/correct")), 2)
+    send(clerk)
+    assert "đã thay đổi sau khi trình ký" not in clerk.text()
+    copy = words_of(delegate.browser.get("/my/convening/1/file").content)
+    for words in ("Số: 02/GTT-HĐND", "triệu tập số 01/GTT-HĐND", "Có xe đưa đón", "lễ phục"):
+        assert words in copy
+    with papers_in(office.hub.data) as papers, papers.office.connect() as connection:
+        assert [row.id for row in connection.execute(outgoing.select())] == [1, 2]
+        assert [copy.state for copy in deliveries_of(connection, [2])[2]] == ["sent"]
+
+
+def test_copies_follow_the_councils_template_until_the_notice_is_edited(office):
+    clerk = opened(office)
+    page(clerk, "/office/convening")
+    clerk.follow(
+        clerk.hand_in(TEMPLATE, "mau.docx", saved(template("Số [số văn bản] mời [họ và tên]")))
+    )
+    assert "có mẫu riêng" in page(clerk, PAPER)
+    issue(office, clerk, PAPER, 1)
+    own = f"{NOTICE}/file?person=A4"
+    assert words_of(clerk.browser.get(own).content).startswith("Số 01/GTT-HĐND mời Nguyễn Văn A4")
+    page(clerk, annul := "/office/outgoing/1/annul")
+    clerk.fill_in(annul, reason="Nhầm")
+    add_text(clerk, "Đại biểu mặc lễ phục.")
+    assert "lễ phục" in words_of(clerk.browser.get(own).content)
+
+
+def test_a_signed_notice_is_withheld_when_its_item_becomes_a_secret(office):
+    clerk = opened(office)
+    add_text(clerk, "Trọng tâm là Báo cáo ngân sách.")
+    issue(office, clerk, PAPER, 1)
+    send(clerk)
+    item = next(id for id, it in office.meeting().items.items() if it.title == "Báo cáo ngân sách")
+    page(clerk, marking := f"{item_path(1, item)}/paper")
+    clerk.follow(clerk.fill_in(marking, act="mark"))
+    assert clerk.open("/office/signing/1/pdf").status_code == 404
+    assert "Báo cáo ngân sách" not in page(clerk, PAPER) + page(clerk, NOTICE)
+    copy = office.visitor("A5", Door.SEAT).browser.get("/my/convening/1/file")
+    assert "Báo cáo ngân sách" not in words_of(copy.content)
+
+
+def test_a_notice_that_waits_only_for_a_number_is_taken_back_and_submitted(office):
+    clerk = opened(office)
+    send(clerk)
+    assert "triệu tập đại biểu dự" in page(clerk, PAPER)
+    clerk.follow(clerk.send(f"{PAPER}/take-back", seen="1"))
+    issue(office, clerk, PAPER, 2)
+    page(clerk, NOTICE)
+    assert clerk.send(f"{NOTICE}/number").status_code == 400

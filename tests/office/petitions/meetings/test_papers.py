@@ -1,0 +1,29 @@
+"""The delegates' copy of an invitation follows the one that is signed."""
+
+import pytest
+
+from tests.office.paperwork.issuing import issue_paper
+from tests.office.petitions.meetings.planning import ONE, add_communes, plan
+from tests.office.secretariat import read_pdf
+
+PAPER = "/office/papers/voter-meeting/1"
+
+
+@pytest.mark.slow
+def test_a_moved_meetings_copy_has_no_number_until_it_is_corrected(backoffice):
+    def copy():
+        return " ".join(read_pdf(clerk.open(f"{ONE}/files/giay-moi.pdf").content).split())
+
+    add_communes(backoffice.office)
+    plan(clerk := backoffice.clerk, day="10/12/2026", venue="Thôn 3")
+    clerk.open(f"{PAPER}/text")
+    clerk.follow(clerk.fill_in(f"{PAPER}/text", text="Có xe đưa đón."))
+    issue_paper(backoffice, "voter-meeting:1")
+    assert all(words in copy() for words in ("01/GM-HĐND", "Thôn 3", "Có xe đưa đón"))
+    clerk.open(f"{ONE}/edit")
+    clerk.follow(clerk.fill_in(f"{ONE}/edit", venue="Thôn 7"))
+    assert [words in copy() for words in ("01/GM-HĐND", "Thôn 3", "Thôn 7")] == [False, False, True]
+    clerk.open(PAPER)
+    clerk.follow(clerk.send(f"{PAPER}/correct"))
+    issue_paper(backoffice, "correction:1")
+    assert all(words in copy() for words in ("02/GM-HĐND", "mời số 01/GM-HĐND", "Thôn 7", "Có xe"))
