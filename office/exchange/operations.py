@@ -36,7 +36,7 @@ from office.exchange.receipts import (
     is_recallable,
 )
 from office.exchange.status import recipient_label
-from office.exchange.tables import HELD_BACK, copies, outbox
+from office.exchange.tables import HELD_BACK, copies, listed, outbox
 from office.kit.council.profile import current_profile
 from office.kit.files.tables import attachments
 from office.outgoing.operations import State
@@ -46,10 +46,11 @@ from office.outgoing.tables import outgoing
 from office.registers.books import count_of
 
 if TYPE_CHECKING:
-    from collections.abc import Collection
+    from collections.abc import Collection, Sequence
 
     from sqlalchemy import Connection, Row
 
+    from hub.settings import Settings
     from office.kit.changes import Change
 
 MOST_QUEUED = 10_000
@@ -75,12 +76,17 @@ class Plan(Struct):
 
 
 def hindrance(connection: Connection, paper: Row[Any]) -> UserError | None:
+    unissued = None if paper.state == State.ISSUED else UserError("exchange.not_issued")
+    return _secrecy(connection, paper) or unissued
+
+
+def _secrecy(connection: Connection, paper: Row[Any]) -> UserError | None:
     own = outgoing.c.id == paper.id
     if paper.title == NO_NAME or count_of(connection, outgoing, own, ON_SECRET_ITEM):
         return UserError("exchange.secret")
     if not count_of(connection, outgoing, own, IN_THE_OPEN):
         return UserError("exchange.sealed")
-    return None if paper.state == State.ISSUED else UserError("exchange.not_issued")
+    return None
 
 
 def files_of(connection: Connection, paper: Row[Any], since: int = 0) -> dict[str, str]:
@@ -91,6 +97,37 @@ def files_of(connection: Connection, paper: Row[Any], since: int = 0) -> dict[st
     for row in connection.execute(attached.order_by(attachments.c.id)):
         result.setdefault(row.file, row.name)
     return result
+
+
+def reachable_organs(connection: Connection, settings: Settings) -> set[str] | None:
+    """A province's server has only its councils: nobody would fetch another body's papers."""
+    if settings.on_province_server and settings.exchange_folder:
+        return set(connection.scalars(select(listed.c.code)))
+    return None
+
+
+def reached_lines(
+    connection: Connection, settings: Settings, paper: Row[Any], lines: Sequence[str], now: int
+) -> list[str]:
+    """Return the lines of "Nơi nhận" to which a paper can be sent once it is issued."""
+    if not settings.exchanges or _secrecy(connection, paper):
+        return []
+    directory = Directory(connection, localtime(now).date())
+    own, reachable = (
+        directory.codes_of(settings.exchange_organ_id),
+        reachable_organs(connection, settings),
+    )
+    others = {line: directory.meant_by(line).keys() - own for line in lines}
+    return [
+        line for line, codes in others.items() if codes and (reachable is None or codes & reachable)
+    ]
+
+
+def send_at_issue(tx: Change, settings: Settings, paper: Row[Any]) -> None:
+    if not settings.exchanges:
+        raise UserError("exchange.not_set_up")
+    us = Organ(settings.exchange_organ_id, current_profile().name or settings.exchange_organ_id)
+    send(tx, paper, us, (), Terms(), reachable_organs(tx.connection, settings))
 
 
 def plan_for(

@@ -42,7 +42,6 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
     from starlette.responses import Response
 
-    from hub.settings import Settings
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
 
@@ -57,7 +56,7 @@ def offer(connection: Connection, request: PageRequest, paper: Row[Any]) -> dict
     language = request.user.language
     if settings.exchanges and not hindered:
         today = localtime(request.now).date()
-        reachable = _reachable(connection, settings)
+        reachable = operations.reachable_organs(connection, settings)
         plan = operations.plan_for(
             connection, paper.id, settings.exchange_organ_id, today, language, reachable
         )
@@ -79,13 +78,6 @@ def offer(connection: Connection, request: PageRequest, paper: Row[Any]) -> dict
         "link": link,
         "delay": connection.scalar(_DELAY.filter_by(code=paper.notation, about=None)),
     } | (_choices(connection, request) if plan.to and not sent else {})
-
-
-def _reachable(connection: Connection, settings: Settings) -> set[str] | None:
-    """A province's server has only its councils: nobody would fetch another body's papers."""
-    if settings.on_province_server and settings.exchange_folder:
-        return set(connection.scalars(select(listed.c.code)))
-    return None
 
 
 def _sorted(sent: Sequence[Row[Any]]) -> dict[str, Any]:
@@ -164,7 +156,9 @@ def send(request: PageRequest) -> Response:
             raise UserError("exchange.not_set_up")
         paper, us = get_paper(tx.connection, request), Organ(settings.exchange_organ_id, council)
         files, terms = request.form_lists.get("file", ()), _terms(tx.connection, request)
-        operations.send(tx, paper, us, files, terms, _reachable(tx.connection, settings))
+        operations.send(
+            tx, paper, us, files, terms, operations.reachable_organs(tx.connection, settings)
+        )
         return True
 
     try:

@@ -58,5 +58,7 @@ SLICE = Slice(
         history=exchange_events,
         statuses=delivery_statuses,
         withdrawn=WITHDRAWN,
+        reaches=operations.reached_lines,
+        send=operations.send_at_issue,
     ),
 )

@@ -13,7 +13,9 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection, Row, Select
 
+    from hub.settings import Settings
     from hub.web.requests import PageRequest
+    from office.kit.changes import Change
     from office.kit.register.history import HistoryEvent
 
 
@@ -209,3 +211,6 @@ class DeliveryChannel(NamedTuple):
         [Connection, Mapping[int, Sequence[Row[Any]]], str], dict[int, DeliveryStatus]
     ]
     withdrawn: Select[Any]  # the ids of recalled and replaced papers
+    # Returns those of a paper's recipients to whom `send` would send it at the given time.
+    reaches: Callable[[Connection, Settings, Row[Any], Sequence[str], int], list[str]]
+    send: Callable[[Change, Settings, Row[Any]], None]  # the signed file alone, on the usual terms

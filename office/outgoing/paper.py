@@ -12,7 +12,7 @@ from hub.meeting.base import NotFound, UserError
 from office.documents.pipeline.traces import NO_NAME
 from office.kit.acts import run_idempotent
 from office.kit.confirm import confirm_action, read_remark
-from office.kit.files.attachments import Attachments
+from office.kit.files.attachments import Attachments, read_ticks
 from office.kit.formats import parse_id, to_iso_date
 from office.kit.lists.page import parse_ids
 from office.kit.redaction import redact_rows
@@ -20,6 +20,7 @@ from office.kit.registry import erase_subjects
 from office.kit.shortcuts import or_404
 from office.kit.tables.cells import format_value
 from office.outgoing import operations
+from office.outgoing.in_accounts import queue_delivery
 from office.outgoing.numbers import save_starts
 from office.outgoing.operations import State
 from office.outgoing.queries import (
@@ -39,6 +40,7 @@ from office.outgoing.recipients import (
     note_delivery,
 )
 from office.outgoing.scans import RECEIVE, issue_attached
+from office.outgoing.sending import send_as_ticked
 from office.outgoing.series import next_number
 from office.outgoing.tables import deliveries, outgoing
 from office.registers.books import OUT
@@ -94,6 +96,7 @@ def _number(tx: Change, request: PageRequest, row: Row[Any]) -> None:
 
 def _scan(tx: Change, request: PageRequest, row: Row[Any]) -> None:
     issue_attached(tx, row.id, row.notation)
+    send_as_ticked(tx, request.site.auth.settings, row.id, read_ticks(request))
 
 
 def _deliver(tx: Change, request: PageRequest, row: Row[Any]) -> None:
@@ -118,6 +121,7 @@ def _address(tx: Change, request: PageRequest, row: Row[Any]) -> None:
     if row.state != State.ISSUED:
         raise UserError("outgoing.moved_on")
     add_recipients(tx, row.id, addressees(read_remark(request, "name").split(";"))[0])
+    queue_delivery(tx, row)
 
 
 STEPS: dict[str, Callable[[Change, PageRequest, Row[Any]], None]] = {

@@ -14,11 +14,10 @@ from office.documents.pipeline.erasure import HUB
 from office.documents.tables import documents
 from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, enqueue
-from office.kit.notices.readers import any_can_sign_in
-from office.kit.tables.words import normalize_text
+from office.kit.notices.readers import able_to_sign_in
 from office.outgoing.operations import State
 from office.outgoing.queries import not_withheld
-from office.outgoing.recipients import Delivery
+from office.outgoing.recipients import Delivery, comparable
 from office.outgoing.tables import deliveries, outgoing
 
 if TYPE_CHECKING:
@@ -42,15 +41,9 @@ class ShownArgs(Struct, frozen=True):
 
 def names_body(recipient: str, body: str) -> bool:
     """Return whether a line of "Nơi nhận" means just this body, or its head."""
-    line, name = _comparable(recipient), _comparable(body)
+    line, name = (_HEAD.sub("", comparable(words)) for words in (recipient, body))
     short = _OWN_COMMITTEE.match(name)  # "UBND tỉnh" for "UBND tỉnh Hương Giang"
     return line == name or (short is not None and line in (short[0], short[1]))
-
-
-def _comparable(name: str) -> str:
-    words = normalize_text(re.sub(r"\(để [^)]*\)", "", name))
-    words = words.replace("uy ban nhan dan", "ubnd").replace("hoi dong nhan dan", "hdnd")
-    return _HEAD.sub("", words)
 
 
 def unsent_copies(connection: Connection, paper: int, names: Collection[str]) -> list[int]:
@@ -83,22 +76,23 @@ def note_shown(
 def note_filed(tx: Change, paper: int, document: int) -> None:
     """Record that the delegates have the paper, if its document in a session is for all of them."""
     if tx.connection.scalar(select(documents.c.to_all).filter_by(id=document)):
-        _note_sent(tx, paper, DELEGATES, "outgoing.sent_to_dossier")
+        note_sent(tx, unsent_copies(tx.connection, paper, DELEGATES), "outgoing.sent_to_dossier")
 
 
 def _note_shown(job: Job[ShownArgs]) -> None:
-    if any_can_sign_in(job.settings, job.args.people, job.args.by_pin):
+    if able_to_sign_in(job.settings, job.args.people, job.args.by_pin):
         _note_in_job(job, job.args.paper, job.args.names, "outgoing.sent_to_account")
 
 
 def _note_in_job(job: Job, paper: int, names: Collection[str], how: str) -> None:
     with change(job.office, HUB, job.now) as tx:
-        _note_sent(tx, paper, names, how)
+        note_sent(tx, unsent_copies(tx.connection, paper, names), how)
 
 
-def _note_sent(tx: Change, paper: int, names: Collection[str], how: str) -> None:
+def note_sent(tx: Change, copies: Collection[int], how: str) -> None:
+    """Record these copies as sent today. `how` is the catalogue key of the remark."""
     today = localtime(tx.now).date()
-    for copy in unsent_copies(tx.connection, paper, names):
+    for copy in copies:
         tx.update(deliveries, copy, state=Delivery.SENT, sent_on=today, remark=text("vi", how))
 
 

@@ -12,6 +12,7 @@ from hub.meeting.base import UserError
 from office.kit.formats import parse_list
 from office.kit.registry import corrected_papers, delivery_channel
 from office.kit.tables.cells import format_value, tidy
+from office.kit.tables.words import normalize_text
 from office.outgoing.tables import deliveries, outgoing
 
 if TYPE_CHECKING:
@@ -38,6 +39,12 @@ def addressees(lines: Iterable[str]) -> tuple[list[str], str]:
     names = parse_list(map(tidy, lines))
     kept = [match[1] for name in names if (match := _KEPT.fullmatch(name))]
     return [name for name in names if not _KEPT.fullmatch(name)], ", ".join(kept)
+
+
+def comparable(name: str) -> str:
+    """Return a recipient's name in lower case, abbreviated, and without its "(để báo cáo)"."""
+    words = normalize_text(re.sub(r"\(để [^)]*\)", "", name))
+    return words.replace("uy ban nhan dan", "ubnd").replace("hoi dong nhan dan", "hdnd")
 
 
 def add_recipients(tx: Change, paper: int, names: Iterable[str]) -> None:

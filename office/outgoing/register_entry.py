@@ -26,6 +26,7 @@ from office.outgoing.queries import (
     lines_of,
 )
 from office.outgoing.recipients import Delivery
+from office.outgoing.sending import Routes, find_routes
 from office.outgoing.series import clock_doubt, next_number
 from office.outgoing.tables import outgoing
 from office.registers.books import OUT
@@ -66,6 +67,7 @@ class OtherPaper(NamedTuple):
     heading: str
     files: AttachmentPanel
     notes: list[SigningNote]
+    routes: Routes | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -77,6 +79,7 @@ class RegisterEntry:
     channel: DeliveryChannel | None
     sending: Mapping[str, Any] | None  # the value for the channel's macros
     in_ink: bool  # it waits for this user to print and number it
+    routes: Routes | None  # while it waits for this user to upload its scan
     others: list[OtherPaper]
     next_number: Allotment | None
     unused_series: dict[str, str]
@@ -126,6 +129,7 @@ def load_entry(
     in_ink = files.may_change and needs_ink(request, row)
     by_hand = in_ink or (files.may_change and row.by_hand)
     others = _others(request, row) if by_hand else []
+    routes = _routes(request, row) if by_hand else None
     unnumbered = row.state in (State.SIGNING, State.SIGNED, State.ENTERED)
     series = [row.series, *(other.row.series for other in others)] if unnumbered else []
     with request.site.office.connect() as connection:
@@ -140,6 +144,7 @@ def load_entry(
             channel=channel,
             sending=channel.load(connection, request, row) if channel else None,
             in_ink=in_ink,
+            routes=routes,
             others=others,
             next_number=next_number(connection, row.series, today, row.drafter)
             if unnumbered
@@ -162,9 +167,14 @@ def _others(request: PageRequest, paper: Row[Any]) -> list[OtherPaper]:
             heading_of(row.series, row.title),
             FILES.panel(request, row),
             signing_notes(request, row.id),
+            _routes(request, row),
         )
         for row in rows
     ]
+
+
+def _routes(request: PageRequest, paper: Row[Any]) -> Routes | None:
+    return find_routes(request, paper) if paper.state == State.NUMBERED else None
 
 
 def _history_verb(step: Revision) -> str:

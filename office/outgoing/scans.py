@@ -26,6 +26,7 @@ from office.kit.jobs.queue import queue_time
 from office.official.files import is_own_pdf
 from office.outgoing.operations import State, issue_scan
 from office.outgoing.queries import ON_SECRET_ITEM, not_withheld
+from office.outgoing.sending import send_as_ticked
 from office.outgoing.tables import outgoing
 from office.registers.secrecy import refuse_unfit
 
@@ -72,6 +73,7 @@ def _use_upload(tx: Change, settings: Settings, file: ReceivedFile) -> None:
         raise UserError("outgoing.scan_of_other", number=number)
     if purpose == Purpose.ISSUE:
         issue_scan(tx, paper.id, file.digest)
+        send_as_ticked(tx, settings, paper.id, file.args.get("ticks", ()))
     elif paper.state == State.ISSUED and paper.by_hand and paper.pdf:
         _replace(tx, paper.id, paper.notation, paper.pdf, file.digest)
     else:

@@ -2,12 +2,14 @@
 
 from msgspec.structs import replace
 
+from hub.web.access import ACCOUNT_HOLDERS, SEAT_DOOR
 from office.kit.search.sources import TableSearch
 from office.kit.slice import Area, Entry, Page, Slice
 from office.outgoing import (
     annulment,
     entry_views,
     holdings,
+    in_accounts,
     lists,
     numbers,
     paper,
@@ -38,15 +40,23 @@ SLICE = Slice(
         Page(f"{ONE}/secret", KEEPERS, paper.erase, paper.erase),
         Page(f"{ONE}/annulment", READERS, annulment.record),
         *paper.FILES.pages(),
+        Page(in_accounts.OWN_PAPER, ACCOUNT_HOLDERS, in_accounts.download, doors=SEAT_DOOR),
     ],
     entries=[
         Entry(Area.DOCUMENTS, "outgoing.enter", f"{OUT}/new", parent=OUT, action=True),
         Entry(Area.DOCUMENTS, "outgoing.numbers", numbers.NUMBERS, parent=OUT, action=True),
     ],
-    jobs=[lists.PRINTER.job, scans.RECEIVE, scans.FILE_SCAN, reached.NOTE_SHOWN],
+    jobs=[
+        lists.PRINTER.job,
+        scans.RECEIVE,
+        scans.FILE_SCAN,
+        reached.NOTE_SHOWN,
+        in_accounts.DELIVER,
+    ],
     search=[TableSearch("outgoing.title", outgoing, hit_of, findable)],
     today=today.today,
     manual="registers",
+    issued=in_accounts.queue_delivery,
     made_secret=paper.forget,
     register_tabs=lists.tabs,
     holdings=[holdings.HOLDING],

@@ -147,7 +147,9 @@ for (const widget of document.querySelectorAll(".upload")) {
   // A page that chooses files in its own way hands each over, with further fields for its form.
   widget.addEventListener("send", ({ detail }) => send(detail.file, detail.fields));
   const sendAll = (files) => {
-    const fields = widget.dataset.purpose && files.length === 1 ? { purpose: widget.dataset.purpose } : {};
+    const ticked = widget.closest("[data-upload-ticks]")?.querySelectorAll("[name=tick]:checked") ?? [];
+    const tick = [...ticked].map((box) => box.value).join(" ");
+    const fields = widget.dataset.purpose && files.length === 1 ? { purpose: widget.dataset.purpose, tick } : {};
     for (const file of files) send(file, fields);
   };
   if (widget.querySelector("[data-choose]")) offerChoice(widget, sendAll);

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from office.outgoing.series import MINUTES
-from office.outgoing.tables import outgoing
+from office.outgoing.tables import deliveries, outgoing
 from tests.office.outgoing.papers import CHAIR, on, submitted
 from tests.office.registers.desk import OUT, pdf_of
 
@@ -37,3 +37,15 @@ async def test_outgoing_one_scan_issues_a_paper_but_several_files_do_not(backoff
     await choose(user, backoffice, "Chọn bản quét đúng", "đúng.pdf")
     await user.sees("1 tệp đã gỡ")
     assert backoffice.rows(outgoing, "state") == [("issued",)]
+
+
+@pytest.mark.slow
+async def test_outgoing_a_tick_beside_the_scan_records_the_sending(backoffice, user):
+    with on(backoffice.office, date(2026, 11, 30)) as tx:
+        paper = submitted(tx, "paper", signers=(CHAIR,), recipients=("Chính phủ", "Sở Y tế"))
+    await user.open(backoffice.clerk, f"{OUT}/{paper}")
+    await user.follow("Cấp số cho bản giấy")
+    await user.page.get_by_label("Đã gửi hôm nay").check()
+    await choose(user, backoffice, "Tải bản quét lên", "quét.pdf")
+    await user.sees("Đã ban hành")
+    assert backoffice.rows(deliveries, "state") == [("sent",), ("sent",)]

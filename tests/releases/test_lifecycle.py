@@ -11,7 +11,7 @@ import pytest
 from hub.clock import machine_time
 from hub.meeting.base import UserError
 from office.kit.files.content import read_stored_file
-from office.outgoing import reached
+from office.outgoing import in_accounts, reached
 from office.outgoing.operations import UNISSUED, State
 from office.outgoing.recipients import deliveries_of
 from office.outgoing.tables import outgoing
@@ -74,6 +74,12 @@ EXCEPTIONS = {
         ),
     },
 }
+# The council's own people, who get a paper in their accounts.
+OWN = re.compile(
+    r"(Các )?(thành viên )?(Thường trực HĐND(?!,)|Ban |Tổ đại|Đại biểu|Văn phòng)", re.I
+)
+KEPT_FROM_OWN = ("minutes", "proceedings/minutes", "convening", "voter-meeting", "bill")
+NOT_AT_MEETING = {"proceedings/appraisal": ["Thường trực HĐND", "Các đại biểu HĐND"]}
 # The bodies with an account to which a paper gives work. All other recipients stay unsent.
 REACHED = {
     "question-letter": ["Giám đốc Sở Y tế"],
@@ -185,12 +191,16 @@ def test_a_draft_goes_through_its_whole_life(name, drafts):
 @at_stages("submitted", "numbered")
 def test_a_waiting_paper_is_issued_in_ink(council, name, monkeypatch):
     office, papers = council
-    monkeypatch.setattr(reached, "any_can_sign_in", lambda *_: True)  # nobody there has a password
+    for module in (reached, in_accounts):  # nobody there has a password
+        monkeypatch.setattr(module, "able_to_sign_in", lambda _, people, by_pin: set(people))
     steps.sign_in_ink(office, id := papers[name]["paper"])
     office.work(reached.NOTE_SHOWN.name)
+    office.work(in_accounts.DELIVER.name)
     with office.office.connect() as connection:
         copies = deliveries_of(connection, [id])[id]
-    assert [copy.name for copy in copies if copy.sent_on] == REACHED.get(name, [])
+    own = {copy.name for copy in copies if OWN.match(copy.name) and name not in KEPT_FROM_OWN}
+    expected = own.difference(NOT_AT_MEETING.get(name, [])).union(REACHED.get(name, []))
+    assert {copy.name for copy in copies if copy.sent_on} == expected
 
 
 @at_stages("partly_signed", "signed")

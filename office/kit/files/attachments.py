@@ -32,6 +32,7 @@ if TYPE_CHECKING:
     AnyRow = Row[*tuple[Any, ...]]
 
 MAX_ATTACHMENTS = 200  # per record
+MAX_TICKS = 1000
 RowFilter = Callable[["PageRequest"], "ColumnElement[bool]"]
 
 
@@ -109,7 +110,7 @@ class Attachments(Struct, frozen=True):
             raise NotFound
         args = {"table": self.table.name, "id": id, "page": f"{self.path}/{id}"}
         if purpose := request.form.get("purpose"):
-            args["purpose"] = purpose[:20]
+            args |= {"purpose": purpose[:20], "ticks": read_ticks(request)}
         return start_upload(request, self.receive or ATTACH, args)
 
     def _download(self, request: PageRequest) -> Response:
@@ -135,6 +136,12 @@ class Attachments(Struct, frozen=True):
     def _get_attachment(self, request: PageRequest, policy: Policy) -> AnyRow:
         of_record = _attached_to(self.table.name, self._get_record_id(request, policy))
         return _get_row(request, attachments, request.path["file"], of_record)
+
+
+def read_ticks(request: PageRequest) -> list[str]:
+    """Return the words in the values of the boxes that were ticked beside an upload."""
+    words = " ".join(request.form_lists.get("tick", ())).split()
+    return [word[:20] for word in words[:MAX_TICKS]]
 
 
 def pending_uploads(request: PageRequest, action: str) -> tuple[Sequence[AnyRow], list[JobSummary]]:

@@ -66,9 +66,11 @@ def start_upload(
         file = _parse_file_info(request, limit_mb or settings.file_limit_mb)
         _require_space(settings, file["size"])
         with write(request.site.office) as connection:
-            existing = select(uploads.c.id).filter_by(**file, job=None)
+            begun = connection.execute(select(uploads).filter_by(**file, job=None))
+            # With other boxes ticked, it must not do what the earlier attempt asked for.
+            same = [row.id for row in begun if row.args.get("ticks") == args.get("ticks")]
             values = {**file, "kind": job_kind.name, "args": dict(args)}
-            upload_id = connection.scalar(existing) or _insert(connection, request, values)
+            upload_id = same[0] if same else _insert(connection, request, values)
     except UserError as error:
         return error_response(request, error)
     chunk = min(CHUNK_SIZE, settings.upload_limit)

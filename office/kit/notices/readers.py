@@ -31,10 +31,12 @@ def sign_in_of(settings: Settings, person: str) -> SignIn:
     return SignIn.PIN if has_pin else SignIn.NONE
 
 
-def any_can_sign_in(settings: Settings, people: Collection[str], by_pin: Collection[str]) -> bool:
-    """Return whether one of `people` has a password or single sign-on, or one of `by_pin` a PIN."""
+def able_to_sign_in(
+    settings: Settings, people: Collection[str], by_pin: Collection[str]
+) -> set[str]:
+    """Return the `people` with a password or single sign-on, or with a PIN if in `by_pin`."""
     as_staff = account.c.password.is_not(None) | account.c.person.in_(select(identity.c.person))
     with_pin = account.c.pin.is_not(None) & account.c.person.in_(by_pin)
     query = select(account.c.person).where(account.c.person.in_(people), as_staff | with_pin)
     with read_live(settings) as connection:
-        return connection.scalar(query.where(~account.c.closed).limit(1)) is not None
+        return set(connection.scalars(query.where(~account.c.closed)))
