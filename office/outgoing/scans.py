@@ -28,7 +28,7 @@ from office.outgoing.operations import State, issue_scan
 from office.outgoing.queries import ON_SECRET_ITEM, not_withheld
 from office.outgoing.sending import send_as_ticked
 from office.outgoing.tables import outgoing
-from office.registers.secrecy import refuse_unfit
+from office.outgoing.wrong_scan import screen_scan
 
 if TYPE_CHECKING:
     from sqlalchemy import ColumnElement
@@ -71,6 +71,8 @@ def _use_upload(tx: Change, settings: Settings, file: ReceivedFile) -> None:
     # Two scans that were mixed up can be replaced in either order.
     if purpose == Purpose.ISSUE and (number := tx.connection.scalar(same)):
         raise UserError("outgoing.scan_of_other", number=number)
+    if purpose == Purpose.ISSUE and isinstance(file.finding, UserError):
+        raise file.finding
     if purpose == Purpose.ISSUE:
         issue_scan(tx, paper.id, file.digest)
         send_as_ticked(tx, settings, paper.id, file.args.get("ticks", ()))
@@ -121,5 +123,5 @@ def _attached_to(paper: int) -> ColumnElement[bool]:
     return own & attachments.c.removed_at.is_(None)
 
 
-RECEIVE = upload_job("outgoing.attach", attach_upload, refuse_unfit, then=_use_upload)
+RECEIVE = upload_job("outgoing.attach", attach_upload, screen_scan, then=_use_upload)
 FILE_SCAN = JobKind("outgoing.filing_scan", _file_scan, args=PaperArgs, quiet=True)

@@ -36,18 +36,19 @@ PDF_END = 1024  # the last bytes, among which a PDF says that it ends
 PADDING = 64 * 1024  # some scanners fill the last block of a file
 
 
-def refuse_unfit(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> None:
+def refuse_unfit(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> RenderedPage:
     """Refuse also a PDF that is cut off. Readers mend one silently, and show what is left of it."""
-    refuse_stamped(job, upload, whole, type)
+    page = refuse_stamped(job, upload, whole, type)
     whole.seek(max(upload.size - PADDING, 0))
     if type == "pdf" and b"%%EOF" not in whole.read().rstrip(b"\0 \r\n")[-PDF_END:]:
         raise UserError("registers.cut_off")
+    return page
 
 
-def refuse_stamped(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> None:
-    """Refuse a file whose first page bears a stamp of secrecy, and keep not even its name."""
-    if not is_stamped(job, whole, type):
-        return
+def refuse_stamped(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> RenderedPage:
+    """Return the first page. If it bears a stamp of secrecy, refuse the file and drop its name."""
+    if not (page := read_first_page(job, whole, type)).stamped:
+        return page
     with store_errors():
         for part in upload.parts:
             open_store(job.settings).delete(part_key(upload.id, part))
@@ -59,8 +60,13 @@ def refuse_stamped(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> 
 
 def is_stamped(job: Job, whole: IO[bytes], type: str) -> bool:
     """A file that cannot be opened here rests on the clerk's word, as all its other pages do."""
+    return read_first_page(job, whole, type).stamped
+
+
+def read_first_page(job: Job, whole: IO[bytes], type: str) -> RenderedPage:
+    """Return a file's first page, or an empty one if it cannot be opened."""
     if type not in ("pdf", *PHOTOS, *OFFICE):
-        return False
+        return RenderedPage()
     scratch = job.settings.data_dir  # /tmp may be memory
     with (
         TemporaryFile(buffering=0, dir=scratch) as source,
@@ -72,8 +78,8 @@ def is_stamped(job: Job, whole: IO[bytes], type: str) -> bool:
         with open(source.fileno(), "wb", closefd=False) as copy:
             shutil.copyfileobj(whole, copy)
         convert(Bench(source, result, child, lambda: job.progress(0, 1)), type, "")
-        return child.ask(RenderedPage, "page", 1, not parts.lacking(parts.OCR)).stamped
-    return False
+        return child.ask(RenderedPage, "page", 1, not parts.lacking(parts.OCR))
+    return RenderedPage()
 
 
 def erase_entry(tx: Change, table: Table, id: int, /, **blank: object) -> list[str]:

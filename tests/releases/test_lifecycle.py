@@ -10,6 +10,7 @@ import pytest
 
 from hub.clock import machine_time
 from hub.meeting.base import UserError
+from office.documents.rendering.messages import RenderedPage
 from office.kit.files.content import read_stored_file
 from office.outgoing import in_accounts, reached
 from office.outgoing.operations import UNISSUED, State
@@ -116,7 +117,7 @@ def unless_excepted(kind, step):
 @pytest.fixture(autouse=True)
 def unread_scans(monkeypatch):
     """Looking for a stamp of secrecy takes a second for each scan, and has its own tests."""
-    monkeypatch.setattr("office.registers.secrecy.is_stamped", lambda *_: False)
+    monkeypatch.setattr("office.registers.secrecy.read_first_page", lambda *_: RenderedPage())
 
 
 @pytest.fixture(scope="module")

@@ -38,11 +38,12 @@ class ReceivedFile(Struct, frozen=True):
     type: str
     args: dict[str, Any]
     size: int
+    finding: object = None  # what `screen` returned
 
 
 UploadHandler = Callable[[Change, ReceivedFile], Outcome | None]
 UploadSequel = Callable[[Change, Settings, ReceivedFile], None]
-UploadValidator = Callable[[Job, "UploadRow", IO[bytes], str], None]  # the last is the file's type
+UploadValidator = Callable[[Job, "UploadRow", IO[bytes], str], object]  # the last is the file type
 
 
 def upload_job(
@@ -74,12 +75,10 @@ def _receive(
     with open_upload(job, upload) as content:
         if not (type := detect_type(content)):
             raise UserError("files.unknown_type")
-        if screen:
-            screen(job, upload, content, type)
+        finding = screen(job, upload, content, type) if screen else None
         digest = _save(job, upload, content)
-    file = ReceivedFile(
-        digest, safe_name(with_extension(upload.name, type)), type, upload.args, upload.size
-    )
+    name = safe_name(with_extension(upload.name, type))
+    file = ReceivedFile(digest, name, type, upload.args, upload.size, finding)
     uploader = ActingUser(upload.owner, upload.address)
     with change(job.office, uploader, job.now) as tx:
         job.require_lease(tx.connection)

@@ -15,7 +15,7 @@ from office.documents.pipeline.queue import start_rendition
 from office.documents.tables import renditions, versions
 from office.kit.files.content import save_file
 from office.kit.files.tables import attachments
-from office.official.document import Official
+from office.official.document import Official, Paragraph
 from office.official.files import official_pdf
 from office.outgoing.slice import SLICE
 from office.outgoing.tables import outgoing
@@ -136,3 +136,31 @@ def test_only_the_scan_of_a_paper_in_force_is_replaced(backoffice):
     fill(backoffice.clerk, f"{OUT}/{paper}/annul", reason="ký nhầm bản")
     assert "Thay bản quét" not in upload(backoffice, paper, pdf_of("Khác nữa"), "replace")
     assert backoffice.rows(outgoing, "pdf") == [(digest(scan),)]
+
+
+OWN = [f"Xã thứ {at} được {at + 20} tỷ đồng" for at in range(11)]
+FOREIGN = [f"Tổ số {at} họp phòng {at + 40} nhà khách" for at in range(11)]
+
+
+@pytest.mark.parametrize(
+    ("lines", "why"),
+    [
+        (["Số: 02/NQ-HĐND", *OWN], ""),
+        (OWN, ""),
+        (["Số: 02/NQ-HĐND", "Thay thế số 01/NQ-HĐND", *OWN[1:]], ""),
+        (["Số: 01/NQ-HĐND Nghị quyết phí chợ", *OWN], ""),  # a misread digit
+        (FOREIGN[:2], ""),
+        (["Số: 1 /NQ-HĐND Nghị quyết học phí", *OWN], "tệp của văn bản số 01/NQ-HĐND"),
+        (FOREIGN, "trang đầu khác hẳn"),
+    ],
+)
+def test_a_scan_that_plainly_is_another_papers_waits_for_the_clerk(backoffice, lines, why):
+    blocks = tuple(map(Paragraph, OWN))
+    printout = official_pdf(Official(kind="", title="Phí", council="HĐND tỉnh A", blocks=blocks))
+    numbered(backoffice, "học phí")
+    paper = numbered(backoffice, "phí chợ", printout)
+    assert why in upload(backoffice, paper, pdf_of(*lines))
+    if why:
+        assert backoffice.rows(outgoing, "state")[1] == ("numbered",)
+        do(backoffice.clerk, paper, "scan")
+    assert backoffice.rows(outgoing, "state")[1] == ("issued",)

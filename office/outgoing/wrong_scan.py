@@ -1,0 +1,81 @@
+"""Tells from a scan's first page that it plainly is another paper's."""
+
+from __future__ import annotations
+
+import re
+from io import BytesIO
+from itertools import pairwise
+from typing import IO, TYPE_CHECKING
+
+from sqlalchemy import select
+
+from hub.meeting.base import UserError
+from office.documents.pipeline import parts
+from office.kit.files.content import read_stored_file
+from office.kit.tables.words import normalize_text
+from office.official.files import is_own_pdf
+from office.outgoing.operations import State
+from office.outgoing.tables import outgoing
+from office.registers import secrecy
+
+if TYPE_CHECKING:
+    from office.documents.rendering.messages import RenderedPage
+    from office.kit.files.uploads import UploadRow
+    from office.kit.jobs import Job
+
+FEWEST_PAIRS = 40  # a page with fewer pairs of words says too little
+LEAST_SHARED = 0.4  # letterhead and stock phrases are common to all papers
+_NUMBER = re.compile(r"\bS[ốôo] ?:[ .…]*(\d+)[ .…]*/ ?(\S+)")
+
+
+def screen_scan(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> UserError | None:
+    """Refuse an unfit file. Return why a fit one is not the scan that its paper waits for."""
+    scan = _legible_text(secrecy.refuse_unfit(job, upload, whole, type))
+    waiting = select(outgoing).filter_by(id=upload.args["id"], state=State.NUMBERED)
+    with job.office.connect() as connection:
+        paper = connection.execute(waiting).first()
+    if not (paper and upload.args.get("purpose")) or len(_pairs(scan)) < FEWEST_PAIRS:
+        return None
+    if number := _other_number(job, scan, paper.notation, paper.title):
+        return UserError("outgoing.scan_of_other", number=number)
+    printout = read_stored_file(job.settings, paper.pdf) if paper.pdf else b""
+    if not is_own_pdf(printout):
+        return None
+    own = _legible_text(secrecy.read_first_page(job, BytesIO(printout), "pdf"))
+    if len(_pairs(own)) >= FEWEST_PAIRS and _shared(scan, own) < LEAST_SHARED:
+        return UserError("outgoing.scan_other_words")
+    return None
+
+
+def _other_number(job: Job, scan: str, notation: str, title: str) -> str:
+    """Return the number in the letterhead, if the register has it for another paper."""
+    if not (written := _NUMBER.search(scan)):
+        return ""
+    digits = written[1].zfill(2)
+    number = normalize_text(f"{digits}/{written[2]}")
+    if number == normalize_text(notation):
+        return ""
+    query = select(*outgoing.c["notation", "title"]).where(outgoing.c.notation.startswith(digits))
+    with job.office.connect() as connection:
+        for other in connection.execute(query).all():
+            # Handwritten digits are often misread, so the title must fit as well as ours.
+            fits = _shared(scan, other.title) >= _shared(scan, title)
+            if fits and normalize_text(other.notation) == number:
+                return str(other.notation)
+    return ""
+
+
+def _legible_text(page: RenderedPage) -> str:
+    if page.blurred or (page.scanned and parts.lacking(parts.OCR)):
+        return ""
+    return " ".join(word.text for part in page.paragraphs for word in part)
+
+
+def _pairs(text: str) -> set[tuple[str, str]]:
+    return set(pairwise(normalize_text(text).split()))
+
+
+def _shared(first: str, second: str) -> float:
+    """Return the part of the shorter text's pairs of words that the other has too."""
+    fewer, more = sorted((_pairs(first), _pairs(second)), key=len)
+    return len(fewer & more) / max(len(fewer), 1)
