@@ -68,6 +68,12 @@ def test_a_new_secretary_replaces_a_delegate_but_not_the_offices_own():
         "Khai mạc\n- Báo cáo thu, chi\nBế mạc",
         "Khai mạc\n1. Báo cáo thu, chi\n2. Bế mạc",
         "1. Khai mạc\n2. Báo cáo thu, chi\nBế mạc",
+        "1. Khai mạc\nBáo cáo thu, chi\n2. Bế mạc",
+        "1.\tKhai mạc\nBáo cáo thu, chi\n2.\tBế mạc",
+        "1. Khai mạc\n2. Báo cáo\nthu, chi\n3. Bế mạc",
+        "7h30 Khai mạc\nBáo cáo thu, chi\n14h00\nBế mạc",
+        "HĐND TỈNH A\nCHƯƠNG TRÌNH\nĐịa điểm: A\n1. Khai mạc\nBáo cáo thu, chi\n2. Bế mạc",
+        "Buổi sáng\n1. Khai mạc\nBáo cáo thu, chi\nGiải lao\nBuổi chiều\n2. Bế mạc",
         "CHƯƠNG TRÌNH\nKỳ họp thứ 5\n1. Khai mạc\n2. Báo cáo thu, chi\n3. Bế mạc",
         "Chương trình kỳ họp\nKhai mạc\nBáo cáo thu, chi\nBế mạc",
         "Buổi sáng\nKhai mạc\nBáo cáo thu, chi\nBuổi chiều\nBế mạc",
@@ -85,6 +91,13 @@ def test_no_line_of_a_programme_is_lost_and_no_day_is_asked_for(pasted):
     ]
     assert {str(sitting.date) for sitting in reading.plan.sittings} == {"2027-03-04"}
     assert reading.acceptable
+
+
+def test_lines_without_a_number_are_items_wherever_they_stand():
+    lines = ["Bí thư nói chuyện", "1. Khai mạc", "Dự thảo Nghị quyết về học phí"]
+    lines += ["Chất vấn và trả lời chất vấn", "2. Bế mạc"]
+    agenda = read_programme("\n".join(lines), "2027-03-04").plan.agenda
+    assert [item.title for item in agenda] == [line.split(". ")[-1] for line in lines]
 
 
 def test_a_programme_may_have_one_item():
