@@ -17,14 +17,14 @@ from office.official.prose import CELLS
 from office.outgoing.operations import State
 from office.outgoing.series import NOTICE
 from office.outgoing.tables import outgoing
-from office.paperwork.corrections import latest_issued
 from office.paperwork.drafts import Draft as Paper
 from office.paperwork.drafts import say
 from office.paperwork.paper import load_paper
 from office.paperwork.secrecy import withhold_paper
 from office.paperwork.session_names import full_name
-from office.paperwork.store import Edition, last_editions, stored_text
+from office.paperwork.store import Edition, last_editions, stored_text, with_corrections
 from office.paperwork.tables import texts
+from office.record.life.rules import DraftState
 from office.record.life.tables import drafts
 
 if TYPE_CHECKING:
@@ -71,18 +71,19 @@ def load_notice(request: PageRequest, key: str) -> Paper | None:
             return None
         if edition and not is_next:
             listed = load_drafts(connection, drafts.c.notice == edition.id)
+            dropped = _dropped_lines(connection, subject, session, listed)
         else:
-            listed = awaiting_notice(connection, session)
+            listed, dropped = awaiting_notice(connection, session), []
         dues = load_dues(connection, outline)
     name, opening = outline.session.name, opening_of(outline)
-    lines = [
-        say("draft_board.notice_basis"),
+    assignments = [
         say(
             "draft_board.notice_intro", session=name, day=f"{opening:%d/%m/%Y}" if opening else "…"
         ),
         say("draft_board.notice_heads"),
         *(f"{number}{CELLS}{_line(draft)}" for number, draft in enumerate(listed, 1)),
     ]
+    lines = [say("draft_board.notice_basis"), *(assignments if listed else ()), *dropped]
     days = {duty.value: f"{max(due.day, request.today):%d/%m/%Y}" for duty, due in dues.items()}
     bodies = [draft.row.committee for draft in listed] + [draft.row.submitter for draft in listed]
     lacks = "" if listed else "draft_board.lacks_drafts"
@@ -90,7 +91,7 @@ def load_notice(request: PageRequest, key: str) -> Paper | None:
         type=NOTICE,
         title=say("draft_board.notice_title", session=full_name(outline.session)),
         facts="\n".join(lines),
-        text=say("draft_board.notice_text", **days) if days else "",
+        text=say("draft_board.notice_text", **days) if days and listed else "",
         recipients=tuple(dict.fromkeys(bodies)),
         session=session,
         parent=(name, BOARD.format(session=session)),
@@ -99,11 +100,26 @@ def load_notice(request: PageRequest, key: str) -> Paper | None:
     )
 
 
+def _dropped_lines(
+    connection: Connection, subject: str, session: int, listed: list[Draft]
+) -> list[str]:
+    """Return a sentence for each draft that an issued notice named and no longer assigns."""
+    subjects = with_corrections(connection, [subject])
+    signed = "".join(stored_text(connection, each).submitted_facts for each in subjects)
+    kept, lines = {draft.name for draft in listed}, {}
+    for draft in load_drafts(
+        connection, (drafts.c.session == session) | (drafts.c.former_item != "")
+    ):
+        if draft.name not in kept and f"{CELLS}{_cell(draft.name)}{CELLS}" in signed:
+            why = "reassigned" if draft.row.session == session else "postponed"
+            why = "withdrawn" if draft.row.state == DraftState.WITHDRAWN else why
+            lines[draft.name] = say(f"draft_board.notice_{why}", name=_cell(draft.name))
+    return list(lines.values())
+
+
 def any_outdated(request: PageRequest, editions: Iterable[Edition]) -> bool:
     """Whether the opening or the drafts have changed since one of these notices was submitted."""
-    with request.site.office.connect() as connection:
-        current = [latest_issued(connection, edition) for edition in editions]
-    papers = (load_paper(request, edition.subject) for edition in current)
+    papers = (load_paper(request, edition.current.subject) for edition in editions)
     return any(paper and paper.locked and paper.outdated for paper in papers)
 
 

@@ -10,6 +10,8 @@ from office.official.document import Block, Paragraph, Style, Table
 from office.official.texts import ARTICLE
 
 CELLS = " | "
+# A single line heads a table without rows, unless it is a sentence that happens to have a bar.
+_HEADS = re.compile(r"(S?TT |[^|]+\|[^|]+)\|.*[^.,;:?!]")
 _PART = re.compile(r"[IVX]{1,5}[.)]\s")
 _CLAUSE = re.compile(r"\d{1,2}\.\s")
 _ENACTS = ("QUYẾT NGHỊ:", "QUYẾT ĐỊNH:")
@@ -25,7 +27,7 @@ def blocks_of(words: str) -> tuple[Block, ...]:
     preamble = lines[: next((at for at, line in enumerate(lines) if line in _ENACTS), 0)]
     for has_cells, group in groupby(pairwise([*lines, ""]), lambda pair: "|" in pair[0]):
         run = list(group)
-        if has_cells and run[1:]:
+        if has_cells and (run[1:] or _HEADS.fullmatch(run[0][0])):
             heads, *rows = (tuple(map(str.strip, line.split("|"))) for line, _ in run)
             blocks.append(Table(heads, tuple(rows)))
         else:

@@ -28,6 +28,7 @@ from tests.office.draft_board.council import BUDGET, LEGAL, NEW
 from tests.office.kit.files.sending import PDF
 from tests.office.paperwork.issuing import issue_paper, last_edition, submit_paper
 from tests.office.profile.test_profile import save_profile
+from tests.office.secretariat import read_pdf
 from tests.office.session.importing.test_views import handed_in, session_file
 from tests.office.tasks.doing.test_links import link_in
 
@@ -295,3 +296,22 @@ def test_at_most_one_file_becomes_the_draft(guessed, filed):
 def test_a_title_loses_only_a_leading_word_for_its_kind():
     assert bare_title("normative", "dự thảo Nghị quyết sửa Nghị quyết 12") == "Sửa Nghị quyết 12"
     assert bare_title("report", "Nghị quyết 12: sơ kết") == "Nghị quyết 12: sơ kết"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("step", "why"), [("postpone", "lùi sang"), ("withdraw", "đã được rút")])
+def test_a_correcting_notice_names_the_draft_that_is_no_longer_assigned(council, step, why):
+    council.plan_session("Kỳ họp thứ 4", "2027-03-24")
+    register(council)
+    notice = issue_paper(council.house, "appraisers:1-1")
+    council.send(f"/office/drafts/1/{step}", reason="Cần thêm thời gian")
+    council.clerk.open(path := "/office/papers/appraisers/1-1")
+    council.clerk.fill_in(f"{path}/correct")
+    issue_paper(council.house, f"correction:{notice.id}")
+    content = council.clerk.open(f"/office/papers/correction/{notice.id}/file").content
+    page = " ".join(read_pdf(content, "-raw").split())
+    assert "thôi phân công thẩm tra “" in page
+    assert why in page
+    assert not [words for words in ("Cơ quan gửi hồ sơ", "chậm nhất", "như sau") if words in page]
+    assert "02/TB-TTHĐND Đã ban hành · thay thế số 01/TB-TTHĐND" in council.said(BOARD)
+    assert f'href="/office/papers/correction/{notice.id}"' in council.clerk.page

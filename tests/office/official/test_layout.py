@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from office.official.addressees import expand_recipients, recipient_lines
 from office.official.document import Annex, Official, Paragraph, Signer, Style, Table
-from office.official.files import official_docx, read_blocks, read_returned
+from office.official.files import official_docx, official_pdf, read_blocks, read_returned
 from office.official.finishing import finish, tidy_subject
 from office.official.pdf.strips import WIDTH, Face
 from office.official.prose import blocks_of, words_of
@@ -16,6 +16,7 @@ from office.official.texts import annex_reference, letter_subject, shares
 from tests.office.official.papers import minutes
 from tests.office.official.test_pdf import laid_out
 from tests.office.official.test_word import saved
+from tests.office.secretariat import read_pdf
 
 ONE, SEVERAL = "Kính gửi: Sở Y tế", "Kính gửi: Sở Y tế; Bà Hoa (thôn 1; xã Ea Tul)"
 
@@ -166,3 +167,13 @@ def test_an_annex_that_names_its_paper_is_not_told_twice():
 def test_a_column_of_dates_is_wide_enough_for_them():
     table = Table(tuple("abcde"), (("03/11/2026 – 10/01/2027", *["dài " * 20] * 4),))
     assert shares(table)[0] * WIDTH > 22
+
+
+@pytest.mark.parametrize("heads", [("TT", "Nội dung"), ("Xã", "Số hộ", "Ghi chú")])
+def test_a_table_without_rows_is_still_a_table(heads):
+    blocks = blocks_of(f"Như sau:\n{' | '.join(heads)}\nHết.")
+    assert blocks[1] == Table(heads, ())
+    official = Official(kind="THÔNG BÁO", title="Phân công", council="HĐND", blocks=blocks)
+    assert "|" not in read_pdf(official_pdf(official))
+    assert heads[1] in words_of(read_blocks(official_docx(official)))
+    assert not isinstance(blocks_of("Chọn A | B | C.")[0], Table)
