@@ -86,13 +86,6 @@ def correction_of(connection: Connection, corrected: Edition) -> Edition | None:
     return edition if edition and edition.stands else None
 
 
-def latest_issued(connection: Connection, edition: Edition) -> Edition:
-    """Return an issued edition's last issued correction, or else that edition."""
-    while (newer := correction_of(connection, edition)) and newer.state == State.ISSUED:
-        edition = newer
-    return edition
-
-
 def replaced_edition(connection: Connection, subject: str) -> Edition | None:
     """Return the edition that a paper corrects, or else its own that was issued and annulled."""
     kind, _, key = subject.partition(":")

@@ -198,7 +198,7 @@ def paper_in_force(connection: Connection, subject: str, draft: Draft, council: 
     """Return a draft's paper, or the last correction of it that was issued."""
     paper = build_paper(connection, subject, draft, council)
     if paper.edition and paper.edition.replaced_by:
-        latest = corrections.latest_issued(connection, paper.edition)
+        latest = paper.edition.current
         return build_paper(connection, latest.subject, draft, council)
     return paper
 

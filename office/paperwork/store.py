@@ -57,6 +57,12 @@ class Edition(Struct, frozen=True):
     day: date | None
     by_hand: bool
     replaced_by: str | None  # the notation of its issued correction
+    correction: Edition | None = None
+
+    @property
+    def current(self) -> Edition:
+        """Its last issued correction, or else itself."""
+        return self.correction.current if self.correction else self
 
     @property
     def stands(self) -> bool:
@@ -88,7 +94,14 @@ def load_editions(connection: Connection, *where: ColumnElement[bool]) -> list[E
     """Return the editions that meet all conditions, the oldest first."""
     query = select(outgoing, REPLACED_BY.label("replaced_by")).where(*where)
     rows = connection.execute(query.order_by(outgoing.c.id)).all()
-    return msgspec.convert([row._mapping for row in rows], list[Edition])
+    editions = msgspec.convert([row._mapping for row in rows], list[Edition])
+    return [_with_correction(connection, each) if each.replaced_by else each for each in editions]
+
+
+def _with_correction(connection: Connection, edition: Edition) -> Edition:
+    issued = outgoing.c.subject == correction_subject(edition), outgoing.c.state == State.ISSUED
+    newer = next(iter(load_editions(connection, *issued)), None)
+    return msgspec.structs.replace(edition, correction=newer)
 
 
 def get_edition(connection: Connection, id: int) -> Edition | None:

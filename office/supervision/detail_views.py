@@ -12,6 +12,7 @@ from office.kit.council.workspace import for_delegation
 from office.kit.files.attachments import Attachments
 from office.kit.rendering import render
 from office.kit.rights import actor_of
+from office.paperwork.store import last_editions
 from office.supervision import replies, store
 from office.supervision.actions import action_summary
 from office.supervision.dossier import dossier_of
@@ -25,7 +26,7 @@ from office.supervision.permissions import (
     worked_on_by,
 )
 from office.supervision.progress import StatusText
-from office.supervision.rules import Step, conclusion_subject, outline_subject
+from office.supervision.rules import Kind, Step, conclusion_subject, outline_subject, paper_subject
 from office.supervision.tables import supervisions
 from office.supervision.time_limits import replies_due
 from office.supervision.visits.overview import overview
@@ -64,6 +65,7 @@ def page(request: PageRequest) -> Response:
             "dues": [] if row["closed_on"] else replies_due(Deadlines(connection), status.issued),
             "addressees": replies.addressees(connection, id),
             "dossier": dossier_of(connection, row, request.today),
+            "editions": last_editions(connection, [paper_subject(id, kind) for kind in Kind]),
             "resolution": resolution,
             "keeps": holds(connection, id, managed_by(actor)),
             "works": holds(connection, id, worked_on_by(actor)),

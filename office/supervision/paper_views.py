@@ -17,7 +17,6 @@ from office.kit.rendering import render
 from office.kit.rights import actor_of
 from office.official.files import official_pdf
 from office.outgoing.series import check_typed_number, own_series
-from office.paperwork.corrections import latest_issued
 from office.paperwork.drafts import paper_path, say
 from office.supervision import hooks, store
 from office.supervision.dossier import dossier_of
@@ -117,7 +116,7 @@ def notice_of_task(request: PageRequest) -> Response:
         if not dossier.is_issued(Kind.NOTICE):
             raise UserError("supervision.no_valid_notice")
         paper = dossier.paper(connection, Kind.NOTICE, request.site.council())
-        edition = paper.edition and latest_issued(connection, paper.edition)
+        edition = paper.edition and paper.edition.current
     name = f"{say('outgoing.type_notice')}.pdf"
     if edition and edition.pdf:
         return send_file(request, edition.pdf, name)

@@ -14,7 +14,6 @@ from office.official.texts import dated, lower_first, territory_of
 from office.outgoing.operations import State
 from office.outgoing.series import LETTER
 from office.outgoing.tables import outgoing
-from office.paperwork.corrections import latest_issued
 from office.paperwork.drafts import Draft, say
 from office.paperwork.figures import require_filled
 from office.paperwork.store import Edition, get_edition, last_editions
@@ -91,6 +90,6 @@ def section(request: PageRequest, subject: str) -> Erratum | None:
         own = erratum_subject(rows[0].paper)
         editions = last_editions(connection, [own])
         is_issued = own in editions and editions[own].state == State.ISSUED
-        issued = latest_issued(connection, editions[own]) if is_issued else None
+        issued = editions[own].current if is_issued else None
     may_open = bool(request.user.roles_in(rows[0].session) & (READERS if editions else WRITERS))
     return Erratum(own, editions, issued, may_open) if issued or may_open else None

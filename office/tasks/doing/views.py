@@ -19,7 +19,6 @@ from office.kit.shortcuts import or_404, truthy_or_404
 from office.outgoing.operations import State
 from office.outgoing.queries import not_withheld
 from office.outgoing.tables import outgoing
-from office.paperwork.corrections import latest_issued
 from office.paperwork.store import load_editions
 from office.tasks import reports as task_reports
 from office.tasks import store
@@ -50,7 +49,7 @@ def asking_paper(request: PageRequest) -> Response:
             raise NotFound
         asking = outgoing.c.id == hold.task["paper"], outgoing.c.state == State.ISSUED
         [first] = truthy_or_404(load_editions(connection, *asking, *not_withheld()))
-        paper = latest_issued(connection, first)
+        paper = first.current
     return send_file(request, or_404(paper.pdf), paper.notation.replace("/", "-"))
 
 

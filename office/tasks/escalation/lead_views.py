@@ -9,7 +9,6 @@ from office.kit.changes import change
 from office.kit.files.content import send_file
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
-from office.paperwork.corrections import latest_issued
 from office.paperwork.drafts import say
 from office.paperwork.store import get_edition
 from office.tasks.doing.drafts import get_reports
@@ -59,6 +58,6 @@ def paper(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         ladder = _lead(request, connection)[1]
         step = get_step(request, ladder)
-        edition = latest_issued(connection, or_404(get_edition(connection, step.paper or 0)))
+        edition = or_404(get_edition(connection, step.paper or 0)).current
     name = f"{say(f'escalation.rung_{step.rung}')} {ladder.task['code']}.pdf"
     return send_file(request, or_404(edition.pdf), name)

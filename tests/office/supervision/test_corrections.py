@@ -144,6 +144,8 @@ def test_a_body_reads_the_correction_of_its_notice(shop):
     printed = read_pdf(shop.official().open("/office/work/1/notice").content)
     assert all(words in printed for words in ("bản điện tử", "01/TB-HĐND", "TÌNH HÌNH CHUNG"))
     assert len(shop.house.rows(tasks, "id")) == 3
+    assert "02/TB-HĐND" in said(clerk, ONE)
+    assert f'href="{correction}"' in clerk.page
 
 
 def test_a_typed_number_keeps_the_words_of_its_day(shop):
