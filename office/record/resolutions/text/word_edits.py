@@ -51,8 +51,8 @@ def edits_from(
                 raise UserError("resolutions.too_many", most=MOST_EDITS)
             pieces = apply_edit(pieces, edits[-1])
     for old, new in _pairs(body(), uploaded, _wording):
-        if old is not new and (piece := old or new):
-            raise UserError("resolutions.line_fixed", line=_wording(piece)[:200])
+        if old is not new and (differing := old or new):
+            raise UserError("resolutions.line_fixed", line=_wording(differing)[:200])
     return edits
 
 
