@@ -26,7 +26,8 @@ from office.kit.workspaces import (
     serves_delegation,
     workspaces_at,
 )
-from office.letters.tables import letters
+from office.letters.papers import SUBJECT as LETTER_STEP
+from office.letters.tables import letters, steps
 from office.outgoing.issuers import Issuer
 from office.outgoing.series import DELEGATION
 from office.outgoing.tables import outgoing
@@ -95,6 +96,7 @@ PAPERS: dict[str, Select[Any]] = {
     "bill": select(literal(DELEGATION_WORK)),
     "correction": _EDITION,
     "escalation": _TASK,
+    LETTER_STEP: select(letters.c.workspace).join(steps).where(steps.c.id == _ID),
     LETTER_PAPER: select(choices.c.workspace).filter_by(id=_ID),
     "supervision": _SUPERVISION,
     "voter-meeting": _MEETING,

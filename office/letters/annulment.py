@@ -20,6 +20,8 @@ from office.letters.operations import Step
 from office.letters.progress import STATE_WITHOUT, VOID, deciding_step, steps_of
 from office.letters.rules import Act, State
 from office.letters.tables import letters, steps
+from office.outgoing.operations import CORRECTION, give_back
+from office.outgoing.operations import State as PaperState
 from office.outgoing.tables import outgoing
 
 if TYPE_CHECKING:
@@ -33,6 +35,10 @@ if TYPE_CHECKING:
 
 def paper_voided(tx: Change, paper: Row[Any]) -> None:
     if letter := tx.connection.scalar(select(steps.c.letter).filter_by(paper=paper.id)):
+        subject = f"{CORRECTION}:{paper.id}"
+        waiting = select(outgoing.c.id).filter_by(subject=subject, state=PaperState.ENTERED)
+        for correction in tx.connection.scalars(waiting).all():
+            give_back(tx, correction, text(LANGUAGES[0], "paperwork.nothing_to_correct"))
         _return_to_clerk(tx, letter)
 
 

@@ -17,7 +17,7 @@ from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.kit.tables.words import normalize_text
-from office.letters import labels, store
+from office.letters import labels, papers, store
 from office.letters.identity import Identities
 from office.letters.permissions import KEEP, READ, has_permit
 from office.letters.rules import (
@@ -30,7 +30,6 @@ from office.letters.rules import (
     suggest_next_action,
 )
 from office.letters.scans import scans_of
-from office.letters.step_views import WITH_PAPERS
 from office.letters.tables import letters, looks, steps
 from office.outgoing.operations import State as PaperState
 from office.outgoing.tables import outgoing
@@ -60,11 +59,11 @@ def page(request: PageRequest) -> Response:
             ),
         }
         unnumbered = _unnumbered(connection, row)
-    due = store.due_of(row)
+    due, own_papers = store.due_of(row), select(steps.c.paper).filter_by(letter=row["id"])
     values |= {
         "keeps": may(actor_of(request), KEEP, row),
         "sections": load_sections(request, Slot.LETTER, f"letter:{row['id']}"),
-        "issuing": load_chosen(request, outgoing.c.subject == f"letter:{row['id']}", unnumbered),
+        "issuing": load_chosen(request, outgoing.c.id.in_(own_papers), unnumbered),
         "unnumbered": unnumbered,
         "acts": open_steps(row),
         "suspended": is_suspended(row),
@@ -73,7 +72,7 @@ def page(request: PageRequest) -> Response:
         "days_left": due and (due.day - today).days,
         "names": accounts.names(request.site.auth),
     }
-    values |= {"labels": labels, "sent": TO_WRITER}
+    values |= {"labels": labels, "subject_of": papers.subject_of}
     return render(request, "letters/letter.html", 200, **values)
 
 
@@ -98,9 +97,10 @@ def _about_writer(
     identities = Identities(connection, request.site.auth.settings)
     shown, linked = identities.one(row["writer"]), store.family(connection, row["id"])
     same = _by_the_same(connection, identities, shown.writer) if shown.writer else []
-    taken = connection.execute(WITH_PAPERS.where(steps.c.letter == row["id"]).order_by(steps.c.id))
+    course = papers.load_course(connection, row, identities)
     return {
-        "steps": identities.masked(step._asdict() | {"writer": shown.id} for step in taken),
+        "steps": course,
+        "sent": [step.id for step in course if papers.first_of(course, step).act in TO_WRITER],
         "letter": identities.masked([row])[0],
         "shown": shown,
         "originals": identities.originals(shown.id) if shown.writer else [],

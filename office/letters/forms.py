@@ -148,7 +148,7 @@ class StepForm(_Dated):
     day = DateField("letters.day", required=True)
     notation = TextField("letters.notation", longest=60)
     text = LongTextField("letters.remark")
-    capacity = TextField("letters.capacity", required=True)
+    capacity = TextField("paperwork.capacity", required=True)
     signer = TextField("letters.signer", required=True)
 
     def validate_day(self, field: Field) -> None:

@@ -9,14 +9,18 @@ from msgspec import Struct, structs
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
+from hub.clock import localtime
+from hub.meeting.base import UserError
 from office.deadlines.calculator import Deadlines
 from office.deadlines.rules import Rule, stretch
 from office.letters import store
-from office.letters.papers import SERIES, recipients_of, title_of
+from office.letters.papers import SERIES, recipients_of, subject_of, title_of
+from office.letters.progress import VOID
 from office.letters.rules import OUTCOMES, Act, Originals, State, after, starts_limit
 from office.letters.tables import steps
 from office.outgoing import operations as outgoing
 from office.outgoing.series import own_series
+from office.paperwork import store as texts
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, RowMapping
@@ -44,6 +48,29 @@ def take(tx: Change, letter: int, step: Step) -> int:
     paper = _enter_paper(tx, row, step) if step.act in SERIES else None
     own = {"letter": letter, "owner": tx.by.actor, "due": values.get("due", row["due"])}
     return int(tx.insert(steps, **structs.asdict(step), **own, paper=paper))
+
+
+def correct(tx: Change, id: int) -> int:
+    """Enter a copy of a step's issued paper, which replaces it. Return the new step's id."""
+    connection = tx.connection
+    old = connection.execute(select(steps).filter_by(id=id)).one()
+    issued = texts.get_edition(connection, old.paper)
+    if issued is None or issued.state != outgoing.State.ISSUED:
+        raise UserError("paperwork.nothing_to_correct")
+    subject = texts.correction_subject(issued)
+    newer = texts.last_editions(connection, [subject]).get(subject)
+    if newer and newer.state not in VOID:
+        raise UserError("outgoing.moved_on")
+    same = {name: getattr(issued, name) for name in ("link", "series", "title", "signer")}
+    own = {"subject": subject, "recipients": list(issued.recipients), "note": _note()}
+    paper = outgoing.enter(tx, same | own, tx.by.actor)
+    signed = {"capacity": old.capacity, "signer": old.signer}
+    step = Step(act=Act.CORRECT, day=localtime(tx.now).date(), notation=issued.notation, **signed)
+    values = structs.asdict(step) | {"letter": old.letter, "owner": tx.by.actor, "paper": paper}
+    new = int(tx.insert(steps, **values, due=None))
+    edits = texts.stored_text(connection, subject_of(id))
+    texts.store_text(connection, subject_of(new), **structs.asdict(edits))
+    return new
 
 
 def _consequences(tx: Change, row: RowMapping, step: Step) -> dict[str, Any]:
@@ -96,6 +123,10 @@ def _enter_paper(tx: Change, row: RowMapping, step: Step) -> int:
         "title": title_of(step.act, row["code"]),
         "signer": step.signer,
         "recipients": list(recipients_of(step.act, row["code"], step.body)),
-        "note": text(LANGUAGES[0], "letters.paper_note"),
+        "note": _note(),
     }
     return outgoing.enter(tx, paper, tx.by.actor)
+
+
+def _note() -> str:
+    return text(LANGUAGES[0], "letters.paper_note")

@@ -1,31 +1,100 @@
-"""Keeps a denouncer out of what is typed in the outgoing register about their letter's papers."""
+"""Keeps a writer out of the edits of their letter's papers, and out of the outgoing register."""
 
 from __future__ import annotations
 
+import re
 from functools import partial
 from typing import TYPE_CHECKING
 
+from msgspec import json
 from sqlalchemy import select
 
+from hub.meeting.base import UserError
 from office.kit.jobs import enqueue
+from office.letters import papers, store
 from office.letters.identity import Identities, mask_again
+from office.letters.rules import TO_WRITER
 from office.letters.sealing import OVERWRITE
 from office.letters.tables import letters, steps, writers
-from office.letters.traces import mask_stored_texts
+from office.letters.traces import mask_stored_texts, proposed_lines
+from office.official.document import Paragraph, Picture, ReturnedBody
+from office.official.prose import blocks_of, words_of
+from office.outgoing.operations import amend
 from office.outgoing.tables import deliveries, outgoing
+from office.paperwork.store import rewritten
 
 if TYPE_CHECKING:
     from hub.settings import Settings
     from office.kit.changes import Change
+    from office.letters.identity import Writer
+    from office.official.document import Block
+
+
+def called(code: str, writer: Writer | None) -> str:
+    """Return what is printed in the place of `WRITER`."""
+    name = writer and (writer.name or writer.representatives.partition("\n")[0])
+    if not writer or not name:
+        return papers.unnamed_writer(code)
+    return f"{name} ({writer.address})" if writer.address else name
+
+
+def save_edits(
+    tx: Change, settings: Settings, letter: int, id: int, edits: dict[str, str]
+) -> dict[str, str]:
+    """Put a paper's signer and recipients into the register. Return its edits without the writer.
+
+    The register keeps the proposed title, which tells of nothing but the letter's number.
+    """
+    row, identities = store.read(tx.connection, letter), Identities(tx.connection, settings)
+    course = papers.load_course(tx.connection, row)
+    step = next(step for step in course if step.id == id)
+    first, proposed = papers.first_of(course, step), proposed_lines(row, course, step)
+    printed = called(row["code"], identities.one(row["writer"]).writer)
+    # Only where it was printed: a short name may be a word, or a part of somebody else's.
+    in_place = re.compile(rf"(?:^|(?<=: )|(?<=, của )){re.escape(printed)}(?=[.,;]|$)")
+
+    def conceal(line: str) -> str:
+        line = in_place.sub(papers.WRITER, line)
+        is_proposed = line.rstrip("./") in proposed
+        return line if is_proposed else identities.scrub(tx, row["writer"], line)
+
+    if edits.get("upload"):
+        edits = edits | {"upload": _words_alone(edits["upload"])}
+    values = rewritten(edits, conceal)
+    if signed := {name: values.pop(name) for name in ("signer", "capacity") if name in values}:
+        tx.update(steps, id, **signed)
+    entry = tx.connection.execute(select(outgoing).filter_by(id=step.paper)).one()
+    names, unnamed = entry.recipients, papers.unnamed_writer(row["code"])
+    if "recipients" in values:
+        typed = values["recipients"].replace(papers.WRITER, unnamed).splitlines()
+        usual = papers.recipients_of(first.act, row["code"], first.body)
+        names = list(dict.fromkeys((*[unnamed] * (first.act in TO_WRITER), *(typed or usual))))
+    amend(tx, entry, signer=signed.get("signer", entry.signer), recipients=names)
+    return values
+
+
+def _words_alone(upload: str) -> str:
+    """Return a Word file's body without the parts in which no name would be found."""
+    body = json.decode(upload, type=ReturnedBody)
+    blocks: list[Block] = []
+    for block in body.blocks:
+        inset = block.inset if isinstance(block, Paragraph) else None
+        if isinstance(inset or block, Picture):
+            raise UserError("letters.no_pictures")
+        if isinstance(block, Paragraph) and not inset:
+            blocks.append(Paragraph(block.text, block.style, runs=block.runs))
+        else:
+            blocks += blocks_of(words_of([inset or block]))
+    return json.encode(ReturnedBody(blocks, body.lost)).decode()
 
 
 def mask_changed_papers(tx: Change) -> None:
     """A change that no form makes has no key at hand, and leaves the masking to the job."""
-    papers, sent = (list(tx.touched.get(table.name, ())) for table in (outgoing, deliveries))
-    if not (papers or sent):
+    changed, sent = (list(tx.touched.get(table.name, ())) for table in (outgoing, deliveries))
+    if not (changed or sent):
         return
     of_deliveries = select(deliveries.c.outgoing).where(deliveries.c.id.in_(sent))
-    touched = steps.c.paper.in_(papers) | steps.c.paper.in_(of_deliveries)
+    touched = steps.c.paper.in_(changed) | steps.c.paper.in_(of_deliveries)
     query = select(writers.c.id).join_from(steps, letters).join(writers)
     for writer in tx.connection.scalars(query.where(touched, writers.c.protected).distinct()).all():
         mask_again(tx.connection, writer)

@@ -1,23 +1,29 @@
-"""The paper of a step, worded from its template whenever it is asked for, and never stored."""
+"""Words the paper of a step. `WRITER` stands for the writer until the paper is printed."""
 
 from __future__ import annotations
 
+from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import select
 
 from office.kit.tables.cells import format_value
 from office.letters.rules import TO_BODY, TO_WRITER, Act, Originals
-from office.official.document import Official, Paragraph, Signer, Style
-from office.official.finishing import finish
+from office.letters.tables import steps
+from office.outgoing.operations import CORRECTION
 from office.outgoing.series import LETTER, NOTICE
+from office.outgoing.tables import outgoing
 from office.paperwork.drafts import say
-from office.privacy.redaction import restore_name
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
-    from types import SimpleNamespace
 
-    from office.privacy.redaction import Writer
+    from sqlalchemy import Connection
 
+    from office.letters.identity import Identities
+
+SUBJECT = "letter-step"  # with the step's id, the subject of its edits in `paperwork`
+WRITER = "[Người viết đơn]"
 SERIES: dict[str, str] = {
     Act.TRANSFER: "transfer",
     Act.GUIDE: "guidance",
@@ -28,6 +34,17 @@ SERIES: dict[str, str] = {
     Act.TELL: NOTICE,
 }
 CITED = {Act.URGE: Act.TRANSFER, Act.OBJECT: Act.ANSWER, Act.TELL: Act.ANSWER}
+_WITH_PAPERS = select(
+    steps,
+    outgoing.c.notation.label("number"),
+    outgoing.c.day.label("dated"),
+    outgoing.c.state.label("paper_state"),
+    outgoing.c.subject.label("paper_subject"),
+).outerjoin(outgoing)
+
+
+def subject_of(step: int) -> str:
+    return f"{SUBJECT}:{step}"
 
 
 def title_of(action: str, code: str) -> str:
@@ -37,71 +54,68 @@ def title_of(action: str, code: str) -> str:
 def recipients_of(action: str, code: str, body: str) -> tuple[str, ...]:
     to = (body,) if action in TO_BODY else ()
     told = action in TO_WRITER or action == Act.TRANSFER
-    return (
-        *to,
-        *((say("letters.paper_writer", code=code),) if told else ()),
-        say("paperwork.kept_by"),
-    )
+    return (*to, *((unnamed_writer(code),) if told else ()), say("paperwork.kept_by"))
 
 
-def official_of(
-    letter: Mapping[str, Any],
+def unnamed_writer(code: str) -> str:
+    return say("letters.paper_writer", code=code)
+
+
+def load_course(
+    connection: Connection, letter: Mapping[Any, Any], identities: Identities | None = None
+) -> list[SimpleNamespace]:
+    """Return a letter's steps with their papers; with `identities`, masked for showing."""
+    query = _WITH_PAPERS.where(steps.c.letter == letter["id"]).order_by(steps.c.id)
+    rows = [row._asdict() | {"writer": letter["writer"]} for row in connection.execute(query)]
+    return [SimpleNamespace(**row) for row in (identities.masked(rows) if identities else rows)]
+
+
+def first_of(course: Sequence[SimpleNamespace], step: SimpleNamespace) -> SimpleNamespace:
+    """Return the step whose paper a correction repeats. Any other step is its own."""
+    corrected = (one for one in course if step.paper_subject == f"{CORRECTION}:{one.paper}")
+    earlier = next(corrected, None)
+    return first_of(course, earlier) if earlier else step
+
+
+def words_for(
+    letter: Mapping[Any, Any],
     course: Sequence[SimpleNamespace],
-    writer: Writer | None,
-    council: str,
+    step: SimpleNamespace,
     *,
+    named: bool,
     protected: bool,
-) -> Official:
-    """Word the last step of a letter's course. Without `writer` it names nobody."""
-    step, ordinary = course[-1], None if protected else writer
-    lines = [
-        Paragraph(restore_name(ordinary, line))
-        for line in _lines(letter, course, writer, protected)
-        if line
-    ]
-    to = step.body if step.act in TO_BODY else _called(letter, writer)
-    greeting = Paragraph(say("letters.paper_to", to=to), Style.CENTRED)
-    series = SERIES[step.act]
-    # The salutation already names the writer whom it addresses.
-    recipients = recipients_of(step.act, letter["code"], step.body)
-    official = Official(
-        kind="" if series == LETTER else say(f"outgoing.type_{series}"),
-        title=title_of(step.act, letter["code"]),
-        council=council,
-        blocks=(*(() if step.act == Act.FILE else (greeting,)), *lines),
-        signers=(Signer("signer", step.capacity.upper().replace(", ", "\n"), step.signer),),
-        recipients=recipients[-1:] if step.act in TO_WRITER else recipients,
-        number=step.number,
-        day=step.dated.isoformat() if step.dated else "",
-    )
-    return finish(official)
-
-
-def _lines(
-    letter: Mapping[str, Any],
-    course: Sequence[SimpleNamespace],
-    writer: Writer | None,
-    protected: bool,
-) -> Iterator[str]:
-    step = course[-1]
+) -> tuple[str, str]:
+    """Return the facts and the proposed text of a step's paper."""
     by_host = step.capacity == say("reception.capacity")
     speaker = step.capacity if by_host else say("letters.paper_speaker")
+    first = first_of(course, step)
+    facts = _facts(letter, [one for one in course if one.id <= first.id], speaker, named)
+    text = _text(letter, first, speaker, protected)
+    return "\n".join(filter(None, facts)), "\n".join(filter(None, text))
+
+
+def _facts(
+    letter: Mapping[Any, Any], course: Sequence[SimpleNamespace], speaker: str, named: bool
+) -> Iterator[str]:
+    step = course[-1]
+    if step.act != Act.FILE:
+        yield say("letters.paper_to", to=step.body if step.act in TO_BODY else WRITER)
     kind, day = say(f"letters.kind_{letter['kind']}").lower(), format_value(letter["received"])
-    whose = say("letters.paper_whose", who=_called(letter, writer)) if writer else ""
+    whose = say("letters.paper_whose", who=WRITER) if named else ""
     came = {"day": day, "kind": kind, "code": letter["code"], "whose": whose}
     yield say("letters.paper_received", speaker=speaker, **came)
-    yield from say("letters.paper_summary", summary=letter["summary"]).splitlines()
+    yield say("letters.paper_summary", summary=letter["summary"])
     if letter["crowd"] == "yes":
         yield say("letters.paper_crowd", people=letter["people"])
     if step.act in CITED:
         yield _cited(course)
-    facts = {
-        "speaker": speaker,
-        "body": step.body,
-        "due": format_value(step.due),
-        "text": step.text,
-    }
-    yield from say(f"letters.paper_text_{step.act}", **facts).splitlines()
+
+
+def _text(
+    letter: Mapping[Any, Any], step: SimpleNamespace, speaker: str, protected: bool
+) -> Iterator[str]:
+    said = {"speaker": speaker, "body": step.body, "due": format_value(step.due), "text": step.text}
+    yield from say(f"letters.paper_text_{step.act}", **said).splitlines()
     if step.act == Act.GUIDE and step.body:
         yield say("letters.paper_where", body=step.body)
     if step.act == Act.RETURN and letter["originals"] != Originals.NONE:
@@ -123,10 +137,3 @@ def _cited(course: Sequence[SimpleNamespace]) -> str:
             }
             return say(f"letters.paper_cites_{entry.act}", **facts) if number else ""
     return ""
-
-
-def _called(letter: Mapping[str, Any], writer: Writer | None) -> str:
-    name = writer and (writer.name or writer.representatives.partition("\n")[0])
-    if not writer or not name:
-        return say("letters.paper_writer", code=letter["code"])
-    return f"{name} ({writer.address})" if writer.address else name

@@ -15,6 +15,7 @@ from office.letters.identity import Identities, release_writers
 from office.letters.rules import PROTECTED, Eligibility, awaits_signature
 from office.letters.scans import LETTER, named
 from office.letters.tables import letters, scans, statements
+from office.letters.traces import erase_edits
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -36,6 +37,7 @@ def erase_unfiled(tx: Change, settings: Settings, letter: int) -> str:
     if any(map(_is_record, theirs.all())):
         return "letters.kept_filed"
     Identities(tx.connection, settings).erase(row["writer"])
+    erase_edits(tx, letter)
     _erase_scans(tx, tx.connection.execute(LETTER.files(letter)).all())
     if row["kind"] not in PROTECTED:  # a denunciation without a name may still prompt an inspection
         redact_rows(tx, letters.c.id, [letter], summary=text(LANGUAGES[0], "letters.erased"))

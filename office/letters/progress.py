@@ -24,10 +24,11 @@ STATE_WITHOUT = {
     Act.URGE: State.RECEIVED,
     Act.GUIDE: State.RECEIVED,
     Act.RETURN: State.RECEIVED,
+    Act.FILE: State.RECEIVED,
     Act.OBJECT: State.ANSWERED,
     Act.TELL: State.EVALUATED,
 }
-_FOLLOW_UPS = (Act.SUSPEND, Act.RESUME, Act.HAND_BACK, Act.CLOSE)
+_FOLLOW_UPS = (Act.SUSPEND, Act.RESUME, Act.HAND_BACK, Act.CLOSE, Act.CORRECT)
 
 
 class Progress(NamedTuple):
@@ -60,7 +61,7 @@ def progress_for_writer(connection: Connection, letter: int, state: str) -> Prog
         undone = deciding_step(taken[:index]) if step.act == Act.REOPEN else None
         if undone and undone.paper_state == PaperState.ANNULLED:
             shown.append((step.day, "annulled"))
-        elif _took_effect(step):
+        elif step.act != Act.CORRECT and _took_effect(step):
             shown.append((step.day, step.act))
     if (last := deciding_step(taken)) and last.act in TO_BODY and not _took_effect(last):
         state = STATE_WITHOUT[last.act]

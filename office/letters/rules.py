@@ -71,6 +71,7 @@ class Act(StrEnum):
     SUSPEND = auto()  # these two record the competent body's decisions
     RESUME = auto()
     HAND_BACK = auto()  # the originals, in any state
+    CORRECT = auto()  # an issued paper; the letter stays where it is
 
 
 # A mixed letter may hold a denunciation.

@@ -21,7 +21,7 @@ from office.letters.identity import Identities, mask_again
 from office.letters.reception.sealing import seal_visits
 from office.letters.rules import PROTECTED
 from office.letters.tables import letters, to_seal
-from office.letters.traces import replace_notes, replace_summaries
+from office.letters.traces import erase_edits, replace_notes, replace_summaries
 
 if TYPE_CHECKING:
     from hub.settings import Settings
@@ -64,6 +64,8 @@ def seal(tx: Change, settings: Settings, letter: int) -> None:
         was_ordinary = _was_ordinary(tx, letter)
         has_summary = queued.has_summary and not (queued.upgraded and was_ordinary)
         texts = replace_summaries(tx, row, row["summary"] if has_summary else placeholder())
+        if texts or was_ordinary:  # a paper that was finished in Word repeats the summary
+            texts |= erase_edits(tx, letter)
         texts |= seal_petitions(tx, settings, letter)
         if was_ordinary:  # otherwise its remarks were written for a denunciation
             texts |= replace_notes(tx, row)

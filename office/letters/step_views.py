@@ -1,37 +1,29 @@
-"""The form of a step, its undo, and its paper as a file."""
+"""The form of a step, and its undo."""
 
 from __future__ import annotations
 
 from functools import partial
-from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any
 
-from msgspec import structs
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.meeting.base import UserError
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
-from office.kit.changes import history, revisions
+from office.kit.changes import revisions
 from office.kit.council.workspace_sql import in_workspace
-from office.kit.download import download, make_file
-from office.kit.formats import parse_id
 from office.kit.forms.views import save_form
-from office.kit.rendering import paper_mark
 from office.letters import operations, store
 from office.letters.form_privacy import scrub_form, show_filled
 from office.letters.forms import StepForm
 from office.letters.identity import Identities
-from office.letters.identity_views import after_look
-from office.letters.papers import SERIES, official_of
-from office.letters.permissions import KEEP, READ
-from office.letters.rules import TO_WRITER, Act, State, after
+from office.letters.papers import SERIES, subject_of
+from office.letters.permissions import KEEP
+from office.letters.rules import Act, State, after
 from office.letters.store import PATH
 from office.letters.tables import letters, steps
-from office.official.document import Paragraph
-from office.official.files import official_docx, official_pdf
-from office.outgoing.tables import outgoing
+from office.paperwork.store import erase_texts
 from office.petitions.directory import Directory
 
 if TYPE_CHECKING:
@@ -40,7 +32,6 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
-    from office.letters.identity import Writer
 
 TYPED = ("body", "notation", "text")
 ASKED = {
@@ -53,13 +44,6 @@ ASKED = {
     Act.HAND_BACK: ("day",),
 }
 EXPLAINED = (Act.GUIDE, Act.RETURN, Act.FILE, Act.ANSWER, Act.OBJECT, Act.TELL, Act.REOPEN)
-FORMATS = {"pdf": official_pdf, "docx": official_docx}
-WITH_PAPERS = select(
-    steps,
-    outgoing.c.notation.label("number"),
-    outgoing.c.day.label("dated"),
-    outgoing.c.state.label("paper_state"),
-).outerjoin(outgoing)
 
 
 def step(request: PageRequest) -> Response:
@@ -146,7 +130,7 @@ def _take(request: PageRequest, tx: Change, form: StepForm) -> int:
 def undo(request: PageRequest) -> Response:
     def work(tx: Change) -> int:
         letter = store.get_letter(tx.connection, request, KEEP)["id"]
-        last = tx.connection.execute(WITH_PAPERS.where(steps.c.letter == letter)).all()
+        last = tx.connection.scalars(select(steps.c.id).filter_by(letter=letter)).all()
         for result in undoable_changes(
             tx.connection, request.form.get("undo", ""), request.session.person
         ):
@@ -155,65 +139,12 @@ def undo(request: PageRequest) -> Response:
                 for revision in revisions(tx.connection, result)
                 if revision.table == steps.name
             }
-            if own != {max((row.id for row in last), default=0)}:
+            if own != {max(last, default=0)}:
                 raise UserError("letters.moved_on")
             tx.undo(result)
+            erase_texts(tx, [subject_of(max(last))])
         return int(letter)
 
     return request.redirect(
         f"{PATH}/{run_idempotent(request, work)}?done={submission_key(request)}"
     )
-
-
-def paper(request: PageRequest) -> Response:
-    """Answer with a paper. A protected writer stands only in the copy that is sent to them."""
-    with request.site.office.connect() as connection:
-        row = store.get_letter(connection, request, READ)
-        own = steps.c.letter == row["id"], steps.c.id == parse_id(request.path["step"])
-        result = connection.execute(WITH_PAPERS.where(*own, steps.c.paper.is_not(None))).first()
-        shown = Identities(connection, request.site.auth.settings).one(row["writer"])
-    if result is None or request.path["format"] not in FORMATS:
-        raise NotFound
-    send = partial(_send, request, row, result, shown.protected)
-    if "addressed" in request.query and shown.protected and result.act in TO_WRITER:
-        return after_look(request, row, "paper", send)
-    return send(shown.writer)
-
-
-def _send(
-    request: PageRequest, row: RowMapping, step: Row[Any], protected: bool, writer: Writer | None
-) -> Response:
-    with request.site.office.connect() as connection:
-        before = WITH_PAPERS.where(steps.c.letter == row["id"], steps.c.id < step.id)
-        course = [*connection.execute(before.order_by(steps.c.id)), step]
-        identities = Identities(connection, request.site.auth.settings)
-        letter, *masked = identities.masked(
-            [row, *(entry._asdict() | {"writer": row["writer"]} for entry in course)]
-        )
-        earlier_kind = protected and _kind_when_issued(connection, row["id"], step.paper)
-    official = official_of(
-        letter | {"kind": earlier_kind or letter["kind"]},
-        [SimpleNamespace(**entry) for entry in masked],
-        writer,
-        request.site.council(),
-        protected=protected,
-    )
-    mark = paper_mark(request.site.at_hand(), LANGUAGES[0])
-    if step.paper_state in ("returned", "annulled"):
-        mark = text(LANGUAGES[0], f"outgoing.state_{step.paper_state}")
-    if earlier_kind and earlier_kind != letter["kind"]:
-        notice = Paragraph(text(LANGUAGES[0], "letters.paper_sealed_since"))
-        official = structs.replace(official, blocks=(*official.blocks, notice))
-    official = structs.replace(official, mark=mark, made_at=request.now)
-    format = request.path["format"]
-    return download(request, make_file(FORMATS[format], official), f"{official.title}.{format}")
-
-
-def _kind_when_issued(connection: Connection, letter: int, paper: int) -> str:
-    """Return the letter's class when its paper got a number; nothing if it has none."""
-    past = history(connection, outgoing, paper)
-    issued = next((entry.change for entry in past if entry.after and entry.after["notation"]), 0)
-    before = (
-        entry.after for entry in history(connection, letters, letter) if entry.change < issued
-    )
-    return next((str(row["kind"]) for row in reversed(list(before)) if row), "")

@@ -2,25 +2,29 @@
 
 from __future__ import annotations
 
-from functools import cache
-from typing import TYPE_CHECKING
+from functools import cache, partial
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
 from office.kit.changes import history
+from office.kit.council.workspace import call_in_workspace
 from office.kit.database.migrate import load_metadata
 from office.kit.derived_columns import derived_values
 from office.kit.redaction import redact_rows, redact_texts
+from office.letters import papers
 from office.letters.identity import TEXTS
 from office.letters.rules import PROTECTED
 from office.letters.store import family
 from office.letters.tables import letters, looks, steps, writers
 from office.outgoing.tables import deliveries, outgoing
+from office.paperwork.store import erase_texts, rewrite_text
 from office.privacy.redaction import mask_writer
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
+    from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+    from types import SimpleNamespace
 
     from sqlalchemy import ColumnElement, Connection, RowMapping, Table
 
@@ -41,6 +45,7 @@ def strike_writer(tx: Change, id: int, writer: Writer) -> None:
     """Mask a corrected name or number in what was typed before it was known, and in its past."""
     for table, row in _rows_and_steps(tx.connection, id):
         _strike_row(tx, table, row, writer)
+    _mask_edits(tx, letters.c.writer == id, partial(mask_writer, writer))
 
 
 def mask_stored_texts(tx: Change, id: int, writer: Writer) -> set[str]:
@@ -61,9 +66,53 @@ def mask_stored_texts(tx: Change, id: int, writer: Writer) -> set[str]:
         redact_texts(tx, table, row["id"], (*TEXTS, "point"), mask)
     for table, entry in _paper_rows(tx.connection, letters.c.writer == id):
         redact_texts(tx, table, entry, ("reason", "note", "name", "remark"), mask)
+    _mask_edits(tx, letters.c.writer == id, mask)
     for look in tx.connection.execute(select(looks).filter_by(writer=id)).all():
         tx.connection.execute(looks.update().filter_by(id=look.id).values(reason=mask(look.reason)))
     return originals
+
+
+def proposed_lines(
+    letter: Mapping[Any, Any], course: Sequence[SimpleNamespace], step: SimpleNamespace
+) -> set[str]:
+    """Return the lines that nobody typed into a paper. A mask in one would give a name away."""
+    first, code = papers.first_of(course, step), letter["code"]
+    words = [papers.title_of(first.act, code), *papers.recipients_of(first.act, code, first.body)]
+    for protected in (True, False):
+        words += papers.words_for(letter, course, step, named=not protected, protected=protected)
+    return {line.rstrip("./") for line in "\n".join(words).splitlines()}
+
+
+def erase_edits(tx: Change, letter: int) -> set[str]:
+    """Return a letter's papers to their proposed words. Return the lines that were typed."""
+    typed: set[str] = set()
+
+    def note(line: str) -> str:
+        typed.add(line)
+        return line
+
+    _mask_edits(tx, letters.c.id == letter, note)
+    ids = tx.connection.scalars(select(steps.c.id).filter_by(letter=letter))
+    erase_texts(tx, [papers.subject_of(id) for id in ids])
+    return typed
+
+
+def _mask_edits(tx: Change, which: ColumnElement[bool], mask: Callable[[str], str]) -> None:
+    """Mask what was typed into some letters' papers, also into their entries in the register."""
+
+    def unless_in(proposed: set[str], line: str) -> str:
+        return line if line.rstrip("./") in proposed else mask(line)
+
+    def each(proposed: set[str], names: Any) -> Any:
+        return [unless_in(proposed, name) for name in names]
+
+    for letter in tx.connection.execute(select(letters).where(which)).mappings().all():
+        course = papers.load_course(tx.connection, letter)
+        for step in (step for step in course if step.paper):
+            proposed = call_in_workspace(letter["workspace"], proposed_lines, letter, course, step)
+            rewrite_text(tx.connection, papers.subject_of(step.id), partial(unless_in, proposed))
+            redact_texts(tx, outgoing, step.paper, ("title",), partial(unless_in, proposed))
+            redact_texts(tx, outgoing, step.paper, ("recipients",), partial(each, proposed))
 
 
 def replace_summaries(tx: Change, letter: RowMapping, summary: str) -> set[str]:
@@ -113,9 +162,9 @@ def _rows_and_steps(connection: Connection, writer: int) -> list[tuple[Table, Ro
 def _paper_rows(connection: Connection, which: ColumnElement[bool]) -> list[tuple[Table, int]]:
     """Return the entries that some letters have in the outgoing register, and their deliveries."""
     query = select(steps.c.paper).join(letters).where(which, steps.c.paper.is_not(None))
-    papers = connection.scalars(query).all()
-    sent = connection.scalars(select(deliveries.c.id).where(deliveries.c.outgoing.in_(papers)))
-    return [*((outgoing, id) for id in papers), *((deliveries, id) for id in sent)]
+    ids = connection.scalars(query).all()
+    sent = connection.scalars(select(deliveries.c.id).where(deliveries.c.outgoing.in_(ids)))
+    return [*((outgoing, id) for id in ids), *((deliveries, id) for id in sent)]
 
 
 def _rows_of(connection: Connection, writer: int) -> Iterator[tuple[Table, RowMapping]]:

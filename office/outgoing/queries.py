@@ -35,7 +35,9 @@ if TYPE_CHECKING:
     Line = Mapping[Any, Any]
 
 # The scan of a paper about a citizen's letter may name a denouncer: the letter's page seals it.
-IN_THE_OPEN = ~outgoing.c.subject.startswith("letter:")
+IN_THE_OPEN = ~(
+    outgoing.c.subject.startswith("letter:") | outgoing.c.link.startswith("/office/letters/")
+)
 _SECRET = "resolution:" + cast(paper_items.c.session, Text) + ":" + paper_items.c.item
 ON_SECRET_ITEM = exists().where(outgoing.c.subject == _SECRET)
 
@@ -96,7 +98,7 @@ def is_entered(row: Row[Any]) -> bool:
 
 def is_typed(row: Row[Any]) -> bool:
     """Say that a clerk typed a paper in, so that no module knows its words."""
-    return not row.subject or (is_entered(row) and corrected_id(row) != 0)
+    return not row.subject or (not row.link and corrected_id(row) != 0)
 
 
 def corrected_id(row: Row[Any]) -> int:

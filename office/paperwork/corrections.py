@@ -86,11 +86,15 @@ def correction_of(connection: Connection, corrected: Edition) -> Edition | None:
     return edition if edition and edition.stands else None
 
 
+def corrected_edition(connection: Connection, subject: str) -> Edition | None:
+    kind, _, key = subject.partition(":")
+    return store.get_edition(connection, parse_id(key)) if kind == CORRECTION else None
+
+
 def replaced_edition(connection: Connection, subject: str) -> Edition | None:
     """Return the edition that a paper corrects, or else its own that was issued and annulled."""
-    kind, _, key = subject.partition(":")
-    if kind == CORRECTION:
-        return store.get_edition(connection, parse_id(key))
+    if corrected := corrected_edition(connection, subject):
+        return corrected
     annulled = store.load_editions(
         connection,
         outgoing.c.subject == subject,

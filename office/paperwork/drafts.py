@@ -30,6 +30,20 @@ class Settled(Struct, frozen=True):
     day: date | None = None
 
 
+class Entered(Struct, frozen=True):
+    """A paper that names a sealed person, so that no file of it may be kept.
+
+    It is never submitted. It waits in the register for its number, and its module prints it.
+    """
+
+    id: int  # in the register
+    file: str  # the address that prints it, without the last part: `pdf` or `docx`
+    correction: str  # the subject of the paper that replaces it, if there is one
+    # Gets the edits, with `signer` and `capacity`. Returns what may be stored of them.
+    on_edit: Callable[[Change, dict[str, str]], dict[str, str]]
+    correct: Callable[[Change], str]  # enters its correction, and returns that paper's subject
+
+
 class Draft(Struct, frozen=True, kw_only=True):
     """A paper as the record words it now. Its texts are in the format of `official/prose.py`."""
 
@@ -51,6 +65,7 @@ class Draft(Struct, frozen=True, kw_only=True):
     lacks: str = ""  # a catalogue key: what must be done before it can be submitted
     obsolete: str = ""  # a catalogue key: why its submitted edition can no longer be issued
     settled: Settled | None = None  # shown in place of facts and text
+    entered: Entered | None = None
     notes: tuple[str, ...] = ()  # sentences for its page and its editor, in the user's language
     links: tuple[tuple[str, str], ...] = ()  # further buttons: a catalogue key and a path
     check: Callable[[Official], None] | None = None  # may refuse a text before it is typeset

@@ -31,13 +31,17 @@ class TextForm(Form):
     title = TextField("paperwork.title", required=True, longest=LONGEST_TITLE, width=6)
     text = LongTextField("paperwork.text", longest=120_000)
     recipients = LongTextField("paperwork.recipients", required=True, longest=30_000)
+    # Any other paper gets its signer when it is submitted.
+    capacity = TextField("paperwork.capacity", required=True)
+    signer = TextField("outgoing.signer", required=True)
 
 
 def _reload(connection: Connection, paper: Paper) -> Paper:
     """Return the paper with the edits stored now, or refuse if it was submitted meanwhile."""
-    if active_edition(connection, paper.subject):
+    now = build_paper(connection, paper.subject, paper.draft, paper.issuer.council)
+    if now.locked or active_edition(connection, paper.subject):
         raise UserError("paperwork.locked")
-    return build_paper(connection, paper.subject, paper.draft, paper.issuer.council)
+    return now
 
 
 def _save(tx: Change, paper: Paper, **values: str) -> int:
@@ -53,7 +57,10 @@ def _save(tx: Change, paper: Paper, **values: str) -> int:
             values[name] = ""
     if values.keys() & {"text", "upload"}:
         values["proposed"] = fingerprint_of(paper.draft.text)
-    store.store_text(tx.connection, paper.subject, **values)
+    if paper.draft.entered:
+        values = paper.draft.entered.on_edit(tx, values)
+    if values:
+        store.store_text(tx.connection, paper.subject, **values)
     return 1
 
 
@@ -63,9 +70,12 @@ def edit(request: PageRequest) -> Response:
     def build_form(connection: Connection) -> TextForm:
         now = _reload(connection, paper)
         current = {"title": now.title, "text": now.text, "recipients": "\n".join(now.recipients)}
+        if now.draft.entered:
+            [signer] = now.draft.signers
+            current |= {"capacity": signer.capacity, "signer": signer.name}
         form = TextForm(request.user.language, request.form or None, current)
-        for name in current:
-            is_unsent = request.form and name not in request.form
+        for name in list(form.fields):
+            is_unsent = name not in current or (request.form and name not in request.form)
             if is_unsent or (name == "text" and now.upload):
                 del form[name]
         return form

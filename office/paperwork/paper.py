@@ -53,6 +53,8 @@ class Paper:
     @property
     def locked(self) -> bool:
         edition = self.edition
+        if edition and self.draft.entered:
+            return edition.state != State.ENTERED
         return edition is not None and (edition.stands or edition.state == State.ENTERED)
 
     @property
@@ -88,7 +90,7 @@ class Paper:
 
     @property
     def recipients(self) -> tuple[str, ...]:
-        if self.edition and self.locked:
+        if self.edition and (self.locked or self.draft.entered):
             return self.edition.recipients
         return tuple(self.stored.recipients.splitlines()) or self.proposed_recipients
 
@@ -182,14 +184,21 @@ def _enacting_body(issuer: Issuer) -> Paragraph:
 
 def build_paper(connection: Connection, subject: str, draft: Draft, council: str) -> Paper:
     """Return the paper of a draft. It checks no rights, so a job can call it."""
-    edition = None if draft.settled else store.last_editions(connection, [subject]).get(subject)
+    if draft.entered:
+        edition = store.get_edition(connection, draft.entered.id)
+        replaces = edition and corrections.corrected_edition(connection, edition.subject)
+    elif draft.settled:
+        edition = replaces = None
+    else:
+        edition = store.last_editions(connection, [subject]).get(subject)
+        replaces = corrections.replaced_edition(connection, subject)
     return Paper(
         subject,
         draft,
         get_issuer(connection, draft.issuer, council),
         store.stored_text(connection, subject),
         edition,
-        replaces=None if draft.settled else corrections.replaced_edition(connection, subject),
+        replaces,
         withheld=edition is not None and is_withheld(connection, edition),
     )
 

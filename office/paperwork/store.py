@@ -18,7 +18,7 @@ from office.paperwork.drafts import PATH, say
 from office.paperwork.tables import texts
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection
+    from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 
     from sqlalchemy import ColumnElement, Connection
 
@@ -26,6 +26,10 @@ if TYPE_CHECKING:
     from office.official.document import Block
 
 UNNUMBERED = (State.SIGNING, State.SIGNED)
+_WORDED = (
+    *("title", "text", "recipients", "former_title", "former_recipients"),
+    *("submitted_facts", "submitted_text"),
+)
 _newer = outgoing.alias()
 REPLACED_BY = (
     select(_newer.c.notation)
@@ -175,28 +179,41 @@ def rewrite_lines(
     connection: Connection, kinds: Collection[str], rewrite: Callable[[str], str]
 ) -> None:
     """Rewrite each stored line of these kinds of paper, and of their corrections."""
-
-    def rewritten(words: str) -> str:
-        return "\n".join(map(rewrite, words.split("\n")))
-
     own = or_(*(texts.c.subject.startswith(f"{kind}:") for kind in kinds))
     submitted = or_(*(outgoing.c.subject.startswith(f"{kind}:") for kind in kinds))
     corrected = connection.scalars(select(outgoing.c.subject).where(submitted)).all()
     subjects = set(connection.scalars(select(texts.c.subject).where(own)))
-    for some in chunked(list(subjects.union(with_corrections(connection, corrected)))):
-        for row in connection.execute(select(texts).where(texts.c.subject.in_(some))).all():
-            names = ("title", "text", "submitted_facts", "submitted_text")
-            values = {name: rewritten(getattr(row, name)) for name in names}
-            values["upload"] = row.upload and _rewritten_upload(row.upload, rewritten)
-            if any(value != getattr(row, name) for name, value in values.items()):
-                store_text(connection, row.subject, **values)
+    for subject in subjects.union(with_corrections(connection, corrected)):
+        rewrite_text(connection, subject, rewrite)
+
+
+def rewrite_text(connection: Connection, subject: str, rewrite: Callable[[str], str]) -> None:
+    """Rewrite each stored line of one paper."""
+    stored = msgspec.structs.asdict(stored_text(connection, subject))
+    if (values := rewritten(stored, rewrite)) != stored:
+        store_text(connection, subject, **values)
+
+
+def rewritten(values: Mapping[str, str], rewrite: Callable[[str], str]) -> dict[str, str]:
+    """Return fields of `StoredText` with each of their lines rewritten."""
+
+    def each_line(words: str) -> str:
+        return "\n".join(map(rewrite, words.split("\n")))
+
+    changed = {name: each_line(values[name]) for name in _WORDED if values.get(name)}
+    if values.get("upload"):
+        changed["upload"] = _rewritten_upload(values["upload"], each_line)
+    return {**values, **changed}
 
 
 def _rewritten_upload(upload: str, rewrite: Callable[[str], str]) -> str:
-    """Rewrite the blocks of a Word file. One that changes loses its formatting."""
     body = msgspec.json.decode(upload, type=ReturnedBody)
-    blocks: list[Block] = []
-    for block in body.blocks:
-        words = words_of([block])
-        blocks += [block] if (new := rewrite(words)) == words else blocks_of(new)
+    blocks = list(rewritten_blocks(body.blocks, rewrite))
     return msgspec.json.encode(msgspec.structs.replace(body, blocks=blocks)).decode()
+
+
+def rewritten_blocks(blocks: Iterable[Block], rewrite: Callable[[str], str]) -> Iterator[Block]:
+    """Rewrite the words of blocks. One that changes loses its formatting."""
+    for block in blocks:
+        words = words_of([block])
+        yield from [block] if (new := rewrite(words)) == words else blocks_of(new)

@@ -52,10 +52,12 @@ def get_paper(request: PageRequest, *, to_edit: bool = False) -> Paper:
 
 def show(request: PageRequest, refusal: UserError | None = None) -> Response:
     paper = get_paper(request)
-    edition = paper.edition if paper.locked else None
-    is_open = paper.draft.may_edit and not edition
+    edition = paper.edition if paper.locked or paper.draft.entered else None
+    is_open = paper.draft.may_edit and not paper.locked
+    correction = paper.draft.entered and paper.draft.entered.correction
     with request.site.office.connect() as connection:
-        is_corrected = edition is not None and corrections.is_begun(connection, edition)
+        if edition and not paper.draft.entered and corrections.is_begun(connection, edition):
+            correction = store.correction_subject(edition)
     return render(
         request,
         "paperwork/paper.html",
@@ -65,7 +67,7 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
         seen=fingerprint_of(paper.official),
         signers=signers_of(request, paper.draft) if is_open else {},
         unlisted=unlisted_bodies(request, paper) if is_open else [],
-        correction_path=edition and is_corrected and paper_path(store.correction_subject(edition)),
+        correction_path=correction and paper_path(correction),
         issuing=load_issuing(request, edition.id) if edition and not paper.draft.obsolete else None,
     )
 
@@ -106,6 +108,8 @@ def file(request: PageRequest) -> Response:
     if paper.withheld:
         raise UserError("paperwork.withheld")
     type = "docx" if request.query.get("as") == "docx" else "pdf"
+    if paper.draft.entered:
+        return request.redirect(f"{paper.draft.entered.file}/{type}")
     name = f"{say(f'outgoing.type_{paper.draft.type}')}.{type}"
     if paper.locked and (digest := getattr(paper.edition, type)):
         return send_file(request, digest, name)
@@ -146,7 +150,7 @@ def submit(request: PageRequest) -> Response:
 
 
 def _check_unchanged(request: PageRequest, paper: Paper) -> None:
-    if paper.locked:
+    if paper.locked or paper.draft.entered:
         raise UserError("outgoing.already_submitted")
     if paper.draft.lacks:
         raise UserError(paper.draft.lacks)
@@ -182,6 +186,8 @@ def correct(request: PageRequest) -> Response:
     filed = _filed_text(request, paper)
 
     def work(tx: Change) -> str:
+        if paper.draft.entered:
+            return paper_path(paper.draft.entered.correct(tx))
         edition = store.last_editions(tx.connection, [paper.subject]).get(paper.subject)
         if "discard" in request.form:
             if not (paper.corrects and paper.replaces) or (edition and edition.stands):

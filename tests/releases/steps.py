@@ -9,6 +9,7 @@ from lxml import html
 from office.documents.dossiers.paths import item_path
 from office.documents.pipeline.erasure import FINISH_ERASING
 from office.kit.files.content import read_stored_file
+from office.letters.tables import steps as letter_steps
 from office.outgoing.operations import State
 from office.outgoing.scans import RECEIVE
 from office.questioning_plan import secrecy
@@ -49,6 +50,19 @@ def text_of(office, id):
     if not office.paper(id).pdf:
         return office.read(f"{OUT}/{id}")
     pdf = read_stored_file(office.settings, office.paper(id).pdf)
+    return " ".join(read_pdf(pdf).split())
+
+
+def page_of_step(office, id):
+    """Return the page of a paper about a citizen's letter."""
+    with office.office.connect() as connection:
+        step = connection.execute(letter_steps.select().filter_by(paper=id)).one()
+    return f"/office/papers/letter-step/{step.id}"
+
+
+def printed_text(office, page):
+    open_page(office.clerk, page)
+    pdf = office.clerk.browser.get(f"{page}/file", follow_redirects=True).content
     return " ".join(read_pdf(pdf).split())
 
 
@@ -126,7 +140,7 @@ def finish_in_word(office, kind, old, new):
         download = next(link for link in links if "docx" in link)
     else:
         raise NotOfferedError
-    file = docx.Document(BytesIO(visitor.browser.get(download).content))
+    file = docx.Document(BytesIO(visitor.browser.get(download, follow_redirects=True).content))
     nodes = [node for node in file.element.body.xpath(".//w:t") if old in node.text]
     nodes[-1].text = nodes[-1].text.replace(old, new)
     file.save(content := BytesIO())

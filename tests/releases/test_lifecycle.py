@@ -9,7 +9,6 @@ from contextlib import contextmanager
 import pytest
 
 from hub.clock import machine_time
-from hub.meeting.base import UserError
 from office.documents.rendering.messages import RenderedPage
 from office.kit.files.content import read_stored_file
 from office.outgoing import in_accounts, reached
@@ -32,24 +31,23 @@ pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 FROZEN = list(papers_at("submitted"))
 KINDS = [*FROZEN]  # add those of `list_kinds` that no release holds yet
 SIGNED_OUTSIDE = ("convening", "voter-meeting", "letter", "typed")  # in the frozen release
-WRITTEN_OUTSIDE = {"it is written outside, and the register only numbers it": ("letter",)}
 NO_TEXT = {"the register has only its entry, not its text": ("typed",)}
+# These are edited while they wait for a number, and signed only in ink. A file in the register
+# could name a denouncer, which the Law on Denunciations 2018 forbids (Articles 8 and 47(2)).
+ON_LETTERS = [name for name in KINDS if name.startswith("letter/")]
 # What a kind cannot do, and why. A name stands also for the kinds that begin with it and a slash.
 # A test fails if a listed kind can take the step, so remove it here when it does.
 EXCEPTIONS = {
-    "edit its text": {"it quotes issued minutes": ("extract",), **NO_TEXT, **WRITTEN_OUTSIDE},
-    "edit its title": {"it names the vote that it quotes": ("extract",), **WRITTEN_OUTSIDE},
-    "edit its recipients": WRITTEN_OUTSIDE,
+    "edit its text": {"it quotes issued minutes": ("extract",), **NO_TEXT},
+    "edit its title": {"it names the vote that it quotes": ("extract",)},
+    "edit its recipients": {},
     "finish in Word": {
         "it quotes issued minutes": ("extract",),
         **NO_TEXT,
-        **WRITTEN_OUTSIDE,
     },
-    "submit again": {"the letter stays filed when its slip is withdrawn": ("letter/file",)},
     "correct": {
         "it is a copy: the minutes are corrected, and their next extract names it": ("extract",),
         "a letter of correction would tell of the closed sitting": ("resolution/closed",),
-        "it is annulled and issued again": ("letter",),
     },
     "mark secret": {
         "it tells of no agenda item, and only an item or a typed entry can be marked": (
@@ -152,7 +150,7 @@ def test_every_kind_is_tested(drafts):
 
 
 @needs("pdftotext")
-@pytest.mark.parametrize("name", KINDS)
+@pytest.mark.parametrize("name", [name for name in KINDS if name not in ON_LETTERS])
 def test_a_draft_goes_through_its_whole_life(name, drafts):
     office, kind = drafts[0], drafts[1][name]
     first = steps.submit(office, kind)
@@ -170,10 +168,6 @@ def test_a_draft_goes_through_its_whole_life(name, drafts):
     with unless_excepted(name, "finish in Word"):
         steps.finish_in_word(office, kind, ADDED["text"], IN_WORD)
         added["text"] = IN_WORD
-    if exception_for(name, "submit again"):
-        with pytest.raises(UserError, match="moved_on"):
-            kind.submit()
-        return
     id = steps.submit(office, kind, **typed)
     if added:
         text = steps.text_of(office, id).casefold()
@@ -189,12 +183,39 @@ def test_a_draft_goes_through_its_whole_life(name, drafts):
     steps.annul(office, id)
 
 
+@needs("pdftotext")
+@pytest.mark.parametrize("name", ON_LETTERS)
+def test_a_letters_paper_goes_through_its_whole_life(name, drafts):
+    office, kind = drafts[0], drafts[1][name]
+    steps.take_back(office, steps.submit(office, kind))
+    id = steps.submit(office, kind)
+    kind = kind._replace(page=steps.page_of_step(office, id))
+    for field, words in ADDED.items():
+        steps.edit(office, kind, field, words)
+    steps.finish_in_word(office, kind, ADDED["text"], IN_WORD)
+    steps.sign_in_ink(office, id)
+    assert ADDED["recipients"] in office.paper(id).recipients
+    steps.open_page(office.clerk, kind.page)
+    kind = kind._replace(page=steps.send(office.clerk, f"{kind.page}/correct"))
+    steps.edit(office, kind, "title", CORRECTED)
+    steps.sign_in_ink(office, id + 1)
+    text = steps.printed_text(office, kind.page).casefold()
+    expected = (IN_WORD, ADDED["title"], ADDED["recipients"], CORRECTED, office.paper(id).notation)
+    assert [words for words in expected if words.casefold() not in text] == []
+    steps.annul(office, id + 1)
+    steps.annul(office, id)
+
+
 @at_stages("submitted", "numbered")
 def test_a_waiting_paper_is_issued_in_ink(council, name, monkeypatch):
     office, papers = council
     for module in (reached, in_accounts):  # nobody there has a password
         monkeypatch.setattr(module, "able_to_sign_in", lambda _, people, by_pin: set(people))
     steps.sign_in_ink(office, id := papers[name]["paper"])
+    if name in ON_LETTERS:
+        assert office.paper(id).notation in steps.printed_text(
+            office, steps.page_of_step(office, id)
+        )
     office.work(reached.NOTE_SHOWN.name)
     office.work(in_accounts.DELIVER.name)
     with office.office.connect() as connection:

@@ -22,14 +22,15 @@ from office.kit.council.workspace import (
 )
 from office.kit.registry import shared_routes
 from office.kit.rights.tables import post
-from office.letters.tables import letters
+from office.letters.tables import letters, steps
 from office.outgoing import operations
 from office.outgoing.tables import outgoing, signers
 from office.petitions import store
 from office.petitions.tables import petitions
 from office.publishing.petitions.drafts import SENT
 from tests.hub.auth.hall import CLERK
-from tests.hub.web.guests import HA
+from tests.hub.web.guests import HA, SON
+from tests.office.letters import counter
 from tests.office.registers.desk import do
 from tests.office.tasks.workshop import Workshop
 
@@ -197,6 +198,27 @@ def test_a_form_saves_for_the_body_that_it_was_opened_for(house) -> None:
     clerk.page = form
     clerk.fill_in("/office/letters/new", kind="complaint", name="Lê Văn Tám", summary="Lương hưu")
     assert house.rows(letters, "workspace") == [("delegation",)] * 2
+
+
+@pytest.mark.slow
+def test_a_letters_paper_has_the_readers_and_the_letterhead_of_its_letter(house) -> None:
+    clerk, member = house.clerk, house.signed_in("QH02", Door.DESK)
+    chair, councillor = house.committee(HA, SON)
+    clerk.open(f"{counter.PATH}?workspace=council")
+    counter.receive(clerk)
+    for letter in (1, 2):
+        counter.did(clerk, letter, "transfer", body="Sở Y tế", signer="Lê Văn An")
+    theirs, ours = (f"/office/papers/letter-step/{id}" for (id,) in house.rows(steps, "id")[-2:])
+    paths = (theirs, f"{theirs}/text", ours, f"{ours}/file")
+    assert [member.open(path).status_code for path in paths] == [200, 404, 404, 404]
+    assert chair.open(f"{counter.PATH}/2").is_success
+    assert [chair.open(path).status_code for path in paths] == [404, 404, 200, 303]
+    assert chair.open(f"{ours}/text").status_code == 404
+    assert [councillor.open(path).status_code for path in paths] == [404] * 4
+    assert "Viết nội dung" in clerk.open(theirs).text
+    paper = words_of(clerk.browser.get(clerk.open(f"{theirs}/file?as=docx").headers["location"]))
+    assert "ĐOÀN ĐẠI BIỂU QUỐC HỘI" in paper
+    assert "Nghệ An, ngày" in paper
 
 
 @pytest.mark.slow

@@ -1,0 +1,165 @@
+"""Gives a step's paper to `paperwork` without its writer, and prints it with them."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from msgspec.structs import replace
+from sqlalchemy import select
+
+from hub.catalogue import LANGUAGES, text
+from hub.meeting.base import NotFound
+from office.kit.changes import history
+from office.kit.download import download, make_file
+from office.kit.formats import parse_id
+from office.kit.rendering import paper_mark
+from office.kit.rights import actor_of, may
+from office.letters import operations, papers, store
+from office.letters.identity import Identities
+from office.letters.identity_views import after_look
+from office.letters.paper_privacy import called, save_edits
+from office.letters.permissions import KEEP, READ
+from office.letters.progress import VOID
+from office.letters.rules import TO_WRITER
+from office.letters.tables import letters, steps
+from office.official.document import Paragraph, Signer
+from office.official.files import MAKERS
+from office.official.finishing import finish
+from office.outgoing.operations import CORRECTION
+from office.outgoing.tables import outgoing
+from office.paperwork.drafts import Draft, Entered, own_issuer, say
+from office.paperwork.paper import build_paper
+from office.paperwork.store import rewritten_blocks
+from office.privacy.redaction import restore_name
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+    from types import SimpleNamespace
+
+    from sqlalchemy import Connection, RowMapping
+    from starlette.responses import Response
+
+    from hub.web.requests import PageRequest
+    from office.letters.identity import Writer
+
+
+def load_draft(request: PageRequest, key: str) -> Draft | None:
+    id = parse_id(key)
+    query = select(letters).join(steps).where(steps.c.id == id, steps.c.paper.is_not(None))
+    with request.site.office.connect() as connection:
+        letter = connection.execute(query).mappings().first()
+        if letter is None or key != str(id) or not may(actor_of(request), READ, letter):
+            return None
+        return _draft(request, connection, letter, id)
+
+
+def _draft(
+    request: PageRequest,
+    connection: Connection,
+    row: Mapping[Any, Any],
+    id: int,
+    addressed: bool = False,
+) -> Draft:
+    settings, language = request.site.auth.settings, request.user.language
+    identities = Identities(connection, settings)
+    shown, [letter] = identities.one(row["writer"]), identities.masked([row])
+    course = papers.load_course(connection, row, identities)
+    step = next(step for step in course if step.id == id)
+    first, own = papers.first_of(course, step), f"{store.PATH}/{row['id']}"
+    named, file = addressed or shown.writer is not None, f"{own}/papers/{id}"
+    facts, words = papers.words_for(letter, course, step, named=named, protected=shown.protected)
+    corrections = (
+        papers.subject_of(later.id)
+        for later in course
+        if later.paper_subject == f"{CORRECTION}:{step.paper}" and later.paper_state not in VOID
+    )
+    is_addressed = shown.protected and first.act in TO_WRITER
+    return Draft(
+        type=papers.SERIES[first.act],
+        title=papers.title_of(first.act, row["code"]),
+        issuer=own_issuer(),
+        facts=facts,
+        text=words,
+        recipients=papers.recipients_of(first.act, row["code"], first.body),
+        signers=(Signer("signer", step.capacity, step.signer),),
+        parent=(text(language, "letters.called", code=row["code"]), own),
+        may_edit=may(actor_of(request), KEEP, row),
+        notes=(text(language, "letters.writer_here", mark=papers.WRITER),),
+        links=(("letters.addressed", f"{file}/pdf?addressed"),) if is_addressed else (),
+        entered=Entered(
+            step.paper,
+            file,
+            next(corrections, ""),
+            on_edit=lambda tx, values: save_edits(tx, settings, row["id"], id, values),
+            correct=lambda tx: papers.subject_of(operations.correct(tx, id)),
+        ),
+    )
+
+
+def paper(request: PageRequest) -> Response:
+    """Answer with a paper. A protected writer stands only in the copy that is sent to them."""
+    with request.site.office.connect() as connection:
+        row = store.get_letter(connection, request, READ)
+        course = papers.load_course(connection, row)
+        shown = Identities(connection, request.site.auth.settings).one(row["writer"])
+    id = parse_id(request.path["step"])
+    step = next((step for step in course if step.id == id and step.paper), None)
+    if step is None or request.path["format"] not in ("pdf", "docx"):
+        raise NotFound
+    to_writer = papers.first_of(course, step).act in TO_WRITER
+    send = partial(_send, request, row, step, shown.protected, to_writer)
+    if "addressed" in request.query and shown.protected and to_writer:
+        return after_look(request, row, "paper", send)
+    return send(shown.writer)
+
+
+def _send(
+    request: PageRequest,
+    row: RowMapping,
+    step: SimpleNamespace,
+    protected: bool,
+    to_writer: bool,
+    writer: Writer | None,
+) -> Response:
+    with request.site.office.connect() as connection:
+        kind = (protected and _kind_when_issued(connection, row["id"], step.paper)) or row["kind"]
+        draft = _draft(request, connection, {**row, "kind": kind}, step.id, writer is not None)
+        subject = papers.subject_of(step.id)
+        official = build_paper(connection, subject, draft, request.site.council()).official
+
+    def fill(words: str) -> str:
+        words = restore_name(None if protected else writer, words)
+        return words.replace(papers.WRITER, called(row["code"], writer))
+
+    greeted = papers.unnamed_writer(row["code"]) if to_writer else ""  # the salutation has them
+    official = finish(
+        replace(
+            official,
+            title=fill(official.title),
+            blocks=tuple(rewritten_blocks(official.blocks, fill)),
+            signers=(Signer("signer", step.capacity.upper().replace(", ", "\n"), step.signer),),
+            recipients=tuple(name for name in official.recipients if name != greeted),
+            number=step.number,
+            day=step.dated.isoformat() if step.dated else "",
+            mark=say(f"outgoing.state_{step.paper_state}")
+            if step.paper_state in VOID
+            else paper_mark(request.site.at_hand(), LANGUAGES[0]),
+            made_at=request.now,
+        )
+    )
+    if kind != row["kind"]:
+        notice = Paragraph(say("letters.paper_sealed_since"))
+        official = replace(official, blocks=(*official.blocks, notice))
+    format = request.path["format"]
+    return download(request, make_file(MAKERS[format], official), f"{draft.title}.{format}")
+
+
+def _kind_when_issued(connection: Connection, letter: int, paper: int) -> str:
+    """Return the letter's class when its paper got a number; nothing if it has none."""
+    past = history(connection, outgoing, paper)
+    issued = next((entry.change for entry in past if entry.after and entry.after["notation"]), 0)
+    before = (
+        entry.after for entry in history(connection, letters, letter) if entry.change < issued
+    )
+    return next((str(row["kind"]) for row in reversed(list(before)) if row), "")
