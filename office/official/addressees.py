@@ -22,8 +22,15 @@ if TYPE_CHECKING:
 
 SALUTATION = "Kính gửi:"
 _SEPARATOR = re.compile(r";(?![^(]*\))")  # not within an address in brackets
+_KEPT = re.compile(r"Lưu:? ?VT(?: ?[,;] ?[A-ZĐ]+)+(?=[;. ]*$)")  # "Lưu: VT; TH" is one entry
 _GROUP = re.compile(r"các (ban|tổ đại biểu)\b")
 _DASHES = ("-", "–")
+
+
+def split_recipients(words: str) -> list[str]:
+    """Return the recipients that were typed on lines of their own, or parted by semicolons."""
+    lines = (_KEPT.sub(lambda kept: kept[0].replace(";", ","), line) for line in words.splitlines())
+    return [name.strip() for line in lines for name in _SEPARATOR.split(line) if name.strip()]
 
 
 def addressees_in(block: Block) -> list[str]:
@@ -61,7 +68,8 @@ def expand_recipients(returned: ReturnedBody, sent: Official) -> tuple[str, ...]
     addressed = _addressed(returned.blocks)
     if addressed == _addressed(sent.blocks):
         addressed = _addressed_recipients(sent)
-    lists = (addressed if name == above else [name] for name in _names(returned.recipients))
+    names = _names(split_recipients("\n".join(returned.recipients)))
+    lists = (addressed if name == above else [name] for name in names)
     return tuple(dict.fromkeys(chain.from_iterable(lists)))
 
 

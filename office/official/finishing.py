@@ -46,6 +46,12 @@ def tidy_subject(subject: str) -> str:
     return _DOUBLED.sub(r"\1", _REPEATED.sub(r"\1", subject))
 
 
+def without_type(title: str, type: str) -> str:
+    """Return a title as it stands below its type: `Báo cáo tháng 5` becomes `Tháng 5`."""
+    rest = re.match(rf"(?i){re.escape(type)}[ :–-]+(?!số:? ?\d)(\w.*)", title)
+    return rest[1][0].upper() + rest[1][1:] if rest else title
+
+
 def _without_empty_parts(blocks: Sequence[Block]) -> Iterator[Block]:
     """Leave out headings such as `III. KIẾN NGHỊ` with nothing below, and close the gaps."""
     numerals = [_numeral(block) for block in blocks]

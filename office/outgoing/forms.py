@@ -14,6 +14,7 @@ from office.kit.forms import (
     TextField,
 )
 from office.kit.tables.words import normalize_text
+from office.official.addressees import split_recipients
 from office.outgoing.recipients import MOST_RECIPIENTS
 from office.outgoing.series import COUNCIL, NORMATIVE, OFFICE, TYPE_CODES, series_of
 from office.registers.forms import SecrecyField
@@ -46,7 +47,7 @@ class LinesField(LongTextField):
     longest = 12_000
 
     def parse(self, raw_value: str) -> list[str]:
-        lines = [line.strip() for line in re.split(r"[\n;]", raw_value) if line.strip()]
+        lines = split_recipients(raw_value)
         if len(lines) > MOST_RECIPIENTS:
             raise Invalid(self, "outgoing.too_many_recipients", limit=MOST_RECIPIENTS)
         return lines

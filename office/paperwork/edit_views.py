@@ -11,6 +11,7 @@ from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_list
 from office.kit.forms import Form, LongTextField, TextField
 from office.kit.forms.views import render_form, save_form
+from office.official.addressees import split_recipients
 from office.outgoing.operations import active_edition
 from office.outgoing.recipients import MOST_RECIPIENTS
 from office.paperwork import store, views
@@ -47,7 +48,7 @@ def _reload(connection: Connection, paper: Paper) -> Paper:
 def _save(tx: Change, paper: Paper, **values: str) -> int:
     """Store edits. What equals the proposal is stored as empty, and so follows the record."""
     if "recipients" in values:
-        names = parse_list(values["recipients"].splitlines())
+        names = parse_list(split_recipients(values["recipients"]))
         if len(names) > MOST_RECIPIENTS:
             raise UserError("outgoing.too_many_recipients", limit=MOST_RECIPIENTS)
         is_proposed = names == parse_list(paper.proposed_recipients)

@@ -11,6 +11,7 @@ import msgspec
 
 from office.kit.fingerprints import fingerprint_of
 from office.official.document import Official, Paragraph, ReturnedBody, Style
+from office.official.finishing import without_type
 from office.official.prose import blocks_of, words_of
 from office.official.texts import territory_of
 from office.outgoing.issuers import get_issuer
@@ -133,7 +134,7 @@ class Paper:
         blocks, type, settled = self.body, self.draft.type, self.draft.settled
         return Official(
             kind="" if type == LETTER else say(f"outgoing.type_{type}").upper(),
-            title=self.title,
+            title=without_type(self.title, say(f"outgoing.type_{type}")),
             council=self.issuer.letterhead,
             place=self.issuer.place,
             blocks=(*blocks, *corrections.replacement_note(self.replaces, blocks)),

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
+from sqlalchemy import select
 
 from hub.auth import accounts
 from hub.catalogue import text
@@ -20,6 +21,7 @@ from office.kit.tables.words import normalize_text
 from office.official.document import Signer
 from office.outgoing.issuers import get_issuer, issuer_of
 from office.outgoing.series import COUNCIL, DELEGATION, OFFICE, issuing_units
+from office.outgoing.tables import signers as outgoing_signers
 from office.paperwork.drafts import say
 from office.roster.queries import members_on
 
@@ -95,27 +97,20 @@ def signers_of(request: PageRequest, draft: Draft) -> dict[str, Candidate]:
     return choices
 
 
-def choose_signer(request: PageRequest, draft: Draft, chosen: str, other: str = "") -> Signer:
-    """Return the signer that a form chose, or the `other` whom it names, who signs in ink.
+def unnamed_head(request: PageRequest, draft: Draft) -> Signer:
+    """Return the head who signs a draft, where the roster names nobody."""
+    with request.site.office.connect() as connection:
+        issuer = get_issuer(connection, _bodies(draft)[0], request.site.council())
+    head = Candidate(issuer.signer(""))
+    return (_by_order(head) if issuer.key == OFFICE != draft.issuer else head).signer
 
-    Where the roster names no head, `chosen` is a name too.
-    """
-    choices = signers_of(request, draft)
-    name = other or ("" if choices else chosen)
-    if name:
-        name = name.title() if name.islower() else name
-        if not _bodies(draft):
-            return replace(draft.signers[0], name=name, person="")
-        with request.site.office.connect() as connection:
-            issuer = get_issuer(connection, _bodies(draft)[0], request.site.council())
-        typed = Candidate(issuer.signer(name, deputy=bool(choices)))
-        return (_by_order(typed) if issuer.key == OFFICE != draft.issuer else typed).signer
-    if chosen in choices:
-        return choices[chosen].signer
-    for candidate in choices.values():
-        if chosen and chosen in (candidate.account, f"{candidate.body}:{candidate.account}"):
-            return candidate.signer
-    raise UserError("report.no_signer")
+
+def edition_signers(request: PageRequest, edition: int | None) -> dict[str, Signer]:
+    """Return an edition's signers by field, which the form proposes for the next edition."""
+    query = select(*outgoing_signers.c[Signer.__struct_fields__]).filter_by(outgoing=edition)
+    with request.site.office.connect() as connection:
+        rows = connection.execute(query.order_by(outgoing_signers.c.id))
+        return {row.field: Signer(*row) for row in rows}
 
 
 def secretaries(export: Export, usual: Collection[str] = ()) -> list[PersonRecord]:

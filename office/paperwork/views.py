@@ -10,7 +10,6 @@ from msgspec.structs import replace
 from hub.catalogue import text
 from hub.meeting.base import NotFound, UserError
 from office.kit.acts import is_resubmission, run_idempotent
-from office.kit.confirm import read_remark
 from office.kit.council.workspace import call_in_workspace
 from office.kit.download import download, make_file
 from office.kit.files.content import read_stored_file, send_file
@@ -27,7 +26,8 @@ from office.paperwork import corrections, store, submitting
 from office.paperwork.drafts import paper_path, say
 from office.paperwork.paper import load_paper
 from office.paperwork.recipients import named_bodies
-from office.paperwork.signers import choose_signer, signers_of
+from office.paperwork.signer_choice import choose_signer, former_choice, read_choice
+from office.paperwork.signers import signers_of
 from office.registers.books import paper_mark
 from office.signing.issuing import load_issuing
 
@@ -66,6 +66,7 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
         official=_shown(request, paper),
         seen=fingerprint_of(paper.official),
         signers=signers_of(request, paper.draft) if is_open else {},
+        choice=former_choice(request, paper)._asdict() | dict(request.form) if is_open else {},
         unlisted=unlisted_bodies(request, paper) if is_open else [],
         correction_path=correction and paper_path(correction),
         issuing=load_issuing(request, edition.id) if edition and not paper.draft.obsolete else None,
@@ -113,12 +114,14 @@ def file(request: PageRequest) -> Response:
     name = f"{say(f'outgoing.type_{paper.draft.type}')}.{type}"
     if paper.locked and (digest := getattr(paper.edition, type)):
         return send_file(request, digest, name)
-    signers = [candidate.signer for candidate in signers_of(request, paper.draft).values()]
+    choice = former_choice(request, paper)
+    is_named = choice.signer or paper.draft.signers
+    signers = [choose_signer(request, paper.draft, choice)] if is_named else []
     # What cannot be submitted keeps its empty headings: an outline has nothing else.
     is_final = type == "pdf" and not (paper.draft.lacks or paper.draft.settled)
     official = replace(
         finish(paper.official) if is_final else paper.official,
-        signers=() if paper.draft.settled else (*paper.draft.cosigners, *signers[:1]),
+        signers=() if paper.draft.settled else (*paper.draft.cosigners, *signers),
         mark=say("paperwork.copy" if paper.draft.settled else "paperwork.draft"),
         made_at=request.now,
     )
@@ -135,8 +138,7 @@ def submit(request: PageRequest) -> Response:
             return request.redirect(paper.path)
     try:
         _check_unchanged(request, paper)
-        chosen = (read_remark(request, name) for name in ("signer", "other_signer"))
-        signer = choose_signer(request, paper.draft, *chosen)
+        signer = choose_signer(request, paper.draft, read_choice(request))
         official = submitting.signed_by(paper, signer, paper_mark(request), request.now)
         office, settings = site.office, site.auth.settings
         with submitting.typesetting(office, settings, official, paper.series, make_file) as files:

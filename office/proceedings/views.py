@@ -30,6 +30,7 @@ from office.meetings.rules import GUEST_ROLES
 from office.official import texts
 from office.official.files import MAKERS
 from office.outgoing.operations import STANDING, State
+from office.paperwork.signers import edition_signers
 from office.paperwork.store import erase_texts, store_text
 from office.paperwork.submitting import typesetting
 from office.paperwork.word import uploaded_values
@@ -216,6 +217,7 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
             if not draft.directory.body(note.assignee)["unit"]
         },
         choices=_choices(draft, request.user.language),
+        former=edition_signers(request, history[-1].id if history else None),
         new_note=Note(
             id="", text="", kind=BINDING.get(paper.kind, NoteKind.CONCLUSION), item=paper.item
         ),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select
@@ -21,6 +22,7 @@ from office.kit.rights.actors import post_in_force
 from office.kit.rights.groups import OFFICE
 from office.kit.rights.tables import INSIDE_KINDS, post, unit
 from office.kit.tables.cells import tidy
+from office.kit.tables.words import normalize_text
 from office.session.membership.queries import council_on
 from office.supervision import store
 from office.supervision.forms import LONGEST_NAME
@@ -40,6 +42,7 @@ if TYPE_CHECKING:
 
 RANKS = ("member", "deputy", "head")  # of two that are ticked, the later counts
 MOST_GUESTS, FIELDS = 50, 600
+_SESSION_ROLE = re.compile(r"(doan )?(chu toa|thu ky)( (ky|phien) hop)?")
 
 
 class Member(NamedTuple):
@@ -88,12 +91,18 @@ def _candidates(connection: Connection, request: PageRequest) -> dict[str, Membe
     titles = {row.person: _line(Member("", *row[1:])) for row in connection.execute(query)}
     for person in council_on(connection, request.site, request.today).people.values():
         if person.mandate and not for_delegation():
-            titles[person.id] = person.title or titles.get(person.id, "")
+            titles[person.id] = post_in(person.title) or titles.get(person.id, "")
     return {
         person: Member(person, account.name, titles.get(person, ""))
         for person, account in accounts_by_name(request).items()
         if not account.closed and (person in titles or account.standing & OFFICE)
     }
+
+
+def post_in(title: str) -> str:
+    """Return a title without the roles that its holder has only in a session."""
+    parts = map(str.strip, re.split("[,;]", title))
+    return ", ".join(part for part in parts if not _SESSION_ROLE.fullmatch(normalize_text(part)))
 
 
 def _chosen(request: PageRequest, offered: dict[str, Member]) -> list[Member]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import TYPE_CHECKING, Any
@@ -33,6 +34,20 @@ OF_A_TEAM = (
     "usual_notice",
     "usual_plan",
 )
+_LEAD = re.compile(r"(?i)^(?:(?:giám sát(?: chuyên đề)?|chuyên đề|về việc|về|v/v)[: ]+)+")
+
+
+def topic_of(title: str) -> str:
+    """Return a title as it stands in quotation marks after `giám sát chuyên đề`."""
+    topic = _LEAD.sub("", title).rstrip(". ") or title
+    topic = re.sub(r'^[“"]([^“”"]+?)\.?[”"]$', r"\1", topic)
+    return topic[:1].upper() + topic[1:]
+
+
+def _scope_line(scope: str) -> str:
+    if scope and not scope.lower().startswith("phạm vi"):
+        scope = ("\n" if "\n" in scope else " ").join((say("supervision.paper_scope"), scope))
+    return f"{scope}." if scope[-1:].isalnum() else scope
 
 
 def overseer_of(language: str, row: Mapping[Any, Any]) -> str:
@@ -84,7 +99,7 @@ class Dossier(Struct, frozen=True):
             annexes = [Annex(say("outgoing.type_outline"), outline.body)]
         return Draft(
             type=kind.value,
-            title=say(f"supervision.heading_{kind}", title=self.row["title"]),
+            title=say(f"supervision.heading_{kind}", title=topic_of(self.row["title"])),
             issuer=own_issuer(),
             facts=facts,
             same_facts=same_facts,
@@ -120,10 +135,10 @@ class Dossier(Struct, frozen=True):
         return "\n".join(filter(None, by_day)), in_days if due == usual.day else ""
 
     def _facts(self, answer_by: str) -> Iterator[str]:
-        row = self.row
+        row, topic = self.row, topic_of(self.row["title"])
         yield row["basis"] and say("supervision.paper_basis", basis=row["basis"].rstrip(".;,"))
-        yield say("supervision.paper_subject", by=overseer_of("vi", row), title=row["title"])
-        yield row["scope"]
+        yield say("supervision.paper_subject", by=overseer_of("vi", row), title=topic)
+        yield _scope_line(row["scope"])
         yield self.say("paper_bodies", bodies="; ".join(self.bodies))
         for at, person in enumerate(self.people, 1):
             who = ", ".join(filter(None, (person["name"], person["title"])))

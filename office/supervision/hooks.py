@@ -16,7 +16,7 @@ from office.kit.rights.departures import owner_or_clerks
 from office.official.prose import words_of
 from office.paperwork.drafts import say
 from office.supervision import replies, store
-from office.supervision.dossier import issued_as
+from office.supervision.dossier import issued_as, topic_of
 from office.supervision.permissions import PATH, delegation_of
 from office.supervision.rules import Kind, outline_subject
 from office.supervision.tables import papers, supervisions
@@ -81,7 +81,10 @@ def ask_bodies(
         quote=written[Kind.OUTLINE].fixed,
     )
     latest = _latest_tasks(tx, id)
-    title, product = say("supervision.task", title=row["title"]), say("supervision.product")
+    title, product = (
+        say("supervision.task", title=topic_of(row["title"])),
+        say("supervision.product"),
+    )
     for body in store.bodies_of(tx.connection, id):
         if only is not None and body["body"] not in only:
             continue

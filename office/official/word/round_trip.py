@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from itertools import dropwhile, takewhile
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
 from office.kit.fonts import clean_for_print
+from office.kit.tables.formats.docx_paragraphs import find_nearest
 from office.kit.tables.formats.markup import child
 from office.official.document import Cell, Paragraph, Picture, ReturnedBody, Table
 from office.official.inline_styles import normalize_runs, refit_runs
@@ -14,7 +16,7 @@ from office.official.pictures import compact
 from office.official.word.losses import losses_in
 from office.official.word.markup import LINE
 from office.official.word.reader import Grid, Reader, Text, read_with
-from office.official.word.styles import RECIPIENT, SUBJECT, TITLE
+from office.official.word.styles import ANNEX, RECIPIENT, SENT_TO, SUBJECT, TITLE
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -37,6 +39,9 @@ class _Returning(Reader):
 
     def returned(self) -> ReturnedBody:
         self._lost: set[str] = set()
+        self._listed: set[Element] = set()
+        for parent in (self._body, *self._body.iter("tc")):
+            self._listed.update(self._recipients_in(parent))
         blocks = self.blocks()
         for element in self.elements_of_body():
             self._lost.update(losses_in(element))
@@ -44,6 +49,23 @@ class _Returning(Reader):
             self._lost.add("breaks")
         title = " ".join(" ".join(self._lines_in(TITLE, SUBJECT)).split())
         return ReturnedBody(blocks, sorted(self._lost), title, tuple(self._lines_in(RECIPIENT)))
+
+    def _recipients_in(self, parent: Element) -> list[Element]:
+        """Return the paragraphs below `Nơi nhận:`, in whatever style they were typed.
+
+        Outside a cell, the list ends with its last paragraph that has our style or a dash.
+        """
+        ours = {SENT_TO.name.lower(), RECIPIENT.name.lower()}
+        parts = dropwhile(lambda it: self._style(it) not in ours, find_nearest(parent, "p", "tbl"))
+        listed = list(takewhile(lambda it: self._style(it) != ANNEX.name.lower(), parts))
+        while listed and parent.tag != "tc" and self._style(listed[-1]) not in ours:
+            if listed[-1].tag == "p" and "".join(listed[-1].itertext()).lstrip()[:1] in ("-", "–"):
+                break
+            listed.pop()
+        return listed[1:]
+
+    def _style(self, paragraph: Element) -> str:
+        return RECIPIENT.name.lower() if paragraph in self._listed else super()._style(paragraph)
 
     def _lines_in(self, *looks: Look) -> Iterator[str]:
         """Yield the lines of the paragraphs in these styles, up to the annexes."""

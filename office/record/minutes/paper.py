@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from hub.catalogue import text
 from hub.meeting.agenda.purposes import plain
+from office.official.addressees import split_recipients
 from office.official.document import Official, Paragraph, Style
 from office.official.files import official_pdf, place_of
 from office.paperwork.signers import Places, choose_signers, minutes_signers
@@ -30,7 +31,7 @@ def places_of(minutes: Minutes) -> Places:
 
 
 def recipients_in(raw_value: str) -> tuple[str, ...]:
-    return tuple(filter(None, map(tidy, raw_value.splitlines())))
+    return tuple(filter(None, map(tidy, split_recipients(raw_value))))
 
 
 def with_term(session: str, term: str, language: str) -> str:

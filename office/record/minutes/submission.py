@@ -16,7 +16,7 @@ from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
 from office.outgoing.series import MINUTES
 from office.paperwork.corrections import replaced_edition, replacement_note
-from office.paperwork.signers import choose_signers
+from office.paperwork.signers import choose_signers, edition_signers
 from office.paperwork.submitting import Typeset, submit_typeset, typesetting
 from office.paperwork.word import LONGEST_TITLE
 from office.record.loader import account_in
@@ -65,6 +65,7 @@ def approval_context(
             entry for entry in minutes.entries if entry.line.key in unsure and not entry.hand
         ],
         "title": paper.title_of(minutes),
+        "former": edition_signers(request, papers[-1].id if papers else None),
         "candidates": paper.places_of(minutes),
         "recipients": "\n".join(papers[-1].recipients) if papers else usual,
         "seen": mark_of_all(minutes.entries),

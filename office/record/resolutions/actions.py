@@ -15,6 +15,7 @@ from office.kit.acts import is_resubmission, run_idempotent
 from office.kit.formats import parse_id, parse_list, to_iso_date
 from office.kit.jobs import enqueue
 from office.kit.jobs.args import SessionArgs
+from office.official.addressees import split_recipients
 from office.outgoing.recipients import MOST_RECIPIENTS
 from office.paperwork.signers import CAPACITIES, presiders
 from office.paperwork.word import changed_details, read_upload
@@ -221,7 +222,8 @@ def _day(raw_value: str) -> date | None:
 
 
 def _recipient_names(lines: str) -> list[str]:
-    names = [within(line, LONGEST_REASON) for line in parse_list(map(tidy, lines.splitlines()))]
+    typed = parse_list(map(tidy, split_recipients(lines)))
+    names = [within(name, LONGEST_REASON) for name in typed]
     if len(names) > MOST_RECIPIENTS:
         raise UserError("outgoing.too_many_recipients", limit=MOST_RECIPIENTS)
     return names

@@ -211,3 +211,14 @@ def test_a_table_that_declares_thousands_of_columns_is_read_in_time():
     file = bare.word(f"<tbl><tblGrid>{columns}</tblGrid><tr>{bare.cell('Phí')}</tr></tbl>")
     with processor_limit():
         assert read_blocks(file) == [Table(("Phí",), ())]
+
+
+@pytest.mark.parametrize("count", [1, 2])
+def test_a_recipient_that_is_typed_in_any_style_comes_back(count):
+    paper = minutes(blocks=(ONE,), signers=minutes().signers[:count], recipients=("Sở A", "Sở B"))
+    file = docx.Document(io.BytesIO(official_docx(paper)))
+    for at, line in enumerate(file.element.xpath("//w:p[starts-with(w:r/w:t, '- Sở')]")):
+        line.addnext(file.add_paragraph(("Ban C", "- Ban D")[at])._p)
+    returned = read_returned(saved(file))
+    assert returned.recipients == ("- Sở A;", "Ban C", "- Sở B.", "- Ban D")
+    assert [block.text for block in returned.blocks] == [ONE.text]

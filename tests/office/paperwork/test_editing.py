@@ -10,10 +10,12 @@ from hub.catalogue import text
 from office.kit.derived_columns import derived_values
 from office.kit.rights.tables import unit
 from office.official.document import Signer
+from office.outgoing.tables import signers
 from office.paperwork.drafts import FACTS_HERE
 from office.paperwork.recipients import named_bodies
 from tests.hub.web.guests import forms_of
-from tests.office.paperwork.issuing import last_edition, submit_paper
+from tests.office.paperwork.issuing import issue_paper, last_edition, submit_paper
+from tests.office.paperwork.test_corrections import begin
 from tests.office.paperwork.test_pages import PATH, SUBJECT
 from tests.office.secretariat import read_pdf
 from tests.office.supervision.test_pages import said
@@ -144,3 +146,55 @@ def test_somebody_else_signs_for_the_head_in_ink(backoffice, record):
     clerk.open(PATH)
     clerk.fill_in(f"{PATH}/submit", signer="Lê Văn Tổ", other_signer="trần thị thay")
     assert last_edition(backoffice, SUBJECT).signer == "Trần Thị Thay"
+
+
+TEAM = "TM. ĐOÀN GIÁM SÁT"
+HEADS = (
+    Signer("chair", "TỔ TRƯỞNG", "Lê Tổ"),
+    Signer("chair", f"{TEAM}\nTRƯỞNG ĐOÀN", "Lê Đoàn"),
+)
+
+
+@pytest.mark.parametrize(
+    ("typed", "capacity", "name"),
+    [
+        (("Lê Đoàn", "", ""), f"{TEAM}\nTRƯỞNG ĐOÀN", "Lê Đoàn"),
+        (("Lê Đoàn", "Hồ An", None), TEAM, "Hồ An"),
+        (("Lê Đoàn", "Hồ An", "Thành viên"), f"{TEAM}\nTHÀNH VIÊN", "Hồ An"),
+        (("Lê Tổ", "Hồ An", ""), "KT. TỔ TRƯỞNG", "Hồ An"),
+        (
+            ("Phó Chánh văn phòng Lê Tám", None, "CHÁNH VĂN PHÒNG"),
+            "KT. CHÁNH VĂN PHÒNG\nPHÓ CHÁNH VĂN PHÒNG",
+            "Lê Tám",
+        ),
+    ],
+)
+def test_a_signer_gets_no_invented_post_and_stays_chosen(backoffice, record, typed, capacity, name):
+    clerk, has_heads = backoffice.clerk, typed[1] is not None
+    record.draft = replace(record.draft, issuer="office", signers=HEADS * has_heads)
+    clerk.open(PATH)
+    fields = dict(zip(("signer", "other_signer", "signer_post"), typed, strict=True))
+    assert clerk.fill_in(f"{PATH}/submit", **fields).is_redirect
+    clerk.open(PATH)
+    clerk.fill_in(f"{PATH}/take-back")
+    assert name in read_pdf(clerk.open(f"{PATH}/file").content)
+    clerk.open(PATH)
+    assert clerk.fill_in(f"{PATH}/submit").is_redirect
+    assert backoffice.rows(signers, "capacity", "name") == [(capacity, name)] * 2
+
+
+def test_a_correction_proposes_the_signer_of_the_corrected_paper(backoffice, record):
+    record.draft = replace(record.draft, signers=HEADS[1:])
+    issue_paper(backoffice, SUBJECT)
+    record.draft = replace(record.draft, signers=HEADS)
+    assert submit_paper(backoffice, begin(backoffice, SUBJECT)).signer == "Lê Đoàn"
+
+
+def test_semicolons_part_recipients_and_a_title_does_not_repeat_its_type(backoffice, record):
+    clerk = backoffice.clerk
+    clerk.open(f"{PATH}/text")
+    typed = "Tỉnh ủy (b/c; lưu); UBND tỉnh; Lưu: VT; TH."
+    clerk.fill_in(f"{PATH}/text", title="Thông báo số liệu tháng 5", recipients=typed)
+    edition = submit_paper(backoffice, SUBJECT)
+    assert edition.recipients == ("Tỉnh ủy (b/c; lưu)", "UBND tỉnh", "Lưu: VT, TH")
+    assert edition.title == "số liệu tháng 5"

@@ -13,6 +13,7 @@ from office.official.prose import blocks_of
 from office.outgoing import operations
 from office.outgoing.series import next_number
 from office.outgoing.tables import outgoing
+from office.supervision.delegation import post_in
 from office.supervision.tables import bodies, members, supervisions
 from office.tasks.giving.sources import passages_of
 from office.tasks.tables import tasks
@@ -225,3 +226,15 @@ def test_a_recommendation_that_is_held_back_keeps_the_supervision_open(shop):
     shop.judge(shop.report(1))
     assert "1 trong 1 nhiệm vụ hoàn thành, còn 1 nhiệm vụ chưa giao" in said(clerk, PATH)
     assert send(clerk, f"{ONE}/close").status_code == 400
+
+
+def test_a_notice_quotes_the_bare_subject_and_names_the_scope(shop):
+    plan(shop, title="về việc quản lý thuốc 2026.", scope="toàn tỉnh")
+    page = said(shop.house.clerk, NOTICE)
+    assert "Về việc giám sát chuyên đề “Quản lý thuốc 2026”" in page
+    assert "chuyên đề “Quản lý thuốc 2026”. Phạm vi: toàn tỉnh." in page
+
+
+def test_a_role_in_a_session_is_no_post_in_a_team():
+    titles = ("Phó Chủ tịch HĐND, Chủ tọa", "Thư ký kỳ họp", "Thư ký Hội Nhà báo")
+    assert list(map(post_in, titles)) == ["Phó Chủ tịch HĐND", "", "Thư ký Hội Nhà báo"]

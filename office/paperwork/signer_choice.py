@@ -1,0 +1,93 @@
+"""Turns the fields of a paper's form into its signer, and an earlier signer into those fields."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING, NamedTuple
+
+from msgspec.structs import replace
+
+from hub.meeting.base import UserError
+from office.kit.confirm import read_remark
+from office.paperwork.signers import edition_signers, signers_of, unnamed_head
+
+if TYPE_CHECKING:
+    from hub.web.requests import PageRequest
+    from office.official.document import Signer
+    from office.paperwork.drafts import Draft
+    from office.paperwork.paper import Paper
+
+
+class Choice(NamedTuple):
+    signer: str  # a key of `signers_of`, or a name if that has none
+    other_signer: str = ""  # signs in ink, for the body of `signer`
+    signer_post: str | None = None  # of a typed name; None if the form has no such field
+
+
+def read_choice(request: PageRequest) -> Choice:
+    chosen, other, post = (read_remark(request, name) for name in Choice._fields)
+    return Choice(chosen, other, post if "signer_post" in request.form else None)
+
+
+def choose_signer(request: PageRequest, draft: Draft, choice: Choice) -> Signer:
+    """Return the signer that a form chose or typed."""
+    chosen, other, post = choice
+    choices = signers_of(request, draft)
+    if not choices and (other or chosen):
+        head = unnamed_head(request, draft)
+        return _in_place_of(head, other or chosen, _post_of(head) if post is None else post)
+    aliases = {
+        alias: one
+        for one in reversed(choices.values())
+        for alias in (one.account, f"{one.body}:{one.account}")
+        if one.account
+    }
+    found = (aliases | choices).get(chosen or (other and next(iter(choices))))
+    if found is None:
+        raise UserError("report.no_signer")
+    return _in_place_of(found.signer, other, post or "") if other else found.signer
+
+
+def former_choice(request: PageRequest, paper: Paper) -> Choice:
+    """Return the choice of the paper's last edition or the one it corrects, or else the usual."""
+    choices = {key: one.signer for key, one in signers_of(request, paper.draft).items()}
+    edition = paper.edition or paper.replaces
+    former = next(reversed(edition_signers(request, edition and edition.id).values()), None)
+    if not choices:
+        former = former or unnamed_head(request, paper.draft)
+        return Choice(former.name, "", _post_of(former))
+    if former is None:
+        return Choice(next(iter(choices)))
+    keys = sorted(choices, key=lambda key: _body_of(choices[key]) != _body_of(former))
+    for key in keys:
+        if choices[key] == former or (former.person and choices[key].person == former.person):
+            return Choice(key)
+    # Somebody who signed on screen and is no longer offered has left the post.
+    return Choice(keys[0]) if former.person else Choice(keys[0], former.name, _post_of(former))
+
+
+def _in_place_of(signer: Signer, name: str, post: str) -> Signer:
+    """Return who signs in ink for a signer's body. Only a post that was typed is printed."""
+    lines = _body_of(signer)
+    own = [line for line in signer.capacity.upper().splitlines() if line not in lines]
+    head = own[0].removeprefix("KT. ") if own else ""
+    if head and (titled := re.match(rf"(?i)((?:phó )?{re.escape(head)}(?: HĐND)?)\W+(.+)", name)):
+        post, name = titled.groups()
+    post = post.upper()
+    needs_head = not post and not any(line.startswith("TM.") for line in lines)
+    if head and (needs_head or post.startswith(f"PHÓ {head}")):
+        lines.append(f"KT. {head}")
+    capacity = "\n".join(filter(None, (*lines, post)))
+    name = name.title() if name.islower() else name
+    return replace(signer, capacity=capacity, name=name, person="")
+
+
+def _body_of(signer: Signer) -> list[str]:
+    """Return the lines that say on whose behalf, or by whose order, somebody signs."""
+    lines = signer.capacity.upper().splitlines()
+    return [line for line in lines if line.startswith(("TM.", "TL.", "TUQ."))]
+
+
+def _post_of(signer: Signer) -> str:
+    last = signer.capacity.upper().rpartition("\n")[2]
+    return "" if last in _body_of(signer) or last.startswith("KT.") else last
