@@ -194,6 +194,7 @@ def locked_and_returned(secretary, late, papers):
     with change(papers.office, THE_HUB, machine_time()) as tx:
         operations.give_back(tx, 1, "Thiếu tên khách")
     assert "Thiếu tên khách" in page(secretary)
+    assert 'value="A1" selected' in " ".join(secretary.page.split())
     assert "Sửa và trình lại" in page(secretary, "/office")
 
 
