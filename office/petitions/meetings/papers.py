@@ -131,6 +131,7 @@ def invitation_draft(row: Row[Any], *, may_edit: bool = False) -> Draft:
     hosts = [say("meetings.paper_hosts", place=row.place)] if row.commune else []
     to = (row.group or say("convening.addressees"), *hosts)
     opening = say("meetings.paper_invites", to="; ".join(to))
+    cancelled = "meetings.look_cancelled" if row.state == Stage.CANCELLED else ""
     return Draft(
         type="invitation",
         title=f"{title}, {row.day:%d/%m/%Y}",
@@ -141,7 +142,8 @@ def invitation_draft(row: Row[Any], *, may_edit: bool = False) -> Draft:
         recipients=to,
         parent=(title, f"{store.PATH}/{row.id}"),
         may_edit=may_edit,
-        lacks="meetings.look_cancelled" if row.state == Stage.CANCELLED else "",
+        lacks=cancelled,
+        obsolete=cancelled,
     )
 
 

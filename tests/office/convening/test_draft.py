@@ -1,5 +1,8 @@
 """The notice is signed like any paper, and the delegates' copies follow it."""
 
+from io import BytesIO
+
+import docx
 import pytest
 
 from hub.auth.service import Door
@@ -85,6 +88,26 @@ def test_copies_follow_the_councils_template_until_the_notice_is_edited(office):
     clerk.fill_in(annul, reason="Nhầm")
     add_text(clerk, "Đại biểu mặc lễ phục.")
     assert "lễ phục" in words_of(clerk.browser.get(own).content)
+
+
+def upload(clerk, old, new):
+    file = docx.Document(BytesIO(clerk.browser.get(f"{PAPER}/file?as=docx").content))
+    for node in file.element.body.xpath(".//w:t"):
+        node.text = node.text.replace(old, new)
+    page(clerk, PAPER)
+    clerk.follow(clerk.hand_in(f"{PAPER}/word", "giay.docx", saved(file)))
+
+
+def test_copies_follow_a_word_file_unless_it_changes_the_sessions_figures(office):
+    clerk, own = opened(office), f"{NOTICE}/file?person=A4"
+    upload(clerk, "Trân trọng", "Kính báo")
+    assert "Mọi số liệu của hồ sơ đều có" in clerk.text()
+    copy = words_of(clerk.browser.get(own).content)
+    assert [copy.count(words) for words in ("Kính báo", "Báo cáo ngân sách")] == [1, 1]
+    clerk.follow(clerk.send(f"{PAPER}/word", discard="1"))
+    upload(clerk, "năm 20", "năm 19")
+    assert "số liệu khác với hồ sơ" in clerk.text()
+    assert "năm 19" not in words_of(clerk.browser.get(own).content)
 
 
 def test_a_signed_notice_is_withheld_when_its_item_becomes_a_secret(office):
