@@ -8,7 +8,7 @@ from office.kit.changes import change
 from office.legal_review.acts import act_id
 from office.legal_review.operations import save_finding
 from office.legal_review.rules import Verdict
-from office.library.acts import add_act
+from office.library.adding import add_act
 from office.library.reading.acts import read_act
 from office.library.review import confirm_acts, confirm_relations
 from office.outgoing.series import issuing_units

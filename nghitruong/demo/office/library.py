@@ -12,7 +12,7 @@ from hub.clock import localtime
 from nghitruong.demo.office.portal import set_demo_look
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import change
-from office.library.acts import add_act
+from office.library.adding import add_act
 from office.library.reading.acts import read_act
 from office.library.reading.paragraphs import paragraphs_of
 from office.library.review import confirm_acts, confirm_relations

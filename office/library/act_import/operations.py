@@ -17,7 +17,7 @@ from office.kit.files.content import inspect_file, save_file
 from office.kit.files.quota import require_quota
 from office.kit.files.store import require_disk_space
 from office.library.act_import.extraction import Extracted, extract
-from office.library.acts import add_act
+from office.library.adding import add_act
 from office.library.reading.acts import ParsedAct, read_act
 from office.record.life.rules import entered_key
 from office.record.life.tables import entered

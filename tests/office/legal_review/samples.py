@@ -5,7 +5,7 @@ from sqlalchemy import select
 from hub.auth.audit import ActingUser
 from office.kit.changes import change
 from office.legal_review.rules import PATH
-from office.library.acts import add_act
+from office.library.adding import add_act
 from office.library.reading.acts import read_act
 from office.library.review import confirm_acts, confirm_relations
 from office.record.life.tables import links

@@ -1,6 +1,6 @@
 """Two invented acts, of which the later repeals an article of the earlier."""
 
-from office.library.acts import add_act
+from office.library.adding import add_act
 from office.library.reading.acts import read_act
 from office.library.reading.paragraphs import paragraphs_of
 from office.library.review import confirm_acts

@@ -4,7 +4,7 @@ from sqlalchemy import select
 
 from hub.clock import localtime
 from office.kit.changes import change
-from office.library.acts import add_act
+from office.library.adding import add_act
 from office.library.reading.acts import read_act
 from office.library.review import confirm_acts, confirm_relations, remove_act
 from office.publishing import editions

@@ -10,7 +10,8 @@ from office.kit.council import store as profile
 from office.kit.files.content import save_file
 from office.kit.files.tables import files
 from office.library import review
-from office.library.acts import add_act, load_acts, resolve
+from office.library.acts import load_acts, resolve
+from office.library.adding import add_act
 from office.library.reading.acts import ParsedAct
 from office.library.reading.citations import Citation
 from office.library.reading.places import places_in
