@@ -18,6 +18,7 @@ from office.library.reading.file_names import is_named_draft, number_in_name, st
 from office.library.reading.heading import read_act_heading
 from office.library.reading.issuers import issuer_at, issuer_of_number
 from office.library.reading.paragraphs import standard_heading
+from office.library.reading.part_dates import PartDate, read_part_dates
 from office.library.reading.relations import ProposedRelation, propose_relations
 from office.library.reading.titles import sentence_case
 from office.library.sections import Section, split_sections
@@ -54,6 +55,7 @@ class ParsedAct(Struct, frozen=True):
     sections: list[Section]
     relations: list[ProposedRelation]
     doubts: list[str]
+    part_dates: list[PartDate] = []
 
 
 def read_act(paragraphs: Sequence[str], file_name: str) -> ParsedAct:
@@ -105,6 +107,7 @@ def read_act(paragraphs: Sequence[str], file_name: str) -> ParsedAct:
         sections=sections,
         relations=relations,
         doubts=[code for code in DOUBTS if doubts[code]],
+        part_dates=read_part_dates(sections),
     )
 
 
