@@ -12,6 +12,7 @@ import type { Edit, Note } from "../../delegate_ui/src/documents/notes/note.ts";
 import { Notebook } from "../../delegate_ui/src/documents/notes/notebook.ts";
 import { createOutbox } from "../../delegate_ui/src/documents/notes/outbox.ts";
 import { Pad } from "../../delegate_ui/src/documents/notes/pad.ts";
+import { sectionsOf } from "../../delegate_ui/src/documents/notes/provisions.ts";
 import { createSpeech } from "../../delegate_ui/src/documents/notes/speech.ts";
 import { type NoteStorage, plainStorage } from "../../delegate_ui/src/documents/notes/storage.ts";
 import type { Paragraph, Version } from "../../hub/client/documents/shelf.ts";
@@ -20,7 +21,7 @@ const typeset = (text: string): Paragraph[] => text.split("\n").map((line, row) 
 const sheet = (text: string, page = 1, outline: Version["outline"] = []): Sheet => ({ page, paragraphs: typeset(text), outline });
 const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-const RICE = "1. Diện tích lúa thiệt hại trên 70 %: hỗ trợ 10.000.000 đồng/ha.";
+const RICE = "1. Diện tích lúa thiệt hại trên 70%: hỗ trợ 10.000.000 đồng/ha.";
 const RENT = "2. Hộ thuê đất để sản xuất được hỗ trợ như hộ có quyền sử dụng đất.";
 const FISH = "3. Lồng bè nuôi cá bị cuốn trôi: hỗ trợ theo thể tích thực tế.";
 const OLD = `Điều 3. Mức hỗ trợ\n${RICE}\n${RENT}\n${FISH}`;
@@ -30,8 +31,8 @@ async function moved(quote: string, ...pages: string[]): Promise<string | undefi
   const from = OLD.slice(0, OLD.lastIndexOf(quote)).split(/\s/u).length - 1;
   const anchor = anchorOf(sheet(OLD), [from, from + quote.split(" ").length]);
   assert.equal(anchor.quote, quote);
-  const found = await findAgain(anchor, pages.length, async (page) => typeset(pages[page - 1] ?? ""));
-  return found && `${found.page}: ${pages.slice(found.page - 1).join(" ").split(/\s/u).slice(...found.span).join(" ")}${found.changed ? " *" : ""}`;
+  const found = findAgain(anchor, sectionsOf([typeset(OLD)]), sectionsOf(pages.map(typeset)));
+  return found && `${found.words[0]?.page}: ${found.words.map(({ text }) => text).join(" ")}${found.changed ? " *" : ""}`;
 }
 
 test("a note finds its words on another page, changed a little, or broken by a page", async () => {
@@ -40,15 +41,16 @@ test("a note finds its words on another page, changed a little, or broken by a p
   const last = FISH.replace("thể tích", "diện tích");
   assert.equal(await moved(FISH, OLD.replace(FISH, `3. Một khoản mới được chen vào.\n${last}`)), `1: ${last} *`);
   assert.equal(await moved(RENT, ...OLD.split(" được ").map((half, index) => (index ? `được ${half}` : half))), `1: ${RENT}`);
-  assert.equal(await moved(RENT, `Điều 9. Khác hẳn\n${RENT.toUpperCase()}`), `1: ${RENT.toUpperCase()}`);
+  assert.equal(await moved(RENT, `Điều 9. Mức hỗ trợ\n${RENT.toUpperCase()}`), `1: ${RENT.toUpperCase()}`);
 });
 
 test("a note whose words are gone does not settle on others that look like them", async () => {
   assert.equal(await moved(RENT, OLD.replace(`${RENT}\n`, "")), undefined);
+  assert.equal(await moved(RENT, `Điều 9. Khác hẳn\n${RENT}`), undefined);
   assert.equal(await moved(RICE, `Điều 8. Cây khác\n${RICE.replace("lúa", "ngô")}`), undefined);
   assert.equal(await moved("hỗ trợ", OLD.replace(FISH, "")), undefined);
   assert.equal(await moved("hỗ trợ", `Điều 3. Mức hỗ trợ\n${RICE}`, `${RENT}\n${FISH}`), "2: hỗ trợ");
-  assert.equal(await findAgain({ page: 1, y: 9 }, 1, async () => typeset(OLD)), undefined);
+  assert.equal(findAgain({ page: 1, y: 9 }, undefined, sectionsOf([typeset(OLD)])), undefined);
 });
 
 test("a place is named by khoản and Điều, also where the article began on an earlier page", () => {

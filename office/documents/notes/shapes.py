@@ -25,6 +25,7 @@ class Note(Struct, frozen=True, omit_defaults=True):
     before: Line = ""
     after: Line = ""
     clause: Line = ""
+    heading: Line = ""  # the title of its article
     boxes: Annotated[list[tuple[Part, Part, Part, Part]], Meta(max_length=300)] = []
     strokes: Annotated[list[Stroke], Meta(max_length=300)] = []
 

@@ -31,6 +31,7 @@ export function anchorOf(sheet: Sheet, [from, to]: Span): Anchor {
     before: textOf(words.slice(Math.max(0, from - CONTEXT), from)).slice(-MOST.line),
     after: textOf(words.slice(to, to + CONTEXT)).slice(0, MOST.line),
     clause: clauseAt(sheet, from),
+    heading: articleTitleAt(sheet, from),
   };
 }
 
@@ -56,12 +57,26 @@ export function wordNear(paragraphs: readonly Paragraph[], [x, y]: Point): { ind
   return best;
 }
 
-/** As a council cites it: "khoản 2 Điều 3". Outside the articles, the heading above. */
-export function clauseAt({ page, paragraphs, outline }: Sheet, index: number): string {
+function headingAbove({ page, paragraphs, outline }: Sheet, index: number): string {
   const y = paragraphs.flat()[index]?.[2] ?? 0;
-  const heading = outline.filter((one) => one.page < page || (one.page === page && one.y <= y)).at(-1)?.title ?? "";
+  return outline.filter((one) => one.page < page || (one.page === page && one.y <= y)).at(-1)?.title ?? "";
+}
+
+function articleTitleAt(sheet: Sheet, index: number): string {
+  let [heading, from] = [headingAbove(sheet, index), 0];
+  for (const paragraph of sheet.paragraphs) {
+    if (from <= index && ARTICLE.test(textOf(paragraph))) heading = textOf(paragraph);
+    from += paragraph.length;
+  }
+  const title = ARTICLE.test(heading) ? heading.replace(ARTICLE, "").trim() : "";
+  return title.length < MOST.line ? title : `${title.slice(0, MOST.line - 1)}…`;
+}
+
+/** As a council cites it: "khoản 2 Điều 3". Outside the articles, the heading above. */
+export function clauseAt(sheet: Sheet, index: number): string {
+  const heading = headingAbove(sheet, index);
   let [article, clause, from] = [ARTICLE.exec(heading)?.[1], "", 0];
-  for (const paragraph of paragraphs) {
+  for (const paragraph of sheet.paragraphs) {
     if (from > index) break;
     const start = `${textOf(paragraph.slice(0, 2))} `;
     const begins = ARTICLE.exec(start)?.[1];

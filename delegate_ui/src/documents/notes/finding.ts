@@ -1,84 +1,115 @@
-/** Finds a note's words again in another version: moved, renumbered or slightly changed. */
+/** Finds a note's words in another version: first their article, then their sentence, then the words themselves. */
 
-import type { Paragraph } from "../../../../hub/client/documents/shelf.ts";
-import type { Span } from "./anchors.ts";
 import type { Anchor } from "./note.ts";
+import { cameOver, sameSection, sameSentence } from "./pairing.ts";
+import { type Section, type Sentence, type Token, masked, plain, plainOf } from "./provisions.ts";
+import { findQuote } from "./quoting.ts";
 
-export interface Match {
-  readonly span: Span;
-  /** Words inserted, deleted or replaced. */
-  readonly changed: number;
-  readonly score: number;
-  /** No other page can do much better. */
-  readonly sure: boolean;
+export interface Found {
+  /** They may run on into the next page. */
+  readonly words: readonly Token[];
+  readonly changed: boolean;
 }
 
-/** The span begins on `page`, and may run on into the next. */
-export interface Found extends Match {
-  readonly page: number;
+const tokensOf = ({ label, words }: Sentence): Token[] => [...label, ...words];
+
+/** Returns the words that the note was written on. */
+function markedIn(anchor: Anchor, sections: readonly Section[]): Set<Token> {
+  const split = (text = ""): string[] => text.split(" ").map(plain).filter(Boolean);
+  const words = sections
+    .flatMap(({ sentences }) => sentences.flatMap(tokensOf))
+    .filter((word) => word.page === anchor.page && word.plain);
+  const [quote, before] = [split(anchor.quote), split(anchor.before).reverse()];
+  // A mark may include the page's number, which is no word of the text.
+  const runs = [quote, quote.slice(1), quote.slice(0, -1)].filter((run) => run.length > 0);
+  for (const run of runs) {
+    const starts = [...words.keys()].filter((at) => run.every((word, step) => words[at + step]?.plain === word));
+    const distance = (at: number): number =>
+      Math.abs((words[at]?.y ?? 0) - anchor.y) -
+      before.filter((word, step) => words[at - 1 - step]?.plain === word).length;
+    const [start] = starts.sort((a, b) => distance(a) - distance(b));
+    if (start !== undefined) return new Set(words.slice(start, start + run.length));
+  }
+  return new Set();
 }
 
-const MOST_CHANGED = 1 / 3;
-/** Fewer words in a row than this stand anywhere in a resolution. */
-const TELLING = 6;
-const AROUND_CHANGED = 3;
-/** A clause that is inserted moves the old neighbours away by some words. */
-const NEAR = 60;
-/** After a match, so many further pages each way are looked through for a better one. */
-const BEYOND = 10;
+/** Returns for each word of `old` its position in `next`, or -1 (a longest common subsequence). */
+function align(old: readonly string[], next: readonly string[]): number[] {
+  const width = next.length + 1;
+  const lengths = new Uint16Array((old.length + 1) * width);
+  const length = (a: number, b: number): number => lengths[a * width + b] ?? 0;
+  for (let a = old.length - 1; a >= 0; a--) {
+    for (let b = next.length - 1; b >= 0; b--) {
+      lengths[a * width + b] =
+        old[a] === next[b] ? length(a + 1, b + 1) + 1 : Math.max(length(a + 1, b), length(a, b + 1));
+    }
+  }
+  let b = 0;
+  return old.map((word, a) => {
+    while (b < next.length && word !== next[b] && length(a, b + 1) > length(a + 1, b)) b++;
+    return word === next[b] ? b++ : -1;
+  });
+}
 
-const plain = (word: string): string => word.normalize("NFC").toLowerCase().replace(/^\p{P}+|\p{P}+$/gu, "");
-const tokens = (text = ""): string[] => text.split(" ").filter(Boolean).map(plain);
+interface Piece {
+  readonly sentence: Sentence;
+  readonly words: readonly Token[];
+  /** How many marked words are still there. A figure counts even if it was amended. */
+  readonly kept: number;
+}
 
-/** For each end in the text, the start from which it differs least from the quote (Sellers' algorithm). */
-function* alignments(quote: readonly string[], text: readonly string[]): Generator<{ span: Span; changed: number }> {
-  let costs = Array.from({ length: quote.length + 1 }, (_, length) => length);
-  let starts = costs.map(() => 0);
-  for (const [at, word] of text.entries()) {
-    const [nextCosts, nextStarts] = [[0], [at + 1]];
-    quote.forEach((own, index) => {
-      const [replaced, added, dropped] = [(costs[index] ?? 0) + Number(own !== word), (costs[index + 1] ?? 0) + 1, (nextCosts[index] ?? 0) + 1];
-      const least = Math.min(replaced, added, dropped);
-      nextCosts.push(least);
-      nextStarts.push((least === replaced ? starts[index] : least === added ? starts[index + 1] : nextStarts[index]) ?? 0);
+function carry(marked: ReadonlySet<Token>, old: Sentence, next: Sentence): Piece {
+  const places = align(masked(plainOf(old.words)), masked(plainOf(next.words)));
+  const [first, last] = [
+    old.words.findIndex((w) => marked.has(w)),
+    old.words.map((w) => marked.has(w)).lastIndexOf(true),
+  ];
+  const label = old.label.some((word) => marked.has(word)) ? next.label : [];
+  if (first < 0) return { sentence: next, words: label, kept: 0 };
+  // A replaced word at either end stands for all that replaces it.
+  const [start = -1, end = -1] = [places[first], places[last]];
+  const from = start >= 0 ? start : Math.max(-1, ...places.slice(0, first)) + 1;
+  const to = end >= 0 ? end + 1 : (places.slice(last).find((place) => place >= 0) ?? next.words.length);
+  const kept = places.slice(first, last + 1).filter((place) => place >= 0).length;
+  return { sentence: next, words: [...label, ...next.words.slice(from, to)], kept };
+}
+
+/** Of a mark whose sentences were parted, only the greatest piece and its neighbours are shown. */
+function together(pieces: readonly Piece[], news: readonly Section[]): Piece[] {
+  const order = news.flatMap(({ sentences }) => sentences);
+  const [main] = [...pieces].sort((a, b) => b.kept - a.kept);
+  const place = ({ sentence }: Piece): number => order.indexOf(sentence);
+  const near = pieces.filter((piece) => main && Math.abs(place(piece) - place(main)) <= pieces.length);
+  return near.sort((a, b) => place(a) - place(b));
+}
+
+function follow(marked: ReadonlySet<Token>, olds: readonly Section[], news: readonly Section[]): Found | undefined {
+  const isMarked = (sentence: Sentence): boolean => tokensOf(sentence).some((word) => marked.has(word));
+  const touched = olds.filter(({ sentences }) => sentences.some(isMarked));
+  const pieces = touched.flatMap((section) => {
+    const same = sameSection(section, olds, news);
+    return section.sentences.filter(isMarked).flatMap((old) => {
+      const next = same && sameSentence(old, section, same);
+      return next && !cameOver(old, next, olds, news) ? [carry(marked, old, next)] : [];
     });
-    [costs, starts] = [nextCosts, nextStarts];
-    yield { span: [starts.at(-1) ?? 0, at + 1], changed: costs.at(-1) ?? 0 };
-  }
+  });
+  const shown = together(pieces, news);
+  const before = touched.flatMap(({ sentences }) =>
+    sentences.flatMap(({ words }) => words.filter((w) => marked.has(w))),
+  );
+  const after = shown.flatMap(({ sentence, words }) => words.filter((word) => !sentence.label.includes(word)));
+  const words = shown.flatMap((piece) => piece.words);
+  if (words.length === 0 || 2 * shown.reduce((sum, { kept }) => sum + kept, 0) < before.length) return undefined;
+  return { words, changed: plainOf(before).join(" ") !== plainOf(after).join(" ") };
 }
 
-/** How many pairs of neighbours in `words` are neighbours in `text` too. */
-function pairsIn(words: readonly string[], text: readonly string[]): number {
-  return words.slice(1).filter((word, at) => text.some((one, index) => one === word && text[index - 1] === words[at])).length;
-}
-
-/** The best match that begins before word `within`. Changed words count only where their neighbours agree. */
-export function matchIn(anchor: Anchor, words: readonly string[], within = words.length): Match | undefined {
-  const [quote, before, after, text] = [tokens(anchor.quote), tokens(anchor.before).reverse(), tokens(anchor.after), words.map(plain)];
-  const known = before.length + after.length;
-  let best: Match | undefined;
-  for (const { span, changed } of alignments(quote, text)) {
-    if (changed > quote.length * MOST_CHANGED || span[0] >= within) continue;
-    const around = before.filter((word, at) => word === text[span[0] - 1 - at]).length + after.filter((word, at) => word === text[span[1] + at]).length;
-    const near = (): number => pairsIn(before, text.slice(Math.max(0, span[0] - NEAR), span[0]).reverse()) + pairsIn(after, text.slice(span[1], span[1] + NEAR));
-    const agrees = changed === 0 ? around >= Math.min(known, TELLING - quote.length) : Math.max(around, near()) >= Math.min(known, AROUND_CHANGED);
-    const score = quote.length - 2 * changed + around;
-    if (agrees && score > (best?.score ?? 0)) best = { span, changed, score, sure: changed === 0 && around === known };
-  }
-  return best;
-}
-
-/** Looks from the note's old page outwards, so that as a rule few pages are fetched. */
-export async function findAgain(anchor: Anchor, pages: number, wordsOf: (page: number) => Promise<readonly Paragraph[]>): Promise<Found | undefined> {
+/** `olds` is the version that the note was written on, unless that can no longer be read. */
+export function findAgain(
+  anchor: Anchor,
+  olds: readonly Section[] | undefined,
+  news: readonly Section[],
+): Found | undefined {
   if (!anchor.quote) return undefined;
-  const texts = async (page: number): Promise<string[]> => (page > pages ? [] : (await wordsOf(page)).flat().map(([text]) => text));
-  const order = Array.from({ length: pages }, (_, index) => index + 1).sort((a, b) => Math.abs(a - anchor.page) - Math.abs(b - anchor.page));
-  let best: Found | undefined;
-  for (const page of order) {
-    const own = await texts(page);
-    const match = matchIn(anchor, [...own, ...(await texts(page + 1))], own.length);
-    if (match && match.score > (best?.score ?? 0)) best = { ...match, page };
-    if (best && (best.sure || Math.abs(page - anchor.page) > Math.abs(best.page - anchor.page) + BEYOND)) break;
-  }
-  return best;
+  const marked = markedIn(anchor, olds ?? []);
+  return olds && marked.size > 0 ? follow(marked, olds, news) : findQuote(anchor, news);
 }

@@ -2,10 +2,11 @@
 
 import { type ReadonlySignal, computed, effect, signal } from "@preact/signals";
 import type { Box } from "../../../../hub/client/documents/lines.ts";
-import type { Source, Version } from "../../../../hub/client/documents/shelf.ts";
+import type { Paragraph, Source, Version } from "../../../../hub/client/documents/shelf.ts";
 import { boxesOf, clauseAt } from "./anchors.ts";
 import { findAgain } from "./finding.ts";
 import { type Own, keyOf } from "./note.ts";
+import { type Section, sectionsOf } from "./provisions.ts";
 
 export interface Standing {
   readonly page: number;
@@ -21,16 +22,49 @@ export interface Shown {
   readonly at: Standing | "seeking" | "gone";
 }
 
-async function standingIn(source: Source, version: Version, { note }: Own): Promise<Standing | "gone"> {
-  const wordsOf = (page: number) => source.words(version.id, page);
-  const found = await findAgain(note, version.pages.length, wordsOf);
-  if (found === undefined) return "gone";
-  const { page, span: [from, to] } = found;
-  const paragraphs = await wordsOf(page);
-  const words = paragraphs.flat();
-  const slipped = to > words.length ? (await wordsOf(page + 1)).flat().slice(0, to - words.length) : [];
-  const boxes = note.kind === "highlight" ? [boxesOf(words.slice(from, to)), boxesOf(slipped)] : [];
-  return { page, boxes, y: words[from]?.[2] ?? 0, clause: clauseAt({ page, paragraphs, outline: version.outline }, from), changed: found.changed > 0 };
+interface Text {
+  readonly pages: readonly (readonly Paragraph[])[];
+  readonly sections: readonly Section[];
+}
+
+const PAGES_AT_ONCE = 4;
+
+async function readText(source: Source, { id, pages: { length } }: Version): Promise<Text> {
+  const pages: (readonly Paragraph[])[] = [];
+  while (pages.length < length) {
+    const next = Array.from({ length: Math.min(PAGES_AT_ONCE, length - pages.length) }, (_, at) => source.words(id, pages.length + at + 1));
+    pages.push(...(await Promise.all(next)));
+  }
+  return { pages, sections: sectionsOf(pages) };
+}
+
+/** Reads each version once for all its notes. A failure is not remembered. */
+function textCache(source: Source): { read(version: number): Promise<Text>; clear(): void } {
+  const texts = new Map<number, Promise<Text>>();
+  return {
+    read(id) {
+      const text = texts.get(id) ?? source.version(id).then((version) => readText(source, version));
+      texts.set(id, text);
+      text.catch(() => texts.delete(id));
+      return text;
+    },
+    clear: () => texts.clear(),
+  };
+}
+
+async function standingIn(read: (version: number) => Promise<Text>, version: Version, own: Own): Promise<Standing | "gone"> {
+  const { pages, sections } = await read(version.id);
+  const old = await read(own.version).catch(() => undefined);
+  const found = findAgain(own.note, old?.sections, sections);
+  const first = found?.words[0];
+  if (found === undefined || first === undefined) return "gone";
+  const boxesOn = (page: number): Box[] => {
+    const places = found.words.filter((word) => word.page === page).map(({ index }) => index);
+    return boxesOf(pages[page - 1]?.flat().slice(places[0] ?? 0, (places.at(-1) ?? -1) + 1) ?? []);
+  };
+  const { page, y, index } = first;
+  const boxes = own.note.kind === "highlight" ? [boxesOn(page), boxesOn(page + 1)] : [];
+  return { page, boxes, y, clause: clauseAt({ page, paragraphs: pages[page - 1] ?? [], outline: version.outline }, index), changed: found.changed };
 }
 
 const asWritten = ({ note: { page, y, clause = "", boxes = [] } }: Own): Standing => ({ page, y, clause, boxes: [boxes], changed: false });
@@ -46,12 +80,14 @@ export function showNotes(source: Source, open: ReadonlySignal<Version | undefin
     return marks.value.filter(({ document }) => document === version?.document.id).map((own) => ({ own, at: where(own) })).sort((a, b) => rank(a) - rank(b));
   });
   const busy = new Set<string>();
+  const texts = textCache(source);
   effect(() => {
     const [version, next] = [open.value, shown.value.find(({ at }) => at === "seeking")?.own, retry.value];
+    if (next === undefined) texts.clear();
     if (version === undefined || next === undefined || busy.has(name(version, next))) return;
     const key = name(version, next);
     busy.add(key);
-    standingIn(source, version, next).then((at) => { found.value = new Map(found.peek()).set(key, at); }, () => undefined).finally(() => busy.delete(key));
+    standingIn(texts.read, version, next).then((at) => { found.value = new Map(found.peek()).set(key, at); }, () => undefined).finally(() => busy.delete(key));
   });
   return shown;
 }

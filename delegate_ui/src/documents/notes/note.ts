@@ -14,6 +14,8 @@ export interface Anchor {
   readonly after?: string;
   /** As "khoản 2 Điều 3". */
   readonly clause?: string;
+  /** The title of its article, which outlasts the number. */
+  readonly heading?: string;
 }
 
 export interface Note extends Anchor {
