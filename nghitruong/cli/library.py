@@ -67,7 +67,7 @@ def run_import(arguments: Namespace) -> int:
         if missing:
             raise CommandError("cli.library_no_path", path=missing[0][1])
         raise CommandError("cli.documents_none")
-    # Of two files of one act the first is kept, and typed text is more exact than a PDF's.
+    # Of two files of one act the first is used, and typed text is more exact than a PDF's.
     files.sort(key=lambda entry: entry[0].suffix.lower() == ".pdf")
     with ExitStack() as closing:
         ImportRecord(settings, closing).begin()
@@ -78,6 +78,8 @@ def run_import(arguments: Namespace) -> int:
     outcomes = Counter(result.outcome for result in results)
     counts = {name: outcomes[name] for name in ("imported", "duplicate", "skipped", "failed")}
     summary = text(terminal_language(), "cli.library_done", **counts)
+    if outcomes["differs"]:
+        summary += " " + text(terminal_language(), "cli.library_differs", count=outcomes["differs"])
     print(summary, file=sys.stderr if arguments.json else sys.stdout)
     return SOME_FAILED if counts["failed"] or counts["skipped"] == len(results) else 0
 

@@ -24,6 +24,7 @@ from office.library.act_import.jobs import add_to_queue
 from office.library.act_import.tables import WAITING, queued_files
 from office.library.permissions import KEEP
 from office.library.review import remove_act
+from office.library.tables import other_texts
 from office.outgoing.tables import outgoing
 from office.paperwork.secrecy import withhold_paper
 from office.record.life.rules import LIBRARY, entered_key
@@ -91,6 +92,7 @@ def erase_acts(tx: Change, subjects: Collection[str]) -> None:
     }
     queued = queued_files.c.origin.in_([_origin(id) for id in ids])
     tx.connection.execute(queued_files.delete().where(queued | queued_files.c.file.in_(digests)))
+    tx.connection.execute(other_texts.delete().where(other_texts.c.file.in_(digests)))
     acts = tx.connection.scalars(select(entered.c.id).where(entered.c.file.in_(digests))).all()
     if acts:
         _erase_findings(tx, acts)

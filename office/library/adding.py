@@ -3,77 +3,202 @@
 from __future__ import annotations
 
 from datetime import date, timedelta
+from enum import StrEnum, auto
 from hashlib import sha256
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import case, false, select
 
+from office.kit.council.profile import COUNCIL
+from office.kit.council.store import read_profile
 from office.kit.tables.words import normalize_text
 from office.library.acts import cited_reference, find_acts
-from office.library.texts import store_text
-from office.record.life.matching import Reference
+from office.library.reading.citations import year_of_number
+from office.library.sameness import is_same_text, repeats_record
+from office.library.sections import split_sections
+from office.library.tables import WAITING, other_texts
+from office.library.texts import load_text, paragraphs_in, store_text
+from office.record.life.matching import Reference, across_merger
+from office.record.life.names import issuer_key
 from office.record.life.operations import mark, stored_issuer
 from office.record.life.rules import LinkState, Stage, encode_places, entered_key
 from office.record.life.tables import entered, link_passages, links
+from office.record.resolutions.register import ActIndex
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection
+    from collections.abc import Sequence
+
+    from sqlalchemy import ColumnElement, Connection, Table
 
     from office.kit.changes import Change
     from office.library.reading.acts import ParsedAct
     from office.record.resolutions.effect import IssuedResolution
 
 
-def add_act(tx: Change, parsed: ParsedAct, file_name: str, digest: str | None) -> tuple[str, bool]:
-    """Store an act with its text and proposals. Return its key, and False for a duplicate."""
-    words = " ".join(line for section in parsed.sections for line in section.paragraphs).split()
+MAX_NAMESAKES = 20  # acts without a number that are searched for the same text
+
+
+class Outcome(StrEnum):
+    IMPORTED = auto()
+    DUPLICATE = auto()
+    DIFFERS = auto()  # another text under a known number, which waits for a clerk
+
+
+class Added(NamedTuple):
+    """What became of a text. `key` is the new act, or the one that it repeats or differs from."""
+
+    key: str
+    outcome: Outcome
+
+
+class Source(NamedTuple):
+    """The columns that say where a text came from."""
+
+    file_name: str
+    file: str | None
+    text_digest: str
+
+
+def add_act(tx: Change, parsed: ParsedAct, file_name: str, digest: str | None) -> Added:
+    """Store an act with its text and proposals, unless the register has its text or its number."""
+    connection, paragraphs = tx.connection, paragraphs_in(parsed.sections)
+    words = " ".join(paragraphs).split()
     identity = [parsed.issuer, parsed.number, str(parsed.day), *(words or [file_name])]
     text_digest = sha256(" ".join(identity).encode(errors="replace")).hexdigest()
-    same = (entered.c.text_digest == text_digest) | (entered.c.file == (digest or ""))
-    if id := tx.connection.scalar(select(entered.c.id).where(same)):
-        return entered_key(id), False
+    if known := find_stored(connection, digest, text_digest):
+        return known
+    source = Source(file_name, digest, text_digest)
+    acts = find_same_number(connection, parsed)
+    if known := _find_repeated(connection, parsed, acts):
+        return known
+    if not acts:
+        return Added(insert_act(tx, parsed, source), Outcome.IMPORTED)
+    act = acts[0]
+    if not (act.kept or act.file_name) and act.day == parsed.day:  # typed in, and without a text
+        tx.update(entered, act.id, **source._asdict())
+        store_reading(tx, act.key, parsed)
+        return Added(act.key, Outcome.IMPORTED)
+    waiting = other_texts.insert().values(act=act.key, state=WAITING, **source._asdict())
+    connection.execute(waiting.values(paragraphs=paragraphs, doubts=" ".join(parsed.doubts)))
+    return Added(act.key, Outcome.DIFFERS)
+
+
+def find_stored(connection: Connection, file: str | None, text: str | None = None) -> Added | None:
+    """Find a file or a text by its digest, among the acts and their other texts."""
+
+    def is_in(table: Table) -> ColumnElement[bool]:
+        return (table.c.file == (file or "")) | (table.c.text_digest == text if text else false())
+
+    if id := connection.scalar(select(entered.c.id).where(is_in(entered)).limit(1)):
+        return Added(entered_key(id), Outcome.DUPLICATE)
+    row = connection.execute(
+        select(*other_texts.c["act", "state"]).where(is_in(other_texts))
+    ).first()
+    return _held(row.act, row.state) if row else None
+
+
+def insert_act(tx: Change, parsed: ParsedAct, source: Source) -> str:
+    """Add an unchecked act to the register, and return its key."""
     issuer = stored_issuer(tx.connection, parsed.issuer)
-    source = {"file_name": file_name, "file": digest, "text_digest": text_digest}
-    known = _registered(tx.connection, parsed, issuer)
-    if known and (known.kept or known.file_name):
-        return known.key, False
-    if known:
-        key = known.key
-        tx.update(entered, known.id, **source)
-    else:
-        facts = {"title": parsed.title or file_name, "notation": parsed.number, "day": parsed.day}
-        facts |= {"kind": parsed.kind, "issuer": issuer, "period_end": parsed.period_end}
-        review = {"imported": True, "checked": False, "doubts": " ".join(parsed.doubts)}
-        key = entered_key(tx.insert(entered, **facts, **source, **review))
-        if parsed.effective:
-            mark(tx, key, Stage.IN_FORCE, parsed.effective, "")
-        if parsed.expires and parsed.expires < date.max:
-            mark(tx, key, Stage.EXPIRED, parsed.expires + timedelta(days=1), "")
+    facts = {
+        "title": parsed.title or source.file_name,
+        "notation": parsed.number,
+        "day": parsed.day,
+    }
+    facts |= {"kind": parsed.kind, "issuer": issuer, "period_end": parsed.period_end}
+    review = {"imported": True, "checked": False, "doubts": " ".join(parsed.doubts)}
+    key = entered_key(tx.insert(entered, **facts, **source._asdict(), **review))
+    if parsed.effective:
+        mark(tx, key, Stage.IN_FORCE, parsed.effective, "")
+    if parsed.expires and parsed.expires < date.max:
+        mark(tx, key, Stage.EXPIRED, parsed.expires + timedelta(days=1), "")
+    store_reading(tx, key, parsed)
+    return key
+
+
+def store_reading(tx: Change, key: str, parsed: ParsedAct) -> None:
+    """Store an act's text and what is proposed from it, also in place of an earlier text."""
     store_text(tx.connection, key, parsed.sections)
     _propose(tx, key, parsed)
-    return key, True
 
 
-def _registered(
-    connection: Connection, parsed: ParsedAct, issuer: str | None
-) -> IssuedResolution | None:
-    """Find the act in the register. A second file must have its title too: it may be an annex."""
-    if not (parsed.number and parsed.day) or issuer is None:
-        return None
-    reference = Reference(parsed.number, parsed.day.year, parsed.issuer, parsed.day)
-    for act in find_acts(connection, reference, issuer):
-        same_title = normalize_text(act.title) == normalize_text(parsed.title)
-        if act.day == parsed.day and (same_title or (act.issuer == issuer and not act.file_name)):
-            return act
+def _held(key: str, state: str) -> Added:
+    return Added(key, Outcome.DIFFERS if state == WAITING else Outcome.DUPLICATE)
+
+
+def find_same_number(connection: Connection, parsed: ParsedAct) -> list[IssuedResolution]:
+    """Return the acts of which this may be another text, the likeliest first."""
+    if not parsed.number:
+        return []
+    year = year_of_number(parsed.number) or (parsed.day.year if parsed.day else 0)
+    reference = Reference(parsed.number, year)
+    council, title = read_profile(connection).name or COUNCIL, normalize_text(parsed.title)
+
+    def has_title(act: IssuedResolution) -> bool:
+        return normalize_text(act.title) == title
+
+    def is_same(act: IssuedResolution) -> bool:
+        if act.issuer is None or not parsed.issuer:
+            return has_title(act) or (act.day == parsed.day and not act.file_name)
+        if issuer_key(act.issuer or council) != issuer_key(parsed.issuer):
+            return has_title(act) and act in find_acts(connection, cited, parsed.issuer)
+        return has_title(act) or not (
+            across_merger(parsed.day, act.day) or _is_annex(connection, parsed, act)
+        )
+
+    cited = Reference(parsed.number, year, parsed.issuer, parsed.day)
+    acts = filter(is_same, ActIndex.load(connection, [reference]).candidates(reference))
+    return sorted(acts, key=lambda act: (not has_title(act), act.day != parsed.day))
+
+
+def _is_annex(connection: Connection, parsed: ParsedAct, act: IssuedResolution) -> bool:
+    """Whether one of two files has its number only from an annex. It is a doubtful act itself."""
+    if not act.file_name:
+        return False
+    doubts = connection.scalar(select(entered.c.doubts).filter_by(id=act.id)) or ""
+    return ("number_from_annex" in parsed.doubts) != ("number_from_annex" in doubts)
+
+
+def _find_repeated(
+    connection: Connection, parsed: ParsedAct, acts: Sequence[IssuedResolution]
+) -> Added | None:
+    """Find the same text in another format or spacing."""
+    for act in acts:
+        has_heading = act.day == parsed.day and (
+            normalize_text(act.title) == normalize_text(parsed.title)
+        )
+        if (
+            act.kept
+            and has_heading
+            and repeats_record(parsed.sections, load_text(connection, act.key))
+        ):
+            return Added(act.key, Outcome.DUPLICATE)
+    keys = [act.key for act in acts] if parsed.number else _namesakes(connection, parsed)
+    for key in keys:
+        if parsed.sections and is_same_text(parsed.sections, load_text(connection, key)):
+            return Added(key, Outcome.DUPLICATE)
+    held = select(*other_texts.c["act", "state", "paragraphs"]).where(other_texts.c.act.in_(keys))
+    for key, state, paragraphs in connection.execute(held).all():
+        if is_same_text(parsed.sections, split_sections(paragraphs)):
+            return _held(key, state)
     return None
 
 
+def _namesakes(connection: Connection, parsed: ParsedAct) -> list[str]:
+    query = select(entered.c.id).filter_by(title=parsed.title, day=parsed.day)
+    query = query.filter_by(issuer=stored_issuer(connection, parsed.issuer))
+    ids = connection.scalars(query.order_by(entered.c.id.desc()).limit(MAX_NAMESAKES))
+    return [entered_key(id) for id in ids]
+
+
 def _propose(tx: Change, key: str, parsed: ParsedAct) -> None:
-    typed = select(*links.c["kind", "notation", "year"]).filter_by(resolution=key)
-    known = {tuple(row) for row in tx.connection.execute(typed)}
+    """Skip what was typed about the same act, and what was decided about the same part of it."""
+    was_read = links.c.id.in_(select(link_passages.c.id))
+    query = select(*links.c["kind", "notation", "year"], case((was_read, links.c.part)))
+    known = {tuple(row) for row in tx.connection.execute(query.where(links.c.resolution == key))}
     for relation in parsed.relations:
         to = cited_reference(relation.citation)
-        if (relation.kind, to.notation, to.year) in known:
+        if known & {(relation.kind, to.notation, to.year, part) for part in (None, relation.part)}:
             continue
         id = tx.insert(
             links,

@@ -15,7 +15,7 @@ from office.kit.jobs import Job, JobKind
 from office.library.search.meaning import count_unencoded, encode_batch
 from office.library.sections import Section, split_sections
 from office.library.tables import passages
-from office.library.texts import delete_text, index_text, store_text
+from office.library.texts import erase_act, index_text, store_text
 from office.official.document import Block, Official
 from office.record.life.rules import entered_key
 from office.record.life.tables import entered
@@ -43,14 +43,14 @@ def index_entered(connection: Connection, id: object) -> None:
     if connection.scalar(select(entered.c.id).filter_by(id=id)):
         index_text(connection, key)
     else:
-        delete_text(connection, key)
+        erase_act(connection, key)
 
 
 def index_resolution(connection: Connection, id: object) -> None:
     """Index a session's resolution if it is issued in the open, and otherwise erase it."""
     row = connection.execute(_ISSUED.add_columns(texts.c.locked).where(texts.c.id == id)).first()
     if row is None:
-        delete_text(connection, str(id))
+        erase_act(connection, str(id))
     else:
         sections = official_sections(convert(row.locked, Official)) if row.locked else []
         store_text(connection, str(id), sections)

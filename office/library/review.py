@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
+from textwrap import shorten
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
 from hub.meeting.base import UserError
 from office.kit.shortcuts import or_404
+from office.library.tables import WAITING, other_texts
 from office.record.life import operations
 from office.record.life.queries import life_of
 from office.record.life.rules import LinkState, Stage, entered_key
 from office.record.life.tables import entered, link_passages, links, stages
 from office.record.resolutions.effect import Effects, IssuedResolution, Relation
+from office.record.resolutions.register import ActIndex
 
 if TYPE_CHECKING:
     from collections.abc import Collection
@@ -21,6 +24,7 @@ if TYPE_CHECKING:
 
     from office.kit.changes import Change
 
+NAME_LENGTH = 120
 UNCHECKED = ~entered.c.checked
 DOUBTFUL = UNCHECKED & (entered.c.doubts != "")
 PROPOSED = links.c.state == LinkState.PROPOSED
@@ -56,6 +60,27 @@ def remove_act(tx: Change, id: int) -> None:
     """Delete an act with its text, stages and relations. Undo cannot bring the text back."""
     key = entered_key(id)
     operations.remove(tx, life_of(tx.connection, Effects(tx.connection, [key]), key))
+
+
+def refuse_if_text_waits(connection: Connection, key: str) -> None:
+    """Keep a person from removing, along with an act, another text that nobody has looked at."""
+    waiting = select(other_texts.c.file_name).filter_by(act=key, state=WAITING)
+    if (name := connection.scalar(waiting)) is not None:
+        raise UserError("act_import.other_waits", name=name)
+
+
+def load_other_files(connection: Connection, key: str) -> list[str]:
+    """Return the digests of the files of an act's other texts."""
+    return list(filter(None, connection.scalars(select(other_texts.c.file).filter_by(act=key))))
+
+
+def name_acts(connection: Connection, keys: Collection[str]) -> dict[str, str]:
+    """Return each act's number and the start of its title, by key."""
+    acts = ActIndex.load(connection, [], keys).by_key
+    return {
+        key: shorten(f"{act.notation} {act.title}", NAME_LENGTH, placeholder="…")
+        for key, act in acts.items()
+    }
 
 
 def load_relations(connection: Connection, ids: Collection[int]) -> list[Relation]:

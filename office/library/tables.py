@@ -1,8 +1,9 @@
 """The texts of acts and their indexes. They are not logged, so that a text can be erased."""
 
-from sqlalchemy import Column, Integer, LargeBinary, Table, Text
+from sqlalchemy import JSON, Column, ForeignKey, Integer, LargeBinary, Table, Text
 
 from db.tables import office
+from office.kit.files.tables import files
 from office.kit.search.tables import FULL_TEXT
 
 PASSAGES_FULL_TEXT = f"{FULL_TEXT}_passages"
@@ -17,6 +18,25 @@ passages = Table(
     Column("annex", Integer, nullable=False),
     Column("article", Text, nullable=False),
     Column("text", Text, nullable=False),  # a paragraph a line
+    sqlite_autoincrement=True,
+)
+
+WAITING, SET_ASIDE, SEPARATE = "waiting", "set_aside", "separate"
+
+# Texts under an act's number that the act does not use: imported later, or replaced by a clerk.
+other_texts = Table(
+    "library_other_text",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("act", Text, nullable=False, index=True),
+    Column("state", Text, nullable=False),
+    Column("separate", Text, nullable=False, default=""),  # its key, if it is an act itself
+    Column("file", ForeignKey(files.c.digest), index=True),
+    Column("file_name", Text, nullable=False),
+    Column("text_digest", Text, nullable=False, index=True),
+    Column("paragraphs", JSON, nullable=False),
+    Column("doubts", Text, nullable=False),
+    Column("facts", JSON(none_as_null=True)),  # of a replaced text: what the register then said
     sqlite_autoincrement=True,
 )
 

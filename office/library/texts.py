@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from office.kit.search.rules import JOINT, folded_words, terms_with_pairs
 from office.library.sections import Section
-from office.library.tables import passage_terms, passages, vectors
+from office.library.tables import other_texts, passage_terms, passages, vectors
 from office.record.life.tables import entered
 from office.record.resolutions.tables import texts
 
@@ -47,6 +47,21 @@ def load_text(connection: Connection, act: str) -> list[Section]:
             rows, lambda row: (row.section, row.article, row.annex)
         )
     ]
+
+
+def paragraphs_in(sections: Sequence[Section]) -> list[str]:
+    return [line.replace("\0", "") for section in sections for line in section.paragraphs]
+
+
+def load_paragraphs(connection: Connection, act: str) -> list[str]:
+    return paragraphs_in(load_text(connection, act))
+
+
+def erase_act(connection: Connection, act: str) -> None:
+    """Delete an act's text, and the other texts that were imported under its number."""
+    delete_text(connection, act)
+    own = (other_texts.c.act == act) | (other_texts.c.separate == act)
+    connection.execute(other_texts.delete().where(own))
 
 
 def delete_text(connection: Connection, act: str) -> None:

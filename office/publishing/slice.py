@@ -9,6 +9,7 @@ from office.publishing.audit import AUDIT
 from office.publishing.checklist import checklist
 from office.publishing.panel import ONE, PATH
 from office.publishing.resolutions.bulk import PUBLISH_ACTS, WITHDRAW_ACTS
+from office.publishing.resolutions.replaced_texts import publish_replaced
 from office.publishing.sessions import outdated_files, paper_section
 from office.publishing.sessions import views as session
 from office.publishing.sessions.annulments import WATCH
@@ -48,6 +49,7 @@ SLICE = Slice(
     jobs=[PREPARE, WATCH, AUDIT, SHARE_PAPER, PUBLISH_ACTS, WITHDRAW_ACTS],
     today=lambda request: [*today(request), *notifications.today(request)],
     made_secret=secrecy.on_made_secret,
+    changed=publish_replaced,
     erased=secrecy.erased,
     checklist=checklist,
     manual="publishing",

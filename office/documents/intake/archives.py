@@ -106,10 +106,13 @@ class Unpacking:
             members = [
                 entry for entry in named if not (entry[0].endswith("/") or is_junk(entry[0]))
             ]
-            if error := self._archive_refusal(len(members), depth):
+            taken = (member for _, member in members if not self._member_refusal(member))
+            size = sum(member.file_size for member in taken)
+            if error := self._archive_refusal(len(members), depth, size):
                 yield whole._replace(content=error)
                 return
             self._files -= len(members)
+            self._bytes -= size
             folder = whole.path.rpartition(".")[0]
             for number, (name, member) in enumerate(members):
                 with TemporaryFile(dir=self._settings.data_dir) as file:
@@ -117,24 +120,28 @@ class Unpacking:
                     where = f"{whole.place}/{number}", f"{folder}/{name}"
                     yield from self.pieces(Piece(*where, member.file_size, inner), depth + 1)
 
-    def _archive_refusal(self, count: int, depth: int) -> UserError | None:
+    def _archive_refusal(self, count: int, depth: int, size: int = 0) -> UserError | None:
         if depth >= DEEPEST:
             return UserError("intake.too_deep", limit=DEEPEST)
         if count > self._files:
             return UserError("intake.too_many", limit=self._max_files)
+        if size > self._bytes:
+            return UserError("intake.inflated")
         return None if count else UserError("intake.empty_archive")
 
-    def _extract(self, archive: ZipFile, member: ZipInfo, file: IO[bytes]) -> UserError | None:
-        """`zipfile` stops at the size that is declared, but only these two methods go in steps."""
+    def _member_refusal(self, member: ZipInfo) -> UserError | None:
         if member.flag_bits & _ENCRYPTED:
             return UserError("intake.locked_archive")
         if error := size_refusal(self._settings, member.file_size):
             return error
-        if member.file_size > self._bytes:
-            return UserError("intake.inflated")
-        if member.compress_type not in (ZIP_STORED, ZIP_DEFLATED):
+        if member.compress_type not in (ZIP_STORED, ZIP_DEFLATED):  # only these go in steps
             return UserError("intake.broken_archive")
-        self._bytes -= member.file_size
+        return None
+
+    def _extract(self, archive: ZipFile, member: ZipInfo, file: IO[bytes]) -> UserError | None:
+        """Unpack one file. `zipfile` stops at the size that is declared."""
+        if error := self._member_refusal(member):
+            return error
         require_quota(self._settings, member.file_size)
         require_disk_space(self._settings, self._settings.data_dir, 2 * member.file_size)
         try:

@@ -16,6 +16,8 @@ from office.documents.intake.archives import Piece, size_refusal
 from office.kit.files.file_types import detect_type
 from office.library.act_import.operations import import_file
 from office.library.act_import.rules import OTHER_TYPE, SERVER_ERRORS, unpack
+from office.library.adding import Outcome
+from office.library.review import name_acts
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -31,7 +33,7 @@ class Result(Struct, frozen=True):
 
     file: str
     path: str
-    outcome: Literal["imported", "duplicate", "skipped", "failed"]
+    outcome: Literal["imported", "duplicate", "differs", "skipped", "failed"]
     key: str | None = None
     message: str = ""
 
@@ -67,12 +69,17 @@ def _import(office: Engine, settings: Settings, piece: Piece) -> Result:
         return _refused(piece, piece.content)
     user = ActingUser(HUB_ACTOR, "")
     try:
-        key, created = import_file(office, settings, user, piece.content, piece.name)
+        key, outcome = import_file(office, settings, user, piece.content, piece.name)
     except UserError as error:
         if error.reason in SERVER_ERRORS:
             raise
         return _refused(piece, error)
-    return Result(piece.name, piece.path, "imported" if created else "duplicate", key)
+    if outcome == Outcome.IMPORTED:
+        return Result(piece.name, piece.path, "imported", key)
+    with office.connect() as connection:
+        act = name_acts(connection, [key]).get(key, "")
+    message = text(terminal_language(), f"act_import.file_{outcome}", act=act)
+    return Result(piece.name, piece.path, outcome.value, key, message)
 
 
 def _refused(piece: Piece, error: UserError) -> Result:

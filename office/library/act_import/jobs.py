@@ -30,7 +30,6 @@ from office.kit.jobs.tables import jobs
 from office.kit.registry import job_kinds
 from office.library.act_import.rules import MAX_FILES, SECRET, SERVER_ERRORS, unpack
 from office.library.act_import.tables import (
-    DUPLICATE,
     FAILED,
     HAS_FAILED,
     IMPORTED,
@@ -42,6 +41,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
 
     from office.kit.files.uploads import UploadRow
+    from office.library.adding import Added
 
 TURN_SECONDS = 10.0  # then other jobs go first
 MAX_ATTEMPTS = 3  # at one file, in case it is what kills the worker
@@ -55,7 +55,9 @@ def add_to_queue(
     if _is_queued(connection, piece):
         return
     path = "/".join(map(safe_name, piece.path.split("/")[-5:]))
-    connection.execute(queued_files.delete().where(HAS_FAILED).filter_by(path=path))
+    upload = piece.place.partition("/")[0]  # one archive may hold two files of one name
+    is_earlier = ~queued_files.c.origin.startswith(f"{upload}/", autoescape=True)
+    connection.execute(queued_files.delete().where(HAS_FAILED, is_earlier).filter_by(path=path))
     values = _failure(piece.content) if isinstance(piece.content, UserError) else {"state": WAITING}
     statement = queued_files.insert().values(
         origin=piece.place,
@@ -119,7 +121,8 @@ def _read_queue(job: Job) -> None:
     began = monotonic()
     while row := _take_next(job):
         try:
-            values: dict[str, object] = {"state": IMPORTED if _import(job, row) else DUPLICATE}
+            key, outcome = _import(job, row)
+            values: dict[str, object] = {"state": outcome.value, "act": key}
         except UserError as error:
             if error.reason == "pipeline.interrupted":
                 continue
@@ -157,7 +160,7 @@ def _take_next(job: Job) -> Row[Any] | None:
     return row
 
 
-def _import(job: Job, row: Row[Any]) -> bool:
+def _import(job: Job, row: Row[Any]) -> Added:
     from office.library.act_import.operations import import_file  # a hub need not load the readers
 
     if row.attempts >= MAX_ATTEMPTS:
@@ -167,8 +170,7 @@ def _import(job: Job, row: Row[Any]) -> bool:
     with TemporaryFile(dir=job.settings.data_dir) as file:
         with store_errors():
             file.writelines(open_store(job.settings).read(storage_key(row.file)))
-        _, created = import_file(job.office, job.settings, user, file, name, job.progress)
-    return created
+        return import_file(job.office, job.settings, user, file, name, job.progress)
 
 
 def _finish(job: Job, row: Row[Any], values: dict[str, object]) -> None:

@@ -6,7 +6,6 @@ import logging
 from typing import IO, TYPE_CHECKING
 
 from msgspec.structs import replace
-from sqlalchemy import select
 
 from hub.clock import machine_time
 from hub.meeting.base import UserError
@@ -17,10 +16,8 @@ from office.kit.files.content import inspect_file, save_file
 from office.kit.files.quota import require_quota
 from office.kit.files.store import require_disk_space
 from office.library.act_import.extraction import Extracted, extract
-from office.library.adding import add_act
+from office.library.adding import Added, Outcome, add_act, find_stored
 from office.library.reading.acts import ParsedAct, read_act
-from office.record.life.rules import entered_key
-from office.record.life.tables import entered
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -40,22 +37,22 @@ def import_file(
     file: IO[bytes],
     name: str,
     on_page: Callable[[int, int], None] = lambda done, total: None,
-) -> tuple[str, bool]:
-    """Return the act's key and whether it is new. A known file is not read again."""
+) -> Added:
+    """Return what became of the file. A known file is not read again."""
     info = inspect_file(file, machine_time())
     with office.connect() as connection:
-        if id := connection.scalar(select(entered.c.id).filter_by(file=info.digest).limit(1)):
-            return entered_key(id), False
+        if known := find_stored(connection, info.digest):
+            return known
     require_quota(settings, info.size)
     require_disk_space(settings, settings.data_dir, 2 * info.size)
     viruses.scan(settings, file)
     parsed = _parse(extract(settings, file, name, info.type, on_page), name)
     digest = save_file(office, settings, file, machine_time())
     with change(office, user, machine_time()) as tx:
-        key, created = add_act(tx, parsed, name, digest)
-    if not created:
-        discard(office, settings, [digest])
-    return key, created
+        added = add_act(tx, parsed, name, digest)
+    if added.outcome != Outcome.IMPORTED:
+        discard(office, settings, [digest])  # unless it waits as another text
+    return added
 
 
 def _parse(extracted: Extracted, name: str) -> ParsedAct:

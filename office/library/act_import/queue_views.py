@@ -20,6 +20,7 @@ from office.kit.jobs.tables import ACTIVE, jobs
 from office.library.act_import.jobs import DISCARD, READ, RECEIVE, add_to_queue, start_reading
 from office.library.act_import.review import CONFIRM
 from office.library.act_import.tables import (
+    DIFFERS,
     DUPLICATE,
     FAILED,
     FAILED_EARLIER,
@@ -28,6 +29,7 @@ from office.library.act_import.tables import (
     WAITING,
     queued_files,
 )
+from office.library.review import name_acts
 from office.record.life.rules import LIBRARY
 
 if TYPE_CHECKING:
@@ -40,6 +42,12 @@ PATH = f"{LIBRARY}/import"
 FAILURES_SHOWN = 200
 _ACTIVE_JOBS = select(jobs).where(jobs.c.due_at >= 0, jobs.c.state.in_(ACTIVE))
 _FAILURES = select(queued_files).where(HAS_FAILED).order_by(queued_files.c.id).limit(FAILURES_SHOWN)
+_DUPLICATES = (
+    select(queued_files)
+    .filter_by(state=DUPLICATE)
+    .order_by(queued_files.c.id)
+    .limit(FAILURES_SHOWN)
+)
 
 
 def begin_upload(request: PageRequest) -> Response:
@@ -63,7 +71,7 @@ def _restart_count(connection: Connection) -> None:
     receiving = connection.execute(_ACTIVE_JOBS.filter_by(kind=RECEIVE.name).limit(1)).first()
     if not (receiving or count_files(connection)[WAITING]):
         connection.execute(
-            queued_files.delete().where(queued_files.c.state.in_((IMPORTED, DUPLICATE)))
+            queued_files.delete().where(queued_files.c.state.in_((IMPORTED, DUPLICATE, DIFFERS)))
         )
         failed = queued_files.update().filter_by(state=FAILED)
         connection.execute(failed.values(state=FAILED_EARLIER))
@@ -81,6 +89,7 @@ def load_progress(connection: Connection) -> dict[str, Any]:
     counts = count_files(connection)
     failed = counts[FAILED] + counts.pop(FAILED_EARLIER, 0)
     current = select(queued_files.c.path).filter_by(state=WAITING).order_by(queued_files.c.id)
+    duplicates = connection.execute(_DUPLICATES).all()
     return {
         "counts": counts,
         "failed": failed,
@@ -90,6 +99,8 @@ def load_progress(connection: Connection) -> dict[str, Any]:
         "reading": READ.name in active,
         "confirming": CONFIRM.name in active,
         "failures": connection.execute(_FAILURES).all(),
+        "duplicates": duplicates,
+        "names": name_acts(connection, {row.act for row in duplicates}),
     }
 
 
@@ -105,8 +116,9 @@ def control(request: PageRequest) -> Response:
                 start_reading(connection)
             case "cancel":
                 _cancel(connection)
-            case "dismiss":
-                shown = _FAILURES.with_only_columns(queued_files.c.id).correlate(None)
+            case "dismiss" | "dismiss_duplicates" as action:
+                listed = _FAILURES if action == "dismiss" else _DUPLICATES
+                shown = listed.with_only_columns(queued_files.c.id).correlate(None)
                 connection.execute(queued_files.delete().where(queued_files.c.id.in_(shown)))
     return request.redirect(f"{PATH}?{urlencode(request.query)}")
 

@@ -1,4 +1,4 @@
-"""The review list: doubtful acts, then proposed relations."""
+"""The review list: other texts of known acts, doubtful acts, then proposed relations."""
 
 from __future__ import annotations
 
@@ -19,8 +19,9 @@ from office.kit.jobs.queue import give_way
 from office.kit.registry import job_kinds
 from office.library import review
 from office.library.act_import.forms import ReviewForm
+from office.library.other_texts import hold_if_known
 from office.library.review import DOUBTFUL, PROPOSED, UNCHECKED
-from office.library.tables import passages
+from office.library.tables import WAITING, other_texts, passages
 from office.record.life.rules import Stage, entered_key
 from office.record.life.tables import entered, links, stages
 
@@ -33,6 +34,7 @@ if TYPE_CHECKING:
 
 BATCH_SIZE = 100
 FIRST_LINES_LENGTH = 500
+_WAITS = other_texts.c.state == WAITING
 _CLEAR = UNCHECKED & ~DOUBTFUL
 
 
@@ -47,6 +49,13 @@ class Pending(NamedTuple):
     doubtful: int
     clear: int
     relations: int
+    texts: int
+
+
+class WaitingText(NamedTuple):
+    id: int
+    file_name: str
+    act_name: str
 
 
 class DoubtfulAct(NamedTuple):
@@ -59,19 +68,35 @@ class DoubtfulAct(NamedTuple):
 def count_pending(connection: Connection) -> Pending:
     counts = (
         select(func.count()).select_from(table).where(condition).scalar_subquery()
-        for table, condition in ((entered, DOUBTFUL), (entered, _CLEAR), (links, PROPOSED))
+        for table, condition in (
+            (entered, DOUBTFUL),
+            (entered, _CLEAR),
+            (links, PROPOSED),
+            (other_texts, _WAITS),
+        )
     )
     return Pending(*connection.execute(select(*counts)).one())
+
+
+def load_waiting(connection: Connection, page: Paginator) -> list[WaitingText]:
+    query = (
+        select(*other_texts.c["id", "file_name", "act"]).where(_WAITS).order_by(other_texts.c.id)
+    )
+    rows = connection.execute(query.offset(page.offset).limit(page.size)).all()
+    names = review.name_acts(connection, {row.act for row in rows})
+    return [WaitingText(id, file_name, names.get(key, "")) for id, file_name, key in rows]
 
 
 def page_ids(
     connection: Connection, pending: Pending, page: Paginator
 ) -> tuple[list[int], list[int]]:
-    """Return the ids of the acts and of the relations on a page of the list."""
+    """Return the ids of the acts and of the relations on a page. Waiting texts come before them."""
+    offset = max(page.offset - pending.texts, 0)
+    size = max(page.offset + page.size - pending.texts, 0) - offset
     query = select(entered.c.id).where(DOUBTFUL).order_by(entered.c.id)
-    acts = list(connection.scalars(query.offset(page.offset).limit(page.size)))
+    acts = list(connection.scalars(query.offset(offset).limit(size)))
     query = select(links.c.id).where(PROPOSED).order_by(links.c.id)
-    query = query.offset(max(page.offset - pending.doubtful, 0)).limit(page.size - len(acts))
+    query = query.offset(max(offset - pending.doubtful, 0)).limit(size - len(acts))
     return acts, list(connection.scalars(query))
 
 
@@ -117,6 +142,8 @@ def save_acts(tx: Change, request: PageRequest, *, confirm: bool) -> tuple[int, 
             if field.format(field.data) != field.format(field.object_data)
         }
         review.correct_act(tx, act.row.id, **changed)
+        if {"notation", "issuer", "day"} & changed.keys() and hold_if_known(tx, act.row.id):
+            continue
         if not (confirm and act.row.id in ticked):
             continue
         if not changed and _is_unidentified(act.row):
@@ -153,6 +180,7 @@ def remove_ticked(tx: Change, request: PageRequest) -> int:
     query = select(entered.c.id).where(DOUBTFUL, entered.c.id.in_(sent_ids(request, "acts")))
     acts = tx.connection.scalars(query).all()
     for id in acts:
+        review.refuse_if_text_waits(tx.connection, entered_key(id))
         review.remove_act(tx, id)
     return len(acts) + len(relations)
 

@@ -1,8 +1,9 @@
 """Registers the import page and its jobs."""
 
+from office.kit.hooks import Section, Slot
 from office.kit.paging import PAGE_SIZE
 from office.kit.slice import Area, Entry, Page, Slice
-from office.library.act_import import queue_views, views
+from office.library.act_import import other_text_views, queue_views, views
 from office.library.act_import.jobs import DISCARD, READ, RECEIVE
 from office.library.act_import.queue_views import PATH
 from office.library.act_import.review import CONFIRM
@@ -15,6 +16,11 @@ SLICE = Slice(
         Page(PATH, KEEP.allowed, views.index, views.decide, fields=FIELDS_A_ROW * PAGE_SIZE),
         Page(f"{PATH}/uploads", KEEP.allowed, post=queue_views.begin_upload),
         Page(f"{PATH}/queue", KEEP.allowed, post=queue_views.control),
+        Page(f"{PATH}/texts/{{id}}", KEEP.allowed, other_text_views.index, other_text_views.choose),
+        Page(f"{PATH}/texts/{{id}}/file", KEEP.allowed, other_text_views.original),
+    ],
+    sections=[
+        Section(Slot.ACT, "act_import/act_section.html", "other_texts", other_text_views.section)
     ],
     entries=[Entry(Area.DOCUMENTS, "act_import.title", PATH, action=True)],
     jobs=[RECEIVE, READ, DISCARD, CONFIRM],

@@ -6,6 +6,7 @@ from db.tables import office
 from office.kit.files.tables import files
 
 WAITING, IMPORTED, DUPLICATE, FAILED = "waiting", "imported", "duplicate", "failed"
+DIFFERS = "differs"
 FAILED_EARLIER = "failed_earlier"  # still listed, but not counted in the current import
 
 queued_files = Table(
@@ -20,6 +21,7 @@ queued_files = Table(
     Column("file", ForeignKey(files.c.digest), index=True),  # only while it waits
     Column("attempts", Integer, nullable=False, default=0),
     Column("error", JSON(none_as_null=True)),  # a `Remark`
+    Column("act", Text, nullable=False, server_default=""),  # its key, once the file is read
     Column("added_at", BigInteger, nullable=False),
     sqlite_autoincrement=True,
 )

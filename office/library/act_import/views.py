@@ -38,11 +38,18 @@ def index(request: PageRequest) -> Response:
 def decide(request: PageRequest) -> Response:
     """A wrong row is shown again with its error, and holds up no other."""
     action = request.form.get("act")
-    with change(request.site.office, request.acting_user, request.now) as tx:
-        count = review.remove_ticked(tx, request) if action == "remove" else 0
-        acts, invalid = review.save_acts(tx, request, confirm=action == "confirm")
-        relations, errors = review.save_relations(tx, request) if action == "confirm" else (0, {})
-        count += acts + relations + (review.confirm_clear(tx, request) if action == "clear" else 0)
+    try:
+        with change(request.site.office, request.acting_user, request.now) as tx:
+            count = review.remove_ticked(tx, request) if action == "remove" else 0
+            acts, invalid = review.save_acts(tx, request, confirm=action == "confirm")
+            relations, errors = (
+                review.save_relations(tx, request) if action == "confirm" else (0, {})
+            )
+            count += (
+                acts + relations + (review.confirm_clear(tx, request) if action == "clear" else 0)
+            )
+    except UserError as error:
+        return _render(request, 0, error)
     if invalid or errors:
         return _render(request, count, UserError("act_import.some_wrong"), invalid, errors)
     if action != "clear" and not {"acts", "relations"} & request.form.keys():
@@ -63,9 +70,10 @@ def _render(
         pending = review.count_pending(connection)
         newest = connection.scalar(select(func.max(entered.c.id))) or 0
         relation_ids = list(errors or ())
-        paginator = None
+        paginator, texts = None, []
         if not (acts or errors or "since" in request.query):
-            paginator = Paginator(request, pending.doubtful + pending.relations, path=PATH)
+            paginator = Paginator(request, sum(pending) - pending.clear, path=PATH)
+            texts = review.load_waiting(connection, paginator)
             act_ids, relation_ids = review.page_ids(connection, pending, paginator)
             acts = review.load_doubtful(connection, request, act_ids)
         relations = load_relations(connection, relation_ids) if relation_ids else []
@@ -83,6 +91,7 @@ def _render(
         list_version=version,
         since=request.query.get("since", version),
         saved=saved,
+        texts=texts,
         acts=acts,
         relations=relations,
         passages=passages,
@@ -101,6 +110,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     counts = {
         "acts": pending.doubtful + pending.clear,
         "relations": pending.relations,
+        "differs": pending.texts,
         "waiting": files[WAITING],
         "failed": files[FAILED] + files[FAILED_EARLIER],
     }

@@ -159,6 +159,7 @@ def act(request: PageRequest) -> Response:
     key, office = request.form.get("query", ""), request.site.office
     with office.connect() as connection:
         original = file_of(connection, key)
+        other_files = review.load_other_files(connection, key)
     if "undo" in request.form:
         undo_action(request, *TABLES)
     else:
@@ -167,7 +168,7 @@ def act(request: PageRequest) -> Response:
         left = lives_of(connection, Effects(connection, [key]), [key])
     if original and not left:
         with suppress(Retry):  # the daily clean-up deletes it later
-            discard(office, request.site.auth.settings, [original.file])
+            discard(office, request.site.auth.settings, [original.file, *other_files])
         return request.redirect(LIBRARY)  # an erased text cannot be brought back
     return request.redirect(f"{left[0].path if left else LIBRARY}?done={submission_key(request)}")
 
@@ -179,6 +180,7 @@ def _apply(tx: Change, request: PageRequest, key: str) -> bool:
         examining = supervisions.select().filter_by(resolution=key)
         if supervision := tx.connection.execute(examining).first():
             raise UserError("life.examined", title=supervision.title)
+        review.refuse_if_text_waits(tx.connection, key)
         operations.remove(tx, life)
     elif what in ("check", "uncheck") and life.issued and life.issued.file_name:
         tx.update(entered, life.id, checked=what == "check")

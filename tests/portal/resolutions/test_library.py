@@ -17,6 +17,7 @@ from office.publishing.resolutions.bulk import LIST, PUBLISH_ACTS, WITHDRAW_ACTS
 from office.publishing.resolutions.drafts import drafts
 from office.publishing.resolutions.shapes import RESOLUTIONS
 from office.record.life.tables import entered, links
+from tests.office.library.act_import.samples import choose
 from tests.office.publishing.plants.library import import_act
 from tests.portal.finder.test_search import hits
 from tests.portal.outcomes import publish, read
@@ -70,6 +71,22 @@ def test_a_question_finds_the_article_from_publication_to_removal(public, street
         remove_act(tx, 1)
     assert hits(guest, q=QUESTION) == hits(guest, q="cao tuổi") == []
     read(guest, PAGE, 404)
+
+
+def test_the_portal_follows_a_corrected_text_unless_it_adds_personal_data(public, street, gifts):
+    guest, clerk = public.guest(), street.house.clerk
+    publish(public, RESOLUTIONS, KEY)
+    with street.change() as tx:
+        import_act(tx, 1, "Về người cao tuổi", GIFTS.replace("600.000", "800.000"))
+        import_act(tx, 1, "Về người cao tuổi", f"{GIFTS}\nSố điện thoại của bà Lan: 0912345678.")
+    assert "600.000" in read(guest, PAGE)
+    choose(clerk, 1, "take")
+    assert "800.000" in read(guest, PAGE)
+    assert hits(guest, q='"800.000 đồng"')[0] == f"{PAGE}#s2"
+    choose(clerk, 2, "take")
+    assert "0912345678" not in read(guest, PAGE)
+    choose(clerk, 1, "take")
+    assert "600.000" in read(guest, PAGE)
 
 
 def test_an_unpublished_act_changes_the_status_but_is_not_named(public, street, gifts):

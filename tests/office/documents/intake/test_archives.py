@@ -81,11 +81,9 @@ def test_size_number_and_depth_are_bounded_for_all_archives_together(tmp_path: P
     inner = zipped(dict.fromkeys("abc", megabyte))
     bomb = zipped({"huge": megabyte + b"1", "1.zip": inner, "d": megabyte, "e": PDF})
     found = unpacked(tmp_path, bomb, file_limit_mb=1)
-    assert [found[name] for name in ("huge", "d", "e")] == [
-        "files.too_large",
-        "intake.inflated",
-        PDF,
-    ]
+    assert found == {"huge": "files.too_large", "1.zip": "intake.inflated", "d": megabyte, "e": PDF}
+    declared = zipped({"first.pdf": PDF} | dict.fromkeys("abcd", megabyte))
+    assert unpacked(tmp_path, declared, file_limit_mb=1) == {"gửi.zip": "intake.inflated"}
     many = zipped(dict.fromkeys(map(str, range(1000)), b""))
     assert unpacked(tmp_path, zipped({"1.zip": many})) == {"1.zip": "intake.too_many"}
     for _ in range(4):

@@ -1,5 +1,6 @@
 """Made-up resolutions, as files."""
 
+import re
 from io import BytesIO
 from zipfile import ZIP_DEFLATED, ZipFile
 
@@ -25,3 +26,10 @@ def zip_of(members: dict[str, str | bytes]) -> bytes:
         for name, content in members.items():
             archive.writestr(name, content)
     return file.getvalue()
+
+
+def choose(clerk, id: int, action: str):
+    """Press a button on the page that compares two texts of an act."""
+    path = f"/office/library/import/texts/{id}"
+    seen = re.search(r'name="seen" value="(\w+)"', clerk.open(path).text)[1]
+    return clerk.fill_in(path, act=action, seen=seen)

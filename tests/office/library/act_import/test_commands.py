@@ -51,6 +51,7 @@ def test_a_messy_folder_is_imported_once_listed_and_searched(run, tmp_path):
     files = {
         "a.txt": resolution(11).encode(),
         "b.txt": resolution(11).encode("utf-16"),
+        "c.txt": resolution(11, "Mức mới.").encode(),
         "broken.pdf": b"no PDF",
         "empty.txt": b"",
         "index.csv": b"file,number",
@@ -68,8 +69,11 @@ def test_a_messy_folder_is_imported_once_listed_and_searched(run, tmp_path):
         **dict.fromkeys(("a.txt", "Bãi bỏ.md"), "imported"),
         **dict.fromkeys(("gone.txt", "broken.pdf", "empty.txt", "secret.txt"), "failed"),
         "b.txt": "duplicate",
+        "c.txt": "differs",
         "index.csv": "skipped",
     }
+    assert "acts/b.txt: Repeats 11/2024/NQ-HĐND" in answer.stderr
+    assert "acts/c.txt: Same number as 11/2024/NQ-HĐND" in answer.stderr
     stored = (path for path in (tmp_path / "data").rglob("*") if path.is_file())
     assert not any(b"xyzzy" in path.read_bytes() for path in stored)
     again = run("import", folder / "more.zip", "--json")

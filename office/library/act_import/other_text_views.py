@@ -1,0 +1,113 @@
+"""Shows another text under a known number beside the act's own, and takes the clerk's choice."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from hub.meeting.base import UserError
+from office.documents.compare.breaks import Paragraph
+from office.documents.compare.clauses import Clause, clauses_of
+from office.documents.compare.rules import Fate, compare
+from office.documents.compare.table import fate_told, label
+from office.kit.changes import change
+from office.kit.files.content import send_file
+from office.kit.fingerprints import fingerprint_of
+from office.kit.formats import parse_id
+from office.kit.paging import Paginator
+from office.kit.rendering import render
+from office.kit.shortcuts import or_404
+from office.library.act_import.queue_views import PATH
+from office.library.acts import load_acts
+from office.library.other_texts import (
+    OtherText,
+    keep_both,
+    keep_current,
+    load_other_text,
+    take_text,
+)
+from office.library.permissions import KEEP
+from office.library.tables import WAITING, other_texts
+from office.library.texts import load_paragraphs
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from starlette.responses import Response
+
+    from hub.web.requests import PageRequest
+
+CHOICES = {"keep": keep_current, "take": take_text, "both": keep_both}
+
+
+def index(request: PageRequest) -> Response:
+    return _render(request)
+
+
+def choose(request: PageRequest) -> Response:
+    action = or_404(CHOICES.get(request.form.get("act", "")))
+    try:
+        with change(request.site.office, request.acting_user, request.now) as tx:
+            tx.request = request
+            other = load_other_text(tx.connection, parse_id(request.path["id"]))
+            if request.form.get("seen") != _version(
+                other, load_paragraphs(tx.connection, other.act)
+            ):
+                raise UserError("act_import.other_changed")
+            action(tx, other)
+    except UserError as error:
+        return _render(request, error)
+    return request.redirect(f"{PATH}/texts/{other.id}?saved={request.form['act']}")
+
+
+def original(request: PageRequest) -> Response:
+    with request.site.office.connect() as connection:
+        other = load_other_text(connection, parse_id(request.path["id"]))
+    return send_file(request, or_404(other.file), other.file_name)
+
+
+def section(request: PageRequest, subject: str) -> dict[str, object] | None:
+    """Tell every reader of an act that another text waits. Only keepers see the decided ones."""
+    key, may_keep = subject.partition(":")[2], request.user.may(KEEP.allowed)
+    query = select(*other_texts.c["id", "state", "file_name"]).order_by(other_texts.c.id)
+    query = query.where((other_texts.c.act == key) | (other_texts.c.separate == key))
+    with request.site.office.connect() as connection:
+        rows = [row for row in connection.execute(query) if may_keep or row.state == WAITING]
+    return {"rows": rows, "path": PATH, "may_keep": may_keep} if rows else None
+
+
+def _version(other: OtherText, current: Sequence[str]) -> str:
+    """Identify what the page showed, so that a form sent twice does not undo itself."""
+    return fingerprint_of([other.state, other.text_digest, list(current)])
+
+
+def _clauses(paragraphs: Sequence[str]) -> list[Clause]:
+    return clauses_of([Paragraph(1, text) for text in paragraphs if text.strip()])
+
+
+def _render(request: PageRequest, refusal: UserError | None = None) -> Response:
+    with request.site.office.connect() as connection:
+        other = load_other_text(connection, parse_id(request.path["id"]))
+        act = or_404(load_acts(connection, [other.act], request.today).get(other.act))
+        current = load_paragraphs(connection, other.act)
+    lines = compare(_clauses(current), _clauses(other.paragraphs))
+    differences = [line for line in lines if line.fate != Fate.SAME]
+    paginator = Paginator(request, len(differences), path=f"{PATH}/texts/{other.id}")
+    language, saved = request.user.language, request.query.get("saved")
+    return render(
+        request,
+        "act_import/other_text.html",
+        refusal=refusal,
+        path=PATH,
+        act=act,
+        other=other,
+        read=other.facts or other.read(),
+        seen=_version(other, current),
+        saved=saved if saved in CHOICES and not refusal else None,
+        count=len(differences),
+        lines=paginator.slice(differences),
+        paginator=paginator,
+        label=lambda clause: label(language, clause),
+        fate_told=lambda line: fate_told(language, line),
+    )

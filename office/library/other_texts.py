@@ -1,0 +1,165 @@
+"""Carries out a clerk's choice between an act's text and another one under the same number."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from typing import TYPE_CHECKING, Any
+
+from msgspec import Struct, convert, to_builtins
+from msgspec.structs import asdict, replace
+from sqlalchemy import select
+
+from hub.meeting.base import UserError
+from office.kit.shortcuts import or_404
+from office.library.adding import Source, find_same_number, insert_act, store_reading
+from office.library.reading.acts import ParsedAct, read_act
+from office.library.review import PROPOSED, remove_act
+from office.library.tables import SEPARATE, SET_ASIDE, WAITING, other_texts
+from office.library.texts import load_paragraphs
+from office.record.life.operations import mark
+from office.record.life.rules import Stage, entered_key
+from office.record.life.tables import entered, link_passages, links, stages
+from office.record.resolutions.effect import Effects
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
+    from office.kit.changes import Change
+
+
+class Facts(Struct, frozen=True):
+    """What the register says of an act, besides its number and issuer."""
+
+    title: str
+    kind: str
+    day: date | None
+    period_end: date | None
+    effective: date | None
+    ends: date | None  # the first day without force
+
+
+class OtherText(Struct, frozen=True):
+    """A row of `other_texts`."""
+
+    id: int
+    act: str
+    state: str
+    separate: str
+    file: str | None
+    file_name: str
+    text_digest: str
+    paragraphs: list[str]
+    doubts: str
+    facts: Facts | None
+
+    def read(self) -> ParsedAct:
+        return replace(read_act(self.paragraphs, self.file_name), doubts=self.doubts.split())
+
+
+def load_other_text(connection: Connection, id: int) -> OtherText:
+    row = or_404(connection.execute(select(other_texts).filter_by(id=id)).first())
+    return convert(row, OtherText, from_attributes=True)
+
+
+def hold_if_known(tx: Change, id: int) -> bool:
+    """Ask for a choice if a clerk's correction has given an imported act another act's number."""
+    connection, key = tx.connection, entered_key(id)
+    row = connection.execute(select(entered).filter_by(id=id)).one()
+    paragraphs, effects = load_paragraphs(connection, key), Effects(connection, [key])
+    corrected = {"number": row.notation, "issuer": effects.issuer_of(effects.known[key])}
+    parsed = replace(read_act(paragraphs, row.file_name), **corrected, day=row.day, title=row.title)
+    known = [act.key for act in find_same_number(connection, parsed) if act.key != key]
+    is_asked = (other_texts.c.act == key) | (other_texts.c.separate == key)
+    if not known or connection.scalar(select(other_texts.c.id).where(is_asked)):
+        return False
+    values = {name: row._mapping[name] for name in (*Source._fields, "doubts")}
+    waiting = other_texts.insert().values(act=known[0], state=WAITING, separate=key)
+    connection.execute(waiting.values(**values, paragraphs=paragraphs))
+    return True
+
+
+def keep_current(tx: Change, other: OtherText) -> None:
+    """Set the other text aside. If it had become an act of its own, that act is removed."""
+    _update(tx, other, state=SET_ASIDE, separate="")
+    if not other.separate:
+        return
+    id = int(other.separate.removeprefix("n"))
+    if tx.connection.scalar(select(entered.c.checked).filter_by(id=id)):  # it may be public
+        raise UserError("act_import.other_checked")
+    remove_act(tx, id)
+
+
+def keep_both(tx: Change, other: OtherText) -> None:
+    """Add the other text as an unchecked act. Confirmed relations stay with the first act."""
+    if not other.file_name:
+        raise UserError("act_import.other_has_no_text")
+    for relation in Effects(tx.connection, [other.act]).acting_on(other.act):
+        if not (relation.recorded or relation.proposed or relation.target):
+            tx.update(links, relation.id, target=other.act)
+    source = Source(other.file_name, other.file, other.text_digest)
+    _update(
+        tx, other, state=SEPARATE, separate=other.separate or insert_act(tx, other.read(), source)
+    )
+
+
+def take_text(tx: Change, other: OtherText) -> None:
+    """Exchange the two texts, so that taking the other text again brings the former one back."""
+    if other.act.isdecimal():
+        raise UserError("act_import.other_recorded")
+    keep_current(tx, other)
+    key, id = other.act, int(other.act.removeprefix("n"))
+    row = tx.connection.execute(select(entered).filter_by(id=id)).one()
+    former = {name: row._mapping[name] for name in (*Source._fields, "doubts")}
+    paragraphs, facts = load_paragraphs(tx.connection, key), _load_facts(tx.connection, key)
+    _update(tx, other, **former, paragraphs=paragraphs, facts=to_builtins(facts))
+
+    parsed = other.read()
+    taken = other.facts or _revised(facts, read_act(paragraphs, row.file_name), parsed)
+    columns = asdict(taken)
+    _set_stage(tx, key, Stage.IN_FORCE, columns.pop("effective"))
+    _set_stage(tx, key, Stage.EXPIRED, columns.pop("ends"))
+    tx.update(entered, id, **columns, **{name: getattr(other, name) for name in former})
+    proposals = select(links.c.id).where(PROPOSED).filter_by(resolution=key)
+    for link in tx.connection.scalars(proposals).all():
+        tx.connection.execute(link_passages.delete().filter_by(id=link))
+        tx.delete(links, link)
+    store_reading(tx, key, parsed)
+    tx.touch(other_texts, other.id)  # the portal follows
+
+
+def _update(tx: Change, other: OtherText, **values: Any) -> None:
+    tx.connection.execute(other_texts.update().filter_by(id=other.id).values(values))
+
+
+def _load_facts(connection: Connection, key: str) -> Facts:
+    query = select(*entered.c["title", "kind", "day", "period_end"])
+    row = connection.execute(query.filter_by(id=int(key.removeprefix("n")))).one()
+    marked = select(*stages.c["stage", "day"]).filter_by(resolution=key)
+    days = dict(connection.execute(marked).all())
+    return Facts(*row, days.get(Stage.IN_FORCE), days.get(Stage.EXPIRED))
+
+
+def _facts_in(parsed: ParsedAct) -> dict[str, Any]:
+    last = parsed.expires
+    ends = last + timedelta(days=1) if last and last < date.max else None
+    days = parsed.day, parsed.period_end, parsed.effective, ends
+    return asdict(Facts(parsed.title, parsed.kind, *days))
+
+
+def _revised(facts: Facts, old: ParsedAct, new: ParsedAct) -> Facts:
+    """Take the facts in which the texts differ. A clerk's corrections of the others stay."""
+    before = _facts_in(old)
+    changed = {name: value for name, value in _facts_in(new).items() if value != before[name]}
+    if new.day is None:
+        changed.pop("day", None)
+    if "no_title" in new.doubts:
+        changed.pop("title", None)
+    return replace(facts, **changed)
+
+
+def _set_stage(tx: Change, key: str, stage: Stage, day: date | None) -> None:
+    row = tx.connection.execute(select(stages).filter_by(resolution=key, stage=stage)).first()
+    if day:
+        mark(tx, key, stage, day, row.paper if row else "")
+    elif row:
+        tx.delete(stages, row.id)

@@ -1,0 +1,56 @@
+"""Decides whether two texts say the same, whatever their format and spacing."""
+
+import re
+import unicodedata
+from collections.abc import Iterable, Sequence
+
+from office.documents.compare.breaks import RULE
+from office.library.sections import Section
+
+_TOKEN = re.compile(r"[^\W_]+|[^\w\s|*#]")  # bars and stars are a file's layout
+_TYPOGRAPHY = str.maketrans("\u2013\u2014“”\u2018\u2019", "--\"\"''")
+_RECITALS = "Căn cứ", "Xét ", "Theo đề nghị"
+
+
+def is_same_text(first: Sequence[Section], second: Sequence[Section]) -> bool:
+    """Compare two files' texts. Formats read a letterhead's two columns in different orders."""
+    return _split_frame(first) == _split_frame(second)
+
+
+def repeats_record(file: Sequence[Section], record: Sequence[Section]) -> bool:
+    """Compare a file with a session's resolution, of which only the body and annexes are kept."""
+    if not record or {part.annex for part in file} != {part.annex for part in record}:
+        return False
+    articles = [_tokens(_lines(part for part in text if part.article)) for text in (file, record)]
+    if articles[0] != articles[1]:
+        return False
+    for annex in {part.annex for part in record}:
+        written, kept = (
+            " ".join(_tokens(_lines(part for part in text if part.annex == annex)))
+            for text in (file, record)
+        )
+        if not (written.endswith(kept) if annex else kept in written):
+            return False
+    return True
+
+
+def _split_frame(sections: Sequence[Section]) -> tuple[list[str], list[str]]:
+    """Return the body's words in order, and those of the letterhead and signatures sorted."""
+    has_articles = any(section.article for section in sections)
+    body: list[str] = []
+    frame: list[str] = []
+    for section in sections:
+        is_body = section.article or section.annex or not has_articles
+        for line in section.paragraphs:
+            (body if is_body or line.startswith(_RECITALS) else frame).append(line)
+    return _tokens(body), sorted(word.casefold() for word in _tokens(frame) if word.isalnum())
+
+
+def _lines(sections: Iterable[Section]) -> list[str]:
+    return [line for section in sections for line in section.paragraphs]
+
+
+def _tokens(lines: Iterable[str]) -> list[str]:
+    text = " ".join(line for line in lines if not RULE.fullmatch(line.replace("|", "")))
+    text = unicodedata.normalize("NFC", text).translate(_TYPOGRAPHY)
+    return _TOKEN.findall(text.replace("./.", "."))

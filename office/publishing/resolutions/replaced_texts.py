@@ -1,0 +1,50 @@
+"""Publishes an act again when a clerk takes another text for it in the library."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+from sqlalchemy import select
+
+from hub.clock import localtime
+from office.kit.roles import RECORD_KEEPERS
+from office.library.tables import other_texts
+from office.publishing import editions
+from office.publishing.resolutions.drafts import Register, public_key
+from office.publishing.resolutions.library_texts import flagged_paragraphs
+from office.publishing.resolutions.offers import draft_of
+from office.publishing.resolutions.shapes import RESOLUTIONS, Resolution
+from office.record.resolutions.effect import Effects
+
+if TYPE_CHECKING:
+    from office.kit.changes import Change
+
+
+def publish_replaced(tx: Change) -> None:
+    """Leave it to the portal's page if the user may not publish, or new personal data is found.
+
+    Until then the portal shows the act without a text.
+    """
+    ids = tx.touched.get(other_texts.name)
+    if not (ids and tx.request and tx.request.user.may(RECORD_KEEPERS)):
+        return
+    query = select(*other_texts.c["act", "text_digest", "paragraphs"])
+    for key, digest, former in tx.connection.execute(query.where(other_texts.c.id.in_(ids))).all():
+        _publish(tx, key, digest, former)
+
+
+def _publish(tx: Change, act: str, former_digest: str, former: list[str]) -> None:
+    key = public_key(tx.connection, Effects(tx.connection, [act]).known[act])
+    edition = editions.one(tx.connection, RESOLUTIONS, key, tx.now, Resolution)
+    register = Register(tx.connection, localtime(tx.now).date(), [key])
+    if not (edition and edition.content.text_digest and key in register.open):
+        return
+    # What was typed for the portal since the last edition is not published along with it.
+    typed = "title_en", "guidance", "wordings", "tasks", "field"
+    content = replace(register.heading(key), **{it: getattr(edition.content, it) for it in typed})
+    accepted = {edition.content.title}
+    if edition.content.text_digest == former_digest:
+        accepted.update(former)
+    if accepted.issuperset(flagged_paragraphs(tx.connection, content, act)):
+        editions.publish(tx, RESOLUTIONS, key, draft_of(content))
