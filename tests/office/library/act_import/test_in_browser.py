@@ -9,6 +9,8 @@ from office.record.life.tables import entered, links
 from tests.office.conftest import ROOT
 from tests.office.documents.intake.conftest import ON_SQLITE
 from tests.office.documents.intake.test_in_browser import drop
+from tests.office.library.act_import.samples import resolution
+from tests.office.library.act_import.test_views import imported
 from tests.office.test_in_browser import look_at
 from tests.pace import PATIENCE_MS
 
@@ -57,3 +59,19 @@ def test_one_drop_and_seven_clicks(backoffice, page, tmp_path):
     assert page.get_by_text("Không còn gì cần xem lại").is_visible()
     assert backoffice.rows(entered, "checked") == [(True,)] * 55
     assert set(backoffice.rows(links, "state")) == {("confirmed",)}
+
+
+def test_a_corrected_copy_is_compared_and_taken(backoffice, page):
+    first = resolution(12, "Hỗ trợ 500.000 đồng mỗi tháng.")
+    corrected = first.replace("500.000", "800.000").replace("ngày 10", "ngày 11")
+    imported(backoffice, {"a.txt": first, "b.txt": first, "đính chính.txt": corrected})
+    page.goto(PATH)
+    look_at(page, "act-import-other-text")
+    page.get_by_role("link", name="So sánh và chọn").first.click()
+    page.get_by_role("insertion").filter(has_text="800.000").wait_for()
+    look_at(page, "act-import-comparison")
+    page.get_by_role("button", name="Dùng bản khác").click()
+    page.get_by_role("deletion").filter(has_text="800.000").wait_for()
+    page.set_viewport_size({"width": 390, "height": 844})
+    look_at(page, "act-import-comparison-phone")
+    assert backoffice.rows(entered, "file_name") == [("đính chính.txt",)]

@@ -125,7 +125,7 @@ def test_a_file_is_compared_with_a_sessions_resolution_but_never_replaces_it(bac
         profile.save(tx, level="province", name="Hội đồng nhân dân tỉnh Bắc Giang")
     path = recorded(shop)
     heading = FIRST.replace("12/2024", "30/2025").replace("2024", "2025").partition("Quy định")[0]
-    same = "\n".join([f"{heading}Về aid", *TEXT])
+    same = "\n".join([f"{heading}Về aid", *TEXT]).replace("<", "&lt;")
     imported(backoffice, {"same.txt": same, "other.txt": f"{same}\nĐiều 9. Thêm một điều."})
     assert states(backoffice) == ["duplicate", "differs"]
     assert WAITS in backoffice.clerk.open(path).text
