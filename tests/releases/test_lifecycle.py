@@ -75,7 +75,7 @@ EXCEPTIONS = {
 }
 # The council's own people, who get a paper in their accounts.
 OWN = re.compile(
-    r"(Các )?(thành viên )?(Thường trực HĐND(?!,)|Ban |Tổ đại|Đại biểu|Văn phòng)", re.I
+    r"(Các )?(thành viên )?(Thường trực HĐND(?!,)|Ban[ ,]|Tổ đại|Đại biểu|Văn phòng)", re.I
 )
 KEPT_FROM_OWN = ("minutes", "proceedings/minutes", "convening", "voter-meeting", "bill")
 NOT_AT_MEETING = {"proceedings/appraisal": ["Thường trực HĐND", "Các đại biểu HĐND"]}
