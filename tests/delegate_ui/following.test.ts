@@ -91,9 +91,21 @@ test("one of two equal sentences is ambiguous once the other is gone", () => {
   assert.equal(follow(old, 2, old.slice(0, 2)), "gone");
 });
 
+test("clauses that only a figure tells apart keep their notes when all amounts change", () => {
+  const zones = (...rates: [number, number][]): string[] => [
+    "Điều 1. Mức chi theo vùng",
+    ...rates.map(([zone, amount], at) => `${at + 1}. ${pay(amount, `Vùng ${zone}`)}`),
+  ];
+  const [old, next] = [zones([1, 500], [2, 300]), zones([2, 400], [3, 500])];
+  assert.deepEqual([follow(old, 1, next), follow(old, 2, next)], ["gone", "1*"]);
+  const reworded = next.map((line) => line.replace("tháng", "quý"));
+  assert.deepEqual([follow(old, 1, reworded), follow(old, 2, reworded)], ["gone", "1*"]);
+});
+
 interface Clause {
   readonly wording: number;
   readonly amount: number;
+  readonly ending?: string;
 }
 interface Article {
   readonly subject: string;
@@ -106,7 +118,11 @@ const WORDINGS = [
   "Người trực ban đêm được hỗ trợ # đồng mỗi tháng.",
   "Ngân sách xã chi không quá # đồng cho một lần sửa chữa.",
   "Mỗi năm cấp # đồng để mua dụng cụ bảo hộ.",
+  "Thôn loại 1 nhận # đồng tiền điện.",
+  "Thôn loại 2 nhận # đồng tiền điện.",
 ];
+const INSERTED = WORDINGS.push("Chủ tịch xã quyết định khoản thưởng đến # đồng.") - 1;
+const ENDINGS = [" theo dự toán.", " trở xuống."];
 
 function seeded(seed: number): (below: number) => number {
   let state = seed;
@@ -116,7 +132,7 @@ function seeded(seed: number): (below: number) => number {
   };
 }
 
-/** Returns a first draft and a later one, in which articles and clauses came, went, moved and were amended. */
+/** Returns a first draft and a later one, in which articles and clauses came, went, moved and were reworded. */
 function drafts(seed: number): [Article[], Article[]] {
   const random = seeded(seed);
   const shuffled = <T>(items: readonly T[]): T[] =>
@@ -126,11 +142,15 @@ function drafts(seed: number): [Article[], Article[]] {
       .map(({ item }) => item);
   const amount = (): number => 100 * (1 + random(3));
   const articles = shuffled(SUBJECTS).map((subject) => {
-    const wordings = shuffled([...WORDINGS.keys()]).slice(random(3));
+    const wordings = shuffled([...WORDINGS.keys()].slice(0, INSERTED)).slice(random(2));
     return { subject, clauses: wordings.map((wording) => ({ wording, amount: amount() })) };
   });
   const revised = articles.slice(0, 7).map(({ subject, clauses }) => {
-    const kept = clauses.filter(() => random(5)).map((one) => (random(4) ? one : { ...one, amount: amount() }));
+    const kept: Clause[] = clauses
+      .filter(() => random(5))
+      .map((one) => (random(4) ? one : { ...one, amount: amount() }))
+      .map((one) => (random(6) ? one : { ...one, ending: ENDINGS[random(2)] ?? "" }));
+    if (!random(3)) kept.splice(random(kept.length), 0, { wording: INSERTED, amount: amount() });
     return { subject, clauses: random(3) ? kept : shuffled(kept) };
   });
   const next = revised.filter(() => random(4));
@@ -140,16 +160,16 @@ function drafts(seed: number): [Article[], Article[]] {
 function linesOf(articles: readonly Article[]): { id: string; text: string; amount?: number }[] {
   return articles.flatMap(({ subject, clauses }, at) => [
     { id: subject, text: `Điều ${at + 1}. Hỗ trợ việc trông coi ${subject}` },
-    ...clauses.map(({ wording, amount }, place) => ({
+    ...clauses.map(({ wording, amount, ending = "." }, place) => ({
       id: `${subject} ${wording}`,
-      text: `${place + 1}. ${WORDINGS[wording]?.replace("#", `${amount}.000`)}`,
+      text: `${place + 1}. ${WORDINGS[wording]?.replace("#", `${amount}.000`).slice(0, -1)}${ending}`,
       amount,
     })),
   ]);
 }
 
 test("in drafts that repeat their sentences, a note is on its own provision or on none", () => {
-  let [standing, foundAlone] = [0, 0];
+  let [standing, followed, foundAlone] = [0, 0, 0];
   for (let seed = 1; seed <= 60; seed++) {
     const [old = [], next = []] = drafts(seed).map(linesOf);
     const [before, after] = [old, next].map((lines, at) =>
@@ -170,11 +190,14 @@ test("in drafts that repeat their sentences, a note is on its own provision or o
         const found = findAgain(anchor, known, news);
         return found && [lineOf(after, found), found.changed];
       });
-      assert.deepEqual(withOld, expected, `seed ${seed}: ${id}`);
+      const isReworded = ENDINGS.some((ending) => next[own]?.text.endsWith(ending));
+      if (withOld || !isReworded) assert.deepEqual(withOld, expected, `seed ${seed}: ${id}`);
       if (alone) assert.deepEqual(alone, expected, `seed ${seed}, old version withdrawn: ${id}`);
       standing += Number(own >= 0);
+      followed += Number(withOld !== undefined);
       foundAlone += Number(alone !== undefined);
     }
   }
+  assert.ok(followed > 0.98 * standing, `${followed} of ${standing}`);
   assert.ok(foundAlone > 0.85 * standing, `${foundAlone} of ${standing}`);
 });

@@ -1,6 +1,6 @@
 /** Decides which article or sentence of another version is the same one. In doubt, none is. */
 
-import { type Section, type Sentence, masked, plainOf, titleOf, wordsIn } from "./provisions.ts";
+import { type Section, type Sentence, isAmount, masked, plainOf, titleOf, wordsIn } from "./provisions.ts";
 
 /** An article or a sentence, as it is compared with its siblings. */
 interface Part<T> {
@@ -58,9 +58,21 @@ function only<T>(items: readonly T[]): T | undefined {
   return items.length === 1 ? items[0] : undefined;
 }
 
-/** Parts that differ at most in figures are told apart by their order, if none came, went or moved. */
-function twinOf<T>(old: Part<T>, olds: readonly Part<T>[], news: readonly Part<T>[]): Part<T> | undefined {
-  const [before = [], after = []] = [olds, news].map((parts) => parts.filter(({ shape }) => shape === old.shape));
+/** Returns the positions of the figures that tell `old` from parts with the same words, as in "zone 1" and "zone 2". */
+function namingFigures<T>(old: Part<T>, olds: readonly Part<T>[]): number[] {
+  let twins = olds.filter(({ shape }) => shape === old.shape);
+  const places: number[] = [];
+  for (const [at, word] of old.words.entries()) {
+    const agreeing = twins.filter(({ words }) => words[at] === word);
+    if (isAmount(old.words, at) || agreeing.length === twins.length) continue;
+    places.push(at);
+    twins = agreeing;
+  }
+  return places;
+}
+
+/** Parts that differ at most in amounts are told apart by their order, if none came, went or moved. */
+function twinOf<T>(old: Part<T>, before: readonly Part<T>[], after: readonly Part<T>[]): Part<T> | undefined {
   const hasMoved = ({ text }: Part<T>, at: number): boolean =>
     after[at]?.text !== text && after.some((one, place) => one.text === text && before[place]?.text !== text);
   if (before.length === after.length && !before.some(hasMoved)) return after[before.indexOf(old)];
@@ -89,11 +101,17 @@ function partnerOf<T>(
 ): T | undefined {
   const old = olds.find((part) => part.item === item);
   if (old === undefined) return undefined;
-  if (news.some(({ shape }) => shape === old.shape)) return twinOf(old, olds, news)?.item;
+  const naming = namingFigures(old, olds);
+  const isTwin = ({ shape, words }: Part<T>): boolean =>
+    shape === old.shape && naming.every((at) => words[at] === old.words[at]);
+  if (news.some(isTwin)) return twinOf(old, olds.filter(isTwin), news.filter(isTwin))?.item;
+  const isNamed = ({ words }: Part<T>): boolean =>
+    naming.every((at) => words.some((word, place) => word === old.words[at] && words[place - 1] === old.words[at - 1]));
   const stood = new Set(olds.map(({ shape }) => shape));
-  const reworded = news.filter((next) => !stood.has(next.shape) && fits(old, next));
+  const reworded = news.filter((next) => !stood.has(next.shape) && isNamed(next) && fits(old, next));
   const next = closest(old, reworded);
-  return next && closest(next, olds) === old && keepsSubject(old, next, olds) ? next.item : undefined;
+  const rivals = olds.filter((other) => other.shape !== old.shape || isTwin(other));
+  return next && closest(next, rivals) === old && keepsSubject(old, next, olds) ? next.item : undefined;
 }
 
 function runsOf(section: Section): Set<string> {

@@ -44,6 +44,10 @@ export const plainOf = (words: readonly Token[]): string[] => words.map((word) =
 /** Makes all figures alike, because an amendment most often changes only those. */
 export const masked = (words: readonly string[]): string[] => words.map((word) => (/^\d/u.test(word) ? "#" : word));
 
+/** Tells a sum of money from a figure that may name something, such as a zone, a grade or an age. */
+export const isAmount = (words: readonly string[], at: number): boolean =>
+  /^(?:\d{1,3}[.,]\d{3}|\d\S* (?:đồng|nghìn|triệu|tỷ))/u.test(words.slice(at, at + 2).join(" "));
+
 export const endsSentence = (word: string): boolean => /[.;!?]["”)]?$/u.test(word);
 
 /** Drops the page numbers, and joins a paragraph that runs over a page's end. */

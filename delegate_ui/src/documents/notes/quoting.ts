@@ -1,8 +1,8 @@
-/** Finds a note by what it has kept of a version that is withdrawn or not on the device. Only one figure may differ. */
+/** Finds a note by what it has kept of a version that is withdrawn or not on the device. Only one amount may differ. */
 
 import type { Found } from "./finding.ts";
 import type { Anchor } from "./note.ts";
-import { type Section, endsSentence, masked, plain, plainOf, titleOf, wordsIn } from "./provisions.ts";
+import { type Section, endsSentence, isAmount, masked, plain, plainOf, titleOf, wordsIn } from "./provisions.ts";
 
 /** Fewer words in a row than this stand anywhere in a resolution. */
 const TELLING = 6;
@@ -82,6 +82,7 @@ export function findQuote(anchor: Anchor, sections: readonly Section[]): Found |
   const matches = tokens.flatMap((token, at) => {
     if (words.length === 0 || !allowed.has(token) || shape.some((word, step) => word !== shapes[at + step])) return [];
     const changes = words.filter((word, step) => word !== text[at + step]).length;
+    if (words.some((word, step) => word !== text[at + step] && !isAmount(text, at + step))) return [];
     const left = agreeing(before, (step) => text[at - 1 - step]);
     const right = agreeing(after, (step) => text[at + words.length + step]);
     const isTelling = words.length + own[0] + own[1] >= TELLING || Math.max(left, right) >= AROUND;
