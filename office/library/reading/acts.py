@@ -6,7 +6,6 @@ from datetime import date
 
 from msgspec import Struct
 
-from office.documents.compare.quotations import quoted_positions
 from office.library.reading import dates
 from office.library.reading.citations import (
     Citation,
@@ -15,11 +14,12 @@ from office.library.reading.citations import (
     year_of_number,
 )
 from office.library.reading.file_names import is_named_draft, number_in_name, stem_of
+from office.library.reading.force import read_force, statements_on_itself
 from office.library.reading.heading import read_act_heading
 from office.library.reading.issuers import issuer_at, issuer_of_number
 from office.library.reading.paragraphs import standard_heading
-from office.library.reading.part_dates import PartDate, read_part_dates
-from office.library.reading.relations import ProposedRelation, propose_relations
+from office.library.reading.part_dates import PartDate
+from office.library.reading.relations import ProposedRelation, merge_relations
 from office.library.reading.titles import sentence_case
 from office.library.sections import Section, split_sections
 from office.record.resolutions.text.pieces import tidy
@@ -34,6 +34,7 @@ DOUBTS = (
     "number_mismatch",  # the number disagrees with the file's name or the year of adoption
     "number_from_annex",  # only an annex gives it, and their labels are often misprinted
     "relation_unclear",  # the title amends or repeals, but the text names no act
+    "force_unclear",  # a sentence about taking or losing effect was not understood
 )
 _ATTACHED = re.compile(r"\((?:ban hành )?kèm theo [^()]*", re.IGNORECASE)
 _ACTS_ON_OTHERS = re.compile(
@@ -56,6 +57,7 @@ class ParsedAct(Struct, frozen=True):
     relations: list[ProposedRelation]
     doubts: list[str]
     part_dates: list[PartDate] = []
+    unclear: list[str] = []  # sentences about force that were not understood
 
 
 def read_act(paragraphs: Sequence[str], file_name: str) -> ParsedAct:
@@ -66,8 +68,7 @@ def read_act(paragraphs: Sequence[str], file_name: str) -> ParsedAct:
     if not heading.kind and (named := read_act_heading([stem])).kind == "law":
         heading = heading._replace(kind=named.kind, title=named.title)
     body = [text for section in sections if not section.annex for text in section.paragraphs]
-    quoted = quoted_positions(body)
-    statements = dates.own_statements([text for at, text in enumerate(body) if at not in quoted])
+    statements = statements_on_itself(sections)
     day = dates.plausible(heading.day or dates.adoption_day(statements))
     label = _annex_label(sections, body, day)
     issuer = heading.issuer or _enacting_body(statements) or label.issuer
@@ -79,7 +80,8 @@ def read_act(paragraphs: Sequence[str], file_name: str) -> ParsedAct:
     issuer = "Quốc hội" if kind == "law" else issuer_of_number(number) or issuer
     day = day or dates.plausible(label.day)
     title = sentence_case(heading.title, paragraphs, issuer)
-    relations = propose_relations(sections, title) if kind != "other" or statements else []
+    force = read_force(sections, day)
+    relations = merge_relations(force.relations, title) if kind != "other" or statements else []
     if "nhân dân" in issuer:  # a local body cannot change national law
         relations = [relation for relation in relations if not _is_national(relation.citation)]
     doubts = {
@@ -94,20 +96,22 @@ def read_act(paragraphs: Sequence[str], file_name: str) -> ParsedAct:
         "number_mismatch": _disagrees(number, in_name, day),
         "number_from_annex": bool(number) and not (heading.number or in_name),
         "relation_unclear": not relations and bool(_ACTS_ON_OTHERS.match(title)),
+        "force_unclear": bool(force.unclear),
     }
     return ParsedAct(
         kind=kind,
         issuer=issuer,
         number=number,
         day=day,
-        effective=dates.effective_day(statements, day),
-        expires=dates.last_day(statements),
+        effective=force.effective,
+        expires=force.expires,
         period_end=dates.period_end(title),
         title=title or stem,
         sections=sections,
         relations=relations,
         doubts=[code for code in DOUBTS if doubts[code]],
-        part_dates=read_part_dates(sections),
+        part_dates=force.part_dates,
+        unclear=force.unclear,
     )
 
 

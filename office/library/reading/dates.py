@@ -1,4 +1,4 @@
-"""Reads when an act was adopted, takes effect and ends."""
+"""Reads when an act was adopted and takes effect, and the period for which it is made."""
 
 import re
 from collections.abc import Sequence
@@ -6,7 +6,6 @@ from datetime import date
 
 from office.library.reading.citations import KINDS
 from office.official.document import Paragraph
-from office.record.resolutions.text.application import OTHER_ACT
 from office.record.resolutions.text.effective_dates import date_at, main_date
 from office.record.resolutions.text.pieces import Piece
 
@@ -16,10 +15,6 @@ _THIS_ACT = re.compile(
 )
 _ADOPTED = re.compile(
     r"thông qua(?:(?!hiệu lực)[^.;]){0,80}?(?=ngày)|(?=ngày[^.;]{8,25} thông qua)"
-)
-_EXPIRES = re.compile(
-    r"(?:có hiệu lực|áp dụng|thực hiện)[^.;]{0,90}? đến (?:hết )?(?:(?=ngày|\d)|năm (20\d\d))"
-    r"|(?:^| và) hết hiệu lực(?: thi hành)? (?:(?P<first>(?:kể )?từ)|vào|sau) "
 )
 _PERIOD = re.compile(
     r"(?:(?P<school>năm học)|giai đoạn|thời kỳ|nhiệm kỳ|\d năm)(?: từ)?(?: năm)? \(?\d{4}"
@@ -58,18 +53,6 @@ def effective_day(statements: Sequence[str], adopted: date | None) -> date | Non
 
 def plausible(day: date | None) -> date | None:
     return day if day and 1945 <= day.year <= 2100 else None
-
-
-def last_day(statements: Sequence[str]) -> date | None:
-    """Return the last day in force, if the act sets one for itself as a whole."""
-    sentences = (part for text in statements for part in re.split(r"[.;] ", text))
-    for sentence in (part for part in sentences if part.startswith("Nghị quyết này")):
-        own = OTHER_ACT.split(sentence.removeprefix("Nghị quyết này"))[0]
-        own = re.split(r"\b(?:riêng|trừ|đối với|quy định)\b", own)[0]
-        if match := _EXPIRES.search(own):
-            day = date(int(match[1]), 12, 31) if match[1] else plausible(date_at(own, match.end()))
-            return day - date.resolution if day and match["first"] else day
-    return None
 
 
 def period_end(title: str) -> date | None:

@@ -34,7 +34,7 @@ _JOINED_VERB = re.compile(
 _FURTHER_VERB = re.compile(rf"(?P<joined>, | và |đồng thời )?{_VERB_RUN}", re.IGNORECASE)
 _PASSIVE = re.compile(
     r"(?<!đã )(?<!không )(?<!chưa )(?:(?:hết|không còn|chấm dứt) hiệu lực"
-    r"|(?:bị|được) (?:bãi|hủy) bỏ(?! bởi| tại| theo))"
+    r"|(?:bị|được) (?:bãi|hủy|huỷ) bỏ(?! bởi| tại| theo))"
     rf"|được {_VERB_RUN}(?= như sau| (?:bằng|bởi) {THIS_ACT})|ng[ưừ]ng hiệu lực"
     r"|(?<!đã )(?<!không )bị (?:tạm )?đình chỉ (?:việc )?thi hành(?! án)"
     r"|(?<!việc )(?<!về )tạm (?:dừng|ngừng|ngưng) (?:thi hành|thực hiện|áp dụng)(?= (?:kể )?từ )",

@@ -9,7 +9,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from office.documents.compare.clauses import Place
-from office.documents.compare.quotations import blank_quotations, quoted_positions
+from office.documents.compare.quotations import quoted_positions
 from office.library.reading.citations import Citation, find_citations
 from office.library.reading.dates import plausible
 from office.library.reading.issuers import PROVINCES, sole_issuer
@@ -17,25 +17,17 @@ from office.library.reading.places import PLACES, places_in
 from office.library.reading.provisions import (
     EXCEPTION,
     Target,
-    independent_clauses,
     order_in,
     passive_kind,
     targets_in,
 )
+from office.library.reading.sentences import blank_asides, split_sentences
 from office.library.sections import Section
 from office.record.resolutions.text.effective_dates import date_at
 from office.record.resolutions.text.pieces import mark_in
 
-LONGEST_SENTENCE, LONGEST_PASSAGE, LONGEST_PART = 8000, 1500, 270
+LONGEST_PASSAGE, LONGEST_PART = 1500, 270
 ANNEX = "Quy định kèm theo"  # in a `part`, says that the places are not the act's own articles
-_NUMBERING = re.compile(
-    r"(?:Điều \w+\.|\d+(?:\.\d+)*[.)/](?= )|[a-zđ]{1,2}\d?[.)]|[-+•–]|\|(?: \d+\.? \|)?)? ?"
-)
-_SENTENCE_END = re.compile(
-    r"(?<!TP)(?<!Tp)\. (?=[A-ZĐ])(?!Thời (?:gian|hạn) (?:ng[ưừ]ng|tạm|đình chỉ))"
-    r"|(?<=thi hành):? (?=(?:Nghị quyết|Quyết định) này|Bãi bỏ)"
-)
-_ASIDE = re.compile(r"\((?!trừ|ngoại trừ)[^()]*\)")
 _ACTS = r"(?:nghị quyết|quyết định|văn bản|nghị định|thông tư|luật)"
 _LIST = re.compile(
     rf"{_ACTS}(?! này)|(?:quy định|nội dung|điều|khoản)\b.{{0,40}}\bsau\b|^\W*$", re.I
@@ -74,20 +66,26 @@ class ProposedRelation(Struct, frozen=True):
     until: date | None = None  # the last day of a suspension
 
 
-def propose_relations(sections: Sequence[Section], title: str) -> list[ProposedRelation]:
-    """Return one relation for each act and kind. Bases and quoted wordings are not read."""
-    found: list[ProposedRelation] = []
+def relations_by_sentence(sections: Sequence[Section]) -> dict[str, list[ProposedRelation]]:
+    """Return what each sentence does to other acts. Bases and quoted wordings are not read."""
+    found: dict[str, list[ProposedRelation]] = {}
     annexed = ""  # the sentence that leaves its list of acts to an annex
-    for section in sections:
+    first = next((at for at, section in enumerate(sections) if section.article), None)
+    for section in sections[min(1, len(sections) - 1) if first is None else first :]:
         is_annex = section.annex > 0 and not section.article
-        is_preamble = section is sections[0] and not section.article and len(sections) > 1
-        if not is_preamble and (annexed or not is_annex):
+        if annexed or not is_annex:
             reader = _SectionReader(annexed if is_annex else "")
-            found += reader.read(section.paragraphs)
+            for sentence, relation in reader.read(section.paragraphs):
+                found.setdefault(sentence, []).append(relation)
             annexed = annexed or reader.annexed
+    return found
+
+
+def merge_relations(found: Sequence[ProposedRelation], title: str) -> list[ProposedRelation]:
+    """Return one relation for each act and kind, also for an act that only the title names."""
     numbers = {relation.citation.number or relation.citation.name for relation in found}
-    titled = _SectionReader("").read([title])
-    return _merge(found + [r for r in titled if r.citation.number not in {"", *numbers}])
+    titled = (relation for _, relation in _SectionReader("").read([title]))
+    return _merge([*found, *(r for r in titled if r.citation.number not in {"", *numbers})])
 
 
 class _SectionReader:
@@ -98,7 +96,7 @@ class _SectionReader:
         self._lead_in, self._listed, self._level = lead_in, _list_kind(lead_in), -1
         self._subject: ProposedRelation | None = None
 
-    def read(self, paragraphs: Sequence[str]) -> Iterator[ProposedRelation]:
+    def read(self, paragraphs: Sequence[str]) -> Iterator[tuple[str, ProposedRelation]]:
         quoted = quoted_positions(paragraphs)
         for position, text in enumerate(paragraphs):
             if position in quoted or (text.isupper() and text[0] != "|"):
@@ -106,13 +104,11 @@ class _SectionReader:
             level = mark_in(text)[0]
             if 0 < level <= self._level:
                 self._lead_in = self._listed = ""
-            for sentence in _sentences(text):
-                yield from self._read_sentence(sentence, level)
+            for sentence in split_sentences(text):
+                yield from ((sentence, found) for found in self._read_sentence(sentence, level))
 
     def _read_sentence(self, sentence: str, level: int) -> Iterator[ProposedRelation]:
-        bare = _ASIDE.sub(
-            lambda aside: "(" + "_" * (len(aside[0]) - 2) + ")", blank_quotations(sentence)
-        )
+        bare = blank_asides(sentence)
         has_verb = order_in(bare)[0] or passive_kind(bare)
         if not (has_verb or self._listed or self._subject):
             return
@@ -133,11 +129,6 @@ class _SectionReader:
                 self.annexed = sentence
             if not bare.endswith(".") or " sau" in bare or level == 1:
                 self._lead_in, self._listed, self._level = sentence, kind, level
-
-
-def _sentences(paragraph: str) -> Iterator[str]:
-    for sentence in _SENTENCE_END.split(_NUMBERING.sub("", paragraph, count=1)):
-        yield from independent_clauses(sentence[:LONGEST_SENTENCE])
 
 
 def _list_kind(sentence: str) -> str:

@@ -42,5 +42,8 @@ def test_laws():
         articles = (f"Điều {article['id']}. {article['text']}" for article in law["articles"])
         act = read_act(paragraphs_of("\n".join([law["id"], *articles])), "law.txt")
         numbers = [article["id"] for article in law["articles"]] + unlisted.get(law["id"], [])
-        assert (act.title, act.doubts) == (law["id"], [])
+        # Three of its rules start later, and it names them only by their subject.
+        unclear = 3 if law["id"] == "Luật Tố tụng hành chính" else 0
+        assert (act.title, len(act.unclear)) == (law["id"], unclear)
+        assert act.doubts == (["force_unclear"] if unclear else [])
         assert [s.article for s in act.sections if s.article] == sorted(numbers, key=int)

@@ -1,0 +1,105 @@
+"""Tells what a sentence about force speaks of: the act itself, a part of it, or something else."""
+
+import re
+from collections.abc import Sequence
+from typing import Literal, NamedTuple
+
+from office.documents.compare.clauses import Place
+from office.library.reading.dates import THIS_ACT
+from office.library.reading.places import PLACES, places_in
+from office.library.reading.relations import ANNEX, LONGEST_PART
+from office.library.reading.sentences import Sentence
+from office.library.sections import Section
+from office.record.resolutions.text.application import OTHER_ACT
+
+_JOINT = re.compile(r"(?:[ ,;:.()]|\b(?:và|nhưng|sẽ|được|chỉ|thì|đều|bắt đầu|chính thức)\b)*", re.I)
+_TRAILING = re.compile(r"(?:,? (?:sẽ|được|chỉ|thì|đều|bắt đầu|chính thức)\b){0,4}[ ,:]*$", re.I)
+_WHOLE = re.compile(
+    r"(?:(?:hiệu lực|điều khoản)[^,:]{0,12}[:.]? |trừ [^;]*, |toàn bộ "
+    r"|thời (?:gian|hạn) \w+ \w+ )?"
+    rf"(?:{THIS_ACT}|(?:nghị quyết|quyết định)(?=$| (?:đã )?được h))(?P<rest>.*)"
+    r"|(?:các |những )?(?:quy định|nội dung|điều|khoản| |,)+(?:khác|còn lại)\b.{0,30}",
+    re.IGNORECASE,
+)
+# What may stand between the act and its verb: the day of adoption, or another predicate.
+_BESIDE_WHOLE = re.compile(
+    r"|.*(?: và|\d{4}|thông qua)|,? \(?(?:ngoại )?trừ [^;]*| và [^;]*kèm theo", re.IGNORECASE
+)
+_CLAUSE_START = re.compile(r"\b(?:riêng|trừ|trong đó|tuy nhiên)\b,? |; (?!điều|khoản|điểm)", re.I)
+_ANNEXES = re.compile(
+    r"\b(?:phụ lục|phụ biểu)(?: số)?(?: (?-i:[IVX]+|\d+)\b(?:(?:,| và) (?-i:[IVX]+|\d+)\b)*)?", re.I
+)
+_ATTACHED = re.compile(r"\bquy (?:định|chế)(?: này|\b(?! tại).{0,200}(?:kèm|hành) theo)", re.I)
+_CHAPTERS = re.compile(r"\bchương ((?-i:[IVXL]+|\d+)\b(?:(?:,| và) (?-i:[IVXL]+|\d+)\b)*)", re.I)
+_CHAPTER = re.compile(r"(?:Chương|CHƯƠNG) ([IVXL]+|\d+)\b")
+_NARROWED = re.compile(
+    r"\b(?:đối với (?!(?:các )?(?:quy định|điều|khoản|điểm))|mục [\dIVX]+\b)", re.I
+)
+_OTHER_ACT = re.compile(rf"{OTHER_ACT.pattern}|\d/(?:\d{{4}}/)?(?:NQ|QĐ)", re.IGNORECASE)
+_THIS_ACT = re.compile(THIS_ACT, re.IGNORECASE)
+
+
+class Subject(NamedTuple):
+    """What starts or ends.
+
+    A "topic" is named by what it is about, so it may be a part of the act or not. "Application"
+    is the time for which the act's rules are applied, which may begin after it takes effect.
+    """
+
+    kind: Literal["whole", "application", "part", "topic", "other"]
+    part: str = ""
+    places: Sequence[Place] = ()
+
+
+APPLICATION = Subject("application", "việc áp dụng")
+
+
+def read_subject(words: str, sentence: Sentence, sections: Sequence[Section]) -> Subject | None:
+    """Return None if the words only join a verb to the one before it."""
+    if _JOINT.fullmatch(words):
+        return None
+    words = _TRAILING.sub("", re.sub(r"^[ ,;.(]*(?:và )?", "", words))
+    if re.fullmatch(r"thời (?:gian|điểm|hạn|kỳ)", words, re.IGNORECASE):
+        return APPLICATION
+    whole = _WHOLE.fullmatch(words)
+    if whole and _BESIDE_WHOLE.fullmatch(whole["rest"] or ""):
+        return Subject("whole")
+    words = spell_out(_CLAUSE_START.split(words)[-1], sentence.place)
+    if _OTHER_ACT.search(_THIS_ACT.sub("", words)) or words.endswith(" phải"):  # or a duty
+        return Subject("other")
+    attached = bool(_ATTACHED.search(words)) or (sentence.annex > 0 and not _THIS_ACT.search(words))
+    places, names = places_in(words), PLACES.findall(words)
+    if not places and (chapters := list(_CHAPTERS.finditer(words))):
+        numbers = {number for match in chapters for number in re.split(", | và ", match[1])}
+        places, names = _articles_of(numbers, sections, attached), [match[0] for match in chapters]
+    annexes = "; ".join(_ANNEXES.findall(words))
+    if _NARROWED.search(words) or not (places or annexes or _ATTACHED.search(words)):
+        return Subject("topic", words[:1].lower() + words[1:LONGEST_PART])
+    if places and annexes and not re.search(r"\d,? (?:của |tại )?phụ", words, re.IGNORECASE):
+        return Subject("topic", words[:1].lower() + words[1:LONGEST_PART])
+    within = annexes or (ANNEX if attached else "")
+    part = " của ".join(filter(None, ("; ".join(names)[:LONGEST_PART] if places else "", within)))
+    return Subject("part", part, places)
+
+
+def spell_out(words: str, place: Place) -> str:
+    """Replace "Điều này", "khoản này" and "điểm này" with the numbers of a place."""
+    article = f"Điều {place.article}"
+    clause = f"khoản {place.clause} {article}"
+    point = f"điểm {place.point} {clause if place.clause else article}"
+    for unit, number, name in zip(
+        ("điều", "khoản", "điểm"), place, (article, clause, point), strict=True
+    ):
+        if number:
+            words = re.sub(rf"(?<!thời )\b{unit} này", name, words, flags=re.IGNORECASE)
+    return words
+
+
+def _articles_of(chapters: set[str], sections: Sequence[Section], attached: bool) -> list[Place]:
+    places, chapter = [], ""
+    for section in (section for section in sections if bool(section.annex) == attached):
+        if section.article and chapter in chapters:
+            places.append(Place(section.article))
+        for heading in filter(None, map(_CHAPTER.match, section.paragraphs)):
+            chapter = chapter if section.article else heading[1]
+    return places

@@ -1,0 +1,167 @@
+"""Tells whether a sentence says something about force that no date or relation has taken up."""
+
+import re
+from collections.abc import Sequence
+
+from office.library.reading.citations import Citation, find_citations
+from office.library.reading.dates import THIS_ACT
+from office.library.reading.places import PLACES
+from office.library.reading.provisions import order_in
+from office.library.reading.relations import ProposedRelation
+from office.library.reading.sentences import Sentence
+from office.library.reading.timings import OWN_START, Days, first_day, prepare
+
+_USE = r"(?:thi hành|thực hiện|áp dụng)"
+_ACT = r"(?:nghị quyết|quyết định|NQ|QĐ)"
+_OBJECT = (
+    rf"(?: (?:toàn bộ|một phần|các|những|cho|đối với|của|\d+))* (?:{_ACT}\b|(?:điều|khoản) \d)"
+)
+_FORCE = re.compile(
+    r"hi[eệê]u l[uựư]c(?!,? (?:và )?hiệu quả| quản lý)(?<!hiệu quả, hiệu lực)|b[aã]i b[oỏ]"
+    r"|(?:hủy|huỷ) bỏ|(?:không còn|hết|mất) giá trị|vô hiệu"
+    rf"|(?:không còn|thôi|ng[ưừ]ng|dừng|chấm dứt|đình chỉ|hoãn|kết thúc)(?: việc| được)? {_USE}"
+    rf"|(?:kéo dài|gia hạn|lùi|rút ngắn)(?: thời (?:gian|hạn|điểm|kỳ)| việc)? {_USE}"
+    rf"|(?:được|bị) (?:thay thế|kéo dài|gia hạn|đình chỉ|thu hồi|tạm ng[ưừ]ng|tạm dừng)"
+    rf"|(?:thay thế|thay cho|hủy|huỷ|thu hồi|xóa bỏ|xoá bỏ|đình chỉ|ng[ưừ]ng|gia hạn|khôi phục"
+    rf"|tiếp tục áp dụng|^(?:không|chưa) (?:tiếp tục )?{_USE}|{_USE} (?:trở )?lại){_OBJECT}"
+    rf"|này thay thế|(?<!về )tiếp tục (?:được )?{_USE}(?=[^;]{{0,300}} đến (?:hết|ngày|năm))"
+    rf"|được {_USE} (?:trở )?lại"
+    rf"|{_USE} (?:quy định tại )?(?:điều|khoản|điểm) [^;]{{1,60}} (?:từ|đến)(?: hết)? (?:ngày|năm)"
+    rf"|{_USE} {THIS_ACT}:? (?:là |kể )?(?:từ|đến hết) ",
+    re.IGNORECASE,
+)
+_REFERS = re.compile(r"(?:dẫn chiếu|viện dẫn|nêu tại|áp dụng tại|nêu trong)\b", re.IGNORECASE)
+_HARMLESS = re.compile(
+    # A heading, a condition or a task for somebody.
+    r"^(?:(?:điều khoản|tổ chức|trách nhiệm|quy định)[\w ]{0,20}(?:,| và) )?(?:thời \w+ (?:có )?)?"
+    r"hiệu lực(?: thi hành| áp dụng| của nghị quyết)?(?:(?:,| và) [\w ,]{0,50})?[.:]?$"
+    r"|^(?:trong )?(?:trường hợp|quá trình)|^(?:nếu|khi|giao|đề nghị|kiến nghị|yêu cầu|căn cứ)\b"
+    r"|(?:dẫn chiếu|viện dẫn)\b"
+    r"|\b(?:rà soát|trình|tham mưu|đề xuất|đề nghị|kiến nghị|xem xét|có quyền)\b(?<!chương trình)"
+    r"(?<!quy trình)(?<!công trình)(?<!tờ trình)[^;/]{0,120}(?:bãi bỏ|thay thế|hủy bỏ|kéo dài)"
+    # A permit, a contract or a person's case, and a rule that is only applied to one.
+    r"|^(?:các )?(?:giấy|thẻ|chứng chỉ|hợp đồng|bản án|người|quyết định (?:cấp|công nhận))\b"
+    r"|^(?:(?!hiệu lực).){0,200}áp dụng đối với trường hợp"
+    # What an amendment leaves alone.
+    r"|^(?:các|những|mọi) [^;/]{0,40}(?:khác|còn lại|không)\b.*(?:giữ nguyên|vẫn|tiếp tục)",
+    re.IGNORECASE,
+)
+_ITSELF = re.compile(
+    rf"(?<!khi )(?<!ngày )(?:{THIS_ACT}|^(?:điều|khoản|điểm) [^;/]{{1,40}}?) "
+    r"(?:sẽ |đương nhiên |tự động )?"
+    r"(?:hết|không còn|chấm dứt|(?:tạm )?ng[ưừ]ng|chưa có|không có) hiệu lực",
+    re.IGNORECASE,
+)
+# Rules that contradict a later act give way to it whether or not it says so.
+_CONTRARY = re.compile(r"\btrái (?:với|quy định|hiến pháp|pháp luật|nghị quyết)", re.IGNORECASE)
+# These describe an act or a paper, and do nothing to it.
+_DESCRIPTION = re.compile(
+    r"(?:đã|đang|chưa|không)(?: được| bị)? (?:(?:có|hết) hiệu lực|bãi bỏ|thay thế|kéo dài)"
+    r"|(?<!không )còn hiệu lực|(?:ngày|khi|thời điểm) (?:[^,;]{0,200}? )?(?:có|hết) hiệu lực"
+    r"|(?:bãi bỏ|thay thế)(?:,? [\w ,]{0,30})? (?:cụm từ|từ [“\"]|một số từ)",
+    re.IGNORECASE,
+)
+_NAMES_ACT = re.compile(
+    rf"{THIS_ACT}|\b(?:nghị quyết|NQ)\b|{_ACT}(?: số)? \d|quy (?:định|chế) này"
+    r"|(?:quyết định|văn bản|quy định)[^;]{0,80}trước đây",
+    re.IGNORECASE,
+)
+_UNIDENTIFIED = re.compile(
+    rf"(?:^|[,;:] | và )(?:các )?(?:{_ACT} (?:số:? )?\d|số \d+\b|\d+/\d{{4}}\b"
+    rf"|(?-i:Nghị quyết|Quyết định) (?:về|ngày|của|quy định)\b)",
+    re.IGNORECASE,
+)
+# After these words, a citation belongs to the title or history of the act before it.
+_IN_TITLE = re.compile(
+    r"sửa đổi|bổ sung|điều chỉnh|kéo dài|hướng dẫn|chi tiết|(?:việc|về) (?:bãi bỏ|thay thế)"
+    rf"|(?:{_USE}|(?<!kèm )theo|bởi|với)(?: [^,;]{{0,60}})? $",
+    re.IGNORECASE,
+)
+_KEPT = re.compile(r"[^;]{0,400}(?:giữ nguyên|(?:vẫn|tiếp tục) (?:được )?(?:áp dụng|thực hiện))")
+_WHEN = re.compile(
+    r"(?:\bkể từ|^từ|(?:hiệu lực|bãi bỏ)(?: thi hành)?(?: từ| vào|(?= sau | khi )))"
+    r" |\btừ (?=năm học|khi )",
+    re.IGNORECASE,
+)
+
+
+def speaks_of_force(words: str) -> bool:
+    """Say whether prepared words give, take, suspend or extend force, in whatever wording."""
+    return bool(_FORCE.search(words) and _FORCE.search(_DESCRIPTION.sub("", words)))
+
+
+def is_unread(sentence: Sentence, words: str, *, closing: bool) -> bool:
+    """Judge prepared words that gave no date or relation. A `closing` article is about force."""
+    lead_in = prepare(sentence.lead_in.bare) if sentence.lead_in else ""
+    if speaks_of_force(lead_in) and _lists_acts(lead_in) and not _HARMLESS.search(lead_in):
+        return bool(_NAMES_ACT.match(words) or _UNIDENTIFIED.match(words)) or _cites_act(words)
+    if _ITSELF.search(words) and not _REFERS.search(words):
+        return True
+    if not speaks_of_force(words) or _HARMLESS.search(words):
+        return False
+    if _cites_act(words):
+        return True
+    if _CONTRARY.search(words):
+        return False
+    own_places = PLACES.match(re.sub(r"^(?i:riêng |bãi bỏ |quy định tại )+", "", words))
+    return closing or bool(own_places) or _is_about_act(words)
+
+
+def _cites_act(words: str) -> bool:
+    return any(citation.number or citation.year for citation in find_citations(words))
+
+
+def _lists_acts(lead_in: str) -> bool:
+    return bool(re.search(rf"{_ACT}(?! này| số)|văn bản|^[\w ]{{0,25}}:$", lead_in, re.IGNORECASE))
+
+
+def _is_about_act(words: str) -> bool:
+    """Laws say of permits, contracts and judgments too that they take or lose effect."""
+    kind, rest = order_in(words)
+    subject = re.sub(r"^(?: ?(?:các|những|toàn bộ|một phần|\d+)\b)* ?", "", rest, flags=re.I)
+    near_verb = (
+        words[max(0, verb.start() - 25) : verb.end() + 25] for verb in _FORCE.finditer(words)
+    )
+    return bool(_NAMES_ACT.match(subject)) or (
+        not kind and any(re.search("nghị quyết", near, re.IGNORECASE) for near in near_verb)
+    )
+
+
+def misses_act(sentence: Sentence, relations: Sequence[ProposedRelation]) -> bool:
+    """Say whether a sentence lists an act beside those for which it gave relations."""
+    if all(relation.kind == "amends" for relation in relations) or sentence.text[-1] == "|":
+        return False
+    text = sentence.bare
+    read = {_name(relation.citation) for relation in relations}
+    position = listed = 0
+    for citation in [*find_citations(text), Citation(len(text), len(text), "")]:
+        clause = text[listed : citation.start].rpartition(";")[2]
+        between = text[position : citation.start]
+        items = between if position else order_in(between)[1].rpartition(": ")[2].lstrip()
+        if _UNIDENTIFIED.search(items) and not (listed and _IN_TITLE.search(clause)):
+            return True
+        position = citation.end
+        if _name(citation) in read:
+            listed = citation.end
+        elif citation.number and not (_IN_TITLE.search(clause) or _KEPT.match(text, position)):
+            return True
+    return False
+
+
+def _name(citation: Citation) -> str:
+    return citation.number or citation.name
+
+
+def misses_day(sentence: Sentence, relations: Sequence[ProposedRelation], days: Days) -> bool:
+    """Say whether a sentence ends another act at a time that its relations do not have."""
+    known = {days.effective, *(relation.day for relation in relations)}
+    lead_in = sentence.lead_in.bare if sentence.lead_in else ""
+    text = prepare(f"{lead_in} {sentence.bare}".strip())
+    if all(relation.kind == "amends" for relation in relations):
+        return False
+    for when in _WHEN.finditer(text):
+        words = text[when.end() :]
+        day, exact = first_day(words, days)
+        if not words.startswith(OWN_START) and not (exact and day in known):
+            return True
+    return False
