@@ -94,7 +94,8 @@ function splitSentences(words: readonly Token[]): Token[][] {
 export function sectionsOf(pages: readonly (readonly Paragraph[])[]): Section[] {
   let section: Section = { kind: "opening", number: "", sentences: [] };
   const sections = [section];
-  let [clause, point]: (Sentence | undefined)[] = [];
+  let clause: Sentence | undefined;
+  let point: Sentence | undefined;
   for (const paragraph of paragraphsOf(pages)) {
     const start = startOf(paragraph);
     const [article, heading, isClause, isPoint] = [ARTICLE, HEADING, CLAUSE, POINT].map((mark) => mark.exec(start));
@@ -102,7 +103,7 @@ export function sectionsOf(pages: readonly (readonly Paragraph[])[]): Section[] 
       section = { kind: article ? "article" : "other", number: article?.[1] ?? "", sentences: [] };
       sections.push(section);
     }
-    if (article || heading || isClause) [clause, point] = [];
+    if (article || heading || isClause) [clause, point] = [undefined, undefined];
     if (isPoint) point = undefined;
     const length = (article ?? heading ?? isClause ?? isPoint)?.[0].split(" ").length ?? 0;
     for (const [at, words] of splitSentences(paragraph.slice(length)).entries()) {
