@@ -13,6 +13,7 @@ from office.kit.council.profile import COUNCIL
 from office.kit.council.store import read_profile
 from office.kit.tables.words import normalize_text
 from office.library.acts import cited_reference, find_acts
+from office.library.indexing import index_resolution
 from office.library.reading.citations import year_of_number
 from office.library.sameness import is_same_text, repeats_record
 from office.library.sections import split_sections
@@ -69,6 +70,9 @@ def add_act(tx: Change, parsed: ParsedAct, file_name: str, digest: str | None) -
         return known
     source = Source(file_name, digest, text_digest)
     acts = find_same_number(connection, parsed)
+    for act in acts:
+        if act.kept and not load_text(connection, act.key):  # not yet indexed after an upgrade
+            index_resolution(connection, act.id)
     if known := _find_repeated(connection, parsed, acts):
         return known
     if not acts:

@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 
+from nghitruong.demo.office.library import set_look_and_add_library
 from office.kit.council import store as profile
 from office.library import review
 from office.library.act_import.queue_views import PATH
@@ -125,10 +126,16 @@ def test_a_file_is_compared_with_a_sessions_resolution_but_never_replaces_it(bac
         profile.save(tx, level="province", name="Hội đồng nhân dân tỉnh Bắc Giang")
     path = recorded(shop)
     heading = FIRST.replace("12/2024", "30/2025").replace("2024", "2025").partition("Quy định")[0]
-    same = "\n".join([f"{heading}Về aid", *TEXT]).replace("<", "&lt;")
+    same = "\n".join([f"{heading}Về aid", *TEXT]).replace("<", "< ")  # not a tag
     imported(backoffice, {"same.txt": same, "other.txt": f"{same}\nĐiều 9. Thêm một điều."})
     assert states(backoffice) == ["duplicate", "differs"]
     assert WAITS in backoffice.clerk.open(path).text
     choose(backoffice.clerk, 1, "take")
     assert backoffice.rows(other_texts, "state") == [("waiting",)]
     assert "Thêm một điều" not in stored_text(backoffice)
+
+
+def test_the_demo_has_a_corrected_copy_to_choose(backoffice):
+    set_look_and_add_library(backoffice.site)
+    assert COMPARISON in backoffice.clerk.open(PATH).text
+    assert "<ins>" in backoffice.clerk.open(COMPARISON).text
