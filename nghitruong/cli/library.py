@@ -99,8 +99,12 @@ def run_list(arguments: Namespace) -> int:
 
 def run_search(arguments: Namespace) -> int:
     """Print the best passage first. With --json, nothing found is an empty list and no error."""
-    settings = load_office_settings(arguments.data)
-    hits = _in_office(settings, partial(_search, " ".join(arguments.text)))
+    from office.kit.search.rules import is_too_long
+
+    settings, question = load_office_settings(arguments.data), " ".join(arguments.text)
+    if is_too_long(question):
+        _tell("reader.too_long")
+    hits = _in_office(settings, partial(_search, question))
     if arguments.json:
         _print_json(hits)
         return 0

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import sys
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
@@ -63,8 +64,10 @@ def _hits(settings: Settings, arguments: Namespace) -> list[dict[str, object]]:
     from office.documents.fulltext.results import path_of
     from office.documents.fulltext.search import find
     from office.kit.database.engine import open_office
-    from office.kit.search.rules import clean_query, parse, snippet
+    from office.kit.search.rules import clean_query, is_too_long, parse, snippet
 
+    if is_too_long(" ".join(arguments.text)):
+        print(text(terminal_language(), "reader.too_long"), file=sys.stderr)
     raw_value, origin = clean_query(" ".join(arguments.text)), settings.public_origins[0]
     allowed, filters = findable(Reader(person="", roles=KEEPERS)), _filters(arguments)
     office, query = open_office(settings.data_dir, settings.database_url), parse(raw_value)

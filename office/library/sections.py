@@ -1,16 +1,23 @@
 """An act's text as sections: its articles, and what stands before, between and after them."""
 
 import re
+from bisect import bisect_left
 from collections.abc import Sequence
 
 from msgspec import Struct
 
-from office.documents.compare.quotations import quoted_positions
+from office.documents.compare.quotations import follows, quoted_positions
+from office.library.reading.contents import contents_positions
+from office.library.reading.paragraphs import standard_heading
 from office.record.resolutions.text.pieces import ENACTED, mark_in
 
+MOST_TITLE_LINES = 8  # of a part, its chapter and its section together
 _DIVISION = re.compile(
-    r"(?:Chương|CHƯƠNG|Mục|MỤC|Phần|PHẦN) (?:[IVXL\d]+|(?i:thứ) \w+)(?:[.:]|$| [^a-z]{6})"
+    r"(?=[CMPT])(?i:chương|(?:tiểu )?mục|phần) ?"
+    r"(?:[IVXL\d]+[a-z]?|[A-E]|(?i:thứ \w+|một|hai|ba|bốn|năm))"
+    r"(?: ?[.:–-]|$| (?!Nghị quyết|Luật|Phụ lục|Điều \d|(?:Chương|Phần) [IVX\d])[^a-zđ(])"
 )
+_CHAPTER = re.compile(r"(?:Chương|CHƯƠNG) [IVXL\d]+(?:[.:]|$| [^a-z]{6})")
 _SIGNATURE = re.compile(
     r"\W*(?:Nơi nhận ?:|(?:TM|KT)\. |CHỦ (?:TỊCH|TỌA|TOẠ)\b)"
     r"|(?:Bộ l|L)uật này (?:đã )?được Quốc hội"
@@ -18,7 +25,14 @@ _SIGNATURE = re.compile(
 _ATTACHMENT = re.compile(
     r"PHỤ (?:LỤC|BIỂU)\b|Phụ lục(?: số)?(?: [\dIVX]+)?[.:]?$|QUY (?:ĐỊNH|CHẾ)\b|DANH (?:MỤC|SÁCH)"
     r"|NỘI QUY|BIỂU |BẢNG |ĐỀ ÁN|ĐIỀU LỆ|\((?i:(?:ban hành )?kèm theo)"
+    r"|(?:Mẫu|MẪU) (?:số |SỐ )?\d"
 )
+# These begin an annex even where no signature stands above, if its Điều 1 follows.
+_OWN_TITLE = re.compile(
+    r"QUY (?:ĐỊNH(?! CHUNG)|CHẾ)\b|NỘI QUY|ĐIỀU LỆ|HỢP ĐỒNG|QUYẾT ĐỊNH\b|CỘNG H[ÒO]|MẪU |PHỤ LỤC"
+    r"|(?:Mẫu|Phụ lục)(?: số)? [\dIVX]+\b(?!.*[.;]$)|\((?i:ban hành kèm theo)"
+)
+_ANNOUNCEMENT = re.compile(r"ban hành kèm theo (?:nghị quyết|quyết định) này", re.IGNORECASE)
 
 
 class Section(Struct, frozen=True):
@@ -35,35 +49,102 @@ def section_anchor(position: int) -> str:
 
 
 def split_sections(paragraphs: Sequence[str]) -> list[Section]:
-    """Every paragraph is kept, in order. Articles quoted from another act begin no section."""
-    sections = [Section("", [])]
-    quoted = quoted_positions(paragraphs)
-    annex, has_articles, ended = 0, False, False
+    """Split an act, keeping every paragraph. Listed and quoted articles begin no section."""
+    contents = contents_positions(paragraphs)
+    listed = [
+        "" if at in contents else standard_heading(text) for at, text in enumerate(paragraphs)
+    ]
+    quoted = quoted_positions(listed)
+    splitter = _Splitter(["" if at in quoted else text for at, text in enumerate(listed)])
     for position, text in enumerate(paragraphs):
-        own = "" if position in quoted else text
-        level, mark = mark_in(own)
-        if mark and level == 1 and not _is_new_wording(mark[1], sections[-1]):
-            annex += has_articles and mark[1] == "1"
-            sections.append(Section(mark[1], [], annex))
-            has_articles, ended = True, False
-        elif _begins_annex(own, ended, annex):
-            annex, has_articles, ended = annex + 1, False, False
-            sections.append(Section("", [], annex))
-        elif ENACTED.match(own) or _SIGNATURE.match(own) or _DIVISION.match(own):
-            ended = has_articles and not _DIVISION.match(own)
-            if sections[-1].article:
-                sections.append(Section("", [], annex))
-        sections[-1].paragraphs.append(text)
-        ended = ended or own.endswith("./.")
-    return [section for section in sections if section.paragraphs]
+        if position in contents and position not in quoted:
+            splitter.leave_article()
+        else:
+            splitter.read(position)
+        splitter.sections[-1].paragraphs.append(text)
+    return [section for section in splitter.sections if section.paragraphs]
 
 
-def _begins_annex(text: str, ended: bool, annex: int) -> bool:
-    labelled = text.startswith("PHỤ LỤC") or (annex > 0 and text.startswith("Phụ lục"))
-    return (ended or labelled) and bool(_ATTACHMENT.match(text))
+class _Splitter:
+    """Opens sections as it reads an act's own lines. The other lines are blank."""
+
+    def __init__(self, lines: Sequence[str]) -> None:
+        self.sections = [Section("", [])]
+        self._lines = lines
+        self._articles = {
+            at: mark[1]
+            for at, (level, mark) in enumerate(map(mark_in, lines))
+            if mark and level == 1
+        }
+        self._starts = list(self._articles)
+        self._annex = 0
+        self._last = ""  # the latest article of the act or of this annex
+        self._ended = False  # its closing words or signature have been read
+        self._announced = False  # it has said that it issues a regulation
+
+    def read(self, position: int) -> None:
+        text = self._lines[position]
+        if article := self._articles.get(position):
+            if self._begins_regulation(position):
+                self._open_annex()
+            self.sections.append(Section(article, [], self._annex))
+            self._last, self._ended = article, False
+        elif self._begins_annex(position):
+            self._open_annex()
+        elif ENACTED.match(text) or _SIGNATURE.match(text):
+            self._ended = bool(self._last)
+            self.leave_article()
+        elif self._is_division(position):
+            if self._begins_regulation(position):
+                self._open_annex()
+            self._ended = False
+            self.leave_article()
+        self._ended |= text.endswith("./.")
+        self._announced |= not self._annex and bool(self._last and _ANNOUNCEMENT.search(text))
+
+    def leave_article(self) -> None:
+        if self.sections[-1].article:
+            self.sections.append(Section("", [], self._annex))
+
+    def _open_annex(self) -> None:
+        self._annex += 1
+        self._last, self._ended, self._announced = "", False, False
+        self.sections.append(Section("", [], self._annex))
+
+    def _next_start(self, position: int) -> int:
+        at = bisect_left(self._starts, position)
+        return self._starts[at] if at < len(self._starts) else len(self._lines)
+
+    def _restarts(self, position: int) -> bool:
+        return bool(self._last) and self._articles.get(self._next_start(position)) == "1"
+
+    def _begins_regulation(self, position: int) -> bool:
+        """A new Điều 1 that nothing explains stays in its part, which makes the act doubtful."""
+        announced = self._announced and self._last != "1"
+        return (self._ended or announced) and self._restarts(position)
+
+    def _begins_annex(self, position: int) -> bool:
+        text = self._lines[position]
+        if self._restarts(position) and _OWN_TITLE.match(text):
+            return True
+        if self._ended or not _ATTACHMENT.match(text):
+            return bool(_ATTACHMENT.match(text))
+        following = self._articles.get(self._next_start(position))
+        if following and self._last and follows(following, self._last):
+            return False  # it stands within an article
+        return text.startswith("PHỤ LỤC") or (self._annex > 0 and text.startswith("Phụ lục"))
+
+    def _is_division(self, position: int) -> bool:
+        """A long article may have parts of its own. The act's parts are followed by articles."""
+        if not _DIVISION.match(text := self._lines[position]):
+            return False
+        start = self._next_start(position)
+        if start - position > MOST_TITLE_LINES or start == len(self._lines):
+            return bool(_CHAPTER.match(text))
+        titles = self._lines[position + 1 : start]
+        return bool(_CHAPTER.match(text)) or all(map(_is_title, titles))
 
 
-def _is_new_wording(article: str, section: Section) -> bool:
-    """After "Sửa đổi Điều 5 như sau:", Điều 5 is another act's even without quotation marks."""
-    lead_in = section.paragraphs[-1].lower() if section.article else ""
-    return lead_in.endswith("sau:") and bool(re.search(rf" điều {article}\b", lead_in))
+def _is_title(text: str) -> bool:
+    is_sentence = text.endswith((".", ";", ":")) or text.startswith("|") or mark_in(text)[0]
+    return text.isupper() or bool(_DIVISION.match(text)) or not is_sentence

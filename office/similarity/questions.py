@@ -3,9 +3,11 @@
 from collections.abc import Iterable
 from functools import cache
 
+from msgspec.structs import replace
+
 from hub.web.manual_contents import DOCS
 from office.kit.search.question import Question, parse_question
-from office.kit.search.rules import clean_query
+from office.kit.search.rules import clean_query, is_too_long
 from office.similarity.spelling import Diacritics, lacks_diacritics
 from office.similarity.topics import TOPICS, UNRELATED, topics_of
 
@@ -19,7 +21,8 @@ def read_question(raw_query: str) -> Question:
     written = _diacritics().restore(text) if lacks_diacritics(text) else text
     topics = topics_of(written, min_syllables=2)  # a lone syllable misleads too often
     names = sorted(topics, key=lambda name: (topics[name], name))[-MAX_TOPICS:]
-    return parse_question(text, {name: TOPIC_WEIGHT * min(topics[name], 1) ** 2 for name in names})
+    related = {name: TOPIC_WEIGHT * min(topics[name], 1) ** 2 for name in names}
+    return replace(parse_question(text, related), too_long=is_too_long(raw_query))
 
 
 def learn_diacritics(examples: Iterable[str]) -> Diacritics:

@@ -33,7 +33,7 @@ def search(request: PortalRequest) -> Response:
         clean_query(request.query.get(value, "")) for value in ("q", "kind", "year", "term")
     )
     sought = Search(raw_value)
-    question = read_question(raw_value)
+    question = read_question(request.query.get("q", ""))
     every, cut, nearest = find_answers(request, question)
     if nearest and _CODE.fullmatch(raw_value):
         return request.redirect(f"/look-up?{urlencode({'code': raw_value})}")
@@ -46,6 +46,7 @@ def search(request: PortalRequest) -> Response:
         feed=feed.path_of(sought.query) if sought.query.phrases else "",
         most=MOST_OF_A_PART if cut else 0,
         nearest=nearest,
+        too_long=question.too_long,
         loose=len(sought.query.phrases) > 1,
         paged=Paged(request, [entry for entry in of_kind if year in ("", _year(entry))]),
         kinds=Counter(entry.kind for entry in hits if year in ("", _year(entry))),

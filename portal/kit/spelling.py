@@ -7,7 +7,6 @@ both terms and query on top of them, so the office's stored index needs no chang
 from __future__ import annotations
 
 import re
-import unicodedata
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
@@ -16,13 +15,10 @@ from msgspec.structs import replace
 from hub.meeting.sitting import names
 from office.kit.search import rules
 from office.kit.search.rules import Piece, Query
-from office.kit.search.spelling import ABBREVIATIONS, i_to_y, y_to_i
+from office.kit.search.spelling import ABBREVIATIONS, i_to_y, normalize_terms, y_to_i
 
 if TYPE_CHECKING:
     from office.kit.search.question import Question
-
-_ABBREVIATION = re.compile(rf"(?<![^ ])({rules.TITLE}?)({'|'.join(ABBREVIATIONS)})(?![^ ])")
-_JOINED_NUMBER = re.compile(r"\b(nq|ngh[iị] ?quy[eế]t|s[oố])[-./:#]*(?=\d)", re.IGNORECASE)
 
 
 def matches_name(raw_query: str, name: str) -> bool:
@@ -31,28 +27,18 @@ def matches_name(raw_query: str, name: str) -> bool:
     return names.found(raw_query, name) or names.found(*folded)
 
 
-def _normalize(terms: str) -> str:
-    """Expand abbreviations in folded words, and write i wherever y is interchangeable with it."""
-    return y_to_i(_ABBREVIATION.sub(_expand, terms))
-
-
-def _expand(match: re.Match[str]) -> str:
-    title_mark, abbreviation = match.groups()
-    return " ".join(title_mark + word for word in ABBREVIATIONS[abbreviation].split())
-
-
 def terms_of(title: str, text: str) -> str:
-    return _normalize(rules.terms_of(title, text))
+    return normalize_terms(rules.terms_of(title, text))
 
 
 def normalize_question(question: Question) -> Question:
     """Spell a question as this module's `terms_of` spells texts."""
     return replace(
         question,
-        words=_normalize(" ".join(question.words)).split(),
+        words=normalize_terms(" ".join(question.words)).split(),
         terms=list(map(y_to_i, question.terms)),
         related={y_to_i(term): weight for term, weight in question.related.items()},
-        exact=list(map(_normalize, question.exact)),
+        exact=list(map(normalize_terms, question.exact)),
         spellings={
             y_to_i(word): set(map(y_to_i, forms)) for word, forms in question.spellings.items()
         },
@@ -63,14 +49,13 @@ class Search:
     """A parsed search. `query` matches and ranks the terms of this module's `terms_of`."""
 
     def __init__(self, raw_query: str) -> None:
-        separated = _JOINED_NUMBER.sub(r"\1 ", unicodedata.normalize("NFC", raw_query))
-        parsed = rules.parse(re.sub(r"\bkt[ -]+xh\b", "ktxh", separated, flags=re.IGNORECASE))
-        normalized = _normalize(" ".join(parsed.words))
-        phrases = list(map(_normalize, parsed.phrases))
+        parsed = rules.parse(re.sub(r"\bkt[ -]+xh\b", "ktxh", raw_query, flags=re.IGNORECASE))
+        normalized = normalize_terms(" ".join(parsed.words))
+        phrases = list(map(normalize_terms, parsed.phrases))
         self.query = Query(normalized.split(), phrases, list(map(y_to_i, parsed.accented)))
-        self._query_words = {_normalize(word) for word in parsed.words}
+        self._query_words = {normalize_terms(word) for word in parsed.words}
         abbreviations = [
-            word for word in ABBREVIATIONS if f" {_normalize(word)} " in f" {normalized} "
+            word for word in ABBREVIATIONS if f" {normalize_terms(word)} " in f" {normalized} "
         ]
         y_spellings = [i_to_y(word) for word in self.query.words]
         self._highlight_query = Query(
@@ -91,4 +76,4 @@ class Search:
 
 @lru_cache(maxsize=4096)
 def _normalized_words(text: str) -> str:
-    return f" {_normalize(' '.join(rules.parse(text).words))} "
+    return f" {normalize_terms(' '.join(rules.parse(text).words))} "

@@ -48,7 +48,7 @@ class Filters:
 
     def __init__(self, request: PortalRequest, every: Sequence[Resolution]) -> None:
         self.words, self._every = clean_query(request.query.get("q", "")), every
-        self.question = read_question(self.words)
+        self.question = read_question(request.query.get("q", ""))
         self.passages: dict[str, Entry] = {}  # by path, where no title or number matches
         self.nearest = False
         if (query := Search(self.words).query).phrases:

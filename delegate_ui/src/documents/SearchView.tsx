@@ -74,10 +74,10 @@ function SearchBar({ reader, corner }: ReaderViewProps): JSX.Element {
 
 const noneClose = (hits: readonly Hit[]): boolean => hits.every(({ close }) => close === false);
 
-function summaryOf({ is, hits, capped, missed }: Found, at: number): string {
+function summaryOf({ is, hits, capped, tooLong, missed }: Found, at: number): string {
   if (is !== "done") return say(is === "running" ? "reader.searching" : "reader.search_failed");
   const count = hits.length === 0 ? say("reader.no_hits") : noneClose(hits) ? say("reader.only_nearest") : say("reader.hit_of", { number: at + 1, count: hits.length });
-  return dotted(count, capped && say("reader.capped"), missed ? say("reader.missed", { count: missed }) : undefined);
+  return dotted(tooLong && say("reader.too_long"), count, capped && say("reader.capped"), missed ? say("reader.missed", { count: missed }) : undefined);
 }
 
 function Summary({ reader, found, at }: { reader: Reader; found: Found | undefined; at: number }): JSX.Element {

@@ -41,6 +41,7 @@ export interface Found {
   readonly hits: readonly Hit[];
   readonly is: "running" | "done" | "failed";
   readonly capped?: boolean;
+  readonly tooLong?: boolean;
   /** Pages that are not on this device and could not be fetched. */
   readonly missed?: number;
 }
@@ -109,8 +110,8 @@ async function seek(reader: Reader, { query, scope, item, online }: Asked, tell:
   try {
     const narrowed = scope === "item" && item !== undefined ? { item } : {};
     const answer = await fetched(`/shelf/search?${new URLSearchParams({ door: "seat", q: query, language: document.documentElement.lang, ...narrowed })}`);
-    const { hits, passages = [], capped } = await answer.json();
-    tell({ hits: [...hits, ...passages].sort((a, b) => a.rank - b.rank), capped, is: "done" });
+    const { hits, passages = [], capped, too_long: tooLong } = await answer.json();
+    tell({ hits: [...hits, ...passages].sort((a, b) => a.rank - b.rank), capped, tooLong, is: "done" });
   } catch {
     tell({ hits: [], is: "failed" });
   }

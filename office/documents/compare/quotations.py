@@ -1,9 +1,18 @@
 """Finds the paragraphs that an act quotes from another, even if a closing mark is missing."""
 
 import re
+from collections import Counter
 from collections.abc import Sequence
+from itertools import takewhile
 
-_ARTICLE = re.compile(r"[“\"«]? ?(?:Điều|ĐIỀU)\s+(\d{1,4})[a-zđ]?\s*(?:[.:]|$)")
+LONGEST_UNMARKED = 400  # paragraphs
+_ARTICLE = re.compile(r"[“\"«]? ?(?:Điều|ĐIỀU)\s+(\d{1,4})[a-zđ]?\s*(?:[.:]|[-–](?!\d)|$)")
+_HEADING = re.compile(r"[“\"«\u2018' ]*(?:Điều|ĐIỀU) ?0*(\d{1,4}[a-zđ]?) ?(?:[.:]|[-–](?!\d)|$)")
+_LEAD_IN = re.compile(r"(?:như sau[:.]?|:)$|như sau: ?(?=Điều \d)")
+_AMENDING = re.compile(r"sửa|bổ sung|thay thế|thay bằng|điều chỉnh", re.IGNORECASE)
+_AMENDING_ARTICLE = re.compile(r"Điều \d+[.:] Sửa đổi.*sau:$")
+_NAMED = re.compile(r"(?<!sau )(?<!trước )điều (\d+[a-zđ]?\b(?:(?:,| và) \d+[a-zđ]?\b)*)")
+_INSERTED = ("a", "ab", "bc", "cd", "dđ", "de", "đe", "ef", "eg", "fg", "gh", "hi", "ik", "kl")
 # A straight mark opens where it stands before a word, and closes anywhere else.
 _MARK = re.compile(r"""(?P<opening>^"(?= ?\w)|[“«](?![.;/ ]*$)|(?<=[ (:])"(?=\w))|[“”»"]|’’|''""")
 _OPENING = re.compile(r'^[“"«]|(?<=:) ?[“"«]')
@@ -26,7 +35,19 @@ def quoted_positions(paragraphs: Sequence[str]) -> set[int]:
             article = _article_number(text) or article
         if _opens(text):
             quoted.update(range(position + 1, _end(paragraphs, position, article)))
+        elif article and (lead_in := _LEAD_IN.search(text)):
+            quoted.update(
+                range(position + 1, _unmarked_end(paragraphs, lead_in, position, article))
+            )
     return quoted
+
+
+def follows(article: str, before: str) -> bool:
+    """Return whether an article comes right after another: 6 or 5a after 5, and 1 after none."""
+    number, previous = (int(re.sub(r"\D", "", label) or 0) for label in (article, before))
+    if article.isdecimal():
+        return number == previous + 1
+    return number == previous and re.sub(r"\d", "", before + article) in _INSERTED
 
 
 def blank_quotations(text: str) -> str:
@@ -62,6 +83,8 @@ def _end(paragraphs: Sequence[str], start: int, article: int) -> int:
     last_quoted = _article_number(first)
     numbers = {at: _article_number(paragraphs[at]) for at in range(start + 1, limit)}
     last_position = {number: at for at, number in numbers.items()}
+    has_order = any(map(_NEXT_ORDER.match, paragraphs[start + 1 : limit]))
+    named = _named(" ".join(paragraphs[max(start - 1, 0) : start + 1]).partition(first)[0])
     for position, number in numbers.items():
         if not closed and _NEXT_ORDER.match(paragraphs[position]):
             return position
@@ -70,9 +93,82 @@ def _end(paragraphs: Sequence[str], start: int, article: int) -> int:
         follows = 0 <= number - last_quoted <= 1 if last_quoted else bool(_DIVISION.match(first))
         is_next = number == article + 1 and position == last_position[number]
         # Even a closing mark may be a stray one, further down in the act's own text.
+        is_next &= not (has_order and str(number) in named)
         if (is_next and not follows) if closed else (is_next or not follows):
             return position
         last_quoted = number
+    return limit
+
+
+def _unmarked_end(
+    paragraphs: Sequence[str], lead_in: re.Match[str], start: int, article: int
+) -> int:
+    """Return the position after the articles that an amendment words without enclosing them."""
+    order = lead_in.string[: lead_in.start()]
+    named = _named(order)
+    last = _label(lead_in.string[lead_in.end() :])
+    if not (last or _begins_articles(paragraphs, start + 1)):
+        return start + 1
+    limit, own_next = _next_order(paragraphs, start), str(article + 1)
+    labels = {at: label for at in range(start + 1, limit) if (label := _label(paragraphs[at]))}
+    if not (_AMENDING.search(order) or named & {last, *list(labels.values())[:1]}):
+        return start + 1
+    ahead = Counter(map(_label, paragraphs[start + 1 : limit + 1]))
+    # A closing mark or the next clause shows that the act's own article has not ended yet.
+    is_within = _balance(paragraphs[limit - 1]) < 0 or any(
+        map(_NEXT_ORDER.match, paragraphs[limit : limit + 1])
+    )
+    for position, label in labels.items():
+        ahead[label] -= 1
+        named.discard(last)
+        goes_on = not last or follows(label, last)
+        if label == own_next:
+            is_quoted = (label in named and (is_within or not last)) or (
+                (goes_on or label in named) and ahead[label] > 0
+            )
+        else:
+            is_quoted = goes_on or label in named or is_within or ahead[own_next] > 0
+        if not is_quoted:
+            return position if last else start + 1
+        last = label
+    return limit
+
+
+def _named(order: str) -> set[str]:
+    """Return the articles that an order such as "Sửa đổi Điều 2 và Điều 5a" words anew."""
+    words = _HEADING.sub("", order, count=1) if _HEADING.match(order) else order
+    return set(re.findall(r"\d+[a-zđ]?", " ".join(_NAMED.findall(words.lower()))))
+
+
+def _label(text: str) -> str:
+    return match[1] if (match := _HEADING.match(text)) else ""
+
+
+def _begins_articles(paragraphs: Sequence[str], position: int) -> bool:
+    """Whether an article or its chapter begins here, and no pair of marks encloses it."""
+    lines = paragraphs[position : position + 5]
+    if not lines or not (_label(lines[0]) or _DIVISION.match(lines[0])):
+        return False
+    if _OPENING.match(lines[0]) and (not _opens(lines[0]) or _closing(paragraphs, position)[1]):
+        return False
+    titles = takewhile(lambda text: not _label(text), lines)
+    return any(map(_label, lines)) and not any(text.endswith((".", ";")) for text in titles)
+
+
+def _next_order(paragraphs: Sequence[str], start: int) -> int:
+    """Return where the amending act evidently speaks again."""
+    limit = min(start + LONGEST_UNMARKED, len(paragraphs))
+    for position in range(start + 1, limit):
+        text = paragraphs[position]
+        is_order = (
+            text.endswith("sau:") and _AMENDING.search(text) and _NAMED.search(text.lower(), 1)
+        )
+        if is_order or _AMENDING_ARTICLE.match(text):
+            return position
+        if _NEXT_ORDER.match(text) or _END_OF_ACT.match(text) or text == "CHỦ TỊCH":
+            return position
+        if _balance(text) < 0 or text.endswith("./."):
+            return position + 1
     return limit
 
 

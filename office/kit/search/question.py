@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import re
-import unicodedata
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
 from hub.meeting.sitting.names import fold
 from hub.question_phrases import question_pattern
+from office.kit.act_numbers import find_numbers, spell_numbers
 from office.kit.search.rules import (
     JOINT,
     Piece,
@@ -37,9 +37,6 @@ _PHRASES = question_pattern(
 # The last ones are not folded, because `tôi` would drop half of `toi da` (maximum).
 _ASKING = re.compile(rf"\b(?:{_PHRASES}|kh[oô]ng(?=\W*$)|mấy|tôi|thì|muốn|nữa|mà|vậy|ạ)\b")
 _QUOTED = re.compile(r'["“]([^"“”]+)["”]')
-# `12/2025/NQ-HĐND`, `12/NQ-HĐND` or `12/2025`, but no date or fraction.
-_NUMBER = re.compile(r"(?<![\w/])(?<!th[aá]ng )\d{1,5}/(?:\d{4}\b|[^\W\d]{2,5}-)[\w/-]*")
-_JOINED_NUMBER = re.compile(r"\b(nq|q[đd]|n[đd]|s[oố])[-.:#]?(?=\d)")
 
 
 class Question(Struct, frozen=True):
@@ -51,6 +48,7 @@ class Question(Struct, frozen=True):
     related: dict[str, float]  # terms that add to a score, but are not missed where absent
     exact: list[str]  # quoted phrases and documents' numbers, as folded words
     spellings: dict[str, set[str]]  # of each folded word that was typed with diacritics
+    too_long: bool = False  # so `text` is only its beginning
 
     @property
     def is_sentence(self) -> bool:
@@ -85,7 +83,8 @@ class Question(Struct, frozen=True):
 
 def parse_question(text: str, related_phrases: Mapping[str, float] | None = None) -> Question:
     """Parse a question. `related_phrases` gives other words for its subject, with their weights."""
-    lower = _JOINED_NUMBER.sub(r"\1 ", unicodedata.normalize("NFC", text).lower())
+    spelt = spell_numbers(text)
+    lower, numbers = spelt.lower(), [str(number) for _, number in find_numbers(spelt)]
     parts = [part for part in map(parse, _ASKING.split(lower)) if part.words] or [parse(lower)]
     terms: list[str] = []
     related: dict[str, float] = {}
@@ -97,7 +96,7 @@ def parse_question(text: str, related_phrases: Mapping[str, float] | None = None
     for part in parts:
         terms += [*part.words, *pairs_of(part.words), *part.accented]
         related |= dict.fromkeys(_other_spellings(part.words), 1.0)
-    exact = [folded_words(part) for part in (*_QUOTED.findall(lower), *_NUMBER.findall(lower))]
+    exact = [folded_words(part) for part in (*_QUOTED.findall(lower), *numbers)]
     spellings: dict[str, set[str]] = {}
     for word in parse(" ".join([lower, *(related_phrases or ())])).accented:
         spellings.setdefault(fold(word), set()).add(word)

@@ -14,6 +14,7 @@ from itertools import pairwise
 from msgspec import Struct
 
 from hub.meeting.sitting.names import TONES, fold
+from office.kit.act_numbers import spell_numbers
 
 MAX_QUERY_LENGTH = 600
 MAX_WORD_LENGTH = 64  # PostgreSQL refuses to index a very long one
@@ -62,14 +63,20 @@ class Query(Struct, frozen=True):
 
 def clean_query(raw_query: str) -> str:
     """Truncate a query and collapse its whitespace."""
-    return " ".join(raw_query[:MAX_QUERY_LENGTH].split())
+    return " ".join(raw_query.split())[:MAX_QUERY_LENGTH].rstrip()
+
+
+def is_too_long(raw_query: str) -> bool:
+    """Return whether `clean_query` drops words, which the user should be told."""
+    return len(" ".join(raw_query.split())) > MAX_QUERY_LENGTH
 
 
 def parse(raw_query: str) -> Query:
     """Parse a query. Quotes are the only operator."""
-    phrases = [" ".join(folded_words(part)) for part in _PHRASE.findall(raw_query)]
+    spelt = spell_numbers(raw_query)
+    phrases = [" ".join(folded_words(part)) for part in _PHRASE.findall(spelt)]
     return Query(
-        folded_words(raw_query),
+        folded_words(spelt),
         [phrase for phrase in phrases if phrase],
         _accented(_WORD.findall(raw_query)),
         raw_query,

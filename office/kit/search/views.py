@@ -25,7 +25,7 @@ from office.kit.rendering import render
 from office.kit.search.index import MAX_HITS, find_matches, matches_by_table
 from office.kit.search.pages import find_pages
 from office.kit.search.question import parse_question
-from office.kit.search.rules import Query, cached_terms, clean_query, parse, terms_of
+from office.kit.search.rules import Query, cached_terms, clean_query, is_too_long, parse, terms_of
 from office.kit.search.sources import Hit, ListSearch, OwnSearch, Source
 from office.kit.workspaces import (
     serves_delegation,
@@ -91,6 +91,7 @@ def search_page(request: PageRequest) -> Response:
         first=first,
         size=PAGE_SIZE,
         question=parse_question(query.text),
+        too_long=is_too_long(request.query.get("q", "")),
     )
 
 

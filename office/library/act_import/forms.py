@@ -1,7 +1,7 @@
 """The facts of an act that the review list lets a clerk correct."""
 
+from office.kit.act_numbers import normalize_number
 from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, LongTextField, TextField
-from office.record.life.names import normalize_number
 from office.record.life.rules import ACT_KINDS
 
 KINDS = {kind: f"life.kind_{kind}" for kind in ACT_KINDS}

@@ -20,8 +20,10 @@ from office.kit.registry import job_kinds
 from office.library import review
 from office.library.act_import.forms import ReviewForm
 from office.library.other_texts import hold_if_known
+from office.library.reading.numbering import NumberingFault, numbering_faults
 from office.library.review import DOUBTFUL, PROPOSED, UNCHECKED
 from office.library.tables import WAITING, other_texts, passages
+from office.library.texts import load_text
 from office.record.life.rules import Stage, entered_key
 from office.record.life.tables import entered, links, stages
 
@@ -35,6 +37,7 @@ if TYPE_CHECKING:
 BATCH_SIZE = 100
 FIRST_LINES_LENGTH = 500
 _WAITS = other_texts.c.state == WAITING
+MOST_FAULTS = 10
 _CLEAR = UNCHECKED & ~DOUBTFUL
 
 
@@ -63,6 +66,7 @@ class DoubtfulAct(NamedTuple):
     row: Row[Any]
     first_lines: str
     form: ReviewForm
+    numbering: list[NumberingFault]
 
 
 def count_pending(connection: Connection) -> Pending:
@@ -121,7 +125,8 @@ def _doubtful(connection: Connection, request: PageRequest, row: Row[Any]) -> Do
     start = select(passages.c.text).filter_by(act=key).order_by(passages.c.id).limit(3)
     first_lines = "\n".join(connection.scalars(start))[:FIRST_LINES_LENGTH]
     form = ReviewForm(request.user.language, sent or None, stored)
-    return DoubtfulAct(key, row, first_lines, form)
+    sections = load_text(connection, key) if "article_" in row.doubts else []
+    return DoubtfulAct(key, row, first_lines, form, numbering_faults(sections)[:MOST_FAULTS])
 
 
 def sent_ids(request: PageRequest, name: str) -> list[int]:

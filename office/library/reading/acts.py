@@ -13,10 +13,12 @@ from office.library.reading.citations import (
     kind_of_number,
     year_of_number,
 )
+from office.library.reading.contents import without_contents
 from office.library.reading.file_names import is_named_draft, number_in_name, stem_of
 from office.library.reading.force import read_force, statements_on_itself
 from office.library.reading.heading import read_act_heading
 from office.library.reading.issuers import issuer_at, issuer_of_number
+from office.library.reading.numbering import NUMBERING_DOUBTS, numbering_faults
 from office.library.reading.paragraphs import standard_heading
 from office.library.reading.part_dates import PartDate
 from office.library.reading.relations import ProposedRelation, merge_relations
@@ -31,6 +33,7 @@ DOUBTS = (
     "no_day",
     "no_title",
     "no_articles",
+    *NUMBERING_DOUBTS,
     "number_mismatch",  # the number disagrees with the file's name or the year of adoption
     "number_from_annex",  # only an annex gives it, and their labels are often misprinted
     "relation_unclear",  # the title amends or repeals, but the text names no act
@@ -62,6 +65,8 @@ class ParsedAct(Struct, frozen=True):
 
 def read_act(paragraphs: Sequence[str], file_name: str) -> ParsedAct:
     paragraphs = [standard_heading(text) for text in map(tidy, paragraphs) if text]
+    stored = split_sections(paragraphs)
+    paragraphs = without_contents(paragraphs)  # they say nothing, but look as if they did
     sections = split_sections(paragraphs)
     heading = read_act_heading(paragraphs)
     stem = tidy(stem_of(file_name))
@@ -84,7 +89,9 @@ def read_act(paragraphs: Sequence[str], file_name: str) -> ParsedAct:
     relations = merge_relations(force.relations, title) if kind != "other" or statements else []
     if "nhân dân" in issuer:  # a local body cannot change national law
         relations = [relation for relation in relations if not _is_national(relation.citation)]
+    faults = {fault.doubt for fault in numbering_faults(stored)}
     doubts = {
+        **{code: code in faults for code in NUMBERING_DOUBTS},
         "draft": heading.draft
         or (heading.unfilled and not number)
         or (not heading.number and is_named_draft(file_name)),
@@ -107,7 +114,7 @@ def read_act(paragraphs: Sequence[str], file_name: str) -> ParsedAct:
         expires=force.expires,
         period_end=dates.period_end(title),
         title=title or stem,
-        sections=sections,
+        sections=stored,
         relations=relations,
         doubts=[code for code in DOUBTS if doubts[code]],
         part_dates=force.part_dates,

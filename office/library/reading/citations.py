@@ -9,9 +9,9 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from office.documents.compare.clauses import Place
+from office.kit.act_numbers import NUMBER, normalize_number, read_number
 from office.library.reading.issuers import issuer_at, issuer_of_number
 from office.library.reading.places import PLACES, places_in
-from office.record.life.names import normalize_number
 from office.record.resolutions.text.effective_dates import date_at
 
 CONTEXT = 400  # letters on each side of a citation that can belong to it
@@ -37,15 +37,10 @@ _CODES = {
     "CT": "other",
     "UBTVQH": "other",
 }
-NUMBER = (
-    r"(?:(?<![\w/])(?<!/ )|(?<=[Ss]ố))\d{1,5}[a-zđA-Z]?(?: ?[/.-] ?(?:19|20)\d\d)?"
-    r"(?: ?/ ?|[ -]?(?=NQ|QĐ))"
-    r"(?:(?:NQ(?:LT)?|Q[ĐD]|N[ĐD]|TT(?:LT)?|CT|PL)(?: ?[-–/.] ?| (?=HĐND|UBND)))?"
-    r"[A-ZĐÐ]{2,12}[gr]?\d{0,2}(?:[-&][A-ZĐ]{2,12}\d{0,2}){0,5}(?!\w)"
-)
 _NUMBERED = re.compile(
     rf"(?i:\b(?P<kind>{'|'.join(KINDS)})(?: liên tịch)?:? )?(?i:số ?:? ?)?(?P<number>{NUMBER})"
 )
+_MAY_CITE = re.compile(r"/|[Nn][QqĐđD]|[Qq][ĐđDdH]")  # much quicker than `_NUMBERED`
 _LAW = re.compile(r"\b(?<![Pp]háp )(?:Bộ [Ll]uật|Luật|Pháp lệnh|Hiến pháp)\b")
 _NO_NAME = re.compile(r" (?:này|đó|khác|có|và|hoặc|của|do|về|trên|sư (?!số|năm|ngày))\b")
 _AMENDING_LAW = re.compile(r" [Ss]ửa đổi")
@@ -103,7 +98,8 @@ def kind_of_number(number: str) -> str:
 
 
 def year_of_number(number: str) -> int | None:
-    return int(match[1]) if (match := re.search(r"/(\d{4})/", number)) else None
+    parts = read_number(number)
+    return int(parts.year) if parts and parts.year else None
 
 
 def _numbers_law(paragraph: str, law: Citation, citation: Citation) -> bool:
@@ -112,7 +108,7 @@ def _numbers_law(paragraph: str, law: Citation, citation: Citation) -> bool:
 
 
 def _numbered(paragraph: str) -> Iterator[Citation]:
-    for match in _NUMBERED.finditer(paragraph) if "/" in paragraph or "NQ" in paragraph else ():
+    for match in _NUMBERED.finditer(paragraph) if _MAY_CITE.search(paragraph) else ():
         number = normalize_number(match["number"])
         kind = KINDS.get((match["kind"] or "").lower()) or kind_of_number(number)
         if number and kind:

@@ -2,9 +2,9 @@
 
 import re
 
+from office.kit.act_numbers import normalize_number
 from office.kit.tables.words import normalize_text
 from office.library.reading.citations import kind_of_number
-from office.record.life.names import normalize_number
 
 _KIND = r"(?:nghi quyet|quyet dinh|nghi dinh|thong tu|luat|nq|qd|nd)"
 _SERIAL = r"(?:so ?)?(?!(?:19|20)\d\d ?nq)(?P<serial>\d{1,5}[a-z]?)(?: (?P<year>(?:19|20)\d\d))?"

@@ -13,10 +13,10 @@ from typing import NamedTuple
 from office.documents.compare.breaks import DRAFT_LABEL
 from office.documents.intake.guessing.heading import DAY, HEAD_LINES, LONGEST_TITLE
 from office.documents.intake.guessing.vocabulary import body_name
+from office.kit.act_numbers import NUMBER, normalize_number
 from office.kit.tables.words import normalize_text
-from office.library.reading.citations import KINDS, NUMBER
+from office.library.reading.citations import KINDS
 from office.library.reading.issuers import issuer_at
-from office.record.life.names import normalize_number
 from office.record.resolutions.text.effective_dates import date_at
 
 # These patterns match text without marks, which recognition often gets wrong.

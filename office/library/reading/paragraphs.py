@@ -21,12 +21,17 @@ _LINK = re.compile(r"!?\[([^\[\]]{0,300})\]\([^() ]{1,500}\)")
 _HEADING = re.compile(r"#{1,6} ")
 _TABLE_RULE = re.compile(r"[|:\- ]+")
 # Recognition loses marks, and typists leave out the stop or put a dash.
-_ARTICLE = re.compile(r"[ĐD](?i:i[eêềếểèé]u) ?(\d{1,4}[a-zđ]?)(?:( ?[.:](?!\d)-?| [-–] )|$| )")
+_ARTICLE = re.compile(
+    r"[ĐD](?i:i[eêềếểèé]u) ?0{0,2}(\d{1,4}(?:[a-zđ]| ?[a-zđA-ZĐ](?= ?[.:]|$| [-–]))?)"
+    r"(?:( ?[.:](?!\d{1,2}\b(?!%))(?: ?[-–](?= )|-)?| [-–—] | ?(?:[-–—)]|/\.?)(?! ?\d))"
+    r"|$| |(?=[A-ZĐ][^\W\dA-Z]))"
+)
 _CITED_ACT = re.compile(
     r"(?:(?:nghị quyết|nghị định|quyết định|thông tư)(?! này (?:có|đã|được|thay))|(?:bộ )?luật"
     r"|hiến pháp|pháp lệnh|của|khoản|và|chương|phụ lục|quy (?:định|chế) (?:này|ban hành|kèm))\b",
     re.IGNORECASE,
 )
+_CITED_AFTER_DASH = re.compile(r"của |và |[,;.]|Điều \d|(?:Nghị quyết|Nghị định) số|Luật ")
 _BARE_LABEL = re.compile(r"Số ?:|(?:Điều )?\d+[.:]")
 _USUAL_HEADING = re.compile(
     r"(?:Điều )?\d+[.:] (?:Phạm vi điều chỉnh(?:(?:,| và) đối tượng áp dụng)?|Đối tượng áp dụng"
@@ -35,7 +40,8 @@ _USUAL_HEADING = re.compile(
 _ITEM = re.compile(r"[“\"]?(?:[-+•–] ?|\d{1,2}(?:\.\d{1,2})*[.)/] |[a-zđ]\d?[.)/] |[IVX]+[.-] )")
 _OWN_LINE = re.compile(
     r"(?:NGHỊ QUYẾT|QUYẾT ĐỊNH|QUYẾT NGHỊ|NGHỊ ĐỊNH|THÔNG TƯ) ?:?"
-    r"|(?i:chương|phụ lục(?: số)?) [IVXL\d]+|PHỤ LỤC|\(?(?i:dự thảo)\)?"
+    r"|(?i:chương|phụ lục(?: số)?) [IVXL\d]+|PHỤ LỤC|\(?(?i:dự thảo)\)?|(?i:mục lục)"
+    r"|.*(?:\.\.\.|…) ?\d{1,3}"  # a line of the contents
 )
 _NEW_PARAGRAPH = re.compile(
     r"Căn cứ\b|Số ?:|Nơi nhận|CỘNG H[ÒO]|Độc lập|(?:TM|KT)\. |\((?i:ban hành|kèm theo)"
@@ -72,8 +78,13 @@ def standard_heading(text: str) -> str:
     if not (match := _ARTICLE.match(text)):
         return text
     rest = text[match.end() :].strip()
-    if match[2] or not rest or (rest[0].isupper() and not _CITED_ACT.match(rest)):
-        return f"Điều {match[1]}. {rest}".strip()
+    is_citation = match[2] and match[2].strip() in "-–—)" and _CITED_AFTER_DASH.match(rest)
+    if (
+        (match[2] and not is_citation)
+        or not rest
+        or (rest[0].isupper() and not _CITED_ACT.match(rest))
+    ):
+        return f"Điều {match[1].replace(' ', '').lower()}. {rest}".strip()
     return text
 
 
@@ -137,7 +148,7 @@ def _continues(paragraph: Sequence[str], line: str, wrapped: bool) -> bool:
         return False
     ended = bool(_SENTENCE_END.search(above[-2:]))
     if mark_in(standard_heading(line))[0] == 1:
-        return wrapped and not ended and _cites_article(above, line)
+        return _cites_article(above, line) if wrapped else above.endswith((" tại", " của"))
     unfinished = bool(_UNFINISHED.search(above[-12:]))
     if _ITEM.match(f"{line} "):
         dash_in_title = line[0] in "-–" and above.isupper() and line.isupper()

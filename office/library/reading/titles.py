@@ -4,8 +4,8 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Sequence
 
+from office.kit.act_numbers import NUMBER
 from office.kit.text import capfirst
-from office.library.reading.citations import NUMBER
 from office.library.reading.issuers import PROVINCES
 
 SAMPLE = 30_000  # letters of the text in which spellings are looked up

@@ -87,7 +87,8 @@ def tablet_search(request: PageRequest) -> Response:
             hits.append({name: getattr(match, name) for name in names} | common)
         else:
             passages.append(_passage_json(screen_language(request), match) | common)
-    return json_response({"hits": hits, "passages": passages, "capped": capped})
+    answer = {"hits": hits, "passages": passages, "capped": capped}
+    return json_response(answer | {"too_long": True} if question.too_long else answer)
 
 
 def _search(

@@ -13,6 +13,7 @@ from sqlalchemy import Text, cast, select, true
 
 from hub.meeting.base import UserError
 from office.documents.compare.clauses import Place
+from office.kit.act_numbers import read_number
 from office.kit.council.profile import COUNCIL
 from office.kit.council.store import read_profile
 from office.outgoing.operations import State
@@ -31,7 +32,6 @@ from office.record.resolutions.register import (
 from office.record.resolutions.register import IssuedResolution as IssuedResolution
 from office.record.resolutions.register import Name as Name
 from office.record.resolutions.tables import relations
-from office.record.resolutions.text.pieces import tidy
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
@@ -60,7 +60,6 @@ _LINKS = select(
     *links.c["notation", "year", "issuer", "issued_on", "title"],
 ).where(links.c.state != LinkState.REJECTED)
 _ANNEX = re.compile("kèm theo|Quy định|[Qq]uy chế|[Pp]hụ lục|Điều lệ|Nội quy")
-_NOTATION = re.compile(r"(?:NGHỊQUYẾT)?(?:SỐ:?)?(\d{1,4})/(?:(\d{4})/)?NQ[-–/]H[ĐÐD]ND(\d{0,2})")
 
 
 class Relation(Struct, frozen=True):
@@ -274,11 +273,12 @@ def _from_link(row: Sequence[Any]) -> Relation:
 
 def name_in(raw_value: str, year: str) -> Name:
     """Return a typed number as the register writes it. One without a year needs it beside."""
-    match = _NOTATION.fullmatch(tidy(raw_value).upper().replace(" ", ""))
-    if match is None:
+    number = read_number(raw_value)
+    if number and number.year and not number.code:
+        number = number._replace(code="NQ-HĐND")
+    if not (number and re.fullmatch(r"NQ-HĐND\d{0,2}", number.code)):
         raise UserError("resolutions.number_unreadable", typed=raw_value[:40])
-    year = match[2] or year.strip()
+    year = number.year or year.strip()
     if not re.fullmatch(r"(19|20)[0-9]{2}", year):
         raise UserError("resolutions.year_needed")
-    parts = f"{int(match[1]):02}", match[2], f"NQ-HĐND{match[3]}"
-    return "/".join(filter(None, parts)), int(year)
+    return str(number), int(year)

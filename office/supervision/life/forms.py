@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.meeting.base import UserError
+from office.kit.act_numbers import normalize_number
 from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, LongTextField, TextField
 from office.kit.tables.cells import format_value
 from office.library.reading.citations import year_of_number
-from office.record.life.names import normalize_number
 from office.record.life.rules import ACT_KINDS, BASED_ON, SUSPENDS, Stage, clash, objection
 from office.record.resolutions.effect import KINDS, name_in
 

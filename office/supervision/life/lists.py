@@ -7,7 +7,11 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import Text, cast, literal, select, true
 
+from hub.catalogue import LANGUAGES, text
+from office.kit.act_numbers import ActNumber, find_numbers, read_number, spell_numbers
 from office.kit.council.profile import COUNCIL, current_profile
+from office.kit.search.rules import clean_query, folded_words
+from office.kit.search.spelling import normalize_terms
 from office.kit.tables.words import normalize_text
 from office.record.life.queries import ON_ITS_WAY, Life, lives_of
 from office.record.life.rules import IN_FORCE
@@ -47,13 +51,14 @@ def issuer_choices(connection: Connection) -> list[str]:
 def matching_keys(connection: Connection, query: Mapping[str, str], day: date) -> list[str]:
     """Return drafts and proposals, and then acts from the latest."""
     state, issuer, kind = (query.get(name, "") for name in ("state", "issuer", "kind"))
-    words = set(normalize_text(query.get("q", "")[:200]).split())
+    words, numbers = _read_filter(query.get("q", ""))
 
     def fits(act: Life | IssuedResolution, its_issuer: str | None, its_kind: str) -> bool:
         return (
             issuer in ("", _issuer_name(its_issuer))
             and kind in ("", its_kind)
-            and all(f" {word} " in _searchable(act.notation, act.title) for word in words)
+            and all(f" {word} " in _searchable(its_kind, act.notation, act.title) for word in words)
+            and all(any(map(number.fits, _numbers_of(act))) for number in numbers)
         )
 
     draft_keys = connection.scalars(_DRAFT_KEYS).all() if state in ("", COMING) else []
@@ -63,7 +68,7 @@ def matching_keys(connection: Connection, query: Mapping[str, str], day: date) -
         wanted = IN_FORCE if state == APPLYING else (state,)
         states = load_states(connection, acts, day)
         acts = [act for act, its_state in zip(acts, states, strict=True) if its_state in wanted]
-    if issuer or kind or words:
+    if issuer or kind or words or numbers:
         acts = [act for act in acts if fits(act, act.issuer, act.kind)]
     acts.sort(key=lambda act: (act.day, act.id), reverse=True)
     return [draft.key for draft in drafts if fits(draft, "", "resolution")] + [
@@ -71,9 +76,35 @@ def matching_keys(connection: Connection, query: Mapping[str, str], day: date) -
     ]
 
 
+def _read_filter(raw_query: str) -> tuple[set[str], list[ActNumber]]:
+    rest = spell_numbers(clean_query(raw_query))
+    found = list(find_numbers(rest))
+    for span, _ in reversed(found):
+        rest = f"{rest[: span.start]} {rest[span.stop :]}"
+    return set(_terms(rest).split()), [number for _, number in found]
+
+
+def _numbers_of(act: Life | IssuedResolution) -> list[ActNumber]:
+    year = str(act.day.year) if isinstance(act, IssuedResolution) else ""
+    return _numbers_in(act.notation, year, act.title)
+
+
 @lru_cache(maxsize=16384)
-def _searchable(number: str, title: str) -> str:
-    return f" {normalize_text(number)} {normalize_text(title)} "
+def _numbers_in(notation: str, year: str, title: str) -> list[ActNumber]:
+    """Return an act's number, with its year as people cite it, and those that its title cites."""
+    cited = [number for _, number in find_numbers(title)]
+    own = read_number(notation)
+    return [own._replace(year=own.year or year), *cited] if own else cited
+
+
+@lru_cache(maxsize=16384)
+def _searchable(kind: str, number: str, title: str) -> str:
+    name = text(LANGUAGES[0], f"life.kind_{kind}")
+    return f" {_terms(f'{name} số {number} {title}' if number else title)} "
+
+
+def _terms(words: str) -> str:
+    return normalize_terms(" ".join(folded_words(words)))
 
 
 def _issuer_name(issuer: str | None) -> str:

@@ -89,9 +89,9 @@ def test_doubts():
 
 @pytest.mark.parametrize("heading", ["Điều {}. ", "## Điều {}\n", "DIEU {} - "])
 def test_a_law_needs_only_its_name(heading):
-    act = read("Luật Cư trú\n" + "".join(f"{heading.format(n)}Nơi ở\n" for n in (7, 12)))
+    act = read("Luật Cư trú\n" + "".join(f"{heading.format(n)}Nơi ở\n" for n in (1, 2)))
     assert (act.kind, act.title, act.doubts) == ("law", "Luật Cư trú", [])
-    assert [section.article for section in act.sections] == ["", "7", "12"]
+    assert [section.article for section in act.sections] == ["", "1", "2"]
 
 
 @pytest.mark.parametrize(

@@ -5,9 +5,10 @@ from datetime import date
 import pytest
 
 from office.documents.compare.clauses import Place
+from office.kit.act_numbers import normalize_number
 from office.library.reading.acts import read_act
 from office.library.reading.citations import find_citations
-from office.record.life.names import issuer_key, normalize_number
+from office.record.life.names import issuer_key
 
 A, B, C = (f"Nghị quyết số 0{n}/201{n}/NQ-HĐND" for n in (1, 2, 3))
 
