@@ -187,3 +187,10 @@ def test_the_edit_form_warns_that_a_new_number_takes_the_act_off(public, street,
     assert "Nếu đổi số" not in read(clerk, form)
     publish(public, RESOLUTIONS, KEY)
     assert "Nếu đổi số" in read(clerk, form)
+
+
+def test_a_question_that_is_too_long_says_so(public):
+    guest = public.guest()
+    for path in ("/search", "/resolutions"):
+        assert "Câu hỏi quá dài" in guest.open(f"{path}?q={'abc+' * 200}").text
+        assert "Câu hỏi quá dài" not in guest.open(f"{path}?q=abc").text

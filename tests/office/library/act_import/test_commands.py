@@ -27,6 +27,7 @@ def outcomes(answer):
 def test_a_missing_data_folder_has_no_acts_and_is_not_made(run, tmp_path):
     assert done(run("list", "--json")) == done(run("search", "học phí", "--json")) == "[]\n"
     assert run("search", "học phí").returncode == 1
+    assert "question is too long" in run("search", "xyz " * 200, "học phí").stderr
     assert "nowhere" in stopped(run("import", tmp_path / "nowhere"))
     assert not (tmp_path / "data").exists()
 

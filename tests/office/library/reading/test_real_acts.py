@@ -38,6 +38,7 @@ def test_resolutions():
 def test_laws():
     # The data set has left these inside the text of the article before them.
     unlisted = {"Luật Trồng trọt": ["64"], "Hiến pháp": ["115", "116"]}
+    incomplete = ("Luật Trọng tài thương mại", "Luật Trồng trọt")  # no heading of Điều 68 and 45
     for law in json.loads(lzma.decompress((DATA / "alqac" / "law.json.xz").read_bytes())):
         articles = (f"Điều {article['id']}. {article['text']}" for article in law["articles"])
         act = read_act(paragraphs_of("\n".join([law["id"], *articles])), "law.txt")
@@ -45,5 +46,6 @@ def test_laws():
         # Three of its rules start later, and it names them only by their subject.
         unclear = 3 if law["id"] == "Luật Tố tụng hành chính" else 0
         assert (act.title, len(act.unclear)) == (law["id"], unclear)
-        assert act.doubts == (["force_unclear"] if unclear else [])
+        skips = ["article_skips"] if act.title in incomplete else []
+        assert act.doubts == (["force_unclear"] if unclear else skips)
         assert [s.article for s in act.sections if s.article] == sorted(numbers, key=int)

@@ -156,3 +156,13 @@ def test_a_resolution_is_listed_once_for_its_recipients_until_it_is_secret(
 def _assert_hidden(visitor, question, key):
     assert not on_tablet(visitor, question)["passages"]
     assert visitor.browser.get(f"/shelf/acts/{key}").status_code == 404
+
+
+def test_a_question_that_is_too_long_says_so(office, papers):
+    clerk, delegate = office.opens().visitor("C1"), office.visitor("A5", Door.SEAT)
+    for length in (600, 601):
+        typed, is_long = ("abcdef " * 90)[:length], length > 600
+        for visitor, box in (*((clerk, box) for box in OFFICE_BOXES), (delegate, "/my/search")):
+            hits(visitor, box, typed)
+            assert ("question is too long" in visitor.text()) == is_long, box
+        assert on_tablet(delegate, typed).get("too_long", False) == is_long
