@@ -36,7 +36,8 @@ class Person(Struct, frozen=True, kw_only=True):
     """One person known to the session.
 
     `mandate` says that the person is a delegate in office and counts in N; `represents` names the
-    delegate on whose behalf an attendee sits (heard, never votes).
+    delegate on whose behalf an attendee sits (heard, never votes). A suspended delegate has no
+    `mandate`, and `suspended` holds the roles that reinstatement gives back.
     """
 
     id: str
@@ -51,6 +52,7 @@ class Person(Struct, frozen=True, kw_only=True):
     sex: Sex | None = None
     constituency: str | None = None
     born: str | None = None  # an ISO day, for a tie in an election; no screen gets it
+    suspended: tuple[Role, ...] | None = None
 
 
 class Group(Struct, frozen=True, kw_only=True):

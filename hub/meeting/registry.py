@@ -48,6 +48,7 @@ from hub.meeting.sitting import (
     sittings,
     standby,
     summaries,
+    suspensions,
 )
 from hub.meeting.speaking import (
     clocks,
@@ -89,6 +90,7 @@ SUBJECTS: tuple[Any, ...] = (
     roll_updates,
     rooms,
     membership,
+    suspensions,
     home,
     setting_table,
     notes,

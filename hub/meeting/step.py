@@ -18,6 +18,7 @@ from hub.meeting.questioning.unanswered import deferrals
 from hub.meeting.sitting.closed import PrivacyDecided, hidden_from, sits_in_private
 from hub.meeting.sitting.closed_periods import with_privacy
 from hub.meeting.sitting.for_chair import check_for_chair
+from hub.meeting.sitting.membership import refuse_suspended
 from hub.meeting.sitting.presentations import with_lasting_presentations
 from hub.meeting.sitting.roll import is_remote
 from hub.meeting.sitting.session import PlanSession
@@ -45,6 +46,7 @@ def check_permission(meeting: Meeting, context: CommandContext, command: Command
         return
     roles = roles_in_force(meeting, context, command.room)
     if not command.allowed & roles:
+        refuse_suspended(meeting.people.get(context.actor))
         check_for_chair(meeting, roles, command)
     if not sits_in_private(meeting):
         return

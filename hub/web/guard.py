@@ -203,6 +203,8 @@ class GuardMiddleware:
         error = UserError("doors.no_rights" if has_no_rights else "doors.not_allowed")
         if not user.roles and has_handed_over(self._site.council_session(), user.session.person):
             error = UserError("doors.handed_over")
+        if self._site.is_suspended(user.session.person):
+            error = UserError("doors.suspended")
         if self._is_administrator_outside(user):
             error = UserError("doors.admin_network", address=user.address)
         return user, render_page(self._site, user, "refused.html", 403, refusal=error)

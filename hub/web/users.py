@@ -21,6 +21,7 @@ from hub.meeting.kinds import Mark, Stage
 from hub.meeting.people import Role
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.schedule import DUTIES, Schedule
+from hub.meeting.sitting.suspensions import WITHHELD
 from hub.meeting.state.host_state import sign_in_roles_in
 from hub.meeting.state.meeting import Meeting
 from hub.web.access import (
@@ -82,6 +83,7 @@ class Site(Struct, frozen=True, kw_only=True):
     sessions: Sessions = NoSessions()
     faults: Callable[[], HubFaults] = HubFaults
     roles_by_roster: rights.RolesOf | None = None  # `roles_of`, corrected by mandates and posts
+    is_suspended: Callable[[str], bool] = lambda _: False  # by today's roster
 
     def roles_today(self, person: str) -> frozenset[Role]:
         """Return a person's roles on the council outside its sittings."""
@@ -371,15 +373,34 @@ def _attach_roles(
     return (listed & DUTIES) - held - standing if is_office else frozenset()
 
 
+def _is_suspended(site: Site, user: User, session: Session) -> bool:
+    """Ask the roster about a listed delegate. For live pages, a meeting of today decides."""
+    is_office = user.path.startswith(OFFICE_PATHS)
+    if session.is_display or (is_office and Role.DELEGATE in user.roles):
+        return False
+    schedule = site.sessions.schedule()
+    listing = [
+        number
+        for number, outline in schedule.outlines.items()
+        if Role.DELEGATE in outline.roles.get(session.person, ())
+    ]
+    if not listing or (not is_office and any(map(schedule.is_today, listing))):
+        return False
+    return site.is_suspended(session.person)
+
+
 def _attach_session(site: Site, user: User, session: Session) -> None:
     """Give the user the roles and posts that their kind of sign-in allows."""
     person = session.person
     permitted = _permitted_roles(site, user, session)
     roles = permitted if session.is_display else accounts.standing_roles(site.auth, person)
     ended = _attach_roles(site, user, session, roles)
+    suspended = cache(lambda: _is_suspended(site, user, session))
 
     def permitted_in(schedule: Schedule, number: int) -> frozenset[Role]:
-        return sign_in_roles_in(schedule.outlines[number].host, permitted) - ended
+        host = schedule.outlines[number].host
+        carried = sign_in_roles_in(host, permitted) - ended
+        return carried - WITHHELD if (host is None or host.is_councils) and suspended() else carried
 
     def by_session() -> dict[int, frozenset[Role]]:
         schedule = site.sessions.schedule()
@@ -395,6 +416,8 @@ def _attach_session(site: Site, user: User, session: Session) -> None:
         return private and private.difference(roles_by_session())
 
     roles_by_session = cache(by_session)
+    if user.roles & WITHHELD and suspended():
+        user.roles -= WITHHELD
     user.session = session
     _attach_posts(site, user, session)
     user.roles_by_session = roles_by_session

@@ -61,7 +61,7 @@ from nghitruong.app.worker_process import WorkerProcess
 from office.kit.council.store import last_profile
 from office.kit.rights.actors import posts_of
 from office.kit.stored_settings.store import follow_stored
-from office.roster.in_office import roles_by_roster
+from office.roster.in_office import is_suspended, roles_by_roster
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Sequence
@@ -142,6 +142,7 @@ class Application:
             council=self.council,
             sessions=self.pages,
             faults=self._faults,
+            is_suspended=lambda person: is_suspended(self.record.office, person, self.clock.now()),
             roles_by_roster=lambda person: roles_by_roster(
                 self.record.office, self.opened.schedule(), person, self.clock.now()
             ),

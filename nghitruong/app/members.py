@@ -1,6 +1,6 @@
 """Brings the roster, the bodies' rules and the members' replies into unopened meetings.
 
-It also brings the results of elections and reliefs into the roster.
+It also brings suspensions into opened meetings, and elections and reliefs into the roster.
 The office is imported late, because a hub starts before it is loaded.
 """
 
@@ -15,6 +15,7 @@ from sqlalchemy.exc import SQLAlchemyError
 from hub.meeting.agenda.purposes import RELIEF, says
 from hub.meeting.base import UserError
 from hub.meeting.conditions import has_begun
+from hub.meeting.kinds import Stage
 from hub.meeting.sitting.membership import (
     AddPerson,
     ChangePerson,
@@ -41,6 +42,7 @@ async def refresh_members(site: Site) -> None:
     compared: dict[int, int] = {}
     while True:
         await asyncio.sleep(CHECK_SECONDS)
+        await _follow_suspensions(site)
         if all(outline.begun for outline in site.sessions.schedule().outlines.values()):
             continue
         if refresher is None:
@@ -50,6 +52,25 @@ async def refresh_members(site: Site) -> None:
             await asyncio.to_thread(_refresh_excuses, site, compared)
         except (SQLAlchemyError, UserError) as error:
             log.warning("members were not refreshed: %s", type(error).__name__)
+
+
+async def _follow_suspensions(site: Site) -> None:
+    meetings = {
+        number: meeting
+        for number, meeting in site.sessions.meetings().items()
+        if has_begun(meeting) and meeting.session.stage is not Stage.CLOSED and not meeting.deleted
+    }
+    try:
+        if meetings:
+            await asyncio.to_thread(_record_suspensions, site, meetings)
+    except (SQLAlchemyError, UserError) as error:
+        log.warning("suspensions were not entered: %s", type(error).__name__)
+
+
+def _record_suspensions(site: Site, meetings: dict[int, Meeting]) -> None:
+    from office.meetings.suspensions import follow_suspensions
+
+    follow_suspensions(site, meetings)
 
 
 async def follow_results(site: Site) -> None:

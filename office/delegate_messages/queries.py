@@ -9,7 +9,7 @@ from sqlalchemy import func, select
 from hub.clock import localtime
 from office.delegate_messages.rules import ANSWER_DAYS, OWED, TRACK, State
 from office.delegate_messages.tables import messages, steps, switches
-from office.kit.rights.actors import covers
+from office.kit.rights.actors import covers, suspended_on
 from office.kit.rights.tables import closed_account
 from office.petitions.tables import petitions
 from office.publishing.sessions import public
@@ -69,7 +69,8 @@ def departed(connection: Connection, now: int, keys: set[str]) -> set[str]:
     if not serving:
         published = public.delegates(public.sessions(connection, now))
         serving = {delegate.key for delegate in published if delegate.in_office} or keys
-    closed = set(map(public.delegate_key, connection.scalars(select(closed_account.c.person))))
+    barred = select(closed_account.c.person).union(suspended_on(today))
+    closed = set(map(public.delegate_key, connection.scalars(barred)))
     return keys - (serving - closed)
 
 

@@ -8,16 +8,18 @@ from typing import Any
 from msgspec.structs import replace
 from sqlalchemy import Connection, Row, Select, select
 
+from hub.meeting.rules.settings import USUAL_SETTINGS
 from hub.meeting.state.host_state import Body, BodyKind, BodyRules, Host, Threshold
 from office.kit.council.cached_sql import cached_sql
 from office.kit.registry import slices
-from office.kit.rights.actors import post_in_force, post_is_staffed
+from office.kit.rights.actors import post_is_held, post_is_staffed, suspended_on
 from office.kit.rights.tables import post, unit
 from office.kit.tables.words import normalize_text
-from office.meetings.rules import DEFAULT_RULES, Guest, standing_invitees
+from office.meetings.rules import DEFAULT_RULES, Guest, standing_invitees, without_suspended
 from office.meetings.tables import SWITCHES, body_rules
 from office.roster.bodies import proposed_heads
-from office.roster.queries import bodies_on, delegates_on, members_on, seniority
+from office.roster.queries import acting_delegates, bodies_on, members_on, seniority
+from office.session.settings.store import COUNCIL, saved_rules
 
 UNIT_KINDS = [kind.value for kind in BodyKind if kind is not BodyKind.TEAM]
 _INVITED_KINDS = ("peoples_committee", "department")
@@ -46,6 +48,10 @@ def list_bodies(connection: Connection, day: date) -> dict[str, Body]:
     for hook in filter(None, (entry.teams for entry in slices())):
         bodies.extend(hook(connection, day))
     bodies.sort(key=lambda body: list(BodyKind).index(body.kind))
+    suspended = set(connection.scalars(suspended_on(day)))
+    council = saved_rules(connection, COUNCIL)
+    in_total = (council.settings if council else USUAL_SETTINGS).suspended_in_total
+    bodies = [without_suspended(body, suspended, in_total=in_total) for body in bodies]
     saved = {row.body: row for row in connection.execute(select(body_rules))}
     return {
         body.key: replace(body, rules=_rules(body, saved.get(body.key), outside)) for body in bodies
@@ -54,7 +60,7 @@ def list_bodies(connection: Connection, day: date) -> dict[str, Body]:
 
 @cached_sql
 def _posts_on(day: date) -> Select[Any]:
-    return select(post).join(unit).where(unit.c.kind.in_(UNIT_KINDS), post_in_force(day))
+    return select(post).join(unit).where(unit.c.kind.in_(UNIT_KINDS), post_is_held(day))
 
 
 def _rules(body: Body, row: Row[Any] | None, outside: dict[str, str]) -> BodyRules:
@@ -87,7 +93,7 @@ def representatives(connection: Connection, names: Sequence[str], day: date) -> 
 
 def other_delegates(connection: Connection, host: Host, day: date) -> tuple[str, ...] | None:
     """Return the council's delegates who are not members of a meeting, or None without a roster."""
-    delegates = delegates_on(connection, day)
+    delegates = acting_delegates(connection, day)
     return tuple(key for key in delegates if key not in host.members) if delegates else None
 
 

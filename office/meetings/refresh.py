@@ -26,7 +26,7 @@ log = logging.getLogger(__name__)
 
 SOURCES = (
     *("unit", "post", "body_rules", "rule_set", "supervision", "supervision_member"),
-    *("roster_term", "roster_mandate", "roster_detail"),
+    *("roster_term", "roster_mandate", "roster_detail", "suspension"),
 )
 MAX_PER_ROUND = 3  # each loads a journal, and a hub keeps few of them in memory
 TRANSIENT = (

@@ -1,7 +1,7 @@
 """Each kind of body's default rules, and the list of people of a meeting."""
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime
 
 from msgspec import Struct
@@ -15,7 +15,16 @@ from hub.meeting.rules.thresholds import MAJORITY_OF_TOTAL, TWO_THIRDS_OF_TOTAL
 from hub.meeting.sitting.names import fold
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.session import Plan
-from hub.meeting.state.host_state import Body, BodyKind, BodyRules, Host, MeetingPurpose, Threshold
+from hub.meeting.sitting.suspensions import suspend
+from hub.meeting.state.host_state import (
+    COUNCIL_BODIES,
+    Body,
+    BodyKind,
+    BodyRules,
+    Host,
+    MeetingPurpose,
+    Threshold,
+)
 from hub.meeting.state.meeting import Item, Meeting, Room
 from hub.meeting.state.vote_state import Rule
 
@@ -64,6 +73,19 @@ class MeetingDraft(Struct, frozen=True, kw_only=True):
     settings: dict[str, bool | int | str] = {}  # changes to the meeting's `Settings`
 
 
+def without_suspended(body: Body, suspended: Collection[str], *, in_total: bool) -> Body:
+    """Return a body with its suspended members listed apart."""
+    if body.kind not in COUNCIL_BODIES:
+        return body
+    return replace(
+        body,
+        members=tuple(member for member in body.members if member not in suspended),
+        heads=tuple(head for head in body.heads if head not in suspended),
+        suspended=tuple(member for member in body.members if member in suspended),
+        suspended_in_total=in_total,
+    )
+
+
 def possible_chairs(host: Host) -> tuple[str, ...]:
     """Return who may chair, the usual chair first. Without a head, any member may."""
     if host.instant:
@@ -97,7 +119,8 @@ def list_people(
             raise UserError("unknown_person")
         people[key] = replace(person, roles=tuple(dict.fromkeys((*person.roles, role))), **changes)
 
-    for member in host.members or [chair]:
+    suspended = [member for body in host.bodies for member in body.suspended]
+    for member in (*(host.members or [chair]), *suspended):
         add(member, Role.DELEGATE, mandate=True)
     for guest in guests:
         if not host.allows_substitute(guest.represents):
@@ -110,6 +133,7 @@ def list_people(
         add(key, Role.SECRETARY)
     for key in clerks if host.office_serves else ():
         add(key, Role.CLERK)
+    people |= {key: suspend(people[key]) for key in suspended}
     return tuple(person for person in people.values() if person.represents in (None, *people))
 
 

@@ -13,6 +13,7 @@ from msgspec import Struct, to_builtins
 from sqlalchemy import func, select
 
 from db.engine import write
+from hub.auth.posts import DELEGATION_POSTS
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.base import UserError
@@ -27,7 +28,7 @@ from office.kit.notices.sender import (
     send_all,
 )
 from office.kit.notices.tables import mailbox
-from office.kit.rights.actors import actor
+from office.kit.rights.actors import actor, suspended_on
 from office.kit.zalo.consent import person_recipient
 from office.kit.zalo.outbox import last_occasion, queue_message
 from office.members.rules import Delegate
@@ -216,9 +217,13 @@ def _send(compose: Compose, job: Job, row: Row[Any]) -> None:
 
 
 def _has_left(connection: Connection, person: str, now: int) -> bool:
-    """Say whether a mandate has ended. With a post, as in the delegation, letters still come."""
-    is_former = Mandates(connection).former([person], localtime(now).date())
-    return bool(is_former) and not actor(connection, person, now).posts
+    """Say whether a mandate has ended or is suspended. In the delegation, letters still come."""
+    today = localtime(now).date()
+    if not Mandates(connection).former([person], today):
+        return False
+    roles = {post.role for post in actor(connection, person, now).posts}
+    is_suspended = person in connection.scalars(suspended_on(today)).all()
+    return not (roles & DELEGATION_POSTS if is_suspended else roles)
 
 
 def _record_failure(job: Job[BatchArgs], row: Row[Any], error: UserError) -> None:

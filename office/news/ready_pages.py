@@ -35,7 +35,7 @@ def _bodies(connection: Connection, now: int) -> Iterator[str]:
         for body in bodies_on(connection, today, kind):
             members = (
                 ", ".join(filter(None, (delegates[member.person].name, *member.titles)))
-                for member in members_on(connection, body.id, today)
+                for member in members_on(connection, body.id, today, with_suspended=True)
                 if member.person in delegates
             )
             yield section(body.name, members)

@@ -57,11 +57,11 @@ class Decision(Struct, frozen=True):
 
 
 class MandateChange(Struct, frozen=True):
-    """A mandate began or ended after the session had opened, which left `total` delegates."""
+    """A mandate changed after the session had opened, which left `total` delegates."""
 
     number: int
     person: str
-    began: bool
+    kind: str  # began, ended, suspended or reinstated
     total: int
 
 
@@ -71,6 +71,8 @@ class Roll(Struct, frozen=True, kw_only=True):
     delegates: frozenset[str] = frozenset()
     substitutes: dict[str, str] = {}  # whom each stood in for
     changes: tuple[MandateChange, ...] = ()
+    suspended: tuple[str, ...] = ()  # as it opened
+    suspended_in_total: bool = False
 
 
 class AmendmentRecord(Struct, frozen=True, kw_only=True):
@@ -140,6 +142,7 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
     has_closed_part: bool
     host: Host | None = None
     rolls: dict[str, Roll] = {}  # by opened sitting
+    suspended: tuple[str, ...] = ()  # now
     issues: tuple[IssueRecord, ...] = ()
     plan: SeatPlan = SeatPlan()
     apart: dict[str, str] = {}  # what tells namesakes apart
@@ -175,6 +178,11 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
         """Those in office now, and those who were at any sitting."""
         serving = frozenset(person.id for person in self.export.people if person.mandate)
         return serving.union(*(roll.delegates for roll in self.rolls.values()))
+
+    @cached_property
+    def had_suspensions(self) -> bool:
+        kinds = {change.kind for roll in self.rolls.values() for change in roll.changes}
+        return "suspended" in kinds or any(roll.suspended for roll in self.rolls.values())
 
     @cached_property
     def items(self) -> dict[str, ItemRecord]:

@@ -118,6 +118,7 @@ class Teller:
             export=result,
             host=meeting.host,
             rolls=self._rolls.rolls,
+            suspended=self._rolls.suspended,
             happenings=happenings,
             decisions=tuple(_decisions(result, voted_items, results)),
             voted_items=voted_items,

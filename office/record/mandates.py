@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from hub.meeting.sitting.attendance import total_delegates
+from hub.meeting.sitting.attendance import suspended_delegates, suspended_in_total, total_delegates
 from hub.meeting.sitting.closed import UNDER_WAY
 from hub.meeting.sitting.membership import PersonAdded, PersonChanged
 from hub.meeting.sitting.session import SittingOpened
@@ -17,6 +17,7 @@ class RollKeeper:
 
     def __init__(self) -> None:
         self.rolls: dict[str, Roll] = {}
+        self.suspended: tuple[str, ...] = ()
         self._serving: frozenset[str] = frozenset()
         self._pending: list[MandateChange] = []  # between sittings, they wait for the next one
 
@@ -29,10 +30,13 @@ class RollKeeper:
         serving = frozenset(key for key, person in meeting.people.items() if person.mandate)
         if self.rolls:
             self._pending.extend(self._changes(step, serving))
-        self._serving = serving
+        self._serving, self.suspended = serving, suspended_delegates(meeting)
         if meeting.sittings[meeting.sitting].stage not in UNDER_WAY:
             return
-        roll = self.rolls.get(meeting.sitting, Roll())
+        opening = Roll(
+            suspended=self.suspended, suspended_in_total=bool(suspended_in_total(meeting))
+        )
+        roll = self.rolls.get(meeting.sitting, opening)
         substitutes = {key: it.represents for key, it in meeting.people.items() if it.represents}
         self.rolls[meeting.sitting] = replace(
             roll,
@@ -44,5 +48,9 @@ class RollKeeper:
 
     def _changes(self, step: Step, serving: frozenset[str]) -> Iterator[MandateChange]:
         total = total_delegates(step.after)
-        for person in serving ^ self._serving:
-            yield MandateChange(step.stamp.number, person, person in serving, total)
+        suspended = set(suspended_delegates(step.after))
+        for person in (serving ^ self._serving) | suspended.symmetric_difference(self.suspended):
+            kind = "suspended" if person in suspended else "ended"
+            if person in serving:
+                kind = "reinstated" if person in self.suspended else "began"
+            yield MandateChange(step.stamp.number, person, kind, total)

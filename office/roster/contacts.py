@@ -13,8 +13,7 @@ from office.kit.changes import Change
 from office.kit.notices.mail import get_mailbox
 from office.kit.notices.tables import mailbox
 from office.kit.rights.actors import post_in_force
-from office.kit.rights.tables import post, unit
-from office.roster.rules import BODY_KINDS
+from office.kit.rights.tables import BODY_KINDS, post, unit
 from office.roster.tables import phones
 
 

@@ -35,10 +35,10 @@ NEW_PERSON = "+"
 
 
 def to_person(request: PageRequest) -> Response:
-    return _to_person(request, parse_id(request.path["id"]), request.query.get("done", ""))
+    return to_mandate(request, parse_id(request.path["id"]), request.query.get("done", ""))
 
 
-def _to_person(request: PageRequest, id: int | None, done: str) -> Response:
+def to_mandate(request: PageRequest, id: int | None, done: str) -> Response:
     with request.site.office.connect() as connection:
         person = or_404(connection.scalar(select(mandates.c.person).filter_by(id=id)))
     return request.redirect(f"{person_path(person)}?{urlencode({'mandate': id, 'done': done})}")
@@ -77,19 +77,19 @@ def join(request: PageRequest) -> Response:
         its_term = or_404(queries.term_on(tx.connection, day))
         return operations.add_delegate(tx, its_term, day, delegate)
 
-    return _submit(request, form, "join", work, groups=groups)
+    return submit(request, form, "join", work, groups=groups)
 
 
 def edit(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
-        mandate = _get_mandate(connection, request)
+        mandate = get_mandate(connection, request)
         shown = _as_shown(connection, request, mandate)
         groups = queries.bodies_on(connection, request.today, "group")
     day = rules.clamp(request.today, mandate.first_day, mandate.last_day)
     stored = asdict(shown) | {"group": shown.group, "role": shown.role, "day": day}
     stored["born"] = date.fromisoformat(shown.born) if shown.born else None
     form = DelegateForm(request.user.language, request.form or None, stored)
-    _limit_days(form, request, mandate)
+    limit_days(form, request, mandate)
     # A successor typed over a leaver would inherit the card and the PIN.
     same = text(form.language, "office.match_same", who=f"{shown.name} ({shown.person})")
     form.person.choices = {"same": same}
@@ -105,7 +105,7 @@ def edit(request: PageRequest) -> Response:
             leave_posts(tx, mandate.person, form.day.data)
         return int(mandate.id)
 
-    return _submit(request, form, "edit", work, mandate=mandate, groups=groups)
+    return submit(request, form, "edit", work, mandate=mandate, groups=groups)
 
 
 def _apply(tx: Change, form: DelegateForm, shown: Delegate, delegate: Delegate) -> Delegate:
@@ -132,10 +132,10 @@ def add_post(request: PageRequest) -> Response:
     """Give a post, in place of any other in that body."""
     form = PostForm(request.user.language, request.form or None)
     with request.site.office.connect() as connection:
-        mandate = _get_mandate(connection, request)
+        mandate = get_mandate(connection, request)
         bodies = queries.body_kinds(connection, form.day.data or request.today)
     form.body.choices = {name: name for name in sorted(bodies, key=text_key)}
-    _limit_days(form, request, mandate)
+    limit_days(form, request, mandate)
 
     def work(tx: Change) -> int:
         before = or_404(queries.delegates_on(tx.connection, form.day.data).get(mandate.person))
@@ -146,13 +146,13 @@ def add_post(request: PageRequest) -> Response:
         operations.retitle(tx, form.day.data, before)
         return int(mandate.id)
 
-    return _submit(request, form, "post", work, mandate=mandate, to_bodies=True)
+    return submit(request, form, "post", work, mandate=mandate, to_bodies=True)
 
 
 def move(request: PageRequest) -> Response:
     """End a post in one committee and give one in another, from the same day."""
     with request.site.office.connect() as connection:
-        mandate = _get_mandate(connection, request)
+        mandate = get_mandate(connection, request)
         form = move_form(connection, request, mandate, request.form)
     query = request.query | {"mandate": str(mandate.id), "open": "move"}
     if not request.form:
@@ -172,7 +172,7 @@ def move(request: PageRequest) -> Response:
     error = None
     try:
         if form.accepted():
-            return _to_person(request, change_roster(request, work), submission_key(request))
+            return to_mandate(request, change_roster(request, work), submission_key(request))
     except UserError as refusal:
         error = refusal
     # Without the form's fields, which that page would take for contact details.
@@ -183,10 +183,10 @@ def move(request: PageRequest) -> Response:
 def end_post(request: PageRequest) -> Response:
     form = EndForm(request.user.language, request.form or None)
     with request.site.office.connect() as connection:
-        mandate = _get_mandate(connection, request)
+        mandate = get_mandate(connection, request)
         posts = {row.id: row for row in queries.posts_during(connection, mandate)}
     row = or_404(posts.get(parse_id(request.path["post"])))
-    _limit_days(form, request, row)
+    limit_days(form, request, row)
 
     def work(tx: Change) -> int:
         before = queries.delegates_on(tx.connection, form.day.data).get(mandate.person)
@@ -196,14 +196,14 @@ def end_post(request: PageRequest) -> Response:
         leave_posts(tx, mandate.person, form.day.data)
         return int(mandate.id)
 
-    return _submit(request, form, "end", work, mandate=mandate, subject=f"{row.title}, {row.name}")
+    return submit(request, form, "end", work, mandate=mandate, subject=f"{row.title}, {row.name}")
 
 
 def leave(request: PageRequest) -> Response:
     form = LeaveForm(request.user.language, request.form or None)
     with request.site.office.connect() as connection:
-        mandate = _get_mandate(connection, request)
-    _limit_days(form, request, mandate)
+        mandate = get_mandate(connection, request)
+    limit_days(form, request, mandate)
     closing = request.form.get("close")
     if not (request.form and form.accepted()):
         return render_form(request, form, "leave", mandate=mandate, closing=closing)
@@ -223,15 +223,15 @@ def leave(request: PageRequest) -> Response:
 
 def resume(request: PageRequest) -> Response:
     def work(tx: Change) -> int:
-        mandate = _get_mandate(tx.connection, request)
+        mandate = get_mandate(tx.connection, request)
         term = or_404(queries.term_on(tx.connection, mandate.first_day))
         operations.resume_mandate(tx, mandate, term)
         return int(mandate.id)
 
-    return _to_person(request, change_roster(request, work), submission_key(request))
+    return to_mandate(request, change_roster(request, work), submission_key(request))
 
 
-def _submit(
+def submit(
     request: PageRequest,
     form: DatedForm,
     name: str,
@@ -240,20 +240,20 @@ def _submit(
 ) -> Response:
     try:
         if request.form and form.accepted():
-            return _to_person(request, change_roster(request, work), submission_key(request))
+            return to_mandate(request, change_roster(request, work), submission_key(request))
     except UserError as error:
         return render_form(request, form, name, error, **values)
     return render_form(request, form, name, None, **values)
 
 
-def _limit_days(form: DatedForm, request: PageRequest, row: Row[Any]) -> None:
+def limit_days(form: DatedForm, request: PageRequest, row: Row[Any]) -> None:
     form.first = row.first_day
     form.last = row.last_day
     if not request.form:
         form.fields["day"].data = rules.clamp(request.today, row.first_day, row.last_day)
 
 
-def _get_mandate(connection: Connection, request: PageRequest) -> Row[Any]:
+def get_mandate(connection: Connection, request: PageRequest) -> Row[Any]:
     query = mandates.select().filter_by(id=parse_id(request.path["id"]))
     return or_404(connection.execute(query).first())
 

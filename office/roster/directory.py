@@ -13,7 +13,7 @@ from hub.auth import accounts
 from hub.meeting.sitting.names import sort_key
 from hub.web.requests import PageRequest
 from office.accounts.lookup import accounts_apart
-from office.kit.rights.actors import post_in_force
+from office.kit.rights.actors import post_is_held, suspended_on
 from office.kit.rights.tables import post, unit
 from office.kit.roles import ADMINISTRATOR
 from office.roster.contacts import Contact, load_contacts
@@ -29,6 +29,7 @@ class DirectoryEntry:
     name: str = ""
     title: str = ""
     is_delegate: bool = False
+    is_suspended: bool = False
     delegate: Delegate | None = None  # a council without a roster has delegates all the same
     posts: list[Row[Any]] = field(default_factory=list)  # with the unit's `kind` and `name`
     contact: Contact = field(default_factory=Contact)
@@ -85,7 +86,9 @@ def _add_office_data(
         entries[person] = DirectoryEntry(
             name=delegate.name, title=delegate.title, is_delegate=True, delegate=delegate
         )
-    posts = select(post, unit.c.kind, unit.c.name).join(unit).where(post_in_force(day))
+    for person in connection.scalars(suspended_on(day)):
+        entries[person].is_suspended = True
+    posts = select(post, unit.c.kind, unit.c.name).join(unit).where(post_is_held(day))
     for row in connection.execute(posts.order_by(unit.c.kind == "group", post.c.id)):
         entries[row.person].posts.append(row)
     for person, contact in load_contacts(connection).items():

@@ -1,4 +1,4 @@
-"""What is typed of a term, a delegate, a post and a departure."""
+"""What is typed of a term, a delegate, a post, a departure and a suspension."""
 
 import re
 from datetime import date
@@ -99,3 +99,27 @@ class EndForm(DatedForm):
 
 class LeaveForm(EndForm):
     reason = TextField("roster.reason", width=6)
+
+
+class SuspensionForm(DatedForm):
+    day = DateField("roster.suspended_from", required=True)
+    paper = TextField("roster.suspension_paper", required=True, longest=100)
+    back_day = DateField("roster.back_day")
+    back_paper = TextField("roster.back_paper", longest=100)
+
+    def validate_back_day(self, field: Field) -> None:
+        if self.day.data and field.data <= self.day.data:
+            raise Invalid(field, "roster.back_too_early")
+        if self.last and field.data > self.last:
+            raise Invalid(field, "roster.too_late", day=field.format(self.last))
+        if not self.back_paper.data:
+            raise Invalid(field, "roster.back_incomplete")
+
+    def validate_back_paper(self, field: Field) -> None:
+        if not self.back_day.data:
+            raise Invalid(field, "roster.back_incomplete")
+
+
+class ReinstateForm(DatedForm):
+    day = DateField("roster.back_day", required=True)
+    paper = TextField("roster.back_paper", required=True, longest=100)

@@ -10,9 +10,10 @@ from sqlalchemy.exc import SQLAlchemyError
 from hub.clock import localtime
 from hub.meeting.people import Role
 from hub.meeting.sitting.schedule import DUTIES, Schedule
-from office.kit.rights.actors import covers, post_in_force
+from hub.meeting.sitting.suspensions import WITHHELD
+from office.kit.rights.actors import covers, post_is_held, suspended_on
 from office.kit.rights.departures import has_left
-from office.kit.rights.tables import post, unit
+from office.kit.rights.tables import post, suspension, unit
 from office.roster.tables import mandates, terms
 
 log = logging.getLogger(__name__)
@@ -26,9 +27,11 @@ class Mandates:
     def __init__(self, connection: Connection) -> None:
         rows = connection.execute(select(*mandates.c["person", "first_day", "last_day"]))
         self._spans = [(person, first, last or date.max) for person, first, last in rows]
+        rows = connection.execute(select(*suspension.c["person", "first_day", "last_day"]))
+        self._suspensions = [(person, first, last or date.max) for person, first, last in rows]
 
     def former(self, listed: Collection[str], day: date) -> set[str]:
-        """Return those of a list of delegates who are out of office on a day.
+        """Return those of a list of delegates who are out of office or suspended on a day.
 
         Somebody whom the roster never names counts only if it names most of the list, because it
         may still be being typed in. A day without any delegate says nothing.
@@ -37,12 +40,25 @@ class Mandates:
         gone = {person for person, _, last in self._spans if last < day}
         if 2 * len(serving.intersection(listed)) > len(listed):
             gone |= set(listed) - {person for person, _, _ in self._spans}
-        return gone.intersection(listed) - serving if serving else set()
+        suspended = {person for person, first, last in self._suspensions if first <= day <= last}
+        return ((gone - serving) | suspended).intersection(listed) if serving else set()
 
 
 def has_mandate(connection: Connection, person: str, day: date) -> bool:
+    """Say whether somebody is a delegate on a day, and not suspended."""
     query = select(mandates.c.id).filter_by(person=person).where(covers(mandates, day))
-    return connection.scalar(query.limit(1)) is not None
+    acting = mandates.c.person.not_in(suspended_on(day))
+    return connection.scalar(query.where(acting).limit(1)) is not None
+
+
+def is_suspended(office: Engine, person: str, now: int) -> bool:
+    """Say whether a delegate is suspended today. Without the database, nobody is."""
+    try:
+        with office.connect() as connection:
+            return person in connection.scalars(suspended_on(localtime(now).date())).all()
+    except SQLAlchemyError:
+        log.warning("the roster could not be read")
+        return False
 
 
 def has_left_council(person: ColumnElement[str], day: date) -> ColumnElement[bool]:
@@ -52,7 +68,7 @@ def has_left_council(person: ColumnElement[str], day: date) -> ColumnElement[boo
     return (
         own.where(mandates.c.last_day < day).exists()
         & ~own.where(covers(mandates, day)).exists()
-        & ~held.where(post_in_force(day)).exists()
+        & ~held.where(post_is_held(day)).exists()
     )
 
 
@@ -70,6 +86,8 @@ def _roles(connection: Connection, schedule: Schedule, person: str, day: date) -
     roles = schedule.council_roles(person)
     if has_mandate(connection, person, day):
         return roles | {Role.DELEGATE}
+    if roles & WITHHELD and person in connection.scalars(suspended_on(day)).all():
+        return roles - WITHHELD
     if Role.DELEGATE not in roles or schedule.council is None:
         is_gone = roles & DUTIES and connection.scalar(
             select(has_left(literal(person), date.min, day))

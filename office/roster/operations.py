@@ -10,7 +10,7 @@ from hub.meeting.base import UserError
 from office.kit.changes import Change
 from office.kit.derived_columns import derived_values
 from office.kit.rights.actors import covers
-from office.kit.rights.tables import post, unit
+from office.kit.rights.tables import post, suspension, unit
 from office.roster import queries
 from office.roster.rules import DETAILS, Delegate, Position, Term, compare
 from office.roster.tables import details, mandates, terms
@@ -71,6 +71,10 @@ def _dated_rows(tx: Change, term: Term) -> list[tuple[Table, Row[Any]]]:
     for mandate in _mandates_of(tx, term.id):
         rows.append((mandates, mandate))
         rows += [(post, row) for row in queries.posts_during(tx.connection, mandate)]
+        own = suspension.c.id.in_(
+            it.id for it in queries.suspensions_during(tx.connection, mandate)
+        )
+        rows += [(suspension, row) for row in tx.connection.execute(select(suspension).where(own))]
     query = select(details).join(mandates).where(mandates.c.term == term.id)
     return rows + [(details, row) for row in tx.connection.execute(query)]
 
@@ -120,9 +124,14 @@ def update_delegate(tx: Change, day: date, before: Delegate, after: Delegate) ->
 
 
 def end_mandate(tx: Change, mandate: Row[Any], day: date, reason: str = "") -> None:
-    """End a mandate and its posts before `day`. One that would have no day left is deleted."""
+    """End a mandate, its posts and a suspension before `day`. What has no day left is deleted."""
     for row in queries.posts_during(tx.connection, mandate):
         end_post(tx, row, day)
+    for one in queries.suspensions_during(tx.connection, mandate):
+        if day <= one.first_day:
+            tx.delete(suspension, one.id)
+        elif day <= (one.last_day or date.max):
+            tx.update(suspension, one.id, last_day=day - ONE_DAY, end_paper="")
     later = select(details.c.id).where(details.c.mandate == mandate.id, details.c.first_day >= day)
     for id in tx.connection.scalars(later).all():
         tx.delete(details, id)
@@ -140,8 +149,24 @@ def resume_mandate(tx: Change, mandate: Row[Any], term: Term) -> None:
         raise UserError("roster.serves_already", name=mandate.name)
     day = mandate.last_day + ONE_DAY
     as_left = queries.delegates_on(tx.connection, mandate.last_day)[mandate.person]
+    for one in queries.suspensions_during(tx.connection, mandate):
+        if not one.end_paper:
+            tx.update(suspension, one.id, last_day=term.last_day)
     tx.update(mandates, mandate.id, last_day=term.last_day, reason="")
     update_delegate(tx, day, queries.delegates_on(tx.connection, day)[mandate.person], as_left)
+
+
+def save_suspension(tx: Change, mandate: Row[Any], new: queries.Suspension) -> None:
+    """Add a suspension, or replace the one with its id. It must not overlap another."""
+    for other in queries.suspensions_during(tx.connection, mandate):
+        first = max(new.first_day, other.first_day)
+        if other.id != new.id and first <= min(new.last_day or first, other.last_day or first):
+            raise UserError("roster.suspended_already", day=f"{first:%d/%m/%Y}")
+    values = new._asdict()
+    if id := values.pop("id"):
+        tx.update(suspension, id, **values)
+    else:
+        tx.insert(suspension, person=mandate.person, **values)
 
 
 def end_post(tx: Change, row: Row[Any], day: date) -> None:

@@ -121,6 +121,7 @@ def _mandate_context(connection: Connection, request: PageRequest, person: str) 
         "delegate": queries.delegates_on(connection, day)[person],
         "term": queries.term_on(connection, mandate.first_day),
         "posts": queries.posts_during(connection, mandate),
+        "suspensions": queries.suspensions_during(connection, mandate),
         "details": connection.execute(dated).all(),
         "move_form": move_form(connection, request, mandate, {}),
         "done": undoable(connection, request),

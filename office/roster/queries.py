@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, timedelta
 from typing import Any, NamedTuple
 
 from msgspec.structs import replace
@@ -10,10 +10,10 @@ from sqlalchemy import Connection, Row, Select, select
 
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.tables import changed_rows
-from office.kit.rights.actors import covers, post_in_force
-from office.kit.rights.tables import post, unit
+from office.kit.rights.actors import covers, post_in_force, post_is_held, suspended_on
+from office.kit.rights.tables import BODY_KINDS, post, suspension, unit
 from office.kit.tables.words import normalize_text
-from office.roster.rules import BODY_KINDS, Delegate, Position, Roster, Term, is_same_term
+from office.roster.rules import Delegate, Position, Roster, Term, is_same_term
 from office.roster.tables import details, mandates, terms
 from office.roster.titles import current_title
 
@@ -27,6 +27,21 @@ class Member(NamedTuple):
     titles: tuple[str, ...]
     head: bool
     delegate: bool
+
+
+class Suspension(NamedTuple):
+    """A time in which a delegate may not act. Without an `end_paper`, it ends with the mandate."""
+
+    id: int
+    first_day: date
+    last_day: date | None
+    paper: str
+    end_paper: str
+
+    @property
+    def back_day(self) -> date | None:
+        """The day of reinstatement, if there is one."""
+        return self.last_day + timedelta(days=1) if self.last_day and self.end_paper else None
 
 
 def list_terms(connection: Connection) -> list[Term]:
@@ -53,7 +68,9 @@ def roster_on(connection: Connection, day: date) -> Roster | None:
     """Return the roster of a day, or None if it lists nobody then."""
     term = term_on(connection, day)
     delegates = tuple(delegates_on(connection, day).values()) if term else ()
-    return Roster(term, day, delegates) if term and delegates else None
+    if not (term and delegates):
+        return None
+    return Roster(term, day, delegates, frozenset(connection.scalars(suspended_on(day))))
 
 
 def is_complete(connection: Connection, roster: Roster, term: str, listed: int) -> bool:
@@ -100,6 +117,21 @@ def delegates_on(connection: Connection, day: date) -> dict[str, Delegate]:
     return delegates
 
 
+def acting_delegates(connection: Connection, day: date) -> dict[str, Delegate]:
+    """Return `delegates_on` without those who are suspended."""
+    suspended = set(connection.scalars(suspended_on(day)))
+    return {key: it for key, it in delegates_on(connection, day).items() if key not in suspended}
+
+
+def suspensions_during(connection: Connection, mandate: Row[Any]) -> list[Suspension]:
+    """Return the suspensions of a mandate, the earliest first."""
+    query = select(*suspension.c[Suspension._fields]).where(
+        suspension.c.person == mandate.person,
+        suspension.c.first_day.between(mandate.first_day, mandate.last_day or date.max),
+    )
+    return [Suspension(*row) for row in connection.execute(query.order_by(suspension.c.first_day))]
+
+
 def _ended_posts(connection: Connection, day: date) -> dict[str, list[tuple[date, Position]]]:
     """Return the posts that ended before a day with their last days, by person."""
     ended = defaultdict(list)
@@ -111,7 +143,7 @@ def _ended_posts(connection: Connection, day: date) -> dict[str, list[tuple[date
 def positions_on(connection: Connection, day: date) -> dict[str, tuple[Position, ...]]:
     """Return everybody's posts in the council's bodies, by person."""
     positions = defaultdict(set)
-    for row in connection.execute(_BODY_POSTS.where(post_in_force(day))):
+    for row in connection.execute(_BODY_POSTS.where(post_is_held(day))):
         positions[row.person].add(Position(row.kind, row.name, row.title, row.rank))
     return {person: tuple(sorted(held)) for person, held in positions.items()}
 
@@ -146,10 +178,13 @@ def body_kinds(connection: Connection, day: date) -> dict[str, str]:
     return {row.name: row.kind for row in connection.execute(query)}
 
 
-def members_on(connection: Connection, unit_id: int, day: date) -> list[Member]:
+def members_on(
+    connection: Connection, unit_id: int, day: date, *, with_suspended: bool = False
+) -> list[Member]:
     """Return each member of any unit once: its head, the deputy heads, then the others."""
     serving = set(connection.scalars(select(mandates.c.person).where(covers(mandates, day))))
-    query = select(post).join(unit).where(unit.c.id == unit_id, post_in_force(day))
+    held = post_is_held(day) if with_suspended else post_in_force(day)
+    query = select(post).join(unit).where(unit.c.id == unit_id, held)
     posts = defaultdict(list)
     for row in sorted(connection.execute(query), key=seniority):
         posts[row.person].append(row)
@@ -167,6 +202,6 @@ def seniority(row: Row[Any]) -> tuple[bool, bool, int]:
 def changed_since(connection: Connection, change_id: int) -> bool:
     query = select(changed_rows.c.change).where(
         changed_rows.c.change > change_id,
-        changed_rows.c.table_name.in_([table.name for table in (terms, mandates, details)]),
+        changed_rows.c.table_name.in_([it.name for it in (terms, mandates, details, suspension)]),
     )
     return connection.scalar(query.limit(1)) is not None

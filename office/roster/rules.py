@@ -10,7 +10,6 @@ from msgspec.structs import replace
 from office.kit.tables.words import normalize_text, parse_numeral
 
 DETAILS = ("title", "constituency", "secretary", "born")
-BODY_KINDS = ("standing", "committee", "group")  # a post in one ends with its holder's mandate
 ROLES = ("delegate", "chair", "vice_chair", "secretary")
 STANDING_COMMITTEE = "Thường trực HĐND"
 USUAL_TITLES = {  # of a member and of a head
@@ -83,16 +82,21 @@ class Delegate(Struct, frozen=True, kw_only=True):
 
 
 class Roster(Struct, frozen=True):
-    """The delegates in office on a day, in the order in which they were entered."""
+    """The delegates in office on a day, in the order in which they were entered.
+
+    Those who are `suspended` are among them.
+    """
 
     term: Term
     day: date
     delegates: tuple[Delegate, ...]
+    suspended: frozenset[str] = frozenset()
 
     @property
     def chair(self) -> Delegate | None:
         """Who presides: the chair, or the first vice-chair while there is none."""
-        leaders = (delegate for delegate in self.delegates if delegate.role in LEADER_TITLES)
+        acting = (delegate for delegate in self.delegates if delegate.person not in self.suspended)
+        leaders = (delegate for delegate in acting if delegate.role in LEADER_TITLES)
         return min(leaders, key=lambda delegate: delegate.role != "chair", default=None)
 
 

@@ -8,7 +8,7 @@ from office.kit.roles import ADMINISTRATOR
 from office.kit.search.sources import ListSearch
 from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
-from office.roster import body_views, delegate_views, person_views, search, views
+from office.roster import body_views, delegate_views, person_views, search, suspension_views, views
 from office.roster.paths import PATH
 from office.roster.permissions import KEEPERS, READERS
 from office.units.permissions import KEEP
@@ -23,6 +23,9 @@ _FORMS = {
     "/{id}/leave": delegate_views.leave,
     "/{id}/posts/new": delegate_views.add_post,
     "/{id}/posts/{post}": delegate_views.end_post,
+    "/{id}/suspensions/new": suspension_views.edit,
+    "/{id}/suspensions/{suspension}": suspension_views.edit,
+    "/{id}/suspensions/{suspension}/end": suspension_views.reinstate,
 }
 
 SLICE = Slice(
@@ -45,6 +48,11 @@ SLICE = Slice(
         Page(f"{PATH}/undo", KEEPERS, post=views.undo),
         Page(f"{PATH}/{{id}}", READERS, get=delegate_views.to_person),
         Page(f"{PATH}/{{id}}/resume", KEEPERS, post=delegate_views.resume),
+        Page(
+            f"{PATH}/{{id}}/suspensions/{{suspension}}/delete",
+            KEEPERS,
+            post=suspension_views.delete,
+        ),
         *(
             Page(PATH + path, KEEPERS, view, with_review(view), FIELDS)
             for path, view in _FORMS.items()

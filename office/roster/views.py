@@ -21,14 +21,14 @@ from office.kit.hooks import Slot
 from office.kit.notices.tables import mailbox
 from office.kit.registry import load_sections
 from office.kit.rendering import render
-from office.kit.rights.tables import deputy, post, unit
+from office.kit.rights.tables import BODY_KINDS, deputy, post, suspension, unit
 from office.roster import operations, queries
 from office.roster.accounts import change_roster, close_leavers, leavers
 from office.roster.directory import load_directory
 from office.roster.forms import TermForm
 from office.roster.paths import PATH, requested_day, to_roster
 from office.roster.permissions import KEEPERS
-from office.roster.rules import BODY_KINDS, Term
+from office.roster.rules import Term
 from office.roster.tables import details, mandates, phones, terms
 from office.units.queries import row_of
 
@@ -154,7 +154,8 @@ def close(request: PageRequest) -> Response:
 
 def undo(request: PageRequest) -> Response:
     """Undo the roster's latest change. An earlier one may have others that build on it."""
-    own = {table.name for table in (terms, mandates, details, unit, post, deputy, mailbox, phones)}
+    tables = (terms, mandates, details, suspension, unit, post, deputy, mailbox, phones)
+    own = {table.name for table in tables}
 
     def work(tx: Change) -> bool:
         outside = select(post).join(unit).where(unit.c.kind.not_in(BODY_KINDS))

@@ -12,7 +12,7 @@ from sqlalchemy import func, select
 from hub.clock import localtime
 from office.kit.notices import notify
 from office.kit.registry import slices
-from office.kit.rights.actors import people_in_units, post_in_force
+from office.kit.rights.actors import people_in_units, post_is_held
 from office.kit.rights.tables import OUTSIDE_KINDS, post, unit
 from office.units.appointments import POST, appoint
 from office.units.tables import mergers
@@ -76,7 +76,7 @@ def _carry_over(tx: Change, old: Row[Any], heir: int) -> int:
     today = localtime(tx.now).date()
     last = min(today, old.last_day or today)
     there = people_in_units(tx.connection, unit.c.id == heir, tx.now, include_closed=True)
-    query = select(post).join(unit).where(unit.c.id == old.id, post_in_force(last))
+    query = select(post).join(unit).where(unit.c.id == old.id, post_is_held(last))
     lasting = func.coalesce(post.c.last_day, today) >= today
     staying = query.where(post.c.person.not_in(there), lasting)
     posts = {entry.person: entry for entry in tx.connection.execute(staying)}

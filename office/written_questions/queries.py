@@ -19,7 +19,7 @@ from office.kit.formats import parse_id
 from office.kit.rights import Policy, actor_of, may
 from office.kit.rights.groups import LEADERS, OFFICE
 from office.members.rules import roster_of
-from office.roster.queries import delegates_on
+from office.roster.queries import acting_delegates
 from office.session.access import FORM_TIMEOUT
 from office.tasks.doing.evidence import evidence_of
 from office.tasks.tables import reports
@@ -131,7 +131,7 @@ def of_meeting(connection: Connection, session: int, meeting: Meeting) -> Iterat
 def delegates(connection: Connection, request: PageRequest) -> dict[str, tuple[str, str]]:
     """Return each delegate's name and label. Without a roster, the council's session lists them."""
     listed = {entry.id: entry for entry in roster_of(request.site.council_session())}
-    serving = delegates_on(connection, request.today) or listed
+    serving = acting_delegates(connection, request.today) or listed
     return {
         person: (entry.name, listed[person].listed if person in listed else entry.name)
         for person, entry in serving.items()

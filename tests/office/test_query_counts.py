@@ -78,6 +78,7 @@ UNTRIED = """
     public_text questioning_plan questioning_proposal rendition_audit rendition_public_copy
     rendition_work resolution_recipients rule_set sharing_consent signing_picture stored_setting
     subscriber subscription subscription_digest subscription_sent_mail supervision_decision
+    suspension
     supervision_proposal task_feed task_reminder_days transcript_replacement unit_merger
     written_question_answer zalo_consent
 """

@@ -86,6 +86,7 @@ SETTINGS_SINCE: dict[str, str] = {
         ("visibility", "show_names_after_declaring", "total_counts", "elected_total"),
         _LOCAL_GOVERNMENT_2025,
     ),
+    "suspended_in_total": _LOCAL_GOVERNMENT_2025,
     **dict.fromkeys(
         ("closed_stops_public", "closed_stops_invitees", "closed_stops_observers"),
         _LOCAL_GOVERNMENT_2025,
@@ -129,6 +130,7 @@ _BEHIND: dict[str, str] = {
     "undo": "undo_too_late undo_overtaken nothing_to_undo vote_opened_since",
     "voting_in_person": """
         behalf_never_votes attends_on_behalf behalf_of_whom not_on_behalf""",
+    "suspended_in_total": "delegate_suspended",
     "voters_roll": "not_entitled votes_in_the_next_vote not_a_delegate delegate_role_missing",
     "secret_ballot": """
         ballot_already_in_box secret_needs_https count_not_given vote_not_counting wrong_form

@@ -111,6 +111,7 @@ TABLE: tuple[Setting, ...] = (
     Setting("election_none_chosen", "choice", choices=("invalid", "against"), binding=True),
     Setting("total_counts", "choice", choices=("serving", "elected"), binding=True),
     Setting("elected_total", "number", 0, 1000, binding=True),
+    _switch("suspended_in_total", binding=True),
     Setting("late_after_minutes", "minutes", 0, 240),
     _switch("check_in_at_sign_in"),
     _switch("open_with_programme"),

@@ -45,6 +45,7 @@ class Settings(Struct, frozen=True, kw_only=True):
     election_none_chosen: str = "invalid"  # invalid, against
     total_counts: str = "serving"  # serving, elected
     elected_total: int = 0
+    suspended_in_total: bool = True
     late_after_minutes: int = 15
     check_in_at_sign_in: bool = False
     open_with_programme: bool = False

@@ -13,7 +13,7 @@ from hub.meeting.memo import memoize_last
 from hub.meeting.people import Person, Role
 from hub.meeting.rules import thresholds
 from hub.meeting.sitting.check_in_day import refuse_before_day
-from hub.meeting.sitting.membership import known_person
+from hub.meeting.sitting.membership import known_person, refuse_suspended
 from hub.meeting.state.host_state import Threshold
 from hub.meeting.state.meeting import Attendance, Sitting
 
@@ -55,7 +55,7 @@ def quorum_now(meeting: Meeting) -> int:
         return needed
     present = set(present_delegates(meeting))
     for body in meeting.host.bodies:
-        members = set(body.members).intersection(_in_office(meeting.people))
+        members = {*body.members, *body.suspended}.intersection(counted_delegates(meeting))
         missing = body.rules.quorum.of(len(members)) - len(members & present)
         if members and missing > 0 and body.rules.quorum is not Threshold.NONE:
             needed = max(needed, len(present) + missing)
@@ -64,10 +64,29 @@ def quorum_now(meeting: Meeting) -> int:
 
 def total_delegates(meeting: Meeting) -> int:
     """Return N: the delegates in office, or as many as were elected where the council counts so."""
-    serving = len(_in_office(meeting.people))
+    serving = len(counted_delegates(meeting))
     if meeting.settings.total_counts == "elected":
-        return max(serving, meeting.settings.elected_total)
+        left_out = len(suspended_delegates(meeting)) - suspended_in_total(meeting)
+        return max(serving, meeting.settings.elected_total - left_out)
     return serving
+
+
+def counted_delegates(meeting: Meeting) -> tuple[str, ...]:
+    """Return the delegates in office, with the suspended ones where the council counts them."""
+    serving = _in_office(meeting.people)
+    return serving + suspended_delegates(meeting) if suspended_in_total(meeting) else serving
+
+
+def suspended_delegates(meeting: Meeting) -> tuple[str, ...]:
+    """Return those who would have a vote if they were not suspended."""
+    return _suspended(meeting.people)
+
+
+def suspended_in_total(meeting: Meeting) -> int:
+    """Return how many of N are suspended."""
+    bodies = meeting.host.bodies if meeting.host else ()
+    counts = bodies[0].suspended_in_total if bodies else meeting.settings.suspended_in_total
+    return len(suspended_delegates(meeting)) if counts else 0
 
 
 def sitting_at_hand(meeting: Meeting) -> str | None:
@@ -94,6 +113,11 @@ def present_delegates(meeting: Meeting, sitting: str | None = None) -> tuple[str
 @memoize_last
 def _in_office(people: Mapping[str, Person]) -> tuple[str, ...]:
     return tuple(key for key, person in people.items() if person.mandate)
+
+
+@memoize_last
+def _suspended(people: Mapping[str, Person]) -> tuple[str, ...]:
+    return tuple(key for key, person in people.items() if Role.DELEGATE in (person.suspended or ()))
 
 
 @memoize_last
@@ -172,6 +196,8 @@ class RecordAttendance(Command, frozen=True):
 
     def _room_of(self, meeting: Meeting, person: Person) -> str:
         """Return where the person is when attending so, or raise UserError when it can't be."""
+        if meeting.sittings[self.sitting].stage is not Stage.CLOSED:
+            refuse_suspended(person)
         if self.kind in ATTENDING and _on_behalf(person) is not (
             self.kind is AttendanceKind.BEHALF
         ):
@@ -231,6 +257,7 @@ def _arrival(
     meeting: Meeting, sitting: str, person: Person, now: int, *, how: str, room: str
 ) -> Event:
     """Return that somebody has come, or raise UserError: one rule for tablet and card."""
+    refuse_suspended(person)
     _refuse_not_at_hand(meeting, sitting)
     refuse_before_day(meeting, meeting.sittings[sitting], now)
     earlier = meeting.attendance.get(sitting, {}).get(person.id)

@@ -74,6 +74,7 @@ class EndMandate(Command, frozen=True):
 
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
         person = known_person(meeting, self.person)
+        refuse_suspended(person)
         if not person.mandate:
             raise UserError("not_a_delegate")
         change = ChangePerson(was=person, person=without_mandate(person), reason=self.reason)
@@ -92,7 +93,14 @@ def completed(person: Person, known: Person) -> Person:
     """Keep what a form or an older client leaves out."""
     constituency = known.constituency if person.constituency is None else person.constituency
     born = known.born if person.born is None else person.born
-    return replace(person, sex=person.sex or known.sex, constituency=constituency, born=born)
+    sex = person.sex or known.sex
+    return replace(person, sex=sex, constituency=constituency, born=born, suspended=known.suspended)
+
+
+def refuse_suspended(person: Person | None) -> None:
+    """Raise UserError if somebody is suspended."""
+    if person and person.suspended:
+        raise UserError("delegate_suspended")
 
 
 def without_mandate(person: Person) -> Person:
@@ -117,6 +125,8 @@ def _check_change(
         raise UserError("seat_taken")
     roles = set(before.roles) ^ set(after.roles)
     rights = bool(roles) or before.mandate is not after.mandate
+    if rights or not before.suspended:  # only the roster suspends and reinstates
+        refuse_suspended(after)
     if rights and after.id == context.actor:
         raise UserError("own_rights")
     if meeting.host and not meeting.host.instant:
@@ -188,9 +198,9 @@ class PersonChanged(Event, frozen=True):
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
         key, leavers = self.person.id, meeting.leavers
-        if self.person.mandate:
+        if self.person.mandate or self.person.suspended:
             leavers -= {key}
-        elif meeting.people[key].mandate:
+        elif meeting.people[key].mandate or meeting.people[key].suspended:
             leavers |= {key}
         return replace(meeting, people={**meeting.people, key: self.person}, leavers=leavers)
 

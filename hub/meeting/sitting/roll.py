@@ -16,6 +16,7 @@ from hub.meeting.sitting.attendance import (
     present_delegates,
     quorum_now,
     sitting_at_hand,
+    suspended_in_total,
     total_delegates,
 )
 from hub.meeting.sitting.closed import hidden_from
@@ -29,7 +30,7 @@ class AttendancePart(Shape, frozen=True):
 
     The sitting at hand is the one under way, else the next planned one (check-in before it opens),
     else the last one. `shut_out` are all who have come and whom a closed sitting shuts out; the
-    delegates among them are neither `present` nor `absent`.
+    delegates among them are neither `present` nor `absent`. Nor are the `suspended` of `total`.
     """
 
     total: int
@@ -41,6 +42,7 @@ class AttendancePart(Shape, frozen=True):
     people: dict[str, AttendanceShape]
     sitting: str | None = None
     shut_out: tuple[str, ...] | None = None
+    suspended: int | None = None
 
 
 def whereabouts(meeting: Meeting, person: str) -> str:
@@ -67,11 +69,12 @@ def attendance_part(meeting: Meeting, *, reasons: bool = False) -> AttendancePar
         total=total,
         present=len(here),
         online=sum(roll[key].kind is AttendanceKind.ONLINE for key in here),
-        absent=total - len(here) - delegates_shut_out(meeting),
+        absent=total - len(here) - delegates_shut_out(meeting) - suspended_in_total(meeting),
         needed=needed,
         quorate=total > 0 and len(here) >= needed,
         people=(_WITH_REASONS if reasons else _WITHOUT).of(roll),
         shut_out=_shut_out(meeting) or None,
+        suspended=suspended_in_total(meeting) or None,
     )
 
 

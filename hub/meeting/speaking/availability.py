@@ -14,6 +14,8 @@ if TYPE_CHECKING:
 
 def is_away(meeting: Meeting, person: str) -> bool:
     """Say whether somebody is recorded as absent or gone, is shut out, or may not speak yet."""
+    if meeting.people[person].suspended:
+        return True
     if hidden_from(meeting, meeting.roles_of(person), remote=is_remote(meeting, person)):
         return True
     attendance = meeting.attendance.get(meeting.sitting or "", {}).get(person)

@@ -11,6 +11,7 @@ from hub.meeting.conditions import business_room, is_queued, refuse_has_floor
 from hub.meeting.kinds import AttendanceKind, RequestKind, RequestStage, Stage
 from hub.meeting.people import Role
 from hub.meeting.questioning.question_stages import groups_on, last_asked_by
+from hub.meeting.sitting.membership import refuse_suspended
 from hub.meeting.state.meeting import Request
 
 if TYPE_CHECKING:
@@ -84,6 +85,7 @@ def refuse_without_sitting(meeting: Meeting) -> None:
 
 def refuse_absent(meeting: Meeting, person: str) -> None:
     """Raise UserError where the council lets only confirmed delegates speak and this one is not."""
+    refuse_suspended(meeting.people[person])
     if not meeting.settings.speak_only_present or not meeting.people[person].mandate:
         return
     attendance = meeting.attendance.get(meeting.sitting or "", {}).get(person)

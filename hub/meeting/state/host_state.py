@@ -18,6 +18,9 @@ class BodyKind(StrEnum):
     DELEGATION = "delegation"
 
 
+COUNCIL_BODIES = frozenset({BodyKind.STANDING, BodyKind.COMMITTEE, BodyKind.GROUP, BodyKind.TEAM})
+
+
 class MeetingPurpose(StrEnum):
     """What a body meets for: its usual business, appraisals, explanations or questioning."""
 
@@ -58,7 +61,8 @@ class BodyRules(Struct, frozen=True, kw_only=True):
 class Body(Struct, frozen=True, kw_only=True):
     """A body on the day of a meeting. `unit` is its unit's id, or a team's supervision's.
 
-    `heads` are its head and then its deputy heads. They are among the `members`.
+    `heads` are its head and then its deputy heads. They are among the `members`;
+    those who are `suspended` as delegates are not.
     """
 
     kind: BodyKind
@@ -67,6 +71,8 @@ class Body(Struct, frozen=True, kw_only=True):
     members: tuple[str, ...] = ()
     heads: tuple[str, ...] = ()
     rules: BodyRules = BodyRules()
+    suspended: tuple[str, ...] = ()
+    suspended_in_total: bool = True  # the council's setting
 
     @property
     def key(self) -> str:
@@ -97,6 +103,11 @@ class Host(Struct, frozen=True, kw_only=True):
     def members(self) -> tuple[str, ...]:
         """The members of all bodies, each once."""
         return tuple(dict.fromkeys(member for body in self.bodies for member in body.members))
+
+    @property
+    def is_councils(self) -> bool:
+        """Whether its members sit as the council's delegates, so that a suspension applies."""
+        return any(body.kind in COUNCIL_BODIES for body in self.bodies)
 
     @property
     def casting_voter(self) -> str:

@@ -288,6 +288,8 @@ class Meeting(Struct, frozen=True, kw_only=True):
         if person == HUB_ACTOR:
             return frozenset({Role.HUB})
         known = self.people.get(person)
+        if known and known.suspended:
+            return frozenset(known.roles)
         roles = set(known.roles) if known else set()
         hall = self.rooms.get(HALL)
         if known and not (known.mandate or self.host or (hall and hall.presiding == person)):

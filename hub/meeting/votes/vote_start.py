@@ -15,6 +15,7 @@ from hub.meeting.personnel.election_results import put_on_ballot, refuse_superse
 from hub.meeting.personnel.sheets import Committee, Sheet
 from hub.meeting.rules.thresholds import needed, rule_named
 from hub.meeting.sitting.attendance import (
+    counted_delegates,
     present_delegates,
     quorum_now,
     quorum_of,
@@ -292,7 +293,7 @@ def _prepared(meeting: Meeting, name: str, room: str) -> Vote:
 def freeze(meeting: Meeting, vote: Vote) -> VoteOpened:
     """Return what a vote is decided by if it opens now."""
     total, roll = total_delegates(meeting), present_delegates(meeting)
-    in_office = sum(person.mandate for person in meeting.people.values())
+    in_office = len(counted_delegates(meeting))
     bases = {Base.TOTAL: total, Base.PRESENT: len(roll), Base.REMAINING: in_office}
     base = bases[vote.rule.base]
     return VoteOpened(

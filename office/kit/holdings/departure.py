@@ -14,7 +14,7 @@ from hub.meeting.sitting.schedule import DUTIES
 from hub.web.requests import PageRequest
 from hub.web.users import Site
 from office.kit.holdings import Departure
-from office.kit.rights.actors import post_in_force, post_role
+from office.kit.rights.actors import post_is_held, post_role
 from office.kit.rights.rules import Actor
 from office.kit.rights.tables import post, unit
 
@@ -70,7 +70,7 @@ def _listed(site: Site, person: str) -> frozenset[Role]:
 
 
 def _posts_on(connection: Connection, day: date) -> defaultdict[str, list[Post]]:
-    query = select(post, unit.c.kind, unit.c.name).join_from(post, unit).where(post_in_force(day))
+    query = select(post, unit.c.kind, unit.c.name).join_from(post, unit).where(post_is_held(day))
     posts = defaultdict(list)
     for row in connection.execute(query.order_by(post.c.id)):
         role = post_role(row.kind, row.rank)

@@ -25,7 +25,7 @@ from hub.web.requests import PageRequest
 from office.kit.council.cached_sql import cached_sql
 from office.kit.rights.closed_accounts import account_is_open
 from office.kit.rights.rules import Actor
-from office.kit.rights.tables import RIGHTS_OF, deputy, post, unit
+from office.kit.rights.tables import BODY_KINDS, RIGHTS_OF, deputy, post, suspension, unit
 
 log = logging.getLogger(__name__)
 
@@ -92,9 +92,28 @@ def posts_of(office: Engine, person: str, now: int) -> tuple[Post, ...]:
 
 
 @cached_sql
-def post_in_force(day: date) -> ColumnElement[bool]:
-    """Return the condition, on `post` joined with `unit`, that both are in force on a day."""
+def post_is_held(day: date) -> ColumnElement[bool]:
+    """Return the condition, on `post` joined with `unit`, that both exist on a day."""
     return covers(post, day) & covers(unit, day)
+
+
+@cached_sql
+def post_in_force(day: date) -> ColumnElement[bool]:
+    """Return `post_is_held` for the posts that no suspension keeps their holder from."""
+    return post_is_held(day) & _may_act(post.c.person, day)
+
+
+@cached_sql
+def suspended_on(day: date) -> Select[str]:
+    """Select the delegates who are suspended on a day."""
+    return select(suspension.c.person).where(covers(suspension, day)).correlate(None)
+
+
+def _may_act(person: ColumnElement[str], day: date) -> ColumnElement[bool]:
+    """Return the condition, on `post`, that no suspension keeps a person from its unit."""
+    body = unit.alias()
+    bodies = select(body.c.id).where(body.c.kind.in_(BODY_KINDS))
+    return person.not_in(suspended_on(day)) | post.c.unit.not_in(bodies)
 
 
 @cached_sql
@@ -115,7 +134,8 @@ def deputy_in_force(day: date) -> ColumnElement[bool]:
         own_post.c.unit == post.c.unit,
         covers(own_post, day),
     )
-    return covers(deputy, day) & exists().where(*belongs).correlate_except(own_post)
+    is_colleague = exists().where(*belongs).correlate_except(own_post)
+    return covers(deputy, day) & is_colleague & _may_act(deputy.c.person, day)
 
 
 def covers(table: FromClause, day: date) -> ColumnElement[bool]:

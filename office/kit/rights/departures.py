@@ -10,7 +10,13 @@ from hub.meeting.people import Role
 from hub.web.users import Site, roles_held
 from office.kit.changes import Change
 from office.kit.notices import NOTICES_PATH
-from office.kit.rights.actors import actor, people_in_units, post_in_force, post_is_staffed
+from office.kit.rights.actors import (
+    actor,
+    people_in_units,
+    post_in_force,
+    post_is_held,
+    post_is_staffed,
+)
 from office.kit.rights.closed_accounts import account_is_open
 from office.kit.rights.tables import INSIDE_KINDS, post, unit
 
@@ -27,7 +33,7 @@ def has_left(
     inside = theirs.where(unit.c.kind.in_(INSIDE_KINDS)).correlate_except(post, unit)
     ended = post.c.last_day.between(since, day) | unit.c.last_day.between(since, day)
     return ~account_is_open(person) | (
-        exists(inside.where(ended)) & ~exists(inside.where(post_in_force(day)))
+        exists(inside.where(ended)) & ~exists(inside.where(post_is_held(day)))
     )
 
 

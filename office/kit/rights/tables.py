@@ -9,6 +9,7 @@ from db.tables import office
 from office.kit.derived_columns import identity_column, order_column, words_column
 
 INSIDE_KINDS = ("standing", "office", "committee", "group", "delegation")
+BODY_KINDS = ("standing", "committee", "group")  # a post in one is held as a delegate
 OUTSIDE_KINDS = ("peoples_committee", "department", "commune")
 KINDS = (*INSIDE_KINDS, *OUTSIDE_KINDS)
 # Posts in these kinds of unit give the rights of another kind.
@@ -50,6 +51,20 @@ deputy = Table(
     Column("person", Text, nullable=False, index=True),
     Column("first_day", Date, nullable=False),
     Column("last_day", Date, nullable=False),
+    sqlite_autoincrement=True,
+)
+
+# While a delegate is suspended, their posts in the council's bodies give no rights.
+# Only the papers' numbers are stored, never the ground.
+suspension = Table(
+    "suspension",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("person", Text, nullable=False),
+    Column("first_day", Date, nullable=False),
+    Column("last_day", Date),
+    Column("paper", Text, nullable=False),
+    Column("end_paper", Text, nullable=False),  # empty if it lasts as long as the mandate
     sqlite_autoincrement=True,
 )
 

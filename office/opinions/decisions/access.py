@@ -44,7 +44,9 @@ class Access:
     def is_member(self, decision: Decision) -> bool:
         """A remote room's link is shared, so it never stands for a member."""
         session = self.request.session
-        return decision.member(session.person) is not None and not session.room_only
+        if session.room_only or session.person in self.body_of(decision).suspended:
+            return False
+        return decision.member(session.person) is not None
 
     def votes(self, decision: Decision) -> bool:
         """Say whether the user was asked, and is still a member of the body."""

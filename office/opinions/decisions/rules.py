@@ -139,12 +139,13 @@ def silent_members(decision: Decision, ballots: Mapping[str, Ballot]) -> list[De
 
 
 def count(decision: Decision, ballots: Mapping[str, Ballot]) -> Result:
-    """Count as a meeting of the body would. The base is everybody who was asked."""
+    """Count as a meeting of the body would. The base is its members on the day of sending."""
     host = Host(bodies=(decision.body,))
     rule = voting_rule(host)
     choices = {person: ballot.choice for person, ballot in ballots.items()}
     counts = Counter(choices.get(member.id) for member in decision.roster)
-    total = len(decision.roster)
+    suspended = len(decision.body.suspended) if decision.body.suspended_in_total else 0
+    total = len(decision.roster) + suspended
     in_favour, against = counts[Choice.FOR], counts[Choice.AGAINST]
     tie_broken = breaks_tie(rule, in_favour, against, total, choices.get(host.casting_voter))
     return Result(

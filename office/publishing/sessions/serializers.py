@@ -161,7 +161,8 @@ class Telling:
             return None
         chose = dict.fromkeys(frozen.roll or (), "not_voted")
         chose |= {choice.person: choice.choice.value for choice in vote.choices}
-        if len(self.keys) == frozen.total:  # else mandates have changed: no guess at who was away
+        # Once mandates have changed or been suspended, there is no guess at who was away.
+        if len(self.keys) == frozen.total and not self.account.had_suspensions:
             chose = dict.fromkeys(self.keys, "absent") | chose
         return {key: chose[person] for person, key in self.keys.items() if person in chose}
 
@@ -254,7 +255,7 @@ class Telling:
                 group=self._group(person),
                 attended=came[person],
                 sittings=listed[person],
-                in_office=it.mandate,
+                in_office=it.mandate or person in self.account.suspended,
                 constituency=(constituency,) if constituency else (),
             )
 

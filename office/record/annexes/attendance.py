@@ -107,4 +107,4 @@ def _remarks(
         yield entry.reason
     for change in told.account.rolls[sitting.id].changes:
         if change.person == person:
-            yield told.say("annexes.mandate_began" if change.began else "annexes.mandate_ended")
+            yield told.say(f"annexes.mandate_{change.kind}")

@@ -65,6 +65,13 @@ def opening(account: Account, wording: Wording, sitting: SittingRecord) -> Itera
     block = "quorum" if sitting.present >= needed else "no_quorum"
     text = wording.block(block, present=sitting.present, total=sitting.total, needed=needed)
     yield DraftLine(key=f"quorum:{key}", text=text, events=opened, figures=True)
+    if (roll := account.rolls[key]).suspended:
+        names = join_clauses(account.polite_name(it, wording.language) for it in roll.suspended)
+        word = (
+            "record.suspended_counted" if roll.suspended_in_total else "record.suspended_left_out"
+        )
+        text = wording.word(word, names=names)
+        yield DraftLine(key=f"suspended:{key}", text=text, events=opened, figures=True)
     yield from _attendance(account, wording, sitting, opened)
     yield from _mandate_changes(account, wording, sitting, opened)
     for place, stretch in enumerate(sitting.private):
@@ -123,7 +130,7 @@ def _mandate_changes(
 ) -> Iterator[DraftLine]:
     """Explain each new total. The time of a change made in private is left out."""
     for change in account.rolls[sitting.id].changes:
-        key = "record.mandate_began" if change.began else "record.mandate_ended"
+        key = f"record.mandate_{change.kind}"
         text = wording.word(key, name=account.distinct_name(change.person), total=change.total)
         events = opened
         if event := account.by_number.get(change.number):

@@ -16,6 +16,7 @@ from hub.meeting.sitting.bodies import names_a_body
 from hub.meeting.sitting.membership import without_mandate
 from hub.meeting.sitting.schedule import JOBS, Schedule, Timing
 from hub.meeting.sitting.session import Plan, ReplanMeeting
+from hub.meeting.sitting.suspensions import reinstate
 from hub.meeting.state.meeting import Meeting
 from hub.record.sketch import sketch_in
 from hub.web.users import OPEN_SECONDS, Site
@@ -130,9 +131,11 @@ def _leavers_with_business(meeting: Meeting, roster: Roster) -> dict[str, Person
         )
     )
     return {
-        key: replace(without_mandate(person), roles=tuple(sorted(JOBS.intersection(person.roles))))
-        for key, person in meeting.people.items()
-        if person.mandate and key not in serving and json.encode(key) in business
+        person.id: replace(
+            without_mandate(person), roles=tuple(sorted(JOBS.intersection(person.roles)))
+        )
+        for person in map(reinstate, meeting.people.values())
+        if person.mandate and person.id not in serving and json.encode(person.id) in business
     }
 
 
@@ -140,8 +143,12 @@ def _differing(meeting: Meeting, after: Plan) -> set[str]:
     """Return the delegates whom a plan adds, changes or drops. A group's spelling is no change."""
     names = {group.id: group for group in after.groups}
     before = replace(plan_of_meeting(meeting), groups=tuple((meeting.groups | names).values()))
-    return {delegate.person for delegate in _delegates(before) ^ _delegates(after)}
+    return {delegate.person for delegate, _ in _delegates(before) ^ _delegates(after)}
 
 
-def _delegates(plan: Plan) -> set[Delegate]:
-    return {delegate_of(person, plan) for person in plan.people if person.mandate}
+def _delegates(plan: Plan) -> set[tuple[Delegate, bool]]:
+    """Return each delegate with whether they are suspended."""
+    people = ((reinstate(person), bool(person.suspended)) for person in plan.people)
+    return {
+        (delegate_of(person, plan), suspended) for person, suspended in people if person.mandate
+    }

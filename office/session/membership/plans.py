@@ -10,6 +10,7 @@ from hub.meeting.base import HALL
 from hub.meeting.people import Group, Person, Role, Sex
 from hub.meeting.sitting.schedule import JOBS
 from hub.meeting.sitting.session import Plan
+from hub.meeting.sitting.suspensions import reinstate, suspend
 from hub.meeting.state.meeting import Meeting, Session, Sitting
 from office.kit.derived_columns import text_key
 from office.roster.rules import LEADER_TITLES, Delegate, Roster, find_group, parse_group
@@ -31,6 +32,8 @@ def with_roster(plan: Plan, roster: Roster, *, keep_duties: bool = False) -> Pla
 
     With `keep_duties`, so do the secretaries and the presiding member chosen for this session.
     """
+    was_suspended = {person.id for person in plan.people if person.suspended}
+    plan = replace(plan, people=tuple(map(reinstate, plan.people)))
     listed = {person.id: person for person in plan.people}
     groups = groups_of(roster.delegates, plan.groups)
     own_roles = _own_roles(plan, roster, keep_duties=keep_duties)
@@ -42,8 +45,10 @@ def with_roster(plan: Plan, roster: Roster, *, keep_duties: bool = False) -> Pla
     for person in plan.people:
         if person.id not in people and (other := _without_vote(person, people)):
             people[other.id] = other if other.group in group_ids else replace(other, group=None)
-    presiding = people.get(plan.presiding or "")
+    presiding = None if plan.presiding in roster.suspended else people.get(plan.presiding or "")
     chair = presiding.id if presiding else None
+    if roster.chair and roster.chair.person in was_suspended:
+        keep_duties = False  # whoever presided only stood in
     if roster.chair and not (keep_duties and _was_chosen(presiding, roster.chair, listed)):
         chair = roster.chair.person
     plan = replace(
@@ -53,12 +58,14 @@ def with_roster(plan: Plan, roster: Roster, *, keep_duties: bool = False) -> Pla
         groups=tuple(groups.values()),
         presiding=chair,
     )
-    return _seated(_without_leavers(plan))
+    plan = _seated(_without_leavers(plan))
+    seated = (suspend(it) if it.id in roster.suspended else it for it in plan.people)
+    return _without_leavers(replace(plan, people=tuple(seated)))
 
 
 def off_roster(plan: Plan, roster: Roster) -> list[str]:
     """Name the delegates who are on only one of a plan and the roster."""
-    listed = {person.id: person.name for person in plan.people if person.mandate}
+    listed = {person.id: person.name for person in map(reinstate, plan.people) if person.mandate}
     serving = {delegate.person: delegate.name for delegate in roster.delegates}
     return [name for key, name in (listed | serving).items() if (key in listed) != (key in serving)]
 
@@ -162,12 +169,13 @@ def _without_leavers(plan: Plan) -> Plan:
     """Remove every mention of people and groups that the plan no longer has."""
     ids = {person.id for person in plan.people}
     delegates = {person.id for person in plan.people if person.mandate}
+    acting = {person.id for person in plan.people if not person.suspended}
     groups = {group.id for group in plan.groups}
     rooms = (
         replace(
             room,
-            presiding=room.presiding if room.presiding in ids else None,
-            secretary=room.secretary if room.secretary in ids else None,
+            presiding=room.presiding if room.presiding in acting else None,
+            secretary=room.secretary if room.secretary in acting else None,
             groups=tuple(group for group in room.groups if group in groups),
             members=tuple(member for member in room.members if member in delegates),
         )

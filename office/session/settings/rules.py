@@ -45,6 +45,7 @@ GROUPS: dict[str, tuple[str, ...]] = {
         "quorum_needed",
         "total_counts",
         "elected_total",
+        "suspended_in_total",
         "vote_alarm",
         "vote_continue",
         "receipt_grace",

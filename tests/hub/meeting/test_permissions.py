@@ -77,7 +77,8 @@ GRANTED = {
         AskToJoin
         CloseVoteByClock CompareClocks MarkInterrupted RecordCopies RecordCount RecordSheets
         ReportBoxLost AutoPauseClock AutoResumeClock ReleaseFloor Present
-        DeleteSession SetConvener RecordVoteTexts ReplanMeeting RecordExcuses ExpireCheckIns""",
+        DeleteSession SetConvener RecordVoteTexts ReplanMeeting RecordExcuses ExpireCheckIns
+        RecordSuspensions""",
     "presiding secretary clerk group_secretary delegate behalf invitee": "ShowPage BlankWall",
     "presiding secretary clerk group_secretary delegate behalf invitee hub": "StopPresenting",
     "delegate behalf invitee presidium secretary": "YieldFloor",

@@ -110,3 +110,12 @@ def test_a_receipt_covers_the_time_of_receipt_and_older_codes_stay():
     ballot = Ballot(id=1, decision=7, person="0", choice=Choice.FOR, entered_by="VP01", at=5)
     assert ballot.receipt == "232A-F311-CA12"
     assert replace(ballot, received_at=4).receipt != ballot.receipt
+
+
+@pytest.mark.parametrize(("counted", "total", "passed"), [(True, 4, False), (False, 3, True)])
+def test_a_suspended_member_counts_as_the_council_has_said(counted, total, passed):
+    decision = decision_of(3)
+    body = replace(decision.body, suspended=("9",), suspended_in_total=counted)
+    ballots = {id: Ballot(id=1, decision=7, person=id, choice=Choice.FOR) for id in "01"}
+    result = count(replace(decision, body=body), ballots)
+    assert (result.total, result.passed, result.silent) == (total, passed, 1)

@@ -1,0 +1,122 @@
+"""A suspended delegate has no rights, and counts in the total only if the council says so."""
+
+import pytest
+from msgspec.structs import replace
+
+from hub.meeting.base import HUB_ACTOR
+from hub.meeting.kinds import AttendanceKind, Choice
+from hub.meeting.people import Person, Role
+from hub.meeting.rules.settings import Settings
+from hub.meeting.sitting.attendance import CheckIn, CheckInCard, RecordAttendance, total_delegates
+from hub.meeting.sitting.membership import AddPerson, ChangePerson, EndMandate
+from hub.meeting.sitting.roll import attendance_part
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.sitting.sittings import CloseSitting
+from hub.meeting.sitting.suspensions import RecordSuspensions
+from hub.meeting.speaking.availability import is_away
+from hub.meeting.state.host_state import Body, BodyKind, Host
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.vote_start import OpenVote, PrepareVote
+from hub.meeting.votes.votes import frozen_of
+from tests.hub.meeting.pieces import opened
+from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, Sitting85, people, plan
+
+
+def fifty(**settings):
+    listed = tuple(one for one in people() if one.id in (*DELEGATES[:50], CLERK, "admin"))
+    return opened(plan(people=listed, settings=Settings(**settings)))
+
+
+def suspended(*who, left=()):
+    return HUB_ACTOR, RecordSuspensions(people=who, left=left)
+
+
+def present(who, sitting="B1"):
+    return CLERK, RecordAttendance(sitting=sitting, people=who, kind=AttendanceKind.PRESENT)
+
+
+def open_vote(world):
+    vote = world.meeting.next_id
+    world.given((CHAIR, PrepareVote(title="Nghị quyết")), (CHAIR, OpenVote(vote=vote)))
+    return vote
+
+
+@pytest.mark.parametrize(
+    ("counted", "count", "total", "quorum", "majority"),
+    [(True, 1, 50, 34, 26), (True, 2, 50, 34, 26), (False, 1, 49, 33, 25), (False, 2, 48, 32, 25)],
+)
+def test_the_setting_decides_quorum_and_majority(counted, count, total, quorum, majority):
+    world = fifty(suspended_in_total=counted).given(suspended(*("A50", "A49")[:count]))
+    roll = attendance_part(world.given(present(DELEGATES[: quorum - 1])).meeting)
+    assert (roll.total, roll.needed, roll.quorate) == (total, quorum, False)
+    assert roll.absent == 50 - count - (quorum - 1)
+    assert attendance_part(world.given(present((DELEGATES[quorum - 1],))).meeting).quorate
+    vote = open_vote(world)
+    frozen = frozen_of(world.meeting.votes[vote])
+    assert (frozen.total, frozen.needed) == (total, majority)
+
+
+@pytest.mark.parametrize(("counted", "total"), [(True, 52), (False, 51)])
+def test_the_setting_also_applies_to_a_total_of_the_elected(counted, total):
+    world = fifty(suspended_in_total=counted, total_counts="elected", elected_total=52)
+    assert total_delegates(world.given(suspended("A9")).meeting) == total
+
+
+def test_an_open_vote_keeps_its_base_but_takes_no_ballot_from_the_suspended():
+    world = fifty(suspended_in_total=False).given(present(DELEGATES[:40]))
+    vote = open_vote(world)
+    world.given(suspended("A9", "A10"))
+    world.refused("A9", CastBallot(vote=vote, choice=Choice.FOR), "delegate_suspended")
+    frozen = frozen_of(world.meeting.votes[vote])
+    assert (frozen.total, frozen.needed, total_delegates(world.meeting)) == (50, 26, 48)
+
+
+def test_nobody_but_the_hub_lets_the_suspended_take_part():
+    world = fifty().given(suspended("A9")).refused(*suspended("A9", CLERK), "nothing_changed")
+    person = world.meeting.people["A9"]
+    back = replace(person, mandate=True, roles=(Role.DELEGATE,), suspended=None)
+    for who, command in (
+        ("A9", CheckIn(sitting="B1")),
+        (CLERK, CheckInCard(sitting="B1", person="A9")),
+        present(("A9",)),
+        (CLERK, ChangePerson(was=person, person=back, reason="x")),
+        (CLERK, EndMandate(person="A9", reason="x")),
+        (CLERK, AddPerson(person=Person(id="X", name="X", suspended=(Role.DELEGATE,)))),
+    ):
+        world.refused(who, command, "delegate_suspended")
+    assert is_away(world.meeting, "A9")
+    world.given((CLERK, ChangePerson(was=person, person=replace(person, title="Ông"))))
+    assert world.meeting.people["A9"].suspended == (Role.DELEGATE,)
+
+
+def test_between_sittings_one_is_reinstated_and_one_loses_the_mandate():
+    world = fifty()
+    before = world.meeting.people["A2"]
+    world.given(present(("A2",)), (CHAIR, CloseSitting(sitting="B1")), suspended("A2", "A9"))
+    world.given((CHAIR, OpenSitting(sitting="B2")))
+    assert (world.meeting.sittings["B2"].total, world.meeting.leavers) == (50, set())
+    world.given(suspended(left=("A9",)), ("A2", CheckIn(sitting="B2")))
+    assert world.meeting.people["A2"] == before
+    assert (total_delegates(world.meeting), world.meeting.leavers) == (49, {"A9"})
+
+
+def test_the_chair_passes_to_a_vice_chair_who_is_here():
+    world = fifty().given(present(("A3",)), suspended(CHAIR))
+    assert world.meeting.rooms["hall"].presiding == "A3"
+    world.given(suspended(CHAIR, "A2", "A3"))
+    assert world.meeting.roles_of("A3") == set()
+
+
+@pytest.mark.parametrize(("counted", "total", "quorum"), [(True, 4, 3), (False, 3, 2)])
+def test_a_committee_counts_as_the_council_has_said(counted, total, quorum):
+    members = DELEGATES[:4]
+    body = Body(
+        kind=BodyKind.COMMITTEE, unit=1, name="Ban", members=members, suspended_in_total=counted
+    )
+    listed = tuple(one for one in people() if one.id in (*members, "admin"))
+    guest = Person(id="A9", name="A9", roles=(Role.INVITEE,))
+    host = Host(bodies=(body,), questioners=("A9",))
+    world = Sitting85(plan(people=(*listed, guest), host=host)).given(suspended("A4", "A9"))
+    roll = attendance_part(world.meeting)
+    assert (roll.total, roll.needed, world.meeting.roles_of("A9")) == (total, quorum, set())
+    assert world.given(suspended()).meeting.people["A9"] == guest
