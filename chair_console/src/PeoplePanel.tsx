@@ -25,8 +25,8 @@ const ERRANDS: Readonly<Record<string, Word>> = { explain: "desk.call_to_explain
 function chosen(f: Facts, filter: Filter): readonly PersonShape[] {
   const all = (f.people?.order ?? []).flatMap((id) => f.people?.people[id] ?? []);
   if (filter === "all") return all;
-  if (filter === "away") return all.filter(({ id, mandate }) => mandate && !isHere(f, id) && !isShutOut(f.attendance, id));
-  if (filter === "guests") return all.filter(({ mandate }) => !mandate);
+  if (filter === "away") return all.filter(({ id, mandate, suspended }) => suspended === true || (mandate && !isHere(f, id) && !isShutOut(f.attendance, id)));
+  if (filter === "guests") return all.filter(({ mandate, suspended }) => !mandate && !suspended);
   const quiet = new Set(f.desk?.not_spoken);
   return all.filter(({ id }) => quiet.has(id));
 }
@@ -78,7 +78,7 @@ function pick(desk: Desk, person: PersonShape): void {
 }
 
 function PersonRow({ desk, f, person }: { desk: Desk; f: Facts; person: PersonShape }): JSX.Element {
-  const here = isHere(f, person.id);
+  const here = isHere(f, person.id) && !person.suspended;
   return (
     <li class="ps">
       <span class="ld"><SeatMark state={{ kind: here ? f.lost[person.id] === undefined ? "present" : "lost" : isShutOut(f.attendance, person.id) ? "shut_out" : "absent" }} /></span>

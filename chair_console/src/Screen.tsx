@@ -33,6 +33,7 @@ import { type Key, type Phrase, say } from "./words.ts";
 export function Screen({ desk }: { desk: Desk }): JSX.Element {
   const phase = desk.phase.value;
   const { ended } = desk.live.link.value;
+  if (desk.live.link.value.suspended) return <Apart title={say("desk.ended")} text={say("desk.ended_suspended")} again />;
   if (ended !== undefined) return <Apart title={say("desk.ended")} text={say(endedWord(ended))} again />;
   if (phase === "connecting") return <Apart title={say("desk.connecting")} />;
   if (phase === "hidden") return <Apart title={say("desk.hidden")} text={say("desk.hidden_why")} />;

@@ -43,7 +43,7 @@ export function followHandOver(live: Live, facts: () => Facts): void {
   effect(() => {
     const f = facts();
     if (live.link.value.ended === "not_allowed") {
-      if (path !== undefined) location.replace(path);
+      if (path !== undefined && !live.link.value.suspended) location.replace(path);
     } else if (f.own !== undefined) {
       path =
         f.own.roles.includes("presiding") && inCouncilHall(f)

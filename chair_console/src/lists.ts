@@ -71,6 +71,7 @@ function absent(f: Facts): Group {
 
 /** How somebody attends, in words. */
 export function attends(f: Facts, person: string): Phrase {
+  if (personOf(f, person)?.suspended) return ["desk.suspended_delegate"];
   if (isShutOut(f.attendance, person)) return ["desk.shut_out"];
   const whom = personOf(f, person)?.represents;
   if (whom && f.attendance?.people[person]?.kind === "behalf") return ["desk.stands_in", { name: nameOf(f, whom) }];
@@ -121,7 +122,7 @@ export function leavers(f: Facts): readonly string[] {
 function departed(f: Facts): Group {
   const gone = rows(f, leavers(f), (person) => {
     const at = f.attendance?.people[person]?.at;
-    const why: Words[] = isHere(f, person) ? [["desk.halt_no_mandate"]] : [attends(f, person), ...(at === undefined ? [] : [hour(at / 1000)])];
+    const why: Words[] = isHere(f, person) ? [[personOf(f, person)?.suspended ? "desk.suspended_delegate" : "desk.halt_no_mandate"]] : [attends(f, person), ...(at === undefined ? [] : [hour(at / 1000)])];
     return { lead: { seat: "absent" }, facts: [shortGroup(f, person), ...why] };
   });
   return gone.length === 0 ? absent(f) : { title: ["desk.halt_left", { count: gone.length }], rows: gone };
@@ -226,11 +227,13 @@ export function answered(f: Facts, answer: Answer): readonly Row[] | undefined {
   const { vote } = f;
   if (vote?.choices === undefined || vote.roll === undefined) return undefined;
   const { choices, roll } = vote;
+  const suspended = f.attendance?.suspended ? Object.values(f.people?.people ?? {}).filter((person) => person.suspended) : [];
   const people = answer === "absent"
-    ? delegatesOf(f).map(({ id }) => id).filter((id) => !roll.includes(id) && !isShutOut(f.attendance, id))
+    ? [...delegatesOf(f), ...suspended].map(({ id }) => id).filter((id) => !roll.includes(id) && !isShutOut(f.attendance, id))
     : roll.filter((id) => (choices[id] ?? "silent") === answer);
   const lead: Lead = answer === "silent" || answer === "absent" ? { seat: answer } : { mark: answer };
   return rows(f, people, (person) => {
+    if (answer === "absent" && personOf(f, person)?.suspended) return { lead, facts: [shortGroup(f, person), attends(f, person)] };
     const why = vote.unreached_people?.[person];
     if (why) return { lead: unreachedLead(why), facts: [shortGroup(f, person), [`words.unreached.${why}`]] };
     return { lead, facts: [shortGroup(f, person), ...(vote.corrected?.includes(person) ? [["desk.by_correction"] as const] : [])] };

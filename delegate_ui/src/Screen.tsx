@@ -55,6 +55,7 @@ export function Screen({ afar }: AfarProps): JSX.Element {
   const { session, vote } = tablet.live.parts;
   const page = pageOf(session.value, tablet.live.link.value);
   if (page === "connecting") return <Alone busy title="tablet.connecting" />;
+  if (page === "ended" && tablet.live.link.value.suspended) return <Suspended />;
   if (page === "ended") return <Ended reason={tablet.live.link.value.ended ?? ""} />;
   if (page === "hidden") return <Alone title="tablet.hidden" hint="tablet.hidden_hint" icon>{tablet.joining.inside.value && <p>{say("tablet.afar.self_off")}</p>}</Alone>;
   const covered = showsBallot(tablet);
@@ -247,6 +248,14 @@ function Alone({ title, hint, busy, icon, children }: AloneProps): JSX.Element {
       {hint && <p>{say(hint)}</p>}
       {children}
     </main>
+  );
+}
+
+function Suspended(): JSX.Element {
+  return (
+    <Alone title="tablet.suspended_delegate" hint="tablet.suspended_delegate_hint">
+      <a class="key" href="/sign-in">{say("tablet.sign_in")}</a>
+    </Alone>
   );
 }
 

@@ -105,7 +105,7 @@ export class Connection {
       if (frame !== undefined) this.hear(frame);
     };
     socket.onclose = ({ code, reason }) => {
-      if (reason !== "session_deleted" || this.wiring.deleted === undefined) return this.closed(socket, code);
+      if (reason !== "session_deleted" || this.wiring.deleted === undefined) return this.closed(socket, code, reason);
       this.stop();
       this.wiring.deleted();
     };
@@ -154,12 +154,12 @@ export class Connection {
     socket.close();
   }
 
-  private closed(socket: WebSocket | undefined, code: number): void {
+  private closed(socket: WebSocket | undefined, code: number, reason = ""): void {
     if (this.socket !== socket) return;
     clearTimeout(this.opening);
     this.socket = undefined;
     const ended = endOf(this.gone, code);
-    this.set({ open: false, ended, heardAt: this.heardAt });
+    this.set({ open: false, ended, heardAt: this.heardAt, ...(reason === "delegate_suspended" && { suspended: true }) });
     this.lookIn(LOOK_MS);
     this.wiring.lost();
     if (ended === undefined) this.wait(this.gone === "busy");

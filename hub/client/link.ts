@@ -23,6 +23,8 @@ export interface Link {
   readonly attempt: number;
   /** Why there will be no further attempt: `revoked`, `not_allowed`, `not_signed_in`. */
   readonly ended: string | undefined;
+  /** It ended because the person is suspended as a delegate. */
+  readonly suspended?: boolean;
 }
 
 /** What is shown may be relied on. */

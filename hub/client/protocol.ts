@@ -235,6 +235,7 @@ export type RefusalReason =
   | "decided_already"
   | "decision_needed"
   | "delegate_role_missing"
+  | "delegate_suspended"
   | "delegates_question"
   | "delivery_day_out_of_range"
   | "disk_full"
@@ -597,7 +598,8 @@ export interface BodyRules {
 /**
  * A body on the day of a meeting. `unit` is its unit's id, or a team's supervision's.
  *
- * `heads` are its head and then its deputy heads. They are among the `members`.
+ * `heads` are its head and then its deputy heads. They are among the `members`;
+ * those who are `suspended` as delegates are not.
  */
 export interface Body {
   readonly kind: BodyKind;
@@ -606,6 +608,8 @@ export interface Body {
   readonly members?: readonly string[];
   readonly heads?: readonly string[];
   readonly rules?: BodyRules;
+  readonly suspended?: readonly string[];
+  readonly suspended_in_total?: boolean;
 }
 
 /**
@@ -702,7 +706,7 @@ export interface AgendaPart {
   readonly in_groups?: boolean;
 }
 
-/** A person on the list; delegates in office have `mandate`. */
+/** A person on the list; delegates in office have `mandate`, unless they are `suspended`. */
 export interface PersonShape {
   readonly id: string;
   readonly name: string;
@@ -713,6 +717,7 @@ export interface PersonShape {
   readonly seat?: string;
   readonly represents?: string;
   readonly sex?: Sex;
+  readonly suspended?: boolean;
 }
 
 /** Part `people`: everybody by given name, the groups, and what tells namesakes `apart`. */
@@ -754,7 +759,7 @@ export interface AttendanceShape {
  *
  * The sitting at hand is the one under way, else the next planned one (check-in before it opens),
  * else the last one. `shut_out` are all who have come and whom a closed sitting shuts out; the
- * delegates among them are neither `present` nor `absent`.
+ * delegates among them are neither `present` nor `absent`. Nor are the `suspended` of `total`.
  */
 export interface AttendancePart {
   readonly total: number;
@@ -766,6 +771,7 @@ export interface AttendancePart {
   readonly people: Readonly<Record<string, AttendanceShape>>;
   readonly sitting?: string;
   readonly shut_out?: readonly string[];
+  readonly suspended?: number;
 }
 
 /**
@@ -1997,7 +2003,8 @@ export interface OwnPart {
  * One person known to the session.
  *
  * `mandate` says that the person is a delegate in office and counts in N; `represents` names the
- * delegate on whose behalf an attendee sits (heard, never votes).
+ * delegate on whose behalf an attendee sits (heard, never votes). A suspended delegate has no
+ * `mandate`, and `suspended` holds the roles that reinstatement gives back.
  */
 export interface Person {
   readonly id: string;
@@ -2012,6 +2019,7 @@ export interface Person {
   readonly sex?: Sex;
   readonly constituency?: string;
   readonly born?: string;
+  readonly suspended?: readonly Role[];
 }
 
 /** Let somebody take part who was not planned: an invitee, a by-elected delegate, a helper. */
@@ -3331,6 +3339,7 @@ export interface Settings {
   readonly election_none_chosen?: string;
   readonly total_counts?: string;
   readonly elected_total?: number;
+  readonly suspended_in_total?: boolean;
   readonly late_after_minutes?: number;
   readonly check_in_at_sign_in?: boolean;
   readonly open_with_programme?: boolean;
@@ -3675,6 +3684,18 @@ export interface RecordSheets {
   readonly invalid: number;
   readonly lines: readonly LineTally[];
   readonly proof: string;
+  readonly room?: string;
+}
+
+/**
+ * Make these the suspended delegates; a vote that is open keeps its roll and its base.
+ *
+ * Anybody else who was suspended is reinstated, unless they have `left` office.
+ */
+export interface RecordSuspensions {
+  readonly do: "RecordSuspensions";
+  readonly people: readonly string[];
+  readonly left?: readonly string[];
   readonly room?: string;
 }
 
@@ -4855,6 +4876,7 @@ export type Command =
   | RecordCount
   | RecordExcuses
   | RecordSheets
+  | RecordSuspensions
   | RecordVoteTexts
   | RegisterQuestion
   | RegisterQuestionFor
@@ -5098,6 +5120,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   RecordCount: ["hub"],
   RecordExcuses: ["hub"],
   RecordSheets: ["hub"],
+  RecordSuspensions: ["hub"],
   RecordVoteTexts: ["hub"],
   RegisterQuestion: ["delegate", "invitee"],
   RegisterQuestionFor: ["clerk", "presiding", "secretary"],
@@ -5249,6 +5272,7 @@ export const BEHIND: { readonly [R in RefusalReason]?: Ground } = {
   decided_already: "issue_by_issue",
   decision_needed: "questioning_decided",
   delegate_role_missing: "voters_roll",
+  delegate_suspended: "suspended_in_total",
   delegates_question: "questioning_form",
   delivery_day_out_of_range: "written_answer_days",
   draft_decided: "issue_by_issue",

@@ -122,7 +122,7 @@ class AgendaPart(Shape, frozen=True):
 
 
 class PersonShape(Shape, frozen=True):
-    """A person on the list; delegates in office have `mandate`."""
+    """A person on the list; delegates in office have `mandate`, unless they are `suspended`."""
 
     id: str
     name: str
@@ -133,6 +133,7 @@ class PersonShape(Shape, frozen=True):
     seat: str | None = None
     represents: str | None = None
     sex: Sex | None = None
+    suspended: bool | None = None
 
 
 class PeoplePart(Shape, frozen=True):

@@ -39,6 +39,7 @@ NOT_SIGNED_IN = 4401
 NOT_ALLOWED = 4403
 NO_SESSION = "no_session"
 SESSION_DELETED = "session_deleted"
+SUSPENDED = "delegate_suspended"
 REASONS = {
     NOT_SIGNED_IN: "not_signed_in",
     NOT_ALLOWED: "not_allowed",
@@ -77,7 +78,9 @@ class LiveEndpoint:
         screen = self._screen(websocket, meeting, visitor)  # no await from here to the snapshot
         if screen is None:
             self._count_rejection(NOT_ALLOWED)
-            await websocket.close(NOT_ALLOWED, REASONS[NOT_ALLOWED])
+            person = meeting.processor.meeting.people.get(visitor.person)
+            reason = SUSPENDED if person and person.suspended else REASONS[NOT_ALLOWED]
+            await websocket.close(NOT_ALLOWED, reason)
             return
         conversation = Conversation(screen, visitor, meeting.processor, meeting.fanout)
         # Register the screen and handle its frames until the socket closes.

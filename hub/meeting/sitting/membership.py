@@ -220,7 +220,9 @@ def people_part(meeting: Meeting) -> PeoplePart:
 
 
 def _shape(person: Person) -> PersonShape:
-    return PersonShape(**{name: getattr(person, name) for name in PersonShape.__struct_fields__})
+    fields = {name: getattr(person, name) for name in PersonShape.__struct_fields__}
+    fields["suspended"] = bool(person.suspended) or None
+    return PersonShape(**fields)
 
 
 COMMANDS = (AddPerson, ChangePerson, EndMandate)

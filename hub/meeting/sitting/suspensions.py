@@ -12,9 +12,13 @@ from hub.meeting.people import Person, Role
 from hub.meeting.sitting.attendance import present_delegates
 from hub.meeting.sitting.membership import PersonChanged
 from hub.meeting.sitting.rooms import PresidingHandedOver
+from hub.meeting.speaking.floor import ending
+from hub.meeting.speaking.microphones import MicrophoneClosed
 
 if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
+    from collections.abc import Iterator
+
+    from hub.meeting.state.meeting import Meeting, Room
 
 # A suspension takes these away. A job in the Office is not a delegate's, and stays.
 WITHHELD = frozenset(Role) - {Role.ADMINISTRATOR, Role.CLERK, Role.TECHNICIAN}
@@ -40,7 +44,9 @@ class RecordSuspensions(Command, frozen=True):
         ]
         if not changes:
             raise UserError("nothing_changed")
-        return [*changes, *_handover(replace(meeting, people=people))]
+        after = replace(meeting, people=people)
+        silenced = (event for room in after.rooms.values() for event in _silenced(after, room))
+        return [*silenced, *changes, *_handover(after)]
 
     def _changed(self, meeting: Meeting, person: Person) -> Person:
         if person.id in self.people:
@@ -66,14 +72,36 @@ def reinstate(person: Person) -> Person:
     return replace(person, mandate=Role.DELEGATE in roles, roles=roles, suspended=None)
 
 
+def _silenced(meeting: Meeting, room: Room) -> Iterator[Event]:
+    """Take a room's floor and microphones from the suspended."""
+    suspended = {key for key, person in meeting.people.items() if person.suspended}
+    if room.speech and room.speech.person in suspended:
+        yield ending(room.id, room.speech)
+    for person in (*room.microphones.asking, *room.microphones.open):
+        if person in suspended:
+            yield MicrophoneClosed(room=room.id, person=person)
+
+
 def _handover(meeting: Meeting) -> list[Event]:
-    """Pass a suspended member's chair to another of the presidium, if possible one who is here."""
+    """Pass a suspended member's chair to another of the presidium, if possible one who is here.
+
+    In a body without another head any member takes it, because the desk cannot appoint one.
+    """
     chair = meeting.people.get(meeting.rooms[HALL].presiding or "")
-    others = [key for key in meeting.people if Role.PRESIDIUM in meeting.roles_of(key)]
-    if not (chair and chair.suspended and others):
+    if not (chair and chair.suspended):
+        return []
+    others = [it for it in meeting.people.values() if Role.PRESIDIUM in meeting.roles_of(it.id)]
+    if meeting.host and not others:
+        others = [it for it in meeting.people.values() if it.mandate]
+    if not others:
         return []
     present = present_delegates(meeting)
-    return [PresidingHandedOver(to=min(others, key=lambda key: key not in present))]
+    successor = min(others, key=lambda it: it.id not in present)
+    handover = PresidingHandedOver(to=successor.id)
+    if Role.PRESIDIUM in successor.roles:
+        return [handover]
+    seated = replace(successor, roles=(*successor.roles, Role.PRESIDIUM))
+    return [PersonChanged(person=seated), handover]
 
 
 COMMANDS = (RecordSuspensions,)

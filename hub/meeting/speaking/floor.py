@@ -11,6 +11,7 @@ from hub.meeting.conditions import refuse_joined_room, require_open_sitting
 from hub.meeting.kinds import RequestKind, RequestStage
 from hub.meeting.people import Role
 from hub.meeting.questioning.question_stages import TURNS, is_questioning
+from hub.meeting.sitting.membership import refuse_suspended
 from hub.meeting.sitting.session import CHAIR
 from hub.meeting.speaking.availability import is_cut_off
 from hub.meeting.speaking.clocks import (
@@ -105,6 +106,7 @@ class GiveFloorTo(Command, frozen=True):
         person = meeting.people.get(self.person)
         if person is None:
             raise UserError("unknown_person")
+        refuse_suspended(person)
         if not HEARD & set(person.roles):
             raise UserError("never_heard")
         refuse_joined_room(meeting, self.room)

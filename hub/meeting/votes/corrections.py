@@ -10,6 +10,7 @@ from hub.meeting.base import Command, CommandContext, Event, Stamp, UserError
 from hub.meeting.conditions import require_text
 from hub.meeting.kinds import Choice, Form, VoteStage
 from hub.meeting.people import Role
+from hub.meeting.sitting.membership import refuse_suspended
 from hub.meeting.state.vote_state import Correction
 from hub.meeting.votes.ballots import next_press
 from hub.meeting.votes.votes import count_presses, find_vote, frozen_of, with_vote
@@ -62,6 +63,7 @@ class EnterCorrection(Command, frozen=True):
         vote = correctable_vote(meeting, self.vote, self.room)
         if self.person not in frozen_of(vote).roll:
             raise UserError("not_entitled")
+        refuse_suspended(meeting.people[self.person])
         reason = require_text(self.reason, "reason_needed")
         for correction in vote.corrections.values():
             if correction.person == self.person and correction.confirmed_by is None:
@@ -114,6 +116,7 @@ class ConfirmCorrection(Command, frozen=True):
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
         vote = correctable_vote(meeting, self.vote, self.room)
         correction = waiting_correction(vote, self.correction)
+        refuse_suspended(meeting.people[correction.person])
         if correction.entered_by == context.actor:
             raise UserError("second_person_needed")
         if recorded_number(vote, correction.person) != correction.over:

@@ -10,7 +10,9 @@ from sqlalchemy.exc import SQLAlchemyError
 from db import journal
 from db.engine import write
 from db.verifiable_tables import encrypted_ballot, voter_credential
+from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import Choice
+from hub.meeting.sitting.suspensions import RecordSuspensions
 from hub.meeting.verifiable.encrypted_ballots import (
     MOST_CHALLENGES,
     DropEncryptedBallot,
@@ -46,6 +48,16 @@ def test_no_forgery_gets_in_and_the_forger_can_still_vote(voting):
     assert voting.refused("A6", replace(voting.drop("A6"), ballot="phiếu")) == "box_false_ballot"
     tally = voting.cast().closed().counted().vote.tally
     assert (tally.in_favour, tally.against, tally.abstain) == (60, 10, 10)
+
+
+@pytest.mark.slow
+def test_a_box_is_opened_without_a_member_who_was_suspended_meanwhile(voting):
+    member = MEMBERS[0]
+    voting.ask(HUB_ACTOR, RecordSuspensions(people=(member,)))
+    assert voting.refused(member, voting.drop(member)) == "delegate_suspended"
+    voting.cast(("for",), [who for who in PRESENT if who != member]).closed()
+    assert voting.refused(member, voting.turn(member)) == "delegate_suspended"
+    assert voting.counted(MEMBERS[1:]).vote.tally.in_favour == 79
 
 
 def test_a_point_has_one_encoding_as_in_the_browsers():

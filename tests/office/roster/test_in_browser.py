@@ -1,15 +1,25 @@
 """Every page of the roster, from the proposal to the update of a session."""
 
+from datetime import date
+
 import pytest
 from msgspec.structs import replace
+from playwright.sync_api import expect
 
+from hub.auth.service import Door
+from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.sitting.session import OpenSitting
 from office.session.reading import read_session
 from office.session.reading.commands import plan_of
-from tests.hub.meeting.sentences import CLERK, people
+from tests.browsing import faults, pictured_now
+from tests.days import day_ahead
+from tests.hub.meeting.sentences import CHAIR, CLERK, people
+from tests.office.members.council import SIX, council
 from tests.office.roster.lists import FIRST, ROSTER, SECOND
+from tests.office.roster.test_in_office import enter
 from tests.office.session.importing.lists import PROGRAMME
 from tests.office.session.importing.test_in_browser import press
-from tests.office.test_in_browser import LOOKS, look_at, signed_in
+from tests.office.test_in_browser import ARTEFACTS, LOOKS, look_at, signed_in
 from tests.pace import PATIENCE
 from tests.servers import wait_until
 
@@ -50,3 +60,35 @@ def test_a_clerk_confirms_imports_edits_and_updates(chromium, office, look):
     wait_until(lambda: office.meeting().people["DB002"].group == "T2", PATIENCE)
     assert "DB003" not in office.meeting().people
     assert office.account("DB003").closed
+
+
+def test_a_suspension_reaches_the_open_console_and_tablet(chromium, office):
+    present = [(person, CheckIn(sitting="B1")) for person in sorted(SIX)]
+    office.opens(council(day_ahead(0)), *present, (CHAIR, OpenSitting(sitting="B1")))
+    with office.tables() as engine:
+        enter(engine, *sorted(SIX))
+    url, wait = office.hub.url, {"timeout": PATIENCE * 1000}
+    with (
+        chromium.new_context(base_url=url) as in_office,
+        chromium.new_context(base_url=url) as at_desk,
+        chromium.new_context(base_url=url) as at_seat,
+    ):
+        clerk, console = signed_in(in_office, office, CLERK), signed_in(at_desk, office, CHAIR)
+        cookies = office.hub.cookies("A5", Door.SEAT, "seat") | {"nt-language": "vi"}
+        at_seat.add_cookies([{"name": k, "value": v, "url": url} for k, v in cookies.items()])
+        tablet = at_seat.new_page()
+        tablet.goto("/tablet")
+        console.goto("/desk")
+        expect(tablet.get_by_text("Kỳ họp thứ 31").first).to_be_visible(**wait)
+        clerk.goto(f"{ROSTER}/5/suspensions/new")
+        clerk.fill("[name=day]", f"{date.fromisoformat(day_ahead(0)):%d/%m/%Y}")
+        clerk.fill("[name=paper]", "12/NQ-TTHĐND")
+        look_at(clerk, "roster-suspend")
+        press(clerk, ".key.gold")
+        look_at(clerk, "roster-suspended")
+        expect(tablet.locator("h1")).to_contain_text("tạm đình chỉ", **wait)
+        pictured_now(tablet, ARTEFACTS / "roster-suspended-tablet.png")
+        assert faults(tablet) == []
+        console.click(".fact.roll")
+        expect(console.get_by_text("đang tạm đình chỉ")).to_be_visible(**wait)
+        pictured_now(console, ARTEFACTS / "roster-suspended-console.png")

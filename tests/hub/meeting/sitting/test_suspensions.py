@@ -4,22 +4,28 @@ import pytest
 from msgspec.structs import replace
 
 from hub.meeting.base import HUB_ACTOR
-from hub.meeting.kinds import AttendanceKind, Choice
+from hub.meeting.kinds import AttendanceKind, Choice, Form
 from hub.meeting.people import Person, Role
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.attendance import CheckIn, CheckInCard, RecordAttendance, total_delegates
-from hub.meeting.sitting.membership import AddPerson, ChangePerson, EndMandate
+from hub.meeting.sitting.membership import AddPerson, ChangePerson, EndMandate, people_part
 from hub.meeting.sitting.roll import attendance_part
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.sitting.sittings import CloseSitting
 from hub.meeting.sitting.suspensions import RecordSuspensions
 from hub.meeting.speaking.availability import is_away
+from hub.meeting.speaking.floor import GiveFloor, GiveFloorTo
+from hub.meeting.speaking.microphones import ApproveMicrophone, heard
+from hub.meeting.speaking.speakers import AskFor
 from hub.meeting.state.host_state import Body, BodyKind, Host
 from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.corrections import ConfirmCorrection, EnterCorrection
+from hub.meeting.votes.secret_ballots import DropSecretBallot
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from hub.meeting.votes.votes import frozen_of
 from tests.hub.meeting.pieces import opened
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, Sitting85, people, plan
+from tests.hub.meeting.voting import Voting
 
 
 def fifty(**settings):
@@ -120,3 +126,46 @@ def test_a_committee_counts_as_the_council_has_said(counted, total, quorum):
     roll = attendance_part(world.meeting)
     assert (roll.total, roll.needed, world.meeting.roles_of("A9")) == (total, quorum, set())
     assert world.given(suspended()).meeting.people["A9"] == guest
+
+
+def test_a_committee_whose_only_head_is_suspended_is_chaired_by_a_member():
+    members = (CHAIR, "A5", "A6")
+    body = Body(kind=BodyKind.COMMITTEE, unit=1, name="Ban", members=members, heads=(CHAIR,))
+    listed = tuple(one for one in people() if one.id in (*members, "admin"))
+    world = Sitting85(plan(people=listed, host=Host(bodies=(body,)))).on_the_day()
+    world.given(("A6", CheckIn(sitting="B1")), suspended(CHAIR))
+    assert {Role.PRESIDING, Role.PRESIDIUM} <= world.meeting.roles_of("A6")
+
+
+def test_the_suspended_lose_the_floor_and_their_microphones():
+    world = fifty().given(present(DELEGATES[:40]), (CHAIR, GiveFloorTo(person="A9")))
+    world.given(*((CHAIR, ApproveMicrophone(person=who)) for who in ("A10", "A11")))
+    request = world.meeting.next_id
+    world.given((CLERK, AskFor(person="A12")), suspended("A9", "A10", "A12"))
+    assert heard(world.meeting, "hall") == ("A11",)
+    world.refused(CHAIR, GiveFloorTo(person="A9"), "delegate_suspended")
+    world.refused(CHAIR, GiveFloor(request=request), "delegate_suspended")
+    shown = people_part(world.meeting).people
+    assert (shown["A9"].suspended, shown["A11"].suspended) == (True, None)
+
+
+def test_an_earlier_ballot_stands_but_the_desk_enters_none_for_the_suspended():
+    voting = Voting().here(DELEGATES[:80]).opened().pressed(["A9"])
+    entry = EnterCorrection(vote=voting.vote_id, person="A10", choice=Choice.FOR, reason="Hỏng máy")
+    correction = voting.meeting.next_id
+    voting.given((CLERK, entry), suspended("A9", "A10", "A11"))
+    confirm = ConfirmCorrection(vote=voting.vote_id, correction=correction)
+    voting.refused(CHAIR, confirm, "delegate_suspended")
+    voting.refused(CLERK, replace(entry, person="A11"), "delegate_suspended")
+    assert voting.closed().vote.tally.in_favour == 1
+
+
+def test_the_secret_box_takes_no_ballot_from_the_suspended():
+    voting = Voting().here(DELEGATES[:80]).opened(Form.SECRET).given(suspended("A9"))
+    ballot = DropSecretBallot(vote=voting.vote_id, choice=Choice.FOR)
+    voting.refused("A9", ballot, "delegate_suspended")
+
+
+def test_a_suspension_that_costs_the_quorum_halts_the_vote():
+    voting = Voting().here(DELEGATES[:57]).opened().given(suspended("A9"))
+    assert (voting.vote.halt.present, voting.vote.halt.needed) == (56, 57)
