@@ -57,6 +57,7 @@ ROWS = {
     "saved_view": {"path": "/office/tasks", "owner": "VP01"},
     "session_draft": {"kind": "resolution", "state": "open", "owner": "VP01", "session": 1},
     "signing_certificate": {"person": "HG001"},
+    "suspension": {"person": "HG900"},
     "written_decision": {
         "body": {"kind": "standing", "unit": 1, "name": "Thường trực"},
         "sent_at": NOW,
@@ -78,7 +79,6 @@ UNTRIED = """
     public_text questioning_plan questioning_proposal rendition_audit rendition_public_copy
     rendition_work resolution_recipients rule_set sharing_consent signing_picture stored_setting
     subscriber subscription subscription_digest subscription_sent_mail supervision_decision
-    suspension
     supervision_proposal task_feed task_reminder_days transcript_replacement unit_merger
     written_question_answer zalo_consent
 """

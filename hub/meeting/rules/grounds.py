@@ -130,7 +130,6 @@ _BEHIND: dict[str, str] = {
     "undo": "undo_too_late undo_overtaken nothing_to_undo vote_opened_since",
     "voting_in_person": """
         behalf_never_votes attends_on_behalf behalf_of_whom not_on_behalf""",
-    "suspended_in_total": "delegate_suspended",
     "voters_roll": "not_entitled votes_in_the_next_vote not_a_delegate delegate_role_missing",
     "secret_ballot": """
         ballot_already_in_box secret_needs_https count_not_given vote_not_counting wrong_form
@@ -195,7 +194,7 @@ BEHIND: dict[str, str] = {
 
 # What says all by itself: it is so already, it is not there, it was typed wrong, nothing reached.
 _SELF_EVIDENT = """
-check_in_too_early follows_roster
+check_in_too_early follows_roster delegate_suspended
 agenda_change_withdrawn amendment_sent_already amendment_withdrawn draft_taken_out
 group_meets_elsewhere group_not_finished leads_another_group person_in_two_groups room_discusses
 room_in_use room_named_so not_a_group_room opinions_out_of_range unknown_summary

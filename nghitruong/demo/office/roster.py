@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from hub.meeting.state.meeting import Meeting
 from office.kit.changes import Change
 from office.kit.notices.tables import mailbox
-from office.kit.rights.tables import post
+from office.kit.rights.tables import post, suspension
 from office.roster.operations import ONE_DAY, begin_term, get_or_create_unit
 from office.roster.rules import DETAILS, parse_term
 from office.roster.tables import details, mandates, phones
@@ -29,6 +29,14 @@ def add_demo_roster(tx: Change, meeting: Meeting, first_day: date) -> None:
     departure = {"last_day": by_election - ONE_DAY, "reason": "Chuyển công tác khỏi địa phương"}
     rows.append({**whole_term, **leaver, **departure})
     added = {row["person"]: row for row in tx.insert_all(mandates, rows)}
+    tx.insert(  # the leaver's, so that no meeting's figures change
+        suspension,
+        person=leaver["person"],
+        first_day=first_day + timedelta(days=40),
+        last_day=first_day + timedelta(days=70),
+        paper="05/NQ-TTHĐND",
+        end_paper="09/NQ-TTHĐND",
+    )
     values = [
         {
             "mandate": added[one.person]["id"],

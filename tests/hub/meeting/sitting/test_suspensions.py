@@ -4,7 +4,7 @@ import pytest
 from msgspec.structs import replace
 
 from hub.meeting.base import HUB_ACTOR
-from hub.meeting.kinds import AttendanceKind, Choice, Form
+from hub.meeting.kinds import AttendanceKind, Choice, Form, RequestKind
 from hub.meeting.people import Person, Role
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.attendance import CheckIn, CheckInCard, RecordAttendance, total_delegates
@@ -141,7 +141,8 @@ def test_the_suspended_lose_the_floor_and_their_microphones():
     world = fifty().given(present(DELEGATES[:40]), (CHAIR, GiveFloorTo(person="A9")))
     world.given(*((CHAIR, ApproveMicrophone(person=who)) for who in ("A10", "A11")))
     request = world.meeting.next_id
-    world.given((CLERK, AskFor(person="A12")), suspended("A9", "A10", "A12"))
+    world.given((CLERK, AskFor(person="A12", kind=RequestKind.POINT_OF_ORDER)))
+    world.given(suspended("A9", "A10", "A12"))
     assert heard(world.meeting, "hall") == ("A11",)
     world.refused(CHAIR, GiveFloorTo(person="A9"), "delegate_suspended")
     world.refused(CHAIR, GiveFloor(request=request), "delegate_suspended")
