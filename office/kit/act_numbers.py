@@ -5,7 +5,10 @@ import unicodedata
 from collections.abc import Iterator
 from typing import NamedTuple
 
-_START = r"(?:(?<![\w/])(?<!/ )|(?<=(?i:s[ốo]|nq|q[đd]|n[đd])))"
+_START = (
+    r"(?=\d)(?:(?<![\w/])(?<!/ )|(?<=(?i:s[ốo]|nq|q[đd]|n[đd])))"
+    r"(?i:(?<![đd]i[ềe]u )(?<!kho[ảa]n )(?<!năm ))"  # "Điều 2 NQ-HĐND"
+)
 _DASH = "-–—\u2011_"
 _YEAR = r"(?:19|20)\d\d"
 _TYPE = r"NQ(?:LT)?|Q[ĐÐD]|N[ĐÐD]|TT(?:LT)?|CT|PL"
@@ -17,8 +20,8 @@ _USUAL_CODE = rf"(?i:(?:{_TYPE}) ?[{_DASH}/.]? ?(?:{_ISSUER})|(?:UBTV)?QH ?(?=\d
 _SMALL_CODE = rf"(?i:[a-zđ]{{2,5}}(?:[{_DASH}][a-zđ]{{2,12}}){{1,3}}|{_TYPE})"
 NUMBER = (
     rf"{_START}\d{{1,5}}[a-zđA-Z]?(?:(?: ?[{_DASH}/.] ?| ){_YEAR})?"
-    rf"(?: ?[{_DASH}/.]? ?{_USUAL_CODE}|(?: ?/ ?|[ -]?(?=NQ|QĐ)){_CAPITAL_CODE}|/{_SMALL_CODE})"
-    rf"{_MORE}"
+    rf"(?: ?[{_DASH}/.]? ?{_USUAL_CODE}"
+    rf"|(?: ?/ ?|[ -]?(?=NQ|QĐ)(?!.. ?(?:số )?\d)){_CAPITAL_CODE}|/{_SMALL_CODE}){_MORE}"
 )
 _KIND = r"(?i:ngh[iị] ?(?:quy[eế]t|[đd][iị]nh)|quy[eế]t ?[đd][iị]nh|th[oô]ng t[uư]|nq|q[đd]|n[đd])"
 # `5/2021` needs no code, unless it is a month. `5-2021` must be alone or be called a number.

@@ -23,14 +23,15 @@ _SIGNATURE = re.compile(
     r"|(?:Bộ l|L)uật này (?:đã )?được Quốc hội"
 )
 _ATTACHMENT = re.compile(
-    r"PHỤ (?:LỤC|BIỂU)\b|Phụ lục(?: số)?(?: [\dIVX]+)?[.:]?$|QUY (?:ĐỊNH|CHẾ)\b|DANH (?:MỤC|SÁCH)"
-    r"|NỘI QUY|BIỂU |BẢNG |ĐỀ ÁN|ĐIỀU LỆ|\((?i:(?:ban hành )?kèm theo)"
+    r"PHỤ (?:LỤC|BIỂU)\b|Phụ lục(?: số)?(?: [\dIVXA-H]+)?[.:]?$|QUY (?:ĐỊNH|CHẾ)\b"
+    r"|DANH (?:MỤC|SÁCH)|NỘI QUY|BIỂU |BẢNG |ĐỀ ÁN|ĐIỀU LỆ|\((?i:(?:ban hành )?kèm theo)"
     r"|(?:Mẫu|MẪU) (?:số |SỐ )?\d"
 )
 # These begin an annex even where no signature stands above, if its Điều 1 follows.
 _OWN_TITLE = re.compile(
     r"QUY (?:ĐỊNH(?! CHUNG)|CHẾ)\b|NỘI QUY|ĐIỀU LỆ|HỢP ĐỒNG|QUYẾT ĐỊNH\b|CỘNG H[ÒO]|MẪU |PHỤ LỤC"
-    r"|(?:Mẫu|Phụ lục)(?: số)? [\dIVX]+\b(?!.*[.;]$)|\((?i:ban hành kèm theo)"
+    r"|(?:Mẫu|Phụ lục)(?: số)? [\dIVXA-H]+\b(?!.*[.;]$)|Quy (?:định|chế)$"
+    r"|\((?i:ban hành kèm theo|kèm theo (?:nghị quyết|quyết định) số)"
 )
 _ANNOUNCEMENT = re.compile(r"ban hành kèm theo (?:nghị quyết|quyết định) này", re.IGNORECASE)
 

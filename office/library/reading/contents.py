@@ -42,8 +42,12 @@ def contents_positions(paragraphs: Sequence[str]) -> set[int]:
     headings = _Headings(paragraphs, entries)
     found = {at for at, text in enumerate(paragraphs) if _LABEL.fullmatch(text)}
     for run in map(headings.trimmed, _runs(paragraphs, entries)):
-        label = _label_above(paragraphs, run[0].position) if run[1:] else None
-        if run[1:] and headings.are_listed_by(run, labelled=label is not None):
+        if not (run[1:] or any(entry.dotted for entry in run)):
+            continue
+        label = _label_above(paragraphs, run[0].position)
+        if (run[1:] or label is not None) and headings.are_listed_by(
+            run, labelled=label is not None
+        ):
             start = _start(paragraphs, run[0]) if label is None else label
             found.update(range(start, _end(paragraphs, run[-1])))
     return found
@@ -76,7 +80,7 @@ class _Headings:
 
     def are_listed_by(self, run: Sequence[_Entry], *, labelled: bool) -> bool:
         paged = _most([entry.paged for entry in run])
-        elsewhere = _most([bool(self._others(entry)) for entry in run])
+        elsewhere = _most([self._returns(entry, by_number=labelled) for entry in run])
         dotted = _most([entry.dotted for entry in run])
         repeated = _most([self._is_longer_elsewhere(entry) for entry in run[:-1]])
         return dotted or repeated or labelled + paged + elsewhere >= 2
@@ -84,6 +88,11 @@ class _Headings:
     def _others(self, entry: _Entry) -> list[_Entry]:
         # A bound, so that a text which repeats one heading is still read quickly.
         return [other for other in self._named[entry.name][:20] if other is not entry]
+
+    def _returns(self, entry: _Entry, *, by_number: bool) -> bool:
+        """An attachment has the act's numbers too, so their first words must also agree."""
+        start = [] if by_number else entry.words.split()[:2]
+        return any(other.words.split()[: len(start)] == start for other in self._others(entry))
 
     def _is_longer_elsewhere(self, entry: _Entry) -> bool:
         own = self._lengths[entry.position]

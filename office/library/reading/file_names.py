@@ -5,6 +5,7 @@ import re
 from office.kit.act_numbers import normalize_number
 from office.kit.tables.words import normalize_text
 from office.library.reading.citations import kind_of_number
+from office.library.reading.issuers import local_code
 
 _KIND = r"(?:nghi quyet|quyet dinh|nghi dinh|thong tu|luat|nq|qd|nd)"
 _SERIAL = r"(?:so ?)?(?!(?:19|20)\d\d ?nq)(?P<serial>\d{1,5}[a-z]?)(?: (?P<year>(?:19|20)\d\d))?"
@@ -13,7 +14,6 @@ _FULL = re.compile(rf"(?:^\D*?|\b{_KIND} ?){_SERIAL} ?{_CODE}")
 _SHORT = re.compile(rf"\b{_KIND} ?{_SERIAL}\b")
 # What follows these words names another act: "Sửa đổi NQ 12-2015".
 _CITING = re.compile(r"sua ?doi|\bsd|bo sung|bai ?bo|thay the|thuc hien|trien khai|kem|phu luc")
-_LOCAL_CODES = {("resolution", "Hội đồng"): "NQ-HĐND", ("decision", "Ủy ban"): "QĐ-UBND"}
 
 
 def stem_of(file_name: str) -> str:
@@ -26,7 +26,7 @@ def number_in_name(file_name: str, kind: str, issuer: str) -> str:
     if match := _FULL.search(words):
         code = match["code"].replace(" ", "-")
     elif (match := _SHORT.search(words)) and match["year"]:
-        code = _LOCAL_CODES.get((kind, issuer.partition(" nhân dân")[0]), "")
+        code = local_code(kind, issuer)
     else:
         return ""
     number = normalize_number("/".join(filter(None, (match["serial"], match["year"], code))))

@@ -13,10 +13,10 @@ from typing import NamedTuple
 from office.documents.compare.breaks import DRAFT_LABEL
 from office.documents.intake.guessing.heading import DAY, HEAD_LINES, LONGEST_TITLE
 from office.documents.intake.guessing.vocabulary import body_name
-from office.kit.act_numbers import NUMBER, normalize_number
+from office.kit.act_numbers import NUMBER, normalize_number, read_number
 from office.kit.tables.words import normalize_text
 from office.library.reading.citations import KINDS
-from office.library.reading.issuers import issuer_at
+from office.library.reading.issuers import issuer_at, local_code
 from office.record.resolutions.text.effective_dates import date_at
 
 # These patterns match text without marks, which recognition often gets wrong.
@@ -63,15 +63,24 @@ def read_act_heading(paragraphs: Sequence[str]) -> ActHeading:
     if KINDS.get(word) == "law" or word == "pháp lệnh":
         title = f"{word.upper() if title.isupper() else word.capitalize()} {title}".strip()
     draft = any(DRAFT_LABEL.fullmatch(line) or line.startswith("DỰ THẢO") for line in lines)
+    kind = KINDS.get(word, "other") if word else ""
+    issuer = issuer_at(authority) or _letterhead_issuer(letterhead)
     return ActHeading(
-        KINDS.get(word, "other") if word else "",
-        issuer_at(authority) or _letterhead_issuer(letterhead),
-        normalize_number(number[1]) if number else "",
+        kind,
+        issuer,
+        normalize_number(number[1]) if number else _completed(own, local_code(kind, issuer)),
         _day(own),
         title,
         draft,
         not _day(own) and any(map(_BLANK_NUMBER.search, letterhead)),
     )
+
+
+def _completed(lines: Sequence[str], code: str) -> str:
+    """Return the whole number of an act whose heading says only `Số: 17/2021`."""
+    numbers = (read_number(line) for line in lines if line.lower().startswith("số"))
+    short = next((number for number in numbers if number and number.year), None)
+    return str(short._replace(code=code)) if code and short and not short.code else ""
 
 
 def _is_heading(line: str) -> bool:

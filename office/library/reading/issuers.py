@@ -31,6 +31,7 @@ _AFTER_PLACE = re.compile(
     r"|nghị quyết|căn cứ|và)\b|--",
     re.IGNORECASE,
 )
+_LOCAL_CODES = {("resolution", "Hội đồng"): "NQ-HĐND", ("decision", "Ủy ban"): "QĐ-UBND"}
 _NATIONAL = {
     "UBTVQH": "Ủy ban Thường vụ Quốc hội",
     "QH": "Quốc hội",
@@ -70,6 +71,11 @@ def _place(level: str, text: str) -> str:
     if len(name) == 1 < len(words) and name[0].isalpha():  # "của HĐND tỉnh Phân cấp …"
         return ""
     return " ".join(name).strip(" –-").title()
+
+
+def local_code(kind: str, issuer: str) -> str:
+    """Return how the number of a council's resolution or a committee's decision ends."""
+    return _LOCAL_CODES.get((kind, issuer.partition(" nhân dân")[0]), "")
 
 
 def issuer_of_number(number: str) -> str:

@@ -26,6 +26,7 @@ _ARTICLE = re.compile(
     r"(?:( ?[.:](?!\d{1,2}\b(?!%))(?: ?[-–](?= )|-)?| [-–—] | ?(?:[-–—)]|/\.?)(?! ?\d))"
     r"|$| |(?=[A-ZĐ][^\W\dA-Z]))"
 )
+_FOOTNOTE = re.compile(r"^(Điều \d{1,4}[a-zđ]?) ?(\[\d{1,3}\])\.")  # of a consolidated text
 _CITED_ACT = re.compile(
     r"(?:(?:nghị quyết|nghị định|quyết định|thông tư)(?! này (?:có|đã|được|thay))|(?:bộ )?luật"
     r"|hiến pháp|pháp lệnh|của|khoản|và|chương|phụ lục|quy (?:định|chế) (?:này|ban hành|kèm))\b",
@@ -75,9 +76,10 @@ def paragraphs_of(text: str) -> list[str]:
 
 def standard_heading(text: str) -> str:
     """Write an article's heading as `Điều 3. …`. "Điều 3 của Luật …" is no heading."""
-    if not (match := _ARTICLE.match(text)):
+    line = _FOOTNOTE.sub(r"\1.\2", text) if "[" in text[:12] else text
+    if not (match := _ARTICLE.match(line)):
         return text
-    rest = text[match.end() :].strip()
+    rest = line[match.end() :].strip()
     is_citation = match[2] and match[2].strip() in "-–—)" and _CITED_AFTER_DASH.match(rest)
     if (
         (match[2] and not is_citation)

@@ -34,6 +34,16 @@ def test_a_number_without_its_code(typed):
     assert normalize_number(typed) == ""
 
 
+@pytest.mark.parametrize(("issuer", "number"), [("HĐND TỈNH AN HÒA", NUMBER), ("CHÍNH PHỦ", "")])
+def test_a_councils_heading_needs_no_code(issuer, number):
+    assert read_act([issuer, "Số: 5/2021", "NGHỊ QUYẾT", "Về mức chi"], "a.txt").number == number
+
+
+@pytest.mark.parametrize("words", ["Điều 2 NQ", "dieu 2 NQ-HĐND", "mục 2 NQ số"])
+def test_a_provisions_number_is_not_the_acts(words):
+    assert [str(number) for _, number in find_numbers(f"{words} 5/2021")] == ["05/2021"]
+
+
 @pytest.mark.parametrize(
     ("typed", "number"),
     [

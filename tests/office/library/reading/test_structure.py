@@ -144,6 +144,18 @@ def test_a_regulation_with_annexes_and_forms(end):
     assert all(len(s.paragraphs) <= 2 for s in act.sections if s.article)
 
 
+@pytest.mark.parametrize("title", ["Phụ lục B", "Quy định\nVề mức chi", "QUY CHẾ"])
+def test_short_articles_are_not_the_contents_of_an_attachment(title):
+    own = listed("Điều {n}. Thành lập thôn {n}")
+    act = read(HEAD, BASES, own, title, ARTICLES, title, ARTICLES)
+    assert outline(act) == "1 2 3 1:1 1:2 1:3 2:1 2:2 2:3"
+
+
+def test_contents_of_one_line_and_a_heading_with_a_footnote():
+    act = read(HEAD, "MỤC LỤC\nĐiều 1. Một .... 1", BASES, "Điều 1. Một.", "Điều 2[1]. Hai.", END)
+    assert (outline(act), act.doubts) == ("1 2", [])
+
+
 @pytest.mark.parametrize(
     ("numbers", "faults"),
     [
