@@ -63,7 +63,8 @@ class ParsedAct(Struct, frozen=True):
     unclear: list[str] = []  # sentences about force that were not understood
 
 
-def read_act(paragraphs: Sequence[str], file_name: str) -> ParsedAct:
+def read_act(paragraphs: Sequence[str], file_name: str, adopted: date | None = None) -> ParsedAct:
+    """Read an act. Its delays count from `adopted`, if the register already has that day."""
     paragraphs = [standard_heading(text) for text in map(tidy, paragraphs) if text]
     stored = split_sections(paragraphs)
     paragraphs = without_contents(paragraphs)  # they say nothing, but look as if they did
@@ -85,7 +86,7 @@ def read_act(paragraphs: Sequence[str], file_name: str) -> ParsedAct:
     issuer = "Quốc hội" if kind == "law" else issuer_of_number(number) or issuer
     day = day or dates.plausible(label.day)
     title = sentence_case(heading.title, paragraphs, issuer)
-    force = read_force(sections, day)
+    force = read_force(sections, adopted or day)
     relations = merge_relations(force.relations, title) if kind != "other" or statements else []
     if "nhân dân" in issuer:  # a local body cannot change national law
         relations = [relation for relation in relations if not _is_national(relation.citation)]

@@ -16,7 +16,13 @@ from office.library.reading.provisions import order_in
 from office.library.reading.relations import ProposedRelation, relations_by_sentence
 from office.library.reading.sentences import Sentence, own_sentences
 from office.library.reading.timings import Days, prepare, subject_first
-from office.library.reading.unread import is_unread, misses_act, misses_day
+from office.library.reading.unread import (
+    has_stray_day,
+    is_qualified,
+    is_unread,
+    misses_act,
+    misses_day,
+)
 from office.library.sections import Section
 
 _CLOSING = re.compile(r"(?:hiệu lực|điều khoản) thi hành", re.IGNORECASE)
@@ -90,8 +96,8 @@ class _ForceReader:
             return has_use and (is_dated or not timing.starts)
         if subject.kind == "topic":
             is_rule = timing.binding and _RULES.match(subject.part)
-            is_applied = is_dated and (timing.binding or "áp dụng" in timing.verb)
-            return self._is_closing(sentence) or bool(is_rule) or is_applied
+            is_own = timing.binding or "áp dụng" in timing.verb or subject.part.endswith(" này")
+            return self._is_closing(sentence) or bool(is_rule) or (is_dated and is_own)
         return subject.kind == "part" and (
             self._is_closing(sentence) or is_dated or _names_only_part(timing.subject)
         )
@@ -124,11 +130,23 @@ class _ForceReader:
             return True  # its items are judged
         words = subject_first(prepare(sentence.bare))
         if own:
-            rest = " ".join([*(one.timing.subject for one in own), words[own[-1].timing.end :]])
-            return self._has_exceptions(own, words) and not is_unread(
-                sentence._replace(lead_in=None), rest, closing=True
-            )
-        return not is_unread(sentence, words, closing=self._is_closing(sentence))
+            return self._has_exceptions(own, words) and not self._says_more(own, words)
+        closing = self._is_closing(sentence)
+        if not self._statements[sentence] and has_stray_day(words, self._days, closing=closing):
+            return False
+        return not is_unread(sentence, words, closing=closing)
+
+    def _says_more(self, own: Sequence[Statement], words: str) -> bool:
+        """Say whether the words around a sentence's dates say something else about force."""
+        sentence, subject, timing = own[-1]
+        after = words[timing.end :]
+        if subject.kind == "part" and is_qualified(after):
+            return True
+        rest = " ".join([*(one.timing.subject for one in own), after])
+        is_all = len(own) == len(self._statements[sentence])
+        return is_unread(sentence._replace(lead_in=None), rest, closing=True) or (
+            is_all and has_stray_day(after, self._days, closing=True)
+        )
 
     def _is_clear(self, statement: Statement) -> bool:
         _, subject, timing = statement

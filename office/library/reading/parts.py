@@ -25,6 +25,7 @@ _WHOLE = re.compile(
 _BESIDE_WHOLE = re.compile(
     r"|.*(?: và|\d{4}|thông qua)|,? \(?(?:ngoại )?trừ [^;]*| và [^;]*kèm theo", re.IGNORECASE
 )
+_EXCEPTED = re.compile(rf"{PLACES.pattern}[^;]{{0,30}}\btrừ ", re.IGNORECASE)
 _CLAUSE_START = re.compile(r"\b(?:riêng|trừ|trong đó|tuy nhiên)\b,? |; (?!điều|khoản|điểm)", re.I)
 _ANNEXES = re.compile(
     r"\b(?:phụ lục|phụ biểu)(?: số)?(?: (?-i:[IVX]+|\d+)\b(?:(?:,| và) (?-i:[IVX]+|\d+)\b)*)?", re.I
@@ -64,6 +65,8 @@ def read_subject(words: str, sentence: Sentence, sections: Sequence[Section]) ->
     whole = _WHOLE.fullmatch(words)
     if whole and _BESIDE_WHOLE.fullmatch(whole["rest"] or ""):
         return Subject("whole")
+    if _EXCEPTED.match(words):
+        return Subject("topic", words[:LONGEST_PART])
     words = spell_out(_CLAUSE_START.split(words)[-1], sentence.place)
     if _OTHER_ACT.search(_THIS_ACT.sub("", words)) or words.endswith(" phải"):  # or a duty
         return Subject("other")
@@ -73,7 +76,8 @@ def read_subject(words: str, sentence: Sentence, sections: Sequence[Section]) ->
         numbers = {number for match in chapters for number in re.split(", | và ", match[1])}
         places, names = _articles_of(numbers, sections, attached), [match[0] for match in chapters]
     annexes = "; ".join(_ANNEXES.findall(words))
-    if _NARROWED.search(words) or not (places or annexes or _ATTACHED.search(words)):
+    is_regulation = _ATTACHED.search(words) and sections[-1].annex > 0
+    if _NARROWED.search(words) or not (places or annexes or is_regulation):
         return Subject("topic", words[:1].lower() + words[1:LONGEST_PART])
     if places and annexes and not re.search(r"\d,? (?:của |tại )?phụ", words, re.IGNORECASE):
         return Subject("topic", words[:1].lower() + words[1:LONGEST_PART])

@@ -18,11 +18,12 @@ _OBJECT = (
 )
 _FORCE = re.compile(
     r"hi[eệê]u l[uựư]c(?!,? (?:và )?hiệu quả| quản lý)(?<!hiệu quả, hiệu lực)|b[aã]i b[oỏ]"
-    r"|(?:hủy|huỷ) bỏ|(?:không còn|hết|mất) giá trị|vô hiệu"
+    rf"|(?:hủy|huỷ) bỏ|(?:không còn|hết|mất) giá trị|vô hiệu|hết (?:thời )?hạn {_USE}"
+    r"|này (?:chỉ )?có (?:thời hạn|giá trị)"
     rf"|(?:không còn|thôi|ng[ưừ]ng|dừng|chấm dứt|đình chỉ|hoãn|kết thúc)(?: việc| được)? {_USE}"
     rf"|(?:kéo dài|gia hạn|lùi|rút ngắn)(?: thời (?:gian|hạn|điểm|kỳ)| việc)? {_USE}"
     rf"|(?:được|bị) (?:thay thế|kéo dài|gia hạn|đình chỉ|thu hồi|tạm ng[ưừ]ng|tạm dừng)"
-    rf"|(?:thay thế|thay cho|hủy|huỷ|thu hồi|xóa bỏ|xoá bỏ|đình chỉ|ng[ưừ]ng|gia hạn|khôi phục"
+    rf"|(?:thay thế|thay cho|hủy|huỷ|thu hồi|\bbỏ|đình chỉ|ng[ưừ]ng|gia hạn|khôi phục"
     rf"|tiếp tục áp dụng|^(?:không|chưa) (?:tiếp tục )?{_USE}|{_USE} (?:trở )?lại){_OBJECT}"
     rf"|này thay thế|(?<!về )tiếp tục (?:được )?{_USE}(?=[^;]{{0,300}} đến (?:hết|ngày|năm))"
     rf"|được {_USE} (?:trở )?lại"
@@ -30,7 +31,6 @@ _FORCE = re.compile(
     rf"|{_USE} {THIS_ACT}:? (?:là |kể )?(?:từ|đến hết) ",
     re.IGNORECASE,
 )
-_REFERS = re.compile(r"(?:dẫn chiếu|viện dẫn|nêu tại|áp dụng tại|nêu trong)\b", re.IGNORECASE)
 _HARMLESS = re.compile(
     # A heading, a condition or a task for somebody.
     r"^(?:(?:điều khoản|tổ chức|trách nhiệm|quy định)[\w ]{0,20}(?:,| và) )?(?:thời \w+ (?:có )?)?"
@@ -47,13 +47,26 @@ _HARMLESS = re.compile(
     re.IGNORECASE,
 )
 _ITSELF = re.compile(
-    rf"(?<!khi )(?<!ngày )(?:{THIS_ACT}|^(?:điều|khoản|điểm) [^;/]{{1,40}}?) "
+    r"(?<!khi )(?<!ngày )(?<!tại )(?<!trong )"
+    rf"(?:{THIS_ACT}|^(?:điều|khoản|điểm) [^;/]{{1,40}}?) "
     r"(?:sẽ |đương nhiên |tự động )?"
     r"(?:hết|không còn|chấm dứt|(?:tạm )?ng[ưừ]ng|chưa có|không có) hiệu lực",
     re.IGNORECASE,
 )
-# Rules that contradict a later act give way to it whether or not it says so.
+_ALREADY = re.compile(r"đã (?:hết hiệu lực|bị bãi bỏ)[^,;]{0,40}$")
+# Outside the closing article, this describes somebody's power to annul.
 _CONTRARY = re.compile(r"\btrái (?:với|quy định|hiến pháp|pháp luật|nghị quyết)", re.IGNORECASE)
+_OWN_PART = re.compile(
+    r"(?:riêng |các )*(?:(?:quy định|mức|chính sách|chế độ|nội dung)[^,;:/]{0,60}? (?:tại |này))?"
+    r"(?:(?:điều|khoản|điểm|chương|phụ lục) (?:\d|[a-zđ]\b|[IVX]+\b|này)|(?<=này))",
+    re.IGNORECASE,
+)
+_TIME = re.compile(
+    r"(?<!hướng )(?<!nhìn )(?<!nhất )\b(?:(?P<start>từ|sau)|vào|là|đến(?: hết)?) "
+    r"(?=(?:ngày|tháng|quý|năm) [\dI]|năm học|\d{1,2}[/.-]\d)[^;]{0,25}?(?P<year>20\d\d)",
+    re.IGNORECASE,
+)
+_QUALIFIED = re.compile(r"\b(?:trừ|nếu|khi|đối với|với điều kiện)\b", re.IGNORECASE)
 # These describe an act or a paper, and do nothing to it.
 _DESCRIPTION = re.compile(
     r"(?:đã|đang|chưa|không)(?: được| bị)? (?:(?:có|hết) hiệu lực|bãi bỏ|thay thế|kéo dài)"
@@ -95,16 +108,36 @@ def is_unread(sentence: Sentence, words: str, *, closing: bool) -> bool:
     lead_in = prepare(sentence.lead_in.bare) if sentence.lead_in else ""
     if speaks_of_force(lead_in) and _lists_acts(lead_in) and not _HARMLESS.search(lead_in):
         return bool(_NAMES_ACT.match(words) or _UNIDENTIFIED.match(words)) or _cites_act(words)
-    if _ITSELF.search(words) and not _REFERS.search(words):
+    if _ITSELF.search(words) or (closing and _ALREADY.search(words) and _cites_act(words)):
         return True
     if not speaks_of_force(words) or _HARMLESS.search(words):
         return False
     if _cites_act(words):
         return True
     if _CONTRARY.search(words):
-        return False
+        return closing
     own_places = PLACES.match(re.sub(r"^(?i:riêng |bãi bỏ |quy định tại )+", "", words))
     return closing or bool(own_places) or _is_about_act(words)
+
+
+def has_stray_day(words: str, days: Days, *, closing: bool) -> bool:
+    """Say whether words that gave no date still set a coming day for a part, with whatever verb."""
+    if not (closing or _OWN_PART.match(words)) or _HARMLESS.search(words):
+        return False
+    is_own = _OWN_PART.match(words) or PLACES.search(words) or re.match(THIS_ACT, words, re.I)
+    times = (time for time in _TIME.finditer(words) if is_own or time["start"])
+    return any(_is_coming(words, time, days) for time in times)
+
+
+def is_qualified(rest: str) -> bool:
+    """Say whether the words after a part's date make an exception or a condition."""
+    return bool(_QUALIFIED.search(rest))
+
+
+def _is_coming(words: str, time: re.Match[str], days: Days) -> bool:
+    first = days.effective or days.adopted
+    day, _ = first_day(words[time.start() :].partition(" ")[2], days)
+    return not first or (day > first if day else int(time["year"]) >= first.year)
 
 
 def _cites_act(words: str) -> bool:
@@ -157,6 +190,10 @@ def misses_day(sentence: Sentence, relations: Sequence[ProposedRelation], days: 
     known = {days.effective, *(relation.day for relation in relations)}
     lead_in = sentence.lead_in.bare if sentence.lead_in else ""
     text = prepare(f"{lead_in} {sentence.bare}".strip())
+    starts = (time for time in _TIME.finditer(text) if time["start"])
+    coming = (text[time.end("start") + 1 :] for time in starts if _is_coming(text, time, days))
+    if any(first_day(words, days)[0] not in known - {None} for words in coming):
+        return True
     if all(relation.kind == "amends" for relation in relations):
         return False
     for when in _WHEN.finditer(text):
