@@ -8,17 +8,20 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 
 from office.kit.council.store import read_profile
+from office.record.life.force import Force, History, force_of
 from office.record.life.issuers import former_territory
 from office.record.life.matching import Reference, best_matches
-from office.record.life.rules import ENDED, IN_FORCE
-from office.record.resolutions.effect import Effects, Relation, strongest
+from office.record.life.relation import WHOLE
+from office.record.life.rules import IN_FORCE
+from office.record.resolutions.effect import Effects, Relation
 from office.record.resolutions.register import UNDATED, ActIndex
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Collection, Iterable
 
     from sqlalchemy import Connection
 
+    from office.documents.compare.clauses import Place
     from office.library.reading.citations import Citation
     from office.record.resolutions.effect import IssuedResolution
 
@@ -44,39 +47,29 @@ class Act(Struct, frozen=True, kw_only=True):
     checked: bool
     made: list[Relation]
     upon: list[Relation]
+    history: History
 
     @property
     def hints(self) -> list[Relation]:
         """The relations that would change its status if somebody confirmed them."""
         return [relation for relation in self.upon if relation.proposed]
 
-    def article_status(
-        self, article: str, clause: str = "", point: str = "", *, annex: int | None = None
-    ) -> str:
-        """Return the status of an article, or of a clause or point. `annex` is its section's."""
-        if not article or self.status in (*ENDED, "not_yet", "suspended"):
-            return self.status
-        place = article, clause, point
-        done = strongest(relation.effect_on(place) for relation in self.changes_to(place, annex))
-        if self.status in ("unchecked", "period_ended") and done not in ENDED:
-            return self.status
-        return done or "in_force"
+    def force(
+        self, place: Place = WHOLE, annex: int | None = None, *, without: Collection[str] = ()
+    ) -> Force:
+        """Return the force of the act, or of a place in it. `annex` is its section's."""
+        return force_of(self.history, self.key, self.on, place, annex, without=without)
 
-    def changes_to(self, place: tuple[str, str, str], annex: int | None) -> list[Relation]:
-        """Return the confirmed relations that affect a place, the latest first."""
-        changes = (
-            relation
-            for relation in self.upon
-            if relation.applies(self.on) and relation.effect_on(place)
-            if annex is None or not relation.part or relation.in_annex == bool(annex)
-        )
-        return sorted(changes, key=lambda relation: relation.since, reverse=True)
-
-    def status_beside(self, place: tuple[str, str, str], annex: int) -> str:
+    def status_beside(self, place: Place, annex: int, *, without: Collection[str] = ()) -> str:
         """Return the status to print beside a place; nothing if it is not known to be affected."""
-        status = self.article_status(*place, annex=annex)
-        is_named = place[0] and any(change.places for change in self.changes_to(place, annex))
-        return status if is_named or status not in IN_FORCE else ""
+        force = self.force(place, annex, without=without)
+        is_named = place.article and force.places and force.status != "in_force"
+        return force.status if is_named or force.status not in IN_FORCE else ""
+
+    def fate_of(self, relation: Relation) -> list[Relation]:
+        """Return what has been done to the act that one of its own relations names."""
+        keys = () if relation.ambiguous else relation.meant
+        return [it for key in keys for it in force_of(self.history, key, self.on).changes]
 
 
 def status_key(status: str) -> str:
@@ -111,6 +104,7 @@ def describe_act(effects: Effects, act: IssuedResolution, day: date) -> Act:
         checked=act.checked,
         made=effects.made_by(act.key, proposed=True),
         upon=effects.acting_on(act.key),
+        history=effects.history,
     )
 
 

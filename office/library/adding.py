@@ -14,7 +14,9 @@ from office.kit.council.store import read_profile
 from office.kit.tables.words import normalize_text
 from office.library.acts import cited_reference, find_acts
 from office.library.indexing import index_resolution
+from office.library.own_dates import store_part_dates
 from office.library.reading.citations import year_of_number
+from office.library.reading.origins import find_origins
 from office.library.sameness import is_same_text, repeats_record
 from office.library.sections import split_sections
 from office.library.tables import WAITING, other_texts
@@ -22,7 +24,7 @@ from office.library.texts import load_text, paragraphs_in, store_text
 from office.record.life.matching import Reference, across_merger
 from office.record.life.names import issuer_key
 from office.record.life.operations import mark, stored_issuer
-from office.record.life.rules import LinkState, Stage, encode_places, entered_key
+from office.record.life.rules import LinkState, Stage, encode_origins, encode_places, entered_key
 from office.record.life.tables import entered, link_passages, links
 from office.record.resolutions.register import ActIndex
 
@@ -124,6 +126,7 @@ def store_reading(tx: Change, key: str, parsed: ParsedAct) -> None:
     """Store an act's text and what is proposed from it, also in place of an earlier text."""
     store_text(tx.connection, key, parsed.sections)
     _propose(tx, key, parsed)
+    store_part_dates(tx, key, parsed.part_dates)
 
 
 def _held(key: str, state: str) -> Added:
@@ -215,6 +218,7 @@ def _propose(tx: Change, key: str, parsed: ParsedAct) -> None:
             title=to.title,
             part=relation.part,
             places=encode_places(relation.places),
+            origins=encode_origins(find_origins(parsed.sections, to.notation, relation.places)),
             day=relation.day,
             until=relation.until,
             state=LinkState.PROPOSED,

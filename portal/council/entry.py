@@ -24,11 +24,15 @@ class Entry(Struct, frozen=True):
     term: str = ""  # if empty, it is derived from `day`
     # Only of an act, or of a passage in it:
     act: str = ""  # its key in the register
+    number: str = ""
     status: str = ""
+    starts: date | None = None  # if it is still to take effect
     article: str = ""
     annex: int = 0
     clause: str = ""  # "khoản 2 Điều 3", if `status` is not the whole article's
     changes: tuple[tuple[str, "Entry"], ...] = ()  # each kind of change, with its public act
+    # The number of another act that it has ended or amends, and what has become of that.
+    fates: tuple[tuple[str, str, str], ...] = ()  # number, catalogue key, number of the cause
     in_library: bool = False  # the library may be searched for its text
     parts: tuple["Entry", ...] = ()  # its articles, if its edition holds their wording
 

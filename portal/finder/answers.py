@@ -12,12 +12,14 @@ from msgspec.structs import replace
 from hub.meeting.base import UserError
 from hub.meeting.sitting.names import fold
 from office.kit.search.scoring import TAIL
+from office.library.search.labels import MAX_REPEALED
 from office.library.search.provisions import Provision, amendments_first
 from office.publishing.resolutions.public import load_provisions
 from portal.finder.index import WAIT_SECONDS, index_of, search_entries
 from portal.finder.ranking import Match, Ranking
 from portal.kit.spelling import Search, terms_of
 from portal.resolutions.articles import place_name
+from portal.resolutions.statuses import describe_lapses
 
 if TYPE_CHECKING:
     from office.kit.search.question import Question
@@ -135,11 +137,18 @@ def _with_status(entry: Entry, provision: Provision | None, acts: dict[str, Entr
     """A clause can be repealed while its act is in force. Only the public `acts` are named."""
     if provision is None:
         return entry
-    changes = ((it.kind, acts[it.source]) for it in provision.changes if it.source in acts)
+    force = provision.force
+    changes = ((it.kind, acts[it.source]) for it in force.changes if it.source in acts)
+    fates = [
+        (f"{it.part} {it.label}".strip(), f"resolutions.by_{it.kind}", entry.number)
+        for it in provision.repeals[:MAX_REPEALED]
+    ]
     return replace(
         entry,
         text=provision.quote,
-        status=provision.status,
+        status=force.status,
+        starts=force.starts,
+        fates=(*fates, *describe_lapses(force, {key: act.number for key, act in acts.items()})),
         clause=place_name(provision.place) if provision.place.level > 1 else "",
         changes=tuple(dict.fromkeys(changes)),
     )

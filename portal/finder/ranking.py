@@ -15,7 +15,7 @@ from office.kit.search.sources import joined
 from office.library.search.passages import ENDED_ACT, Passage
 from office.publishing.resolutions.public import find_passages
 from office.publishing.sessions.public import find_pages
-from office.record.life.rules import ENDED
+from office.record.life.rules import OUTDATED
 from portal.kit.spelling import normalize_question, terms_of
 from portal.resolutions.search import passage_of
 
@@ -39,7 +39,7 @@ class Match(NamedTuple):
 
     @property
     def rank(self) -> tuple[bool, bool, float]:
-        is_lowered = self.entry.status in ENDED and not self.exact
+        is_lowered = self.entry.status in OUTDATED and not self.exact
         return self.exact, self.close, self.score * (ENDED_ACT if is_lowered else 1)
 
 

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from urllib.parse import parse_qsl, urlencode
 
 from office.kit.search.rules import clean_query
+from office.record.life.rules import PARTLY as PARTLY
 from office.similarity.questions import read_question
 from portal.finder.answers import find_answers
 from portal.kit.spelling import Search, terms_of
@@ -20,8 +21,7 @@ if TYPE_CHECKING:
     from portal.council.entry import Entry
     from portal.kit.requests import PortalRequest
 
-FORCES = ("in_force", "amended", "not_yet", "suspended", "period_ended", "ended")
-PARTLY = ("amended", "partly_expired", "partly_suspended")
+FORCES = ("in_force", "amended", "uncertain", "not_yet", "suspended", "period_ended", "ended")
 FACETS = ("force", "field", "year")
 MOST_SET = 40
 

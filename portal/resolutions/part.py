@@ -20,12 +20,13 @@ from portal.council.paging import Paged
 from portal.kit.page import Page
 from portal.resolutions.articles import changed_places, parts_of, place_name, section_id
 from portal.resolutions.filters import FACETS, FORCES, PARTLY, Filters
-from portal.resolutions.statuses import Statuses
+from portal.resolutions.statuses import Statuses, describe_lapses
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
     from starlette.responses import Response
 
+    from office.library.acts import Act
     from portal.kit.requests import PortalRequest
 
 DRAWING = {
@@ -54,6 +55,7 @@ def one(request: PortalRequest) -> Response:
         values = _related(connection, resolution, request.now)
         versions = public.versions(connection, resolution.key, request.now)
         act = public.load_standing(connection, resolution, request.today)
+        values["fates"] = _fates(connection, act, request.now) if act else []
     values |= {"versions": versions, "frozen": parse_id(request.query.get("version", ""))}
     chosen = _text_named(request, resolution, "text")
     texts = resolution.texts[: chosen or None]
@@ -63,6 +65,13 @@ def one(request: PortalRequest) -> Response:
     values["applying"] = next(in_force, None) if resolution.force in PARTLY else None
     values["included"] = [text.key for text in texts if text.key]
     return render_page(request, "resolutions/one.html", 200, it=resolution, **DRAWING | values)
+
+
+def _fates(connection: Connection, act: Act, now: int) -> list[tuple[str, str, str]]:
+    """Return what has become of the acts that this one amends, and of those that amend it."""
+    force = act.force()
+    published = public.resolutions(connection, now) if force.lapses or force.undone else ()
+    return describe_lapses(force, {it.act: it.notation for it in published if it.act})
 
 
 def compare(request: PortalRequest) -> Response:

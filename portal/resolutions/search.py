@@ -37,6 +37,7 @@ def entries(visit: PortalRequest) -> Iterator[Entry]:
             joined(resolution.notation, resolution.issuer),
             day=resolution.day,
             act=resolution.act or "",
+            number=resolution.notation,
             status=resolution.force,
         )
         texts = resolution.texts

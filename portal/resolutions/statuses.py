@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from msgspec.structs import replace
-
 from office.documents.compare.clauses import Place
 from office.record.life.rules import IN_FORCE
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Mapping, Sequence
+    from datetime import date
 
     from office.library.acts import Act
     from office.publishing.resolutions.shapes import Wording
+    from office.record.life.force import Force
     from portal.resolutions.articles import Part
 
 
@@ -22,11 +22,8 @@ class Statuses:
 
     def __init__(self, force: str, act: Act | None, texts: Sequence[Wording]) -> None:
         self._whole = "" if force in IN_FORCE else force
-        if act:
-            # The text already shows what these have changed.
-            included = {text.notation for text in texts if text.key}
-            upon = [it for it in act.upon if not (it.by and it.by.notation in included)]
-            act = replace(act, upon=upon)
+        # The text already shows what these have changed.
+        self._included = {text.notation for text in texts if text.key}
         self._act = act
 
     def of_heading(self, part: Part) -> str:
@@ -45,4 +42,23 @@ class Statuses:
         return statuses
 
     def _of(self, place: Place, annex: int) -> str:
-        return self._act.status_beside(place, annex) if self._act else self._whole
+        if self._act is None:
+            return self._whole
+        return self._act.status_beside(place, annex, without=self._included)
+
+    def starts(self, place: Place, annex: int) -> date | None:
+        """Return the first day of a place that is still to take effect."""
+        return self._act.force(place, annex).starts if self._act else None
+
+
+def describe_lapses(force: Force, public: Mapping[str, str]) -> list[tuple[str, str, str]]:
+    """Return each related act that has ended, the key of words for how, and the act that did it.
+
+    `public` has the numbers of the acts that may be named as the cause, by key.
+    """
+    return [
+        (lapse.number, f"resolutions.by_{lapse.cause.kind}", public[lapse.cause.source])
+        if lapse.cause and lapse.cause.source in public
+        else (lapse.number, f"resolutions.force_{lapse.status}", "")
+        for lapse in (*force.lapses, *(it for it in force.undone if it.key in public))
+    ]

@@ -12,13 +12,14 @@ from office.library.draft_check.consolidation import contains, overlaps
 from office.library.draft_check.lookup import Library
 from office.library.draft_check.mentions import Mentions, Quote, Reference
 from office.library.reading.citations import KINDS, Citation
+from office.record.life.force import Force
 from office.record.life.rules import ENDED, IN_FORCE
 from office.record.resolutions.text.pieces import BASIS, tidy
 
 MAX_CHARACTERS = 400_000
 MAX_REFERENCES = 500
 MAX_RELATED = 5
-_NO_WARNING = ("in_force", "amended", "unchecked", "unknown", "ambiguous")
+_NO_WARNING = ("in_force", "amended", "unchecked", "uncertain", "unknown", "ambiguous")
 
 
 class CitedPlace(Struct, kw_only=True):
@@ -28,6 +29,7 @@ class CitedPlace(Struct, kw_only=True):
     place: Place
     status: str  # the register's, or "unknown", or "ambiguous" if several acts fit
     act: Act | None = None
+    absent: Force | None = None  # what is known of an act that the library lacks
     annex: int | None = None  # None unless the number alone could mean two articles
     anchor: str = ""
     exists: bool | None = True  # None if the library cannot tell
@@ -113,6 +115,9 @@ def _check_references(
         if len(acts) == 1:
             cited = _check_place(library, acts[0], name, place, attached)
             cited = found.setdefault((acts[0].key, place, cited.anchor), cited)
+        elif not acts and (force := library.force_of_absent(citation, issuer, place)):
+            cited = CitedPlace(name=name, place=place, status=force.status, absent=force)
+            cited = found.setdefault((name.lower(), place), cited)
         else:
             cited = CitedPlace(name=name, place=Place(), status="ambiguous" if acts else "unknown")
             cited = found.setdefault((name.lower(),), cited)
@@ -127,7 +132,7 @@ def _check_place(library: Library, act: Act, name: str, place: Place, attached: 
         text = library.text(act)
         annex = text.annex_of(place, attached)
         cited.annex = annex if text.is_repeated(place.article) else None
-        cited.status = act.article_status(*place, annex=cited.annex)
+        cited.status = act.force(place, cited.annex).status
         cited.anchor = text.anchor(annex, place)
         cited.exists = cited.status in ENDED or text.has(annex, place)
     return cited

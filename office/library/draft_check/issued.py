@@ -22,7 +22,7 @@ def check_act(connection: Connection, act: Act, language: str) -> Report | None:
     findings = check_text(library, paragraphs, issuer=act.issuer, compare=False)
     for cited in findings.citations:
         # A basis need only be in force by the time the act is.
-        begins = cited.act and cited.act.effective
+        begins = cited.act and cited.act.force(cited.place, cited.annex).starts
         if cited.status == "not_yet" and begins and begins <= (act.effective or date.min):
             cited.status = "in_force"
     return Reporter(language, library).report(findings)

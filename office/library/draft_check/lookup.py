@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from sqlalchemy import ColumnElement, Connection, select
 
 from office.documents.compare.clauses import Place
-from office.library.acts import Act, load_acts, resolve
+from office.library.acts import Act, cited_reference, load_acts, resolve
 from office.library.draft_check.amendments import Amendment, read_amendments
 from office.library.draft_check.bodies import load_bodies
 from office.library.draft_check.consolidation import ActText, overlaps
@@ -16,9 +16,10 @@ from office.library.reading.citations import Citation
 from office.library.search.passages import search_passages
 from office.library.tables import passages
 from office.library.texts import load_text
-from office.record.life.matching import law_name
+from office.record.life.force import Force, force_of
+from office.record.life.matching import Reference, law_name
 from office.record.life.rules import ENDED, IN_FORCE
-from office.record.resolutions.effect import KINDS, Relation
+from office.record.resolutions.effect import KINDS, Effects, Relation
 from office.record.resolutions.text.orders import Order, Verb
 from office.record.resolutions.text.pieces import below
 from office.similarity.questions import read_question
@@ -37,6 +38,7 @@ class Library:
         self._acts: dict[str, Act | None] = {}
         self._resolved: dict[tuple[object, ...], list[str]] = {}
         self._texts: dict[str, ActText] = {}
+        self._absent: dict[Reference, Effects] = {}
 
     def acts(self, keys: Iterable[str]) -> list[Act]:
         keys = list(dict.fromkeys(keys))
@@ -57,14 +59,16 @@ class Library:
         # A bare name means the present law, which the library may lack.
         return [act for act in acts if act.status not in (*ENDED, "not_yet")]
 
-    def changes_to(self, act: Act) -> list[Relation]:
-        """Return the confirmed and proposed relations that act on the day, the oldest first."""
-        relations = (
-            relation
-            for relation in act.upon
-            if relation.effect_on() and replace(relation, proposed=False).applies(self.day)
-        )
-        return sorted(relations, key=lambda relation: (relation.since, relation.kind != "amends"))
+    def force_of_absent(self, citation: Citation, issuer: str, place: Place) -> Force | None:
+        """Return what other acts have done to a cited act that the library lacks, if anything."""
+        reference = cited_reference(citation)
+        if not (reference.notation or reference.year):  # a bare name means the present law
+            return None
+        if reference not in self._absent:
+            self._absent[reference] = Effects(self._connection, [], [reference])
+        effects = self._absent[reference]
+        force = force_of(effects.history, effects.find_absent(reference, issuer), self.day, place)
+        return force if force.changes or force.doubts else None
 
     def source_of(self, relation: Relation) -> str:
         """Name the act that makes a change, unless it is hidden from the reader."""
@@ -75,7 +79,7 @@ class Library:
         if act.key not in self._texts:
             text = ActText(load_text(self._connection, act.key))
             by_source: dict[str, list[Relation]] = {}
-            for relation in self.changes_to(act) if text else ():
+            for relation in _changes(act) if text else ():
                 if relation.kind == "amends" or (relation.kind in KINDS and relation.part):
                     by_source.setdefault(relation.source, []).append(relation)
             for relations in by_source.values():
@@ -93,7 +97,7 @@ class Library:
             for act in self.acts(passage.act for passage in found)
             if is_on_subject(act, subject, has_close_passage=act.key in close)
         )
-        current = (act for act in acts if act.status in (*IN_FORCE, "unchecked"))
+        current = (act for act in acts if act.status in (*IN_FORCE, "uncertain", "unchecked"))
         return sorted(current, key=lambda act: not act.checked)
 
     def _amendments(self, act: Act, relations: list[Relation]) -> list[Amendment]:
@@ -103,13 +107,13 @@ class Library:
             sections = load_text(self._connection, source.key)
             read = read_amendments([line for section in sections for line in section.paragraphs])
             amendments = [change for change in read if _cites(change.citation, act)]
+            done = act.force().changes
             is_pending = any(
-                relation.source == source.key
-                and relation.kind in KINDS
-                and not relation.applies(self.day)
+                relation not in done or _is_partly_pending(act, relation)
                 for relation in act.upon
+                if relation.source == source.key and relation.kind in KINDS
             )
-            if is_pending or source.status in ENDED or self.changes_to(source):
+            if is_pending or source.status in ENDED or _changes(source):
                 amendments = [replace(change, order=None) for change in amendments]
         worded = [change.place for change in amendments]
         # A relation also names the unit after which a new one goes, though that stays as it is.
@@ -126,6 +130,18 @@ class Library:
                     order = Order(verb=Verb.REMOVE, place=place) if repealed else None
                     amendments.append(Amendment(place=place, attached=attached, order=order))
         return amendments
+
+
+def _changes(act: Act) -> list[Relation]:
+    """Return what other acts have done to an act, or may have done, the oldest first."""
+    force = act.force()
+    own = (it for it in (*force.changes, *force.doubts) if act.key in it.meant)
+    return sorted(own, key=lambda it: (it.since, it.kind != "amends", it.id))
+
+
+def _is_partly_pending(act: Act, relation: Relation) -> bool:
+    """Return whether one of the provisions that make a relation has not taken effect."""
+    return any(relation not in act.force(place).changes for place in relation.places)
 
 
 def _cites(citation: Citation | None, act: Act) -> bool:

@@ -14,6 +14,7 @@ from office.library.draft_check.amendments import place_name
 from office.library.draft_check.check import CitedPlace, Comparison, Findings
 from office.library.draft_check.lookup import Library
 from office.library.draft_check.mentions import Quote
+from office.record.life.force import Force, effect_of
 from office.record.life.rules import ENDED, IN_FORCE
 
 MAX_QUOTES = 3
@@ -64,7 +65,10 @@ class Reporter:
         ]
         warnings = len(entries["warnings"])
         unverified = sum(
-            not (cited.act and cited.act.checked) or cited.exists is None or bool(cited.act.hints)
+            not (cited.act and cited.act.checked)
+            or cited.exists is None
+            or cited.status == "uncertain"
+            or bool(cited.act.hints)
             for cited in findings.citations
             if not cited.is_warning
         )
@@ -91,6 +95,10 @@ class Reporter:
 
     def _citation(self, cited: CitedPlace, quotes: Sequence[Quote] = ()) -> Entry:
         title, act = _title(cited.place, cited.name), cited.act
+        if cited.absent:
+            reasons = self._reasons(cited.absent, cited.place)
+            note = _join(*reasons, self._say("absent"), self._count(quotes))
+            return Entry(title, note, quotes=_excerpts(quotes))
         if act is None:
             return Entry(title, self._say(cited.status))
         if cited.exists:
@@ -106,7 +114,7 @@ class Reporter:
         if act is None or not change.place.level:
             return Entry(title, self._say("no_old_text"), act.key if act else "")
         old, new = change.old, change.new
-        status = act.article_status(*change.place, annex=change.annex)
+        status = act.force(change.place, change.annex).status
         is_repealed = status in ENDED and act.status not in ENDED
         absent = "repealed" if is_repealed else "not_found" if old is None else "added"
         before = [(old or self._say(absent), False)]
@@ -129,18 +137,28 @@ class Reporter:
 
     def _status(self, act: Act, place: Place, annex: int | None = None) -> str:
         """Give the status with the acts that cause it, and the proposals that would change it."""
-        status = act.article_status(*place, annex=annex)
-        causes, shown = [], set()
-        for relation in self._library.changes_to(act):
-            elsewhere = annex is not None and relation.part and relation.in_annex != bool(annex)
-            if not elsewhere and (effect := relation.effect_on(place)):
-                source = self._library.source_of(relation)
-                key = "proposed" if relation.proposed else "cause"
-                part = f" ({relation.part})" if relation.part and not place.level else ""
-                causes.append(self._say(key, status=self._word(effect) + part, number=source))
-                shown |= set() if relation.proposed else {effect}
         territory = act.territory and self._say("territory", name=act.territory)
-        return _join("" if status in shown else self._word(status), *reversed(causes), territory)
+        return _join(*self._reasons(act.force(place, annex), place, act.key), territory)
+
+    def _reasons(self, force: Force, place: Place, key: str = "") -> Iterator[str]:
+        if force.status not in {effect_of(change, place) for change in force.changes}:
+            yield self._word(force.status)
+        if force.status == "not_yet" and force.starts:
+            yield text(self._language, "life.starts_on", day=_day(force.starts))
+        for wording, relations in (("proposed", force.doubts), ("cause", force.changes)):
+            for relation in relations:
+                is_own = not key or key in relation.meant
+                status = self._word(effect_of(relation, place if is_own else Place()))
+                part = f" ({relation.part})" if relation.part and not place.level else ""
+                source = self._library.source_of(relation)
+                reason = self._say(wording, status=status + part, number=source)
+                yield reason if is_own else f"{relation.label}: {reason}"
+        undone = tuple(it for it in force.undone if self._library.acts([it.key]))
+        for lapse in force.lapses + undone:
+            status = self._word(lapse.status)
+            source = lapse.cause and self._library.source_of(lapse.cause)
+            reason = self._say("cause", status=status, number=source) if source else status
+            yield f"{lapse.number}: {reason}"
 
     def _count(self, quotes: Sequence[Quote]) -> str:
         return self._say("occurrences", count=len(quotes)) if quotes[MAX_QUOTES:] else ""

@@ -50,6 +50,7 @@ def _describe(request: PageRequest, language: str, only: str = "") -> dict[str, 
         key = or_404(connection.scalar(query))
         act = or_404(load_acts(connection, [key], request.today).get(key))
         sections = load_text(connection, key)
+    force = act.force()
     territory = act.territory and text(language, "life.territory", territory=act.territory)
     return {
         "name": labels.act_name(language, act),
@@ -58,8 +59,8 @@ def _describe(request: PageRequest, language: str, only: str = "") -> dict[str, 
         "status": labels.status_label(language, act),
         "changes": [
             {"key": relation.source, "label": labels.change_label(language, relation)}
-            for relation in act.upon
-            if relation.effect_on() and (relation.proposed or relation.applies(act.on))
+            for relation in (*reversed(force.changes), *force.doubts)
+            if key in relation.meant
         ],
         "sections": [
             {

@@ -1,12 +1,18 @@
 """How search results and a delegate's screens name an act and its status."""
 
+from itertools import islice
+
 from hub.catalogue import text
+from office.documents.compare.clauses import Place
 from office.kit.search.sources import joined
 from office.library.acts import Act, status_key
 from office.library.draft_check.amendments import place_name
 from office.library.search.provisions import Provision
+from office.record.life.force import Force
 from office.record.life.rules import ENDED
 from office.record.resolutions.effect import Relation
+
+MAX_REPEALED = 5  # one passage may list a hundred acts
 
 
 def act_name(language: str, act: Act) -> str:
@@ -24,12 +30,36 @@ def place_label(language: str, article: str, annex: int) -> str:
     )
 
 
-def status_label(language: str, act: Act, status: str = "") -> str:
-    """Return the act's status, or a part's, with a hint of what is proposed but not confirmed."""
-    label = text(language, status_key(status or act.status))
-    if not act.hints or act.status in ENDED:
-        return label
-    return joined(label, text(language, "library.change_proposed"))
+def status_label(language: str, act: Act) -> str:
+    """Return the act's status, with what has become of the acts that it amends."""
+    force = act.force()
+    return joined(_badge(language, act, "", force), *_lapses(language, force))
+
+
+def _badge(language: str, act: Act, place: str, force: Force) -> str:
+    """Say whose status it is: it may stand beside words about another act."""
+    name = f"{place} {act.number or act_name(language, act)}".strip()
+    is_proposed = any(doubt.proposed for doubt in force.doubts) and force.status not in ENDED
+    return joined(
+        f"{name}: {_status(language, force)}",
+        text(language, "library.change_proposed") if is_proposed else "",
+    )
+
+
+def _status(language: str, force: Force) -> str:
+    status = text(language, status_key(force.status))
+    if force.status != "not_yet" or not force.starts:
+        return status
+    return f"{status}, {text(language, 'life.starts_on', day=f'{force.starts:%d/%m/%Y}')}"
+
+
+def _lapses(language: str, force: Force) -> list[str]:
+    return [
+        f"{lapse.number}: {_changed_by(language, lapse.cause)}"
+        if lapse.cause
+        else f"{lapse.number}: {text(language, status_key(lapse.status))}"
+        for lapse in (*force.lapses, *force.undone)
+    ]
 
 
 def change_label(language: str, relation: Relation) -> str:
@@ -37,7 +67,7 @@ def change_label(language: str, relation: Relation) -> str:
     return joined(
         relation.part,
         _changed_by(language, relation),
-        text(language, "life.proposed") if relation.proposed else "",
+        text(language, "life.proposed") if relation.proposed or relation.ambiguous else "",
     )
 
 
@@ -47,18 +77,24 @@ def _changed_by(language: str, relation: Relation) -> str:
 
 
 def provision_label(language: str, provision: Provision) -> str:
-    """Return the status of what a result quotes, and the acts that changed it."""
-    act, place, changes = provision.act, provision.place, provision.changes
-    label = status_label(language, act, provision.status)
-    if place.article and (provision.status != act.status or any(it.places for it in changes)):
+    """Return the status of what a result quotes, with the acts that changed it or that it ends."""
+    act, place, force = provision.act, provision.place, provision.force
+    name = ""
+    if force.status != act.status or (place.article and force.places):
         article = place_label(language, place.article, provision.passage.annex)
-        label = f"{place_name(place) if place.level > 1 else article}: {label}"
-    return joined(label, *dict.fromkeys(_changed_by(language, change) for change in changes))
+        name = place_name(place) if place.level > 1 else article
+    repealed = (
+        f"{f'{it.part} {it.label}'.strip()}: {_changed_by(language, it)}"
+        for it in provision.repeals
+    )
+    changes = (_changed_by(language, change) for change in force.changes)
+    reasons = dict.fromkeys((*changes, *_lapses(language, force), *islice(repealed, MAX_REPEALED)))
+    return joined(_badge(language, act, name, force), *reasons)
 
 
 def article_label(language: str, act: Act, article: str, annex: int) -> str:
     """Return an article's status, unless the whole act is in force."""
     if not article or act.status == "in_force":
         return ""
-    status = text(language, status_key(act.article_status(article, annex=annex)))
+    status = _status(language, act.force(Place(article), annex))
     return f"{place_label(language, article, annex)}: {status}"

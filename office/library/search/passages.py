@@ -108,10 +108,10 @@ def search_passages(
     return [_passage(scorer, match) for match in _diversify(matches)[:limit]]
 
 
-def prefer_in_force(found: list[Passage], ended: Container[str]) -> list[Passage]:
-    """Rank the acts with these keys below their like. Exact matches keep their places."""
+def prefer_in_force(found: list[Passage], ended: Container[Passage]) -> list[Passage]:
+    """Rank the `ended` passages below their like. Exact matches keep their places."""
     others = [passage for passage in found if not passage.exact]
-    others.sort(key=lambda passage: -passage.score * (ENDED_ACT if passage.act in ended else 1))
+    others.sort(key=lambda passage: -passage.score * (ENDED_ACT if passage in ended else 1))
     return [passage for passage in found if passage.exact] + others
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
@@ -12,7 +13,7 @@ from office.library.acts import Act, load_acts
 from office.library.search.passages import Passage, prefer_in_force
 from office.library.tables import passages
 from office.official.document import Paragraph
-from office.record.life.rules import ENDED
+from office.record.life.rules import OUTDATED, REPEALS, SUSPENDS
 from office.record.resolutions.text.pieces import Piece, units_of
 
 if TYPE_CHECKING:
@@ -21,6 +22,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection
 
+    from office.record.life.force import Force
     from office.record.resolutions.effect import Relation
 
 
@@ -33,12 +35,30 @@ class Provision(Struct, frozen=True):
     quote: str  # ends with the place, so that the status is true of all of it
 
     @property
-    def status(self) -> str:
-        return self.act.article_status(*self.place, annex=self.passage.annex)
+    def force(self) -> Force:
+        return self.act.force(self.place, self.passage.annex)
 
     @property
-    def changes(self) -> list[Relation]:
-        return self.act.changes_to(self.place, self.passage.annex)
+    def status(self) -> str:
+        return self.force.status
+
+    @property
+    def changes(self) -> tuple[Relation, ...]:
+        return self.force.changes
+
+    @property
+    def repeals(self) -> list[Relation]:
+        """What the passage has repealed or suspended, whether or not the library has that act."""
+        return [
+            relation
+            for relation in self.act.made
+            if relation.kind in (*REPEALS, SUSPENDS) and self._cites(relation)
+            if relation in self.act.fate_of(relation)
+        ]
+
+    def _cites(self, relation: Relation) -> bool:
+        serial = "/".join(relation.label.lstrip("0").split("/")[:2])
+        return bool(re.search(rf"(?<!\d)0*{re.escape(serial)}", self.passage.text))
 
 
 def load_provisions(
@@ -55,7 +75,7 @@ def load_provisions(
 def rank_provisions(connection: Connection, found: Sequence[Passage], day: date) -> list[Provision]:
     """Order a search's passages so that what applies on the day comes first."""
     loaded = load_provisions(connection, found, day)
-    ended = {passage.act for passage in loaded if loaded[passage].act.status in ENDED}
+    ended = {passage for passage in loaded if loaded[passage].status in OUTDATED}
     ranked = [loaded[passage] for passage in prefer_in_force(list(loaded), ended)]
     return [ranked[position] for position in amendments_first(ranked)]
 
@@ -67,7 +87,8 @@ def amendments_first(results: Sequence[Provision | None]) -> list[int]:
     """
     best: dict[str, tuple[int, Passage]] = {}
     for position, result in enumerate(results):
-        if result and (result.passage.article or result.passage.annex):
+        is_current = result and result.status not in OUTDATED
+        if result and is_current and (result.passage.article or result.passage.annex):
             best.setdefault(result.act.key, (position, result.passage))
     order: list[int] = []
     seen: set[int] = set()
@@ -90,7 +111,7 @@ def amendments_first(results: Sequence[Provision | None]) -> list[int]:
 
 def _locate(connection: Connection, act: Act, passage: Passage) -> Provision:
     article = Place(passage.article)
-    changed = (place for it in act.changes_to(article, passage.annex) for place in it.places)
+    changed = act.force(article, passage.annex).places
     depth = max((place.level for place in changed if place.article == passage.article), default=0)
     if depth < 2 or not passage.article:
         return Provision(act, passage, article, passage.quote)

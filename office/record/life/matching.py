@@ -61,6 +61,14 @@ def best_matches(
     return [act for act in fitting if act in same_day] or fitting or ([] if cited else same_day)
 
 
+def absent_key(reference: Reference, citing: str | None, council: str) -> str:
+    """Return a key for a cited act that the register lacks. It ends in the issuer's territory."""
+    is_local = "HĐND" in reference.notation or "UBND" in reference.notation
+    own = "" if citing is None else territory_key(citing or council)
+    territory = (territory_key(reference.issuer) or own) if is_local else ""
+    return f"?{reference.notation or law_name(reference.title)}|{reference.year}|{territory}"
+
+
 def across_merger(cited: date | None, issued: date) -> bool:
     """A merged unit may have kept its name, and begun its numbers again."""
     return cited is not None and issued != date.min and (cited < MERGED_ON) != (issued < MERGED_ON)

@@ -156,6 +156,22 @@ def relate(
         tx.insert(links, resolution=life.key, **typed, target=target)
 
 
+def date_part(tx: Change, life: Life, typed: Mapping[str, Any], link: int = 0) -> None:
+    """Give a part of an act its own first or last day, or correct the row `link` to that."""
+    values = {**typed, "notation": "", "year": 0, "issuer": "", "title": "", "target": ""}
+    values |= {"issued_on": None, "state": LinkState.CONFIRMED}
+    own = select(links.c.id).filter_by(resolution=life.key, state=LinkState.CONFIRMED)
+    same = own.filter_by(kind=typed["kind"], part=typed["part"]).where(links.c.id != link)
+    if tx.connection.scalar(same.limit(1)):
+        raise UserError("life.related_already")
+    if link:
+        tx.update(links, link, **values)
+    elif len(tx.connection.scalars(own).all()) >= MOST_LINKS:
+        raise UserError("resolutions.too_many", most=MOST_LINKS)
+    else:
+        tx.insert(links, resolution=life.key, **values)
+
+
 def _checked_target(
     connection: Connection, effects: Effects, life: Life, to: Reference
 ) -> IssuedResolution | None:

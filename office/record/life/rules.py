@@ -8,11 +8,15 @@ LIBRARY = "/office/library"
 LIFE = "/office/resolution-life"  # the forms of an act
 DRAFTS = "/office/drafts"
 BASED_ON = "based_on"  # the one relation that changes nothing in the other
-SUSPENDS = "suspends"
+AMENDS, SUSPENDS = "amends", "suspends"
+REPEALS = ("replaces", "annuls")
+STARTS, ENDS = OWN_DATES = ("starts", "ends")  # an act's own first or last day for a part of it
 ACT_KINDS = ("resolution", "decision", "law", "decree", "circular", "other")
-IN_FORCE = ("in_force", "amended", "partly_suspended", "partly_expired")
+PARTLY = ("amended", "partly_suspended", "partly_expired", "partly_not_yet", "partly_lapsed")
+IN_FORCE = ("in_force", *PARTLY)
 ENDED = ("expired", "replaced", "annulled", "void")
-STATUSES = (*IN_FORCE, "unchecked", "not_yet", "suspended", "period_ended", *ENDED)
+OUTDATED = (*ENDED, "lapsed")  # an amendment has lapsed if the amended text does not apply
+STATUSES = (*IN_FORCE, "unchecked", "uncertain", "not_yet", "suspended", "period_ended", *OUTDATED)
 
 
 class LinkState(StrEnum):
@@ -65,6 +69,11 @@ def entered_key(id: int) -> str:
 def encode_places(places: Iterable[tuple[str, str, str]]) -> str:
     """Write articles, clauses and points as `3/2/a 4//`."""
     return " ".join("/".join(place) for place in places if place[0])
+
+
+def encode_origins(origins: Iterable[tuple[tuple[str, str, str], tuple[str, str, str]]]) -> str:
+    """Write each acting place with the place that it changes, as `1/2/>5// 3//>//`."""
+    return " ".join(">".join(map("/".join, pair)) for pair in origins)
 
 
 def enterable(*, numbered: bool, kept: bool) -> list[Stage]:

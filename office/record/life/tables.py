@@ -88,7 +88,7 @@ links = Table(
     Column("kind", Text, nullable=False),
     Column("state", Text, nullable=False, server_default="confirmed", index=True),
     Column("day", Date),  # none: when the one that acts takes effect
-    Column("until", Date),  # the last day of a suspension
+    Column("until", Date),  # the last day of a suspension, or of a part that ends
     # The other act as it is cited. It may be imported later.
     Column("notation", Text, nullable=False, index=True),
     Column("year", Integer, nullable=False),  # 0: unknown
@@ -98,6 +98,7 @@ links = Table(
     Column("target", Text, nullable=False, server_default="", index=True),  # its key, once chosen
     Column("part", Text, nullable=False, server_default=""),  # "khoản 2 Điều 3"; empty: all of it
     Column("places", Text, nullable=False, server_default=""),  # see `encode_places`
+    Column("origins", Text, nullable=False, server_default=""),  # see `encode_origins`
     sqlite_autoincrement=True,
 )
 

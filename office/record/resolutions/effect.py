@@ -1,13 +1,11 @@
-"""Which act changes which, and what is in force on a day."""
+"""Loads which act changes which. `office.record.life.force` says what follows from that."""
 
 from __future__ import annotations
 
 import re
 from collections import defaultdict
-from datetime import date
 from typing import TYPE_CHECKING, Any
 
-from msgspec import Struct
 from msgspec.structs import replace
 from sqlalchemy import Text, cast, select, true
 
@@ -17,13 +15,15 @@ from office.kit.act_numbers import read_number
 from office.kit.council.profile import COUNCIL
 from office.kit.council.store import read_profile
 from office.outgoing.operations import State
-from office.record.life.matching import Reference, best_matches, law_name
-from office.record.life.rules import ENDED, SUSPENDS, LinkState
+from office.record.life.force import History, force_of
+from office.record.life.issuers import territory_key
+from office.record.life.matching import Reference, absent_key, best_matches, law_name
+from office.record.life.relation import Relation as Relation
+from office.record.life.rules import AMENDS, BASED_ON, OWN_DATES, LinkState
 from office.record.life.tables import links
 from office.record.resolutions.register import NUMBERED as NUMBERED
 from office.record.resolutions.register import (
     TYPED,
-    UNDATED,
     ActIndex,
     at_least,
     key_conditions,
@@ -34,93 +34,18 @@ from office.record.resolutions.register import Name as Name
 from office.record.resolutions.tables import relations
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
+    from collections.abc import Iterable, Iterator, Mapping, Sequence
+    from datetime import date
 
     from sqlalchemy import ColumnElement, Connection
 
 KINDS = {"amends": "amended", "replaces": "replaced", "annuls": "annulled"}
-_WHOLLY = KINDS | {SUSPENDS: "suspended"}
-_PARTLY = {
-    "amends": "amended",
-    "replaces": "partly_expired",
-    "annuls": "partly_expired",
-    SUSPENDS: "partly_suspended",
-}
-_WEAKEST_FIRST = (
-    "",
-    "amended",
-    "partly_expired",
-    "partly_suspended",
-    "suspended",
-    "replaced",
-    "annulled",
-)
+MAX_ROUNDS = 12  # of following relations outwards; then it is quicker to load them all
 _LINKS = select(
     *links.c["id", "resolution", "kind", "state", "day", "until", "part", "places", "target"],
-    *links.c["notation", "year", "issuer", "issued_on", "title"],
+    *links.c["origins", "notation", "year", "issuer", "issued_on", "title"],
 ).where(links.c.state != LinkState.REJECTED)
-_ANNEX = re.compile("kèm theo|Quy định|[Qq]uy chế|[Pp]hụ lục|Điều lệ|Nội quy")
-
-
-class Relation(Struct, frozen=True):
-    """`by` and `to` are None while the one is not issued, or the other is not identified."""
-
-    id: int
-    source: str  # the key of the one that acts
-    kind: str
-    cited: Reference
-    by: IssuedResolution | None = None
-    to: IssuedResolution | None = None
-    recorded: bool = True  # with the session's resolution; else it is a row of `links`
-    day: date | None = None  # if it acts on another day than `by` takes effect
-    until: date | None = None
-    proposed: bool = False
-    part: str = ""
-    places: tuple[Place, ...] = ()
-    target: str = ""  # the key that a person chose
-    candidates: tuple[IssuedResolution, ...] = ()  # every issuer's acts with the cited number
-    ambiguous: bool = False  # several of them fit equally well
-
-    @property
-    def name(self) -> Name:
-        return self.cited.notation, self.cited.year
-
-    @property
-    def label(self) -> str:
-        return self.cited.notation or self.cited.title
-
-    @property
-    def since(self) -> date:
-        return self.day or (self.by.effective if self.by else date.max)
-
-    @property
-    def dated(self) -> bool:
-        return self.since != UNDATED
-
-    @property
-    def in_annex(self) -> bool:
-        """Whether its places are in an attached regulation, which numbers its articles anew."""
-        return bool(_ANNEX.search(self.part))
-
-    def applies(self, day: date) -> bool:
-        resumed = self.kind == SUSPENDS and self.until is not None and self.until < day
-        return not self.proposed and self.since <= day and not resumed
-
-    def effect_on(self, place: tuple[str, str, str] = ("", "", "")) -> str:
-        """Return the status that this gives to a place, by default to the whole act."""
-        if not self.part or any(_contains(own, place) for own in self.places):
-            return _WHOLLY.get(self.kind, "")
-        if not self.places or any(_contains(place, own) for own in self.places):
-            return _PARTLY.get(self.kind, "")
-        return ""
-
-
-def _contains(outer: tuple[str, str, str], inner: tuple[str, str, str]) -> bool:
-    return all(number in ("", other) for number, other in zip(outer, inner, strict=True))
-
-
-def strongest(statuses: Iterable[str]) -> str:
-    return max(statuses, key=_WEAKEST_FIRST.index, default="")
+_LOWER_BODY = re.compile(r"\b(?:xã|phường|huyện|quận|thị trấn|đặc khu)\b")
 
 
 class Effects:
@@ -129,7 +54,13 @@ class Effects:
     Without `keys`, they are the council's recorded and typed resolutions, and no imported act.
     """
 
-    def __init__(self, connection: Connection, keys: Iterable[str] | None = None) -> None:
+    def __init__(
+        self,
+        connection: Connection,
+        keys: Iterable[str] | None = None,
+        cited: Sequence[Reference] = (),
+    ) -> None:
+        """`cited` are acts that the register may lack, and whose fate is wanted too."""
         wanted = None if keys is None else set(filter(str.isalnum, keys))
         conditions = (TYPED, true()) if wanted is None else key_conditions(wanted)
         acts = load_issued(connection, *conditions)
@@ -142,36 +73,18 @@ class Effects:
         self.relations: list[Relation] = []  # the confirmed ones
         self._made: dict[str, list[Relation]] = defaultdict(list)
         self._upon: dict[str, list[Relation]] = defaultdict(list)
-        stored = list(self._load_relations(connection, wanted or set(self.known)))
-        for relation in self._identify(connection, stored) if stored else ():
+        loader = _Loader(connection, self.council, self.known)
+        near = loader.load(wanted or set(self.known), cited)
+        every = _with_source_dates(loader.follow())
+        self.history = History(loader.acts.values(), every)
+        for relation in every[:near]:
+            if relation.kind in OWN_DATES:
+                continue
             self._made[relation.source].append(relation)
             if not relation.proposed:
                 self.relations.append(relation)
             if relation.to and relation.by and relation.by.state == State.ISSUED:
                 self._upon[relation.to.key].append(relation)
-
-    def _load_relations(self, connection: Connection, keys: set[str]) -> Iterator[Relation]:
-        numbers = {act.notation for act in self.known.values()} - {""}
-        near = at_least(cast(relations.c.resolution, Text), keys)
-        near |= at_least(relations.c.notation, numbers)
-        yield from _load_recorded(connection, near)
-        near = at_least(links.c.resolution, keys) | at_least(links.c.target, keys)
-        near |= at_least(links.c.notation, numbers)
-        if laws := {law_name(act.title) for act in self.known.values() if act.kind == "law"}:
-            titles = connection.scalars(select(links.c.title).where(links.c.title > "").distinct())
-            near |= at_least(links.c.title, [title for title in titles if law_name(title) in laws])
-        query = _LINKS.where(near)
-        yield from map(_from_link, connection.execute(query.order_by(links.c.id)).all())
-
-    def _identify(self, connection: Connection, stored: list[Relation]) -> Iterator[Relation]:
-        keys = {key for relation in stored for key in (relation.source, relation.target)}
-        index = ActIndex.load(connection, [relation.cited for relation in stored], keys)
-        for relation in stored:
-            by = index.by_key.get(relation.source)
-            candidates = tuple(act for act in index.candidates(relation.cited) if act is not by)
-            found = _find_targets(relation, index, self.council)
-            to = found[0] if len(found) == 1 else None
-            yield replace(relation, by=by, to=to, candidates=candidates, ambiguous=len(found) > 1)
 
     def issuer_of(self, act: IssuedResolution) -> str:
         """Return the issuer's name, or nothing if it is unknown."""
@@ -202,51 +115,140 @@ class Effects:
         found = self.acting_on(self.named[name].key) if name in self.named else []
         return [relation for relation in found if not relation.proposed]
 
+    def dates_of(self, key: str) -> list[Relation]:
+        """Return the dates that an act gives its own parts."""
+        return self.history.dates.get(key, [])
+
     def state(self, act: IssuedResolution, day: date) -> str:
-        """Return one of `STATUSES`. A confirmed repeal also ends an act that nobody checked."""
-        return _state(act, self.acting_on(act.key), day)
+        """Return one of `STATUSES`."""
+        return force_of(self.history, act.key, day).status
+
+    def find_absent(self, reference: Reference, citing: str | None) -> str:
+        """Return the key of a cited act that is known only by what others do to it, or nothing."""
+        key = absent_key(reference, citing, self.council)
+        if key in self.history.upon:
+            return key
+        if territory_key(reference.issuer) or _LOWER_BODY.search(reference.issuer):
+            return ""
+        # A commune cites the province's act without naming the province.
+        key = absent_key(reference, "", self.council)
+        return key if key in self.history.upon else ""
 
 
-def load_states(
-    connection: Connection, register: Sequence[IssuedResolution], day: date
-) -> list[str]:
-    """Return `Effects.state` for each act of the whole register, at a fraction of the cost.
+class _Loader:
+    """Loads the relations of some acts, and then those of every act on which their force rests."""
 
-    It skips what no status depends on: proposals, bases, and the candidates of a chosen target.
-    """
-    index, council = ActIndex(register), read_profile(connection).name
-    query = _LINKS.where(links.c.state == LinkState.CONFIRMED, links.c.kind.in_(_WHOLLY))
-    confirmed = map(_from_link, connection.execute(query).all())
-    upon: dict[str, list[Relation]] = defaultdict(list)
-    for relation in (*_load_recorded(connection, true()), *confirmed):
+    def __init__(
+        self, connection: Connection, council: str, acts: Mapping[str, IssuedResolution]
+    ) -> None:
+        self._connection, self._council = connection, council
+        self.acts = dict(acts)
+        self._relations: dict[tuple[bool, int], Relation] = {}
+        self._loaded: set[str] = set()
+
+    def load(self, keys: set[str], cited: Sequence[Reference]) -> int:
+        """Load at least the relations from and to these acts. Return how many there are by now."""
+        self._loaded |= keys
+        acts = [self.acts[key] for key in keys if key in self.acts]
+        numbers = {it.notation for it in (*acts, *cited)} - {""}
+        laws = {law_name(act.title) for act in acts if act.kind == "law"}
+        laws |= {law_name(reference.title) for reference in cited if reference.title}
+        recorded = at_least(cast(relations.c.resolution, Text), keys)
+        recorded |= at_least(relations.c.notation, numbers)
+        linked = at_least(links.c.resolution, keys) | at_least(links.c.target, keys)
+        linked |= at_least(links.c.notation, numbers)
+        if laws:
+            query = select(links.c.title).where(links.c.title > "").distinct()
+            titles = [it for it in self._connection.scalars(query) if law_name(it) in laws]
+            linked |= at_least(links.c.title, titles)
+        self._add(recorded, linked)
+        for relation in self._relations.values() if cited else ():
+            is_cited = relation.cited.notation in numbers or law_name(relation.cited.title) in laws
+            if is_cited and not (
+                relation.to or relation.ambiguous
+            ):  # all that is known of an absent act is here now
+                self._loaded.update(relation.meant)
+        return len(self._relations)
+
+    def follow(self) -> list[Relation]:
+        """Load what has happened to acting and amended acts in turn. Return all relations."""
+        wanted = set(self._loaded)
+        for _ in range(MAX_ROUNDS):
+            keys, cited = set(), []
+            for relation in self._relations.values():
+                if relation.kind != BASED_ON and not self._loaded.isdisjoint(relation.meant):
+                    keys.add(relation.source)
+                is_absent = relation.source in wanted and not relation.to
+                if relation.source in self._loaded and (relation.kind == AMENDS or is_absent):
+                    keys.update(relation.meant)
+                    cited += [] if self._loaded.issuperset(relation.meant) else [relation.cited]
+            if not (keys := keys - self._loaded):
+                break
+            self.load(keys, cited)
+        else:
+            self._add(true(), links.c.kind != BASED_ON)
+        return list(self._relations.values())
+
+    def _add(self, recorded: ColumnElement[bool], linked: ColumnElement[bool]) -> None:
+        stored = _load_stored(self._connection, recorded, linked)
+        if not (new := [it for it in stored if (it.recorded, it.id) not in self._relations]):
+            return
+        keys = {key for relation in new for key in (relation.source, relation.target)}
+        index = ActIndex.load(self._connection, [relation.cited for relation in new], keys)
+        self.acts = index.by_key | self.acts
+        for relation in _identify(new, index, self._council):
+            self._relations[relation.recorded, relation.id] = relation
+
+
+def load_history(connection: Connection, register: Sequence[IssuedResolution]) -> History:
+    """Return the history of the whole register, without loading its acts again."""
+    stored = _load_stored(connection, true(), links.c.kind != BASED_ON)
+    identified = _identify(stored, ActIndex(register), read_profile(connection).name)
+    return History(register, _with_source_dates(list(identified)))
+
+
+def _identify(stored: Sequence[Relation], index: ActIndex, council: str) -> Iterator[Relation]:
+    """Find the acts at both ends of each relation."""
+    chosen = {(it.source, it.kind, it.name) for it in stored if it.target}
+    for relation in stored:
         by = index.by_key.get(relation.source)
-        found = _find_targets(relation, index, council)
-        if by and by.state == State.ISSUED and len(found) == 1:
-            upon[found[0].key].append(replace(relation, by=by))
-    return [_state(act, upon.get(act.key, ()), day) for act in register]
+        if relation.kind in OWN_DATES:
+            yield replace(relation, by=by)
+            continue
+        candidates = tuple(act for act in index.candidates(relation.cited) if act is not by)
+        citing, target = by.issuer if by else "", index.by_key.get(relation.target)
+        found = [target] if target else best_matches(relation.cited, candidates, citing, council)
+        to = found[0] if len(found) == 1 else None
+        meant = tuple(act.key for act in found) or (absent_key(relation.cited, citing, council),)
+        if (
+            relation.recorded
+            and not to
+            and (relation.source, relation.kind, relation.name) in chosen
+        ):
+            meant = ()  # a link that names the act has taken its place
+        yield replace(
+            relation, by=by, to=to, candidates=candidates, ambiguous=len(found) > 1, meant=meant
+        )
 
 
-def _state(act: IssuedResolution, upon: Sequence[Relation], day: date) -> str:
-    done = strongest(one.effect_on() for one in upon if one.applies(day)) if upon else ""
-    if act.state == State.ANNULLED:
-        return "void"
-    if done in ENDED:
-        return done
-    if not act.checked:
-        return "unchecked"
-    if day < act.effective:
-        return "not_yet"
-    if act.expires and act.expires < day:
-        return "expired"
-    return "period_ended" if act.period_end and act.period_end < day else done or "in_force"
+def _with_source_dates(identified: list[Relation]) -> list[Relation]:
+    dates: dict[str, tuple[Relation, ...]] = defaultdict(tuple)
+    for relation in identified:
+        if relation.kind in OWN_DATES:
+            dates[relation.source] += (relation,)
+    return [
+        replace(relation, source_dates=dates[relation.source])
+        if relation.source in dates and relation.kind not in OWN_DATES
+        else relation
+        for relation in identified
+    ]
 
 
-def _find_targets(relation: Relation, index: ActIndex, council: str) -> list[IssuedResolution]:
-    if chosen := index.by_key.get(relation.target):
-        return [chosen]
-    by = index.by_key.get(relation.source)
-    candidates = (act for act in index.candidates(relation.cited) if act is not by)
-    return best_matches(relation.cited, candidates, by.issuer if by else "", council)
+def _load_stored(
+    connection: Connection, recorded: ColumnElement[bool], linked: ColumnElement[bool]
+) -> list[Relation]:
+    rows = connection.execute(_LINKS.where(linked).order_by(links.c.id)).all()
+    return [*_load_recorded(connection, recorded), *map(_from_link, rows)]
 
 
 def _load_recorded(connection: Connection, which: ColumnElement[bool]) -> Iterator[Relation]:
@@ -255,7 +257,7 @@ def _load_recorded(connection: Connection, which: ColumnElement[bool]) -> Iterat
 
 
 def _from_link(row: Sequence[Any]) -> Relation:
-    id, source, kind, state, day, until, part, places, target, *cited = row
+    id, source, kind, state, day, until, part, places, target, origins, *cited = row
     return Relation(
         id,
         source,
@@ -266,9 +268,17 @@ def _from_link(row: Sequence[Any]) -> Relation:
         until=until,
         proposed=state == LinkState.PROPOSED,
         part=part,
-        places=tuple(Place(*place.split("/", 2)) for place in places.split()),
+        places=tuple(map(_place, places.split())),
         target=target,
+        origins=tuple(
+            (_place(own), _place(changed))
+            for own, _, changed in (pair.partition(">") for pair in origins.split())
+        ),
     )
+
+
+def _place(encoded: str) -> Place:
+    return Place(*encoded.split("/", 2))
 
 
 def name_in(raw_value: str, year: str) -> Name:

@@ -15,10 +15,12 @@ from office.kit.forms.views import render_form
 from office.kit.jobs import Retry
 from office.kit.shortcuts import or_404
 from office.library import review
+from office.library.reading.origins import find_origins
 from office.library.reading.places import places_in
+from office.library.texts import load_text
 from office.record.life import operations
 from office.record.life.queries import Life, lives_of
-from office.record.life.rules import LIBRARY, Stage, encode_places
+from office.record.life.rules import LIBRARY, OWN_DATES, Stage, encode_origins, encode_places
 from office.record.life.tables import entered, links, stages
 from office.record.resolutions.effect import Effects, Relation
 from office.supervision.life.forms import EnteredForm, LinkForm, StageForm
@@ -107,10 +109,16 @@ def relation(request: PageRequest) -> Response:
         return form
 
     def save(tx: Change, effects: Effects, life: Life, form: LinkForm) -> str:
-        typed = form.data | {"notation": form.other[0], "year": form.other[1]}
+        typed = dict(form.data)
         if form.part.data != form.part.object_data:
             excepts = "trừ" in form.part.data.lower()  # then it names the places that remain
             typed["places"] = "" if excepts else encode_places(places_in(form.part.data))
+        if form.kind.data in OWN_DATES:
+            operations.date_part(tx, life, typed, link)
+            return life.key
+        typed |= {"notation": form.other[0], "year": form.other[1]}
+        sections, places = load_text(tx.connection, life.key), places_in(form.part.data)
+        typed["origins"] = encode_origins(find_origins(sections, form.other[0], places))
         operations.relate(tx, effects, life, typed, link)
         return life.key
 
@@ -188,7 +196,7 @@ def _apply(tx: Change, request: PageRequest, key: str) -> bool:
         if tx.connection.execute(stages.select().filter_by(id=id, resolution=key)).first():
             tx.delete(stages, id)
     elif what in ("relation", "confirm", "unconfirm", "reject", "choose"):
-        made = effects.made_by(key, proposed=True)
+        made = [*effects.made_by(key, proposed=True), *effects.dates_of(key)]
         for found in (*made, *effects.acting_on(key), *effects.ambiguous_for(key)):
             if (found.id, found.recorded) == (id, what == "choose"):
                 _decide(tx, found, what, request.form.get("target", ""))
@@ -204,6 +212,8 @@ def _decide(tx: Change, relation: Relation, what: str, target: str) -> None:
         if not tx.connection.execute(links.select().filter_by(**values)).first():
             cited = {"notation": relation.cited.notation, "year": relation.cited.year}
             tx.insert(links, **values, **cited, issuer=chosen.issuer or "")
+    elif relation.kind in OWN_DATES and what in ("confirm", "unconfirm"):
+        raise NotFound  # they are confirmed with their act
     elif what == "confirm":
         review.confirm_relation(tx, relation.id, target)
     elif what == "unconfirm":

@@ -12,7 +12,17 @@ from office.kit.act_numbers import normalize_number
 from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, LongTextField, TextField
 from office.kit.tables.cells import format_value
 from office.library.reading.citations import year_of_number
-from office.record.life.rules import ACT_KINDS, BASED_ON, SUSPENDS, Stage, clash, objection
+from office.record.life.rules import (
+    ACT_KINDS,
+    BASED_ON,
+    ENDS,
+    OWN_DATES,
+    STARTS,
+    SUSPENDS,
+    Stage,
+    clash,
+    objection,
+)
 from office.record.resolutions.effect import KINDS, name_in
 
 if TYPE_CHECKING:
@@ -22,6 +32,7 @@ if TYPE_CHECKING:
 
 _YEAR = re.compile("(19|20)[0-9]{2}")
 RELATIONS = {kind: f"resolutions.kind_{kind}" for kind in (*KINDS, SUSPENDS, BASED_ON)}
+RELATIONS |= {kind: f"life.kind_{kind}" for kind in OWN_DATES}
 
 
 def _name(field: Field, year: str) -> Name:
@@ -91,7 +102,7 @@ class StageForm(DatedForm):
 
 class LinkForm(Form):
     kind = ChoiceField("life.field_kind", RELATIONS, required=True)
-    notation = TextField("life.field_other", required=True, longest=60)
+    notation = TextField("life.field_other", longest=60)
     year = TextField("life.field_year", longest=4)
     issuer = TextField("life.field_other_issuer", width=6)
     part = TextField("life.field_part", longest=2000, width=6)
@@ -100,13 +111,23 @@ class LinkForm(Form):
     other: Name
     effective = date.min  # of the act that makes the relation
 
+    def validate_kind(self, field: Field) -> None:
+        """Require the other act's number, or else the own part and its day."""
+        day = self.day if field.data == STARTS else self.until
+        if field.data not in OWN_DATES and not self.notation.data:
+            raise Invalid(field, "life.other_needed")
+        if field.data in OWN_DATES and not (self.part.data and day.data):
+            raise Invalid(field, f"life.{field.data}_needs")
+
     def validate_notation(self, field: Field) -> None:
+        if self.kind.data in OWN_DATES:
+            raise Invalid(field, "life.own_date_no_number")
         self.other = _any_name(field, self.year.data)
         if not self.other[1]:
             raise Invalid(field, "resolutions.year_needed")
 
     def validate_until(self, field: Field) -> None:
-        if self.kind.data != SUSPENDS:
+        if self.kind.data not in (SUSPENDS, ENDS):
             raise Invalid(field, "life.until_suspends")
         if field.data < (self.day.data or self.effective):
             raise Invalid(field, "life.until_early")

@@ -13,10 +13,11 @@ from office.kit.council.profile import COUNCIL, current_profile
 from office.kit.search.rules import clean_query, folded_words
 from office.kit.search.spelling import normalize_terms
 from office.kit.tables.words import normalize_text
+from office.record.life.force import force_of
 from office.record.life.queries import ON_ITS_WAY, Life, lives_of
 from office.record.life.rules import IN_FORCE
 from office.record.life.tables import entered
-from office.record.resolutions.effect import Effects, load_states
+from office.record.resolutions.effect import Effects, load_history
 from office.record.resolutions.register import NUMBERED, IssuedResolution, load_issued
 from office.record.resolutions.store import KEPT
 from office.record.resolutions.tables import resolutions
@@ -28,7 +29,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
 COMING = "coming"  # the state of a draft or proposal
-APPLYING = "applying"  # a filter for every status of `IN_FORCE`
+APPLYING = "applying"  # a filter for what is in force, wholly or partly, or may be
 UNKNOWN_ISSUER = "-"
 _DRAFT_KEYS = (
     select(cast(resolutions.c.id, Text))
@@ -65,9 +66,9 @@ def matching_keys(connection: Connection, query: Mapping[str, str], day: date) -
     drafts = lives_of(connection, Effects(connection, []), draft_keys)
     acts = list(load_issued(connection, true(), true()))
     if state:
-        wanted = IN_FORCE if state == APPLYING else (state,)
-        states = load_states(connection, acts, day)
-        acts = [act for act, its_state in zip(acts, states, strict=True) if its_state in wanted]
+        wanted = (*IN_FORCE, "uncertain") if state == APPLYING else (state,)
+        history = load_history(connection, acts)
+        acts = [act for act in acts if force_of(history, act.key, day).status in wanted]
     if issuer or kind or words or numbers:
         acts = [act for act in acts if fits(act, act.issuer, act.kind)]
     acts.sort(key=lambda act: (act.day, act.id), reverse=True)

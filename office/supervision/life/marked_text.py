@@ -6,7 +6,9 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
+from office.documents.compare.clauses import Place
 from office.library.sections import Section, section_anchor
+from office.record.life.relation import contains
 from office.record.life.rules import ENDED
 from office.record.resolutions.effect import Relation
 from office.record.resolutions.text.pieces import Piece, parse_blocks, units_of
@@ -34,7 +36,7 @@ def mark_text(act: Act, sections: Sequence[Section]) -> dict[str, list[MarkedPie
 def section_statuses(act: Act, sections: Sequence[Section]) -> dict[str, str]:
     """A link opens the page at a section, where the act's own status is out of sight."""
     return {
-        section_anchor(position): act.status_beside((section.article, "", ""), section.annex)
+        section_anchor(position): act.status_beside(Place(section.article), section.annex)
         for position, section in enumerate(sections)
         if section.article or section.annex
     }
@@ -45,7 +47,7 @@ def _mark_section(act: Act, section: Section, position: int) -> Iterator[MarkedP
     pieces = [Piece(f"{position + 1}.{at + 1}", block) for at, block in enumerate(blocks)]
     changes = [
         (place, relation)
-        for relation in act.upon
+        for relation in (*act.history.dates.get(act.key, ()), *act.upon)
         if relation.in_annex == bool(section.annex)
         for place in relation.places
         if place.article == section.article
@@ -58,8 +60,7 @@ def _mark_section(act: Act, section: Section, position: int) -> Iterator[MarkedP
     for piece in pieces:
         # A clause that was added later is not in this text, and is noted at its article.
         here = (found for place, found in changes if starts.get(place, pieces[0].key) == piece.key)
-        ended = any(
-            relation.applies(act.on) and relation.effect_on(units[piece.key].place) in ENDED
-            for _, relation in changes
-        )
+        place = units[piece.key].place
+        is_named = any(contains(own, place) for own, _ in changes)
+        ended = is_named and act.force(place, section.annex).status in ENDED
         yield MarkedPiece(piece, ended, list(dict.fromkeys(here)))

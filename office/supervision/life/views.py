@@ -195,8 +195,9 @@ def _relations(connection: Connection, effects: Effects, life: Life) -> dict[str
         if relation.to or not relation.recorded or (relation.kind, relation.name) not in chosen
     ]
     upon = [*effects.acting_on(life.key), *effects.ambiguous_for(life.key)]
-    ids = [relation.id for relation in (*made, *upon) if not relation.recorded]
-    return {"made": made, "upon": upon, "passages": load_passages(connection, ids)}
+    dates = effects.dates_of(life.key)
+    ids = [relation.id for relation in (*made, *upon, *dates) if not relation.recorded]
+    return {"made": made, "upon": upon, "dates": dates, "passages": load_passages(connection, ids)}
 
 
 def _text(

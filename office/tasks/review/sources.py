@@ -6,8 +6,10 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import TYPE_CHECKING
 
+from office.documents.compare.clauses import Place
 from office.kit.fingerprints import fingerprint_of
 from office.kit.registry import delivery_channel
+from office.record.life.force import effect_of, force_of
 from office.record.life.rules import ENDED
 from office.record.resolutions.articles import OPEN
 from office.record.resolutions.effect import Effects
@@ -79,15 +81,19 @@ class Sources:
             return SourceState(passage, SourceChange.RECALLED)
         if passage.origin.source != Source.RESOLUTION:
             return SourceState(passage)
-        place = passage.origin.subject[len(subject) + 1 :], "", ""
+        place = Place(passage.origin.subject[len(subject) + 1 :])
         effects = {
-            relation: relation.effect_on() if relation.in_annex else relation.effect_on(place)
+            relation: effect_of(relation) if relation.in_annex else effect_of(relation, place)
             for relation in self._relations.get(subject, [])
         }
         # A suspension, or the repeal of one clause, is reviewed like an amendment.
         amendments = tuple(found for found, effect in effects.items() if effect not in ("", *ENDED))
         repeals = tuple(found for found, effect in effects.items() if effect in ENDED)
-        is_repealed = any(relation.since <= self._today for relation in repeals)
+        is_repealed = any(
+            relation in force_of(self._effects.history, key, self._today, place).changes
+            for relation in repeals
+            for key in relation.meant
+        )
         return SourceState(
             passage, SourceChange.REPEALED if is_repealed else "", amendments, repeals
         )
@@ -98,8 +104,12 @@ class Sources:
         return set(self._connection.scalars(channel.withdrawn)) if channel else set()
 
     @cached_property
+    def _effects(self) -> Effects:
+        return Effects(self._connection)
+
+    @cached_property
     def _relations(self) -> dict[str, list[Relation]]:
-        effects = Effects(self._connection)
+        effects = self._effects
         return {
             f"resolution:{row.key}": effects.upon(effects.issued[row.id].name)
             for row in self._connection.execute(OPEN)

@@ -6,6 +6,7 @@ from io import BytesIO
 import pytest
 from msgspec.structs import replace
 
+from office.documents.compare.clauses import Place
 from office.kit.council import store as profile
 from office.kit.files.content import save_file
 from office.kit.files.tables import files
@@ -82,9 +83,9 @@ def test_nothing_counts_until_a_person_confirms_it(library):
     assert load(library, old).status == "unchecked"
     assert [hint.kind for hint in load(library, old).hints] == ["replaces"]
     for button, status in (
-        ("check", "in_force"),
+        ("check", "uncertain"),
         ("confirm1", "replaced"),
-        ("unconfirm1", "in_force"),
+        ("unconfirm1", "uncertain"),
         ("confirm1", "replaced"),
         ("reject1", "in_force"),
         ("uncheck", "unchecked"),
@@ -111,10 +112,10 @@ def test_a_repealed_clause_leaves_the_rest_in_force(library):
     clerk = library.house.clerk
     assert send(clerk, f"{LIFE}/{new}/relate", kind="annuls", notation=OLD, part="khoản 2 Điều 1")
     act = load(library, old)
-    assert act.status == act.article_status("1") == "partly_expired"
-    assert act.article_status("1", "2", "a") == "annulled"
-    assert act.article_status("1", "1") == act.article_status("2") == "in_force"
-    assert act.article_status("1", "2", annex=1) == "in_force"
+    assert act.status == act.force(Place("1")).status == "partly_expired"
+    assert act.force(Place("1", "2", "a")).status == "annulled"
+    assert act.force(Place("1", "1")).status == act.force(Place("2")).status == "in_force"
+    assert act.force(Place("1", "2"), 1).status == "in_force"
     page = clerk.open(act.path).text
     assert page.count("piece ended") == 2
     assert 'id="s2"' in page

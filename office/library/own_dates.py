@@ -1,0 +1,44 @@
+"""Stores the days that an act's text sets for its own parts."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from office.record.life.rules import ENDS, OWN_DATES, STARTS, encode_places
+from office.record.life.tables import link_passages, links
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from office.kit.changes import Change
+    from office.library.reading.part_dates import PartDate
+
+
+def store_part_dates(tx: Change, key: str, dates: Sequence[PartDate]) -> None:
+    """Store what was read, in place of what an earlier text said.
+
+    What a clerk has decided about a sentence stays as long as the text has that sentence.
+    The dates count at once, since they are checked together with their act.
+    """
+    query = select(links.c.id, link_passages.c.text).where(links.c.id == link_passages.c.id)
+    query = query.where(links.c.resolution == key, links.c.kind.in_(OWN_DATES))
+    stored = dict(tx.connection.execute(query).tuples().all())
+    passages = [part.passage.replace("\0", "") for part in dates]
+    for id, passage in stored.items():
+        if passage not in passages:
+            tx.connection.execute(link_passages.delete().filter_by(id=id))
+            tx.delete(links, id)
+    for part, passage in zip(dates, passages, strict=True):
+        if passage not in stored.values():
+            _insert(tx, key, part, passage)
+
+
+def _insert(tx: Change, key: str, part: PartDate, passage: str) -> None:
+    values = {"resolution": key, "notation": "", "year": 0, "part": part.part}
+    values["places"] = encode_places(part.places)
+    for kind, column, day in ((STARTS, "day", part.starts), (ENDS, "until", part.ends)):
+        if day:
+            id = tx.insert(links, **values, kind=kind, **{column: day})
+            tx.connection.execute(link_passages.insert(), {"id": id, "text": passage})

@@ -1,0 +1,364 @@
+"""Works out the force of a provision on a day. It reads neither a database nor a clock."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from datetime import date, timedelta
+from enum import IntEnum
+from typing import TYPE_CHECKING, NamedTuple
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from office.documents.compare.clauses import Place
+from office.outgoing.operations import State
+from office.record.life.relation import WHOLE, Reach, Relation, contains, overlaps, own_days
+from office.record.life.rules import (
+    AMENDS,
+    ENDED,
+    ENDS,
+    OUTDATED,
+    OWN_DATES,
+    REPEALS,
+    STARTS,
+    SUSPENDS,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+
+    from office.record.resolutions.register import IssuedResolution
+
+# The status that a relation gives to what it concerns wholly, and to what it concerns in part.
+_EFFECTS = {
+    AMENDS: ("amended", "amended"),
+    "replaces": ("replaced", "partly_expired"),
+    "annuls": ("annulled", "partly_expired"),
+    SUSPENDS: ("suspended", "partly_suspended"),
+}
+_WEAKEST_FIRST = (
+    "in_force",
+    "amended",
+    "partly_not_yet",
+    "partly_lapsed",
+    "partly_expired",
+    "partly_suspended",
+    "uncertain",
+    "suspended",
+    "period_ended",
+    "not_yet",
+    "expired",
+    "unchecked",
+    "lapsed",
+    "replaced",
+    "annulled",
+    "void",
+)
+_RANKS = {status: rank for rank, status in enumerate(_WEAKEST_FIRST)}
+_NOT_APPLIED = (*ENDED, "suspended", "period_ended", "lapsed")
+_STOPPING = (*REPEALS, SUSPENDS)
+_AMENDING_TITLE = re.compile(
+    r"(?:(?:nghị quyết|quyết định|luật|về việc|về|v/v) )*(?:sửa đổi|bổ sung|điều chỉnh)", re.I
+)
+MAX_DEPTH = 30  # a longer chain is treated as a cycle
+
+
+class History:
+    """Acts by key, with the relations between them. An absent act has relations, but no entry."""
+
+    def __init__(self, acts: Iterable[IssuedResolution], relations: Iterable[Relation]) -> None:
+        self.acts = {act.key: act for act in acts}
+        self.upon: dict[str, list[Relation]] = defaultdict(list)
+        self.dates: dict[str, list[Relation]] = defaultdict(list)
+        self.amendments: dict[str, list[Relation]] = defaultdict(list)  # by the amending act
+        for relation in relations:
+            if relation.kind in OWN_DATES:
+                self.dates[relation.source].append(relation)
+            elif relation.kind in _EFFECTS and relation.by and relation.by.state == State.ISSUED:
+                self._add(relation)
+
+    def _add(self, relation: Relation) -> None:
+        for key in relation.meant:
+            self.upon[key].append(relation)
+        if relation.kind == AMENDS and len(relation.meant) == 1:
+            self.amendments[relation.source].append(relation)
+
+
+class Lapse(NamedTuple):
+    """Another act that does not apply. `cause` is None if it ended by itself."""
+
+    key: str
+    number: str
+    status: str
+    cause: Relation | None
+
+
+class Force(Struct, frozen=True):
+    """One of `STATUSES`, with its reasons."""
+
+    status: str
+    changes: tuple[Relation, ...] = ()  # what other acts have done to it, the latest first
+    doubts: tuple[Relation, ...] = ()  # what they may have done
+    dates: tuple[Relation, ...] = ()  # the act's own dates for it, or for parts of it
+    lapses: tuple[Lapse, ...] = ()  # the acts that it amends, if they do not apply
+    starts: date | None = None  # if all of it is still to take effect
+    places: tuple[Place, ...] = ()  # those of its act that these reasons name
+    undone: tuple[Lapse, ...] = ()  # the acts that amended it, if they have ended since
+
+
+def force_of(
+    history: History,
+    key: str,
+    day: date,
+    place: Place = WHOLE,
+    annex: int | None = None,
+    *,
+    without: Collection[str] = (),
+) -> Force:
+    """Return the force of an act on a day, or that of an annex, article, clause or point of it.
+
+    `annex` is 0 for the act's own articles, and None if the place may be in either.
+    `without` has the numbers of acts whose changes to this one are left out.
+    """
+    annex = annex if annex or place.article else None
+    inquiry = _Inquiry(history)
+    force = inquiry.force(
+        key, day, place, annex, lambda it: bool(it.by and it.by.notation in without)
+    )
+    if not force.changes or force.status in OUTDATED:
+        return force
+    undone = {lapse.key: lapse for lapse in inquiry.undone(force.changes, place, day)}
+    return replace(force, undone=tuple(undone.values()))
+
+
+def effect_of(relation: Relation, place: Place = WHOLE, annex: int | None = None) -> str:
+    """Return the status that a relation gives to a place if it acts; nothing if it gives none."""
+    reach = relation.reach(place, annex) if relation.kind in _EFFECTS else Reach.NONE
+    return _EFFECTS[relation.kind][reach is Reach.SOME] if reach else ""
+
+
+class _Truth(IntEnum):
+    """Ordered so that `min` is "and" and `max` is "or"."""
+
+    NO = -1
+    MAYBE = 0
+    YES = 1
+
+    def negated(self) -> _Truth:
+        return _Truth(-self)
+
+
+class _Amendment(NamedTuple):
+    """A provision that amends another act, and what has become of the amended text."""
+
+    own: Place
+    lapses: tuple[Lapse, ...]
+    doubts: tuple[Relation, ...]
+
+
+class _Inquiry:
+    """Answers one question. A step that leads back to itself gets a provisional answer."""
+
+    def __init__(self, history: History) -> None:
+        self._history = history
+        self._acted: dict[tuple[int, Place, date], _Truth] = {}
+        self._amended: dict[str, list[_Amendment]] = {}
+        self._depth = 0
+
+    def force(
+        self,
+        key: str,
+        day: date,
+        place: Place,
+        annex: int | None,
+        skip: Callable[[Relation], bool] | None = None,
+    ) -> Force:
+        history = self._history
+        act = history.acts.get(key)
+        dates = [it for it in history.dates.get(key, ()) if it.reach(place, annex)]
+        statuses, starts = _own_statuses(act, dates, day, place, annex)
+        if not (dates or key in history.upon or key in history.amendments):
+            return Force(_strongest(statuses), starts=starts)
+        changes, doubts = [], []
+        for relation in history.upon.get(key, ()):
+            effect = effect_of(relation, place, annex)
+            if not effect or (skip and skip(relation)):
+                continue
+            acts = self._acts(relation, place, day)
+            if acts is _Truth.YES and not (relation.proposed or relation.ambiguous):
+                changes.append(relation)
+                statuses.append(effect)
+            elif acts is not _Truth.NO:
+                doubts.append(relation)
+        places = [own for it in (*changes, *doubts, *dates) for own in it.places]
+        lapsed, amendments = self._lapsed(act, day, place, annex) if act else ("in_force", [])
+        doubts += [doubt for amendment in amendments for doubt in amendment.doubts]
+        return Force(
+            _strongest([*statuses, lapsed, "uncertain" if doubts else "in_force"]),
+            tuple(sorted(changes, key=lambda relation: relation.since, reverse=True)),
+            tuple({id(doubt): doubt for doubt in doubts}.values()),
+            tuple(dates),
+            tuple({id(it.cause or it.key): it for one in amendments for it in one.lapses}.values()),
+            starts,
+            (*places, *(it.own for it in amendments if it.own.article)),
+        )
+
+    def _acts(self, relation: Relation, place: Place, day: date) -> _Truth:
+        """Return whether a relation has done to a place what it says."""
+        if relation.kind == SUSPENDS and relation.until and relation.until < day:
+            return _Truth.NO
+        return max(self._acts_from(relation, own, day) for own in relation.acting_places(place))
+
+    def _acts_from(self, relation: Relation, own: Place, day: date) -> _Truth:
+        days = [relation.day] if relation.day else relation.start_days(own)
+        if day < min(days):
+            return _Truth.NO
+        question = id(relation), own, day
+        if question in self._acted or self._depth > MAX_DEPTH:
+            return self._acted.get(question, _Truth.MAYBE)
+        self._acted[question] = _Truth.MAYBE
+        self._depth += 1
+        if relation.kind == SUSPENDS:  # it lasts only while its own provision applies
+            is_over = _last_day(relation, own) < day
+            acts = _Truth.NO if is_over else self._stopped(relation, own, day).negated()
+        else:
+            acts = self._took_effect(relation, own, min(days), day)
+        self._depth -= 1
+        self._acted[question] = min(acts, _Truth.YES if day >= max(days) else _Truth.MAYBE)
+        return self._acted[question]
+
+    def _took_effect(self, relation: Relation, own: Place, since: date, day: date) -> _Truth:
+        """Return whether its provision applied on any day. What was done then stays done."""
+        start = min(relation.start_days(own))
+        if _last_day(relation, own) < start:
+            return _Truth.NO
+        if (stopped := self._stopped(relation, own, since)) is _Truth.NO:
+            return _Truth.YES
+        if self._stopped(relation, own, since, REPEALS) is _Truth.YES:
+            # It was in force, but was repealed before the day that it names: a lawyer must say.
+            applied = start < since and self._stopped(relation, own, start) is not _Truth.YES
+            return _Truth.MAYBE if applied else _Truth.NO
+        last = min(day, _last_day(relation, own))
+        later = (it for it in self._turning_days(relation.source) if since < it <= last)
+        return min([stopped, *(self._stopped(relation, own, it) for it in later)]).negated()
+
+    def _stopped(
+        self, relation: Relation, own: Place, day: date, kinds: Collection[str] = _STOPPING
+    ) -> _Truth:
+        """Return whether the provision that makes a relation is repealed or suspended."""
+        stops = (
+            self._acts(other, own, day)
+            for other in self._history.upon.get(relation.source, ())
+            if other.kind in kinds and not (other.proposed or other.ambiguous)
+            if other.reach(own, 0) is Reach.ALL
+        )
+        return max(stops, default=_Truth.NO)
+
+    def _turning_days(self, key: str) -> set[date]:
+        """Return the days on which a suspension of an act can have ended."""
+        days, seen, waiting = set(), {key}, [key]
+        while waiting:
+            for relation in self._history.upon.get(waiting.pop(), ()):
+                ends = relation.until, relation.by and relation.by.expires
+                ends += tuple(it.until for it in relation.source_dates)
+                days |= {end + timedelta(days=1) for end in ends if end and end < date.max}
+                days |= {relation.day or relation.since, *relation.start_days(WHOLE)}
+                days |= {it.day for it in relation.source_dates if it.day}
+                waiting += {relation.source} - seen
+                seen.add(relation.source)
+        return days
+
+    def _lapsed(
+        self, act: IssuedResolution, day: date, place: Place, annex: int | None
+    ) -> tuple[str, list[_Amendment]]:
+        """Return what the fate of the amended texts means for a place of the amending act."""
+        if not (every := self._amendments_by(act.key, day)):
+            return "in_force", []
+        only_amends = bool(_AMENDING_TITLE.match(act.title))
+        if only_amends and all(amendment.lapses for amendment in every):
+            return "lapsed", every
+        here = [it for it in every if it.own == WHOLE or (not annex and overlaps(it.own, place))]
+        affected = [amendment for amendment in here if amendment.lapses or amendment.doubts]
+        lapsed = [amendment for amendment in here if amendment.lapses]
+        if not lapsed:
+            return "in_force", affected
+        is_known = all(it.own.article for it in here)
+        is_all = only_amends or any(contains(it.own, place) for it in here)
+        wholly = lapsed == here and is_known and is_all
+        return "lapsed" if wholly else "partly_lapsed", affected
+
+    def _amendments_by(self, key: str, day: date) -> list[_Amendment]:
+        if key not in self._amended and self._depth <= MAX_DEPTH:
+            self._amended[key] = []
+            self._depth += 1
+            made = self._history.amendments.get(key, ())
+            self._amended[key] = [it for relation in made for it in self._amendments(relation, day)]
+            self._depth -= 1
+        return self._amended.get(key, [])
+
+    def _amendments(self, relation: Relation, day: date) -> Iterator[_Amendment]:
+        key, annex = relation.meant[0], int(relation.in_annex) if relation.places else None
+
+        def is_overruled(other: Relation) -> bool:
+            """An act may remove what it rewords, or put back a part that was removed before it."""
+            was_removed = other.part and other.kind in REPEALS and other.since < relation.since
+            return bool(was_removed) or other.source == relation.source
+
+        for place in relation.places or (WHOLE,):
+            force = self.force(key, day, place, annex, is_overruled)
+            doubts = tuple(it for it in force.doubts if effect_of(it, place) in _NOT_APPLIED)
+            lapse = _lapse(key, relation.label, force, place)
+            lapses = force.lapses if force.status == "lapsed" else (lapse,)
+            for own in relation.acting_places(place):
+                is_early = force.status == "not_yet" and min(relation.start_days(own)) <= day
+                has_lapsed = is_early or force.status in _NOT_APPLIED
+                yield _Amendment(own, lapses if has_lapsed else (), doubts)
+
+    def undone(self, changes: Iterable[Relation], place: Place, day: date) -> Iterator[Lapse]:
+        """Yield the amending acts whose provisions about a place have stopped applying."""
+        for relation in (change for change in changes if change.kind == AMENDS):
+            for own in relation.acting_places(place):
+                force = self.force(relation.source, day, own, 0 if own.article else None)
+                if relation.by and force.status in (*ENDED, "suspended"):
+                    yield _lapse(relation.source, relation.by.notation, force, own)
+                    break
+
+
+def _own_statuses(
+    act: IssuedResolution | None,
+    dates: Sequence[Relation],
+    day: date,
+    place: Place,
+    annex: int | None,
+) -> tuple[list[str], date | None]:
+    """Return what the act itself says of a place, and the place's first day if that is to come."""
+    if act is None:
+        return ["uncertain"], None
+    first = own_days(dates, STARTS, act.effective, place, annex)
+    last = own_days(dates, ENDS, act.expires or date.max, place, annex)
+    statuses = ["void" if act.state == State.ANNULLED else "in_force"]
+    if not act.checked:
+        statuses.append("unchecked")
+    if day < max(first):
+        statuses.append("not_yet" if day < min(first) else "partly_not_yet")
+    if min(last) < day:
+        statuses.append("expired" if max(last) < day else "partly_expired")
+    if act.period_end and act.period_end < day:
+        statuses.append("period_ended")
+    return statuses, min(first) if day < min(first) else None
+
+
+def _lapse(key: str, number: str, force: Force, place: Place) -> Lapse:
+    causes = (it for it in force.changes if effect_of(it, place) == force.status)
+    return Lapse(key, number, force.status, next(causes, None))
+
+
+def _last_day(relation: Relation, own: Place) -> date:
+    """Return the last day that the acting act gives to one of its own provisions."""
+    usual = (relation.by and relation.by.expires) or date.max
+    return own_days(relation.source_dates, ENDS, usual, own, 0)[0]
+
+
+def _strongest(statuses: Iterable[str]) -> str:
+    return max(statuses, key=_RANKS.__getitem__)

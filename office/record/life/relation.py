@@ -1,0 +1,122 @@
+"""What one act does to another, or says about the dates of its own parts."""
+
+from __future__ import annotations
+
+import re
+from datetime import date
+from enum import IntEnum
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+
+from office.documents.compare.clauses import Place
+from office.record.life.matching import Reference
+from office.record.life.rules import STARTS
+from office.record.resolutions.register import UNDATED, IssuedResolution, Name
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+WHOLE = Place()
+_ANNEX = re.compile("kèm theo|Quy định(?! tại| về)|[Qq]uy chế|[Pp]hụ lục|Điều lệ|Nội quy")
+
+
+class Reach(IntEnum):
+    """How much of a provision a relation concerns."""
+
+    NONE = 0
+    SOME = 1
+    ALL = 2
+
+
+class Relation(Struct, frozen=True):
+    """`by` and `to` are None while the one is not issued, or the other is not identified."""
+
+    id: int
+    source: str  # the key of the one that acts
+    kind: str
+    cited: Reference
+    by: IssuedResolution | None = None
+    to: IssuedResolution | None = None
+    recorded: bool = True  # with the session's resolution; else it is a row of `links`
+    day: date | None = None  # if it acts on another day than `by` takes effect
+    until: date | None = None
+    proposed: bool = False
+    part: str = ""
+    places: tuple[Place, ...] = ()
+    target: str = ""  # the key that a person chose
+    candidates: tuple[IssuedResolution, ...] = ()  # every issuer's acts with the cited number
+    ambiguous: bool = False  # several of them fit equally well
+    meant: tuple[str, ...] = ()  # the keys of those that fit best, or the key of an absent act
+    origins: tuple[tuple[Place, Place], ...] = ()  # a place of `by`, and the place that it changes
+    source_dates: tuple[Relation, ...] = ()  # the dates that `by` gives its own parts
+
+    @property
+    def name(self) -> Name:
+        return self.cited.notation, self.cited.year
+
+    @property
+    def label(self) -> str:
+        return self.cited.notation or self.cited.title
+
+    @property
+    def since(self) -> date:
+        """The first day on which it can act."""
+        return self.day or min(min(self.start_days(own)) for own in self.acting_places(WHOLE))
+
+    @property
+    def dated(self) -> bool:
+        return self.since != UNDATED
+
+    @property
+    def in_annex(self) -> bool:
+        """Whether its places are in an attached regulation, which numbers its articles anew."""
+        return bool(_ANNEX.search(self.part))
+
+    def reach(self, place: Place, annex: int | None = None) -> Reach:
+        """Return how much of a place it concerns. With no `annex`, the place may be in any."""
+        if not self.part:
+            return Reach.ALL
+        if annex is not None and self.in_annex != bool(annex):
+            return Reach.NONE
+        if any(contains(own, place) for own in self.places):
+            return Reach.ALL
+        if not self.places or any(contains(place, own) for own in self.places):
+            return Reach.SOME
+        return Reach.NONE
+
+    def acting_places(self, place: Place) -> list[Place]:
+        """Return the provisions of `by` that act on a place; the whole act if they are unknown."""
+        return [own for own, changed in self.origins if overlaps(changed, place)] or [WHOLE]
+
+    def start_days(self, own: Place) -> list[date]:
+        """Return the days on which a provision of `by`, or parts of it, take effect."""
+        dates = self.source_dates if own.article else ()
+        return own_days(dates, STARTS, self.by.effective if self.by else date.max, own, 0)
+
+
+def contains(outer: Place, inner: Place) -> bool:
+    return all(number in ("", other) for number, other in zip(outer, inner, strict=True))
+
+
+def overlaps(one: Place, other: Place) -> bool:
+    return contains(one, other) or contains(other, one)
+
+
+def own_days(
+    dates: Iterable[Relation], kind: str, usual: date, place: Place, annex: int | None
+) -> list[date]:
+    """Return a place's first or last day, and then the days of those parts that have their own.
+
+    The date of a clause overrules that of its article, and both overrule the act's `usual` one.
+    """
+    level, inside = -1, []
+    for relation in dates:
+        reach = relation.reach(place, annex) if relation.kind == kind else Reach.NONE
+        day = (relation.day if kind == STARTS else relation.until) or usual
+        if reach is Reach.SOME:
+            inside.append(day)
+        elif reach is Reach.ALL:
+            depth = max((own.level for own in relation.places if contains(own, place)), default=0)
+            level, usual = max((level, usual), (depth, day))
+    return [usual, *inside]
