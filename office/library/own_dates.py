@@ -24,7 +24,7 @@ def store_part_dates(tx: Change, key: str, dates: Sequence[PartDate]) -> None:
     """
     query = select(links.c.id, link_passages.c.text).where(links.c.id == link_passages.c.id)
     query = query.where(links.c.resolution == key, links.c.kind.in_(OWN_DATES))
-    stored = dict(tx.connection.execute(query).tuples().all())
+    stored = dict(tx.connection.execute(query).all())
     passages = [part.passage.replace("\0", "") for part in dates]
     for id, passage in stored.items():
         if passage not in passages:

@@ -54,11 +54,11 @@ class Statuses:
 def describe_lapses(force: Force, public: Mapping[str, str]) -> list[tuple[str, str, str]]:
     """Return each related act that has ended, the key of words for how, and the act that did it.
 
-    `public` has the numbers of the acts that may be named as the cause, by key.
+    `public` has the numbers of the acts that may be named, by key. Other numbers are left empty.
     """
-    return [
-        (lapse.number, f"resolutions.by_{lapse.cause.kind}", public[lapse.cause.source])
-        if lapse.cause and lapse.cause.source in public
-        else (lapse.number, f"resolutions.force_{lapse.status}", "")
-        for lapse in (*force.lapses, *(it for it in force.undone if it.key in public))
-    ]
+    fates = []
+    for lapse in (*force.lapses, *force.undone):
+        cause = public.get(lapse.cause.source, "") if lapse.cause else ""
+        how = f"by_{lapse.cause.kind}" if lapse.cause and cause else f"force_{lapse.status}"
+        fates.append((public.get(lapse.key, ""), f"resolutions.{how}", cause))
+    return list(dict.fromkeys(fates))

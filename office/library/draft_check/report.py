@@ -15,7 +15,7 @@ from office.library.draft_check.check import CitedPlace, Comparison, Findings
 from office.library.draft_check.lookup import Library
 from office.library.draft_check.mentions import Quote
 from office.record.life.force import Force, effect_of
-from office.record.life.rules import ENDED, IN_FORCE
+from office.record.life.rules import AMENDS, ENDED, IN_FORCE
 
 MAX_QUOTES = 3
 QUOTE_CONTEXT = 140  # characters on each side
@@ -114,14 +114,17 @@ class Reporter:
         if act is None or not change.place.level:
             return Entry(title, self._say("no_old_text"), act.key if act else "")
         old, new = change.old, change.new
-        status = act.force(change.place, change.annex).status
+        force = act.force(change.place, change.annex)
+        status = force.status
         is_repealed = status in ENDED and act.status not in ENDED
         absent = "repealed" if is_repealed else "not_found" if old is None else "added"
         before = [(old or self._say(absent), False)]
         after = [(change.instructions if new is None else new or self._say("removed"), False)]
         if old and new and len(old) + len(new) <= MAX_DIFF:
             before, after = diff_words(old, new)
-        is_current = status in IN_FORCE and not change.unapplied
+        # An unconfirmed amendment is among the unapplied ones, unless a later one rewords it.
+        is_only_amended = status == "uncertain" and {it.kind for it in force.doubts} == {AMENDS}
+        is_current = (status in IN_FORCE or is_only_amended) and not change.unapplied
         sides = [
             (self._say("side_in_force" if is_current else "side_stored"), before),
             (self._say("side_instruction" if new is None else "side_new"), after),

@@ -199,3 +199,24 @@ def test_the_comparison_says_that_a_place_was_repealed(office_db):
     [entry] = entries(office_db, "comparisons", RAISE.format(1))
     assert "(Already repealed)" in sides(entry).values()
     assert "02/2020" in entry.note
+
+
+def test_a_repeal_counts_although_the_repealed_text_is_absent(office_db):
+    add(office_db, 7, f"Điều 1. Bãi bỏ {AID}.")
+    basis = f"Căn cứ {AID};"
+    [note] = warnings(office_db, basis).values()
+    assert note.startswith("Annulled by 07/2020/NQ-HĐND")
+    assert not warnings(office_db, basis, day=date(2020, 6, 1))
+    assert not warnings(office_db, f"Căn cứ {AID} của Hội đồng nhân dân tỉnh Hà Tĩnh;")
+    with office_db.connect() as connection:
+        library = Library(connection, TODAY, true())
+        found = check_text(library, [basis], issuer="Hội đồng nhân dân xã Nam Đàn")
+    assert [cited.status for cited in found.citations] == ["annulled"]
+
+
+def test_an_article_that_starts_later_repeals_nothing_before_its_day(office_db):
+    add(office_db, 1, AID_TEXT)
+    later = "Điều 3. Điều 2 của Nghị quyết này có hiệu lực từ ngày 01/01/2030."
+    add(office_db, 3, f"Điều 1. Thu phí.\nĐiều 2. Bãi bỏ {AID}.\n{later}")
+    assert not warnings(office_db, f"Căn cứ {AID};")
+    assert warnings(office_db, f"Căn cứ {AID};", day=date(2030, 1, 1))

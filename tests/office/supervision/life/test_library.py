@@ -13,8 +13,10 @@ from office.kit.files.tables import files
 from office.library import review
 from office.library.acts import load_acts, resolve
 from office.library.adding import add_act
+from office.library.own_dates import store_part_dates
 from office.library.reading.acts import ParsedAct
 from office.library.reading.citations import Citation
+from office.library.reading.part_dates import PartDate
 from office.library.reading.places import places_in
 from office.library.reading.relations import ProposedRelation
 from office.library.sections import Section
@@ -254,3 +256,26 @@ def test_a_relation_from_a_text_leaves_an_act_whose_number_is_corrected(library)
     assert send(library.house.clerk, f"{LIFE}/{old}/edit", notation="15/2020/NQ-HĐND")
     assert load(library, old).status == "in_force"
     assert [(made.label, made.to) for made in load(library, new).made] == [(OLD, None)]
+
+
+def test_a_clerk_corrects_adds_and_rejects_the_dates_of_parts(library):
+    read = PartDate("Điều 2", [Place("2")], date(2030, 1, 1), None, "Điều 2 có hiệu lực từ 2030")
+    key, clerk = add(library, OLD, part_dates=[read]), library.house.clerk
+
+    def statuses(day):
+        act = load(library, key, day)
+        return [act.force(Place(article), 0).status for article in ("1", "2")]
+
+    assert statuses("2029-12-31") == ["in_force", "not_yet"]
+    assert read.passage in clerk.open(f"{LIBRARY}/{key}").text
+    assert send(clerk, f"{LIFE}/{key}/relations/1", kind="starts", part="Điều 2", day="1/1/2028")
+    assert send(clerk, f"{LIFE}/{key}/relate", kind="ends", part="Điều 1", until="31/12/2027")
+    with library.change() as tx:  # reading the text again leaves the correction alone
+        store_part_dates(tx, key, [read])
+    assert statuses("2027-12-31") == ["in_force", "not_yet"]
+    assert statuses("2028-01-01") == ["expired", "in_force"]
+    assert not send(clerk, f"{LIFE}/{key}/relate", kind="starts", part="Điều 1")
+    press(library, key, "reject1")
+    assert statuses("2027-12-31") == ["in_force", "in_force"]
+    press(library, key, "uncheck")
+    assert statuses("2027-12-31") == ["unchecked", "unchecked"]
