@@ -167,6 +167,8 @@ class PublicEvents:
 
     def _resolutions(self) -> Iterator[Event]:
         for resolution in resolutions(self._connection, self._now, tasks=False):
+            if resolution.force == "uncertain":
+                continue  # a change that no clerk has confirmed is not news yet
             news = updates.of_resolution(resolution, self._language, self._today)
             if resolution.origin and news.at < localtime(resolution.published_at) - RECENT_ACT:
                 continue  # publishing a library must not mail a thousand old acts

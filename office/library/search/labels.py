@@ -38,7 +38,7 @@ def status_label(language: str, act: Act) -> str:
 
 def _badge(language: str, act: Act, place: str, force: Force) -> str:
     """Say whose status it is: it may stand beside words about another act."""
-    name = f"{place} {act.number or act_name(language, act)}".strip()
+    name = ", ".join(filter(None, (act.number or act_name(language, act), place)))
     is_proposed = any(doubt.proposed for doubt in force.doubts) and force.status not in ENDED
     return joined(
         f"{name}: {_status(language, force)}",

@@ -77,7 +77,8 @@ class Relation(Struct, frozen=True):
         """Return how much of a place it concerns. With no `annex`, the place may be in any."""
         if not self.part:
             return Reach.ALL
-        if annex is not None and self.in_annex != bool(annex):
+        is_located = self.places or self.in_annex  # a part named by its subject may be anywhere
+        if is_located and annex is not None and self.in_annex != bool(annex):
             return Reach.NONE
         if any(contains(own, place) for own in self.places):
             return Reach.ALL

@@ -31,7 +31,7 @@ def searches(public, street, words):
 
 def test_an_article_with_a_later_day_is_not_yet_in_force(public, street):
     for shown in searches(public, street, "thôn bản nộp"):
-        assert "Điều 2 01/2024/NQ-HĐND: Chưa có hiệu lực" in shown
+        assert "01/2024/NQ-HĐND, Điều 2: Chưa có hiệu lực" in shown
         assert "Còn hiệu lực" not in shown
     assert ask(street, "bàn cờ 100.000")[0]["status"] == "in force"
     assert "2090" in text_at(public.guest(), PAGE, "art_2")
