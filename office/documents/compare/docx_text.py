@@ -10,8 +10,9 @@ from hub.meeting.base import UserError
 from office.documents.compare.breaks import DRAFT_LABEL, RULE
 from office.kit.fonts import clean_for_print
 from office.kit.old_fonts import Passage, Run, to_unicode
-from office.kit.tables.formats.docx import open_docx
-from office.kit.tables.formats.docx_paragraphs import find_nearest, joins_next
+from office.kit.tables.formats.docx import margins_of, open_docx
+from office.kit.tables.formats.docx_paragraphs import find_nearest
+from office.kit.tables.formats.docx_printed import as_printed
 from office.kit.word_text import gaps
 from office.official.word.losses import mark_gaps
 from office.official.word.reader import PARAGRAPHS_LIMIT, read_with
@@ -57,7 +58,7 @@ class _Reader:
         # In this order: a part's runs tell which notes and boxes there are.
         body = self._passages([self._body])
         notes = self._passages(self._notes())
-        margins = self._passages(self._margins())
+        margins = self._passages(margins_of(self._package))
         boxes = self._passages(self._boxes)
         letters = to_unicode([*body, *boxes, *notes, *margins])
         text = DocxText(
@@ -70,15 +71,10 @@ class _Reader:
         notes = {
             (f"{kind}Reference", note.get("id")): note
             for kind in ("footnote", "endnote")
-            for note in self._package.linked(self._main, f"{kind}s")
+            for note in as_printed(self._package.linked(self._main, f"{kind}s"))
         }
         cited = dict.fromkeys((mark.tag, mark.get("id")) for mark in self._references)
         return [notes[key] for key in cited if key in notes]
-
-    def _margins(self) -> list[Element]:
-        links = self._package.links(self._main).values()
-        parts = {link.part for link in links if link.kind in ("header", "footer")}
-        return [self._package.tree(part) for part in sorted(parts) if part in self._package]
 
     def _passages(self, parts: list[Element]) -> list[Passage]:
         return [
@@ -90,19 +86,14 @@ class _Reader:
     def _spans(self, part: Element) -> Iterator[list[Span]]:
         _clear_page_numbers(part)
         _mark_unread(part)
-        spans: list[Span] = []
         for paragraph in find_nearest(part, "p"):
             self._count += 1
             if self._count > PARAGRAPHS_LIMIT:
                 raise UserError("official.too_long")
-            spans += self._paragraphs.read(paragraph)
             for run in self._paragraphs.shown_runs(paragraph):
                 self._boxes += find_nearest(run, "txbxContent")
                 self._references += find_nearest(run, "footnoteReference", "endnoteReference")
-            if not joins_next(paragraph):
-                yield spans
-                spans = []
-        yield spans
+            yield self._paragraphs.read(paragraph)
 
 
 def _lines(paragraphs: Iterable[str]) -> list[str]:

@@ -36,6 +36,13 @@ REMOVED = (
 )
 
 
+class Stamped(UserError):
+    """The file's watermark is a secrecy stamp, so no page is made of it."""
+
+    def __init__(self) -> None:
+        super().__init__("pipeline.secret", page=1)
+
+
 class Bench(NamedTuple):
     """Two files without a name, of which a killed worker leaves nothing, and who parses them."""
 
@@ -67,6 +74,7 @@ def convert(bench: Bench, type: str, password: str) -> ConvertedPdf:
 
 
 def _from_office(bench: Bench, type: str, password: str) -> ConvertedPdf:
+    _refuse_stamped(bench, type)
     if lacking := parts.lacking(parts.JAIL, parts.NAMESPACES, OFFICE[type], parts.FONTS):
         if parts.CONTAINER in lacking:
             raise UserError(parts.CONTAINER.key)
@@ -75,6 +83,7 @@ def _from_office(bench: Bench, type: str, password: str) -> ConvertedPdf:
     had_password = file.locked and bool(password)
     if file.type == "ooxml":
         file = _decrypt(bench, file, password)
+        _refuse_stamped(bench, file.type)
     removed = {*file.removed, *_export(bench, file, "pdf", password)}
     survey = bench.child.ask(Survey, "open", False)
     remarks = _remarks(had_password, survey)
@@ -83,6 +92,11 @@ def _from_office(bench: Bench, type: str, password: str) -> ConvertedPdf:
         _retype(bench, file, password)
         survey = bench.child.ask(Survey, "open", False)
     return ConvertedPdf(False, survey, remarks)
+
+
+def _refuse_stamped(bench: Bench, type: str) -> None:
+    if OFFICE[type] == parts.WRITER and bench.child.ask(bool, "has_secret_watermark", type):
+        raise Stamped
 
 
 def _export(bench: Bench, file: PreparedPackage, to: str, password: str = "") -> list[str]:

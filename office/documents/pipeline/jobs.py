@@ -16,7 +16,7 @@ from hub.meeting.base import UserError
 from office.documents.content import Remark
 from office.documents.page_tiles import replace_tiles
 from office.documents.pipeline import parts, results, sanitizer, workspace
-from office.documents.pipeline.converter import Bench, convert
+from office.documents.pipeline.converter import Bench, Stamped, convert
 from office.documents.pipeline.erasure import discard, erase
 from office.documents.pipeline.parallel import render_pages
 from office.documents.pipeline.queue import fail, reopen
@@ -89,7 +89,10 @@ class Making:
 
     def run(self) -> None:
         job, with_ocr = self._job, not parts.lacking(parts.OCR)
-        survey = self._open_again() if self._work.pdf else self._convert()
+        try:
+            survey = self._open_again() if self._work.pdf else self._convert()
+        except Stamped:
+            return self._erase(1)
         with job.office.connect() as connection:
             query = select(pages.c.number).filter_by(rendition=self._id)
             done = set(

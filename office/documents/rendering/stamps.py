@@ -21,6 +21,9 @@ _DECLARED = re.compile(r"độ mật ?: ?(tuyệt |tối )?mật\.?", re.IGNOREC
 # Words of which "mật" is one half, where a heading or a cell breaks between the two.
 _BEFORE = re.compile(r"\b(BÍ|BẢO|ĐỘ|CƠ|THÂN|GIẢI|TÚI|SỎI|MÍA)$")
 _AFTER = re.compile(r"(ĐỘ|KHẨU|MÃ|ONG|THIẾT|MÍA)\b")
+_CELL_GAP = re.compile(r"[\t|]| {4}")
+_WATERMARK_GAP = re.compile(r"[\n\r\u2013\u2014/-]")
+_WATERMARK_LEAD = re.compile(r"^\s*(TÀI LIỆU|VĂN BẢN)\s")
 LEVELS = 3
 
 
@@ -35,10 +38,37 @@ def has_stamp(lines: list[Line], recognised: bool = False) -> bool:
     return 0 < len(levels) < LEVELS  # all levels on one page head the columns of a table
 
 
+def has_stamp_in_text(lines: list[str]) -> bool:
+    """Apply the check for printed pages, with the lines and cells set one below the other."""
+    cells = _cells(lines)
+    return any(
+        _has_stamp_in_column([cell]) and _has_stamp_in_column(cells[max(index - 2, 0) : index + 3])
+        for index, cell in enumerate(cells)
+        if "ậ" in cell.lower()
+    )
+
+
+def is_secret_watermark(text: str) -> bool:
+    """Say whether a watermark is a stamp. It may be in small letters, or lack all accents."""
+    capitals = unicodedata.normalize("NFC", text).upper()
+    if capitals.isascii():
+        return is_framed_stamp(capitals)
+    return has_stamp_in_text(_WATERMARK_GAP.split(_WATERMARK_LEAD.sub("", capitals)))
+
+
 def is_framed_stamp(text: str) -> bool:
     """Say whether what OCR has read in a frame or in coloured ink is a stamp."""
     letters = unicodedata.normalize("NFD", _bare(text)).encode("ascii", "ignore").decode()
     return bool(_FRAMED.fullmatch(letters))
+
+
+def _cells(lines: list[str]) -> list[str]:
+    parts = (part.strip() for line in lines for part in _CELL_GAP.split(line))
+    return [unicodedata.normalize("NFC", part) for part in parts if part]
+
+
+def _has_stamp_in_column(lines: list[str]) -> bool:
+    return has_stamp([[Box(line, 0, top, 1, top + 1)] for top, line in enumerate(lines)])
 
 
 def _bare(text: str) -> str:

@@ -24,6 +24,11 @@ class Tasks:
     def __init__(self, source: IO[bytes], result: IO[bytes]) -> None:
         self._source, self._made = source, result
 
+    def has_secret_watermark(self, type: str) -> bool:
+        from office.documents.rendering.word_stamps import has_secret_watermark
+
+        return has_secret_watermark(self._source, type)
+
     def prepare(self, type: str) -> packages.PreparedPackage:
         """Refuse a source that LibreOffice must not get, and remove its hidden content."""
         return packages.prepare(self._source, type)

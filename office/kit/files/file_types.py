@@ -8,6 +8,7 @@ from pathlib import PurePath
 from typing import IO
 from zipfile import ZipFile
 
+from office.kit.tables.formats.package import Package
 from office.kit.tables.formats.signatures import COMPOUND, ZIP
 
 _SIGNATURES = {
@@ -30,6 +31,8 @@ _SIGNATURES = {
     "odp": rb"PK.{28}mimetypeapplication/vnd.oasis.opendocument.presentation",
 }
 _MEMBERS = {"docx": "word/document.xml", "xlsx": "xl/workbook.xml", "pptx": "ppt/presentation.xml"}
+_WORD_PART = re.compile(r"word/[^/]+\.xml")  # Word Online writes "document2.xml"
+_LONGEST_LINKS = 1 << 16
 _STREAMS = {"doc": "WordDocument", "xls": "Workbook", "ppt": "PowerPoint Document"}
 _STREAMS["ooxml"] = "EncryptedPackage"  # encrypted DOCX, XLSX and PPTX look the same
 _EXTENSION_ALIASES = {"jpeg": "jpg", "tiff": "tif", "heif": "heic", "csv": "txt", "mov": "mp4"}
@@ -59,9 +62,13 @@ def with_extension(name: str, type: str) -> str:
 
 
 def _package_type(content: IO[bytes]) -> str:
-    with ZipFile(content) as package:  # nothing is unpacked
+    with ZipFile(content) as package:
         members = set(package.namelist())
-    return next((name for name, member in _MEMBERS.items() if member in members), "zip")
+        usual = next((name for name, member in _MEMBERS.items() if member in members), "")
+        if usual or "_rels/.rels" not in members:  # nothing is unpacked
+            return usual or "zip"
+        is_small = package.getinfo("_rels/.rels").file_size < _LONGEST_LINKS
+        return "docx" if is_small and _WORD_PART.fullmatch(Package(package).main_part()) else "zip"
 
 
 def _compound_type(content: IO[bytes]) -> str:

@@ -11,6 +11,7 @@ EQUATION = _NOTE("Công thức")
 SYMBOL = _NOTE("Ký hiệu")
 FOOTNOTE = _NOTE("Chú thích")
 TEXT_BOX = _NOTE("Khung chữ")
+FIELD = _NOTE("Nội dung tự động")
 OBJECT = _NOTE("Đối tượng nhúng")
 # A PDF gives a private or a replacement character for a sign that it does not name.
 GAP = re.compile(r"\[[\w ]{1,20}: xem trong tệp gốc\]|[\ue000-\uf8ff\ufffd]+")

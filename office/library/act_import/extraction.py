@@ -11,11 +11,10 @@ from typing import IO, TYPE_CHECKING, NamedTuple
 from hub.meeting.base import UserError
 from office.documents.compare.words import headers_of, read_page, text_of
 from office.documents.pipeline import parts
-from office.documents.pipeline.converter import OFFICE, PHOTOS, convert
+from office.documents.pipeline.converter import OFFICE, PHOTOS, Stamped, convert
 from office.documents.pipeline.parallel import render_pages
 from office.documents.pipeline.workspace import open_bench
-from office.documents.rendering.layout import Box
-from office.documents.rendering.stamps import has_stamp
+from office.documents.rendering.stamps import has_stamp_in_text
 from office.kit.old_fonts import Passage, Run, to_unicode
 from office.kit.processes import apart
 from office.kit.tables.formats.charsets import decode
@@ -34,7 +33,6 @@ MAX_TEXT_MB = 8  # the longest national code has about 1 MB
 _TEXT_SUFFIXES = ("txt", "text", "md", "markdown")
 _WORD_TYPES = [type for type, part in OFFICE.items() if part == parts.WRITER and type != "txt"]
 _PAGED_TYPES = ("pdf", *_WORD_TYPES, *PHOTOS)
-_CELL_GAP = re.compile(r"[\t|]| {4}")
 _BROKEN_NUMBER = re.compile(r"(/[A-ZĐ]{2,4}-) (?=[A-ZĐ]{2})")
 
 
@@ -75,7 +73,8 @@ def _from_text(file: IO[bytes]) -> Extracted:
         raise UserError("pipeline.damaged") from error
     converted = to_unicode(passages)
     lines = [converted[passage].text for passage in passages]
-    _refuse_stamped(lines)
+    if has_stamp_in_text(lines):
+        raise UserError(SECRET)
     return Extracted(paragraphs_of("".join(lines)))
 
 
@@ -85,7 +84,8 @@ def _from_docx(
     word = apart(WordText | None, read_word, file.read(FILE_LIMIT + 1))
     if word is None:
         return _from_pages(settings, file, "docx", on_page)
-    _refuse_stamped(word.all_lines)
+    if word.stamped:
+        raise UserError(SECRET)
     if word.has_pictures:  # one may be a stamp, or the scanned act itself
         printed = _from_pages(settings, file, "docx", on_page)
         if printed.scanned and _length(printed.paragraphs) > 2 * _length(word.paragraphs):
@@ -104,7 +104,10 @@ def _from_pages(
         file.seek(0)
         with open(bench.source.fileno(), "wb", closefd=False) as copy:
             shutil.copyfileobj(file, copy)
-        is_source, survey, _ = convert(bench, type, password="")
+        try:
+            is_source, survey, _ = convert(bench, type, password="")
+        except Stamped as stamped:
+            raise UserError(SECRET) from stamped
         numbers = range(1, survey.pages + 1)
         rendered = render_pages(bench, is_source, numbers, with_ocr, one_core=True)
         stack.callback(rendered.close)
@@ -123,20 +126,6 @@ def _from_pages(
         for index, page in enumerate(pages)
     )
     return Extracted(paragraphs_of(_BROKEN_NUMBER.sub(r"\1", text)), scanned)
-
-
-def _refuse_stamped(lines: list[str]) -> None:
-    """Apply the check for printed pages, with the lines and cells set one below the other."""
-    cells = [cell for line in lines for part in _CELL_GAP.split(line) if (cell := part.strip())]
-    for index, cell in enumerate(cells):
-        if "ậ" in cell.lower() and _has_stamp([cell]):
-            with_neighbours = cells[max(index - 2, 0) : index + 3]
-            if _has_stamp(with_neighbours):
-                raise UserError(SECRET)
-
-
-def _has_stamp(lines: list[str]) -> bool:
-    return has_stamp([[Box(line, 0, top, 1, top + 1)] for top, line in enumerate(lines)])
 
 
 def _length(paragraphs: list[str]) -> int:

@@ -22,24 +22,28 @@ _LAYOUT = re.compile(r"^(CỘNG H|Số ?:|Nơi nhận|Điều 1\.)", re.MULTILIN
 
 class WordText(Struct, frozen=True):
     paragraphs: list[str]
-    all_lines: list[str]  # with text boxes, notes, headers and footers
+    stamped: bool
     has_pictures: bool
 
 
 def read_word(docx: bytes) -> WordText | None:
     """Return None for a file without text, or one that only LibreOffice can open."""
     from office.documents.compare.docx_text import read_docx_text
+    from office.documents.rendering.stamps import has_stamp_in_text
+    from office.documents.rendering.word_stamps import has_secret_watermark, has_stamp_in_capitals
     from office.official.word.reader import Reader, read_with
 
     if (text := read_docx_text(docx)) is None:
         return None
     try:
         _, blocks = read_with(docx, lambda package: Reader(package).body_and_whole())
+        stamped = has_stamp_in_text([*chain(*text)]) or read_with(docx, has_stamp_in_capitals)
     except UserError:
         return None
     with ZipFile(BytesIO(docx)) as package:
         has_pictures = any("media/" in name for name in package.namelist())
-    return WordText([*chain(*map(_lines, blocks))], [*chain(*text)], has_pictures)
+    stamped = stamped or has_secret_watermark(BytesIO(docx), "docx")
+    return WordText([*chain(*map(_lines, blocks))], stamped, has_pictures)
 
 
 def _lines(block: Block) -> Iterator[str]:

@@ -27,7 +27,6 @@ _SIGNS = {
     "cropped": (*(("srcRect", side) for side in "ltrb"), ("xfrm", "rot")),
 }
 _SWITCHES = {"struck"}  # on without a value
-_DRAWING_FIELD = re.compile(r"\s*(EQ|SYMBOL)\b", re.IGNORECASE)
 # Text boxes that hold a draft's label, its letterhead or its signature.
 _FORM_BOX = re.compile(r"\W*($|d\S+ th\S+o\b.{0,30}$|cộng h|nơi nhận|chủ tịch)", re.IGNORECASE)
 
@@ -52,9 +51,6 @@ def mark_gaps(body: Element) -> None:
     for run in list(body.iter("r")):
         if note := _gap(run, run in in_cells):
             SubElement(run, "gap").text = note
-    for field in body.iter("fldSimple"):
-        if _DRAWING_FIELD.match(field.get("instr", "")):
-            SubElement(SubElement(field, "r"), "gap").text = gaps.EQUATION
 
 
 def _gap(run: Element, in_cell: bool) -> str:
@@ -69,4 +65,4 @@ def _gap(run: Element, in_cell: bool) -> str:
         return "" if _FORM_BOX.match(words) else gaps.TEXT_BOX
     if tags & {"blip", "chart", "imagedata"} and (in_cell or "drawing" not in tags):
         return gaps.PICTURE
-    return gaps.EQUATION if _DRAWING_FIELD.match(run.findtext("instrText", "")) else ""
+    return ""

@@ -15,8 +15,8 @@ from office.kit.tables.formats import DAMAGED, signatures
 from office.kit.tables.formats.book import join_spans
 from office.kit.tables.formats.docx import open_docx, table_of
 from office.kit.tables.formats.docx_layout import lines_of
-from office.kit.tables.formats.docx_paragraphs import find_nearest, joins_next
-from office.kit.tables.formats.markup import child, setting
+from office.kit.tables.formats.docx_paragraphs import find_nearest
+from office.kit.tables.formats.markup import child, setting, twips
 from office.kit.tables.formats.package import Package
 from office.kit.tables.limits import FILE_LIMIT, MB
 from office.kit.tables.problems import Unreadable
@@ -126,20 +126,14 @@ class Reader:
 
     def _parts(self) -> Iterator[Text | Grid | Picture | Paragraph]:
         bookmarks = keys.bookmarks_in(self._body)
-        spans: list[Span] = []
-        marks = Counter[int]()
         for element in find_nearest(self._body, "p", "tbl"):
             if element.tag == "tbl":
                 yield self._grid(element)
                 yield from self._pictures_in(element) if self.ours else ()
                 continue
-            spans += _unstruck(self._paragraphs.read(element))
-            marks.update(bookmarks.get(element, {}))
-            if not joins_next(element):
-                yield Text(spans, self._style(element), self._is_centred(element), marks)
-                spans, marks = [], Counter()
+            spans, marks = _unstruck(self._paragraphs.read(element)), bookmarks.get(element)
+            yield Text(spans, self._style(element), self._is_centred(element), marks or Counter())
             yield from self._pictures_in(element)
-        yield Text(spans, "", False, marks)
 
     def _pictures_in(self, element: Element) -> Iterator[Picture | Paragraph]:
         paragraphs = [element] if element.tag == "p" else find_nearest(element, "p")
@@ -168,12 +162,12 @@ class Reader:
         cells = [
             {cell.column: join_spans(lines_of(cell.blocks), "\n") for cell in row} for row in rows
         ]
-        widths = [max(0, int(entry.get("w", "0"))) for entry in element.iterfind("tblGrid/gridCol")]
+        widths = [max(0, twips(entry.get("w"))) for entry in element.iterfind("tblGrid/gridCol")]
         total = sum(widths) or 1
         shares = [round(width / total, 3) for width in widths]
         return Grid(
             [[_unstruck(row.get(column, [])) for column in range(count)] for row in cells],
-            tuple(shares) if len(shares) == count else (),
+            tuple(shares) if len(shares) == count and all(widths) else (),
             frozenset(map(self._style, element.iter("p"))),
             [
                 (at, table_cell.column, table_cell.width, table_cell.height)

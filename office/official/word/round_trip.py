@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from office.kit.fonts import clean_for_print
 from office.kit.tables.formats.docx_paragraphs import find_nearest
-from office.kit.tables.formats.markup import child
+from office.kit.tables.formats.markup import child, integer
 from office.official.document import Cell, Paragraph, Picture, ReturnedBody, Table
 from office.official.inline_styles import normalize_runs, refit_runs
 from office.official.pictures import compact
@@ -83,7 +83,7 @@ class _Returning(Reader):
         if not (content := compact(self._picture_file(drawing))):
             self._lost.add("pictures")
             return None
-        width = round(int(child(drawing, ".//extent").get("cx", "0")) / EMU)
+        width = round(integer(child(drawing, ".//extent").get("cx")) / EMU)
         words = " ".join(clean_for_print(child(drawing, ".//docPr").get("descr", "")).split())
         return Picture(content, words, width if 0 < width < LINE else 0)
 

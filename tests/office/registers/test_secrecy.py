@@ -3,6 +3,7 @@
 import pytest
 
 from office.kit.files.tables import attachments
+from tests.office.documents.rendering.test_word_stamps import WATERMARKED
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import IN, OUT, arrive, attach, fill, issue, pdf_of, read
 
@@ -24,6 +25,13 @@ def test_a_stamped_file_is_never_stored(backoffice, tmp_path):
     )
     assert backoffice.rows(attachments, "id") == []
     assert traces(tmp_path, secret) == []
+
+
+def test_a_word_file_with_a_secret_watermark_is_never_stored(backoffice):
+    arrive(backoffice.clerk)
+    attach(backoffice, f"{IN}/1", WATERMARKED["watermark"](), "phongthu.docx")
+    assert "dấu chỉ độ mật" in read(backoffice.clerk, f"{IN}/1")
+    assert backoffice.rows(attachments, "id") == []
 
 
 @pytest.mark.parametrize("book", [IN, OUT])

@@ -21,7 +21,7 @@ from office.documents.rendering.cleaning.word_fields import freeze_docx_fields
 if TYPE_CHECKING:
     from office.documents.rendering.cleaning.archive import Archive, Element
 
-_TEXT_PARTS = r"word/(?!styles|numbering|settings|webSettings|fontTable|comments)[^/]+\.xml"
+_TEXT_PARTS = r"(?i)word/(?!styles|numbering|settings|webSettings|fontTable|comments)[^/]+\.xml"
 _REVISIONS = (
     *("ins", "del", "moveFrom", "moveTo", "cellIns", "cellDel", "cellMerge", "numberingChange"),
     *(f"move{way}Range{end}" for way in ("From", "To") for end in ("Start", "End")),
@@ -47,9 +47,11 @@ def clean_docx(archive: Archive) -> set[str]:
         removed.update(kind for kind in result if result[kind])
         if freeze_docx_fields(root) or any(result.values()):
             archive.changed[name] = root
-    if removed and "word/document.xml" in archive.changed:
-        _remove_unused_notes(archive, "footnote")
-        _remove_unused_notes(archive, "endnote")
+    # The main part may have any name: Word Online writes "document2.xml".
+    for root in [root for root in archive.changed.values() if local_name(root) == "document"]:
+        if removed:
+            _remove_unused_notes(archive, root, "footnote")
+            _remove_unused_notes(archive, root, "endnote")
     return removed
 
 
@@ -87,13 +89,23 @@ def _remove_from_table(element: Element) -> None:
 
 
 def _join_with_next(paragraph: Element) -> None:
-    following = next(paragraph.itersiblings("{*}p", "{*}tbl", "{*}sdt"), None)
+    following = _next_block(paragraph)
     if following is not None and local_name(following) == "p":
         start = len(following.findall("{*}pPr"))
         following[start:start] = [child for child in paragraph if local_name(child) != "pPr"]
         remove(paragraph)
     elif not _has_content(paragraph):  # a cell needs a last paragraph, but not its number
         remove(*paragraph.findall("{*}pPr"))
+
+
+def _next_block(element: Element) -> Element:
+    """Return the next paragraph or table, also into and out of a content control, or None."""
+    for sibling in element.itersiblings("{*}p", "{*}tbl", "{*}sdt", "{*}customXml"):
+        if (block := next(sibling.iter("{*}p", "{*}tbl"), None)) is not None:
+            return block
+    parent = element.getparent()
+    is_wrapped = parent is not None and local_name(parent) in ("sdtContent", "sdt", "customXml")
+    return _next_block(parent) if is_wrapped else None
 
 
 def _has_content(element: Element) -> bool:
@@ -105,7 +117,7 @@ class HiddenStyles:
     """Knows which styles hide their text."""
 
     def __init__(self, archive: Archive) -> None:
-        roots = [root for _, root in archive.trees(r"word/styles\d*\.xml", "vanish")]
+        roots = [root for _, root in archive.trees(r"(?i)word/styles\d*\.xml", "vanish")]
         styles = [style for root in roots for style in descendants(root, "style")]
         self._styles = {attribute(style, "styleId"): style for style in styles}
         self._hidden = set(filter(self._hides, self._styles))
@@ -163,10 +175,10 @@ def _is_hidden_row(row: Element, styles: HiddenStyles) -> bool:
     return bool(runs) and all(map(styles.hide, runs))
 
 
-def _remove_unused_notes(archive: Archive, kind: str) -> None:
+def _remove_unused_notes(archive: Archive, document: Element, kind: str) -> None:
     """LibreOffice finds a note by its position, so an unused one would take the next's place."""
-    references = descendants(archive.changed["word/document.xml"], f"{kind}Reference")
-    for name, root in archive.trees(rf"word/{kind}s\.xml"):
+    references = descendants(document, f"{kind}Reference")
+    for name, root in archive.trees(rf"(?i)word/{kind}s\d*\.xml"):
         notes = {
             attribute(note, "id"): note
             for note in descendants(root, kind)

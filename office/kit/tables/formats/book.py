@@ -26,6 +26,12 @@ class Font(NamedTuple):
     italic: bool = False
     underlined: bool = False
     shift: str = ""  # raised or lowered
+    caps: bool = False
+    small_caps: bool = False
+
+    @property
+    def in_capitals(self) -> bool:
+        return self.caps or self.small_caps
 
 
 PLAIN = Font()

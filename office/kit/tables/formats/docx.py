@@ -2,25 +2,19 @@
 
 from __future__ import annotations
 
-from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from office.kit.tables.formats.docx_layout import Block, Table, TableCell, lay_out
-from office.kit.tables.formats.docx_paragraphs import (
-    Paragraphs,
-    clear_prompts,
-    find_nearest,
-    joins_next,
-    remove_deleted_cells,
-)
-from office.kit.tables.formats.markup import child, setting
+from office.kit.tables.formats.docx_paragraphs import Paragraphs, find_nearest
+from office.kit.tables.formats.docx_printed import as_printed
+from office.kit.tables.formats.markup import child, integer, setting
 from office.kit.tables.problems import Unreadable
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
     from xml.etree.ElementTree import Element
 
-    from office.kit.tables.formats.book import Book, Span
+    from office.kit.tables.formats.book import Book
     from office.kit.tables.formats.package import Package
 
 
@@ -31,27 +25,35 @@ def read_docx(package: Package, book: Book) -> None:
 
 def open_docx(package: Package, *, as_values: bool = False) -> tuple[Element, Paragraphs]:
     """Return a document's body and the reader of its paragraphs."""
-    main = package.main_part()
-    body = child(package.tree(main), "body")
+    document = package.tree(package.main_part())
+    body = child(document, "body")
+    for further in document.findall("body")[1:]:  # programs that merge files write several
+        body.extend(further)
     # Web applications wrap a page like this; only Word makes paragraphs of it.
     if body.find("altChunk") is not None:
         raise Unreadable("office.import.file_web_page")
-    clear_prompts(body)
-    remove_deleted_cells(body)
+    return as_printed(body), paragraph_reader(package, as_values=as_values)
+
+
+def margins_of(package: Package) -> list[Element]:
+    """Return a document's headers and footers."""
+    links = package.links(package.main_part()).values()
+    parts = {link.part for link in links if link.kind in ("header", "footer")}
+    return [as_printed(package.tree(part)) for part in sorted(parts) if part in package]
+
+
+def paragraph_reader(package: Package, *, as_values: bool = False) -> Paragraphs:
+    main = package.main_part()
     styles, numbering = package.linked(main, "styles"), package.linked(main, "numbering")
-    return body, Paragraphs(styles, numbering, as_values=as_values)
+    return Paragraphs(styles, numbering, as_values=as_values)
 
 
 def _blocks(parent: Element, paragraphs: Paragraphs) -> Iterator[Block]:
-    spans: list[Span] = []
-    for element, following in pairwise([*find_nearest(parent, "p", "tbl"), parent]):
+    for element in find_nearest(parent, "p", "tbl"):
         if element.tag == "tbl":
             yield table_of(element, paragraphs)
             continue
-        spans += paragraphs.read(element)
-        if following.tag != "p" or not joins_next(element):
-            yield spans
-            spans = []
+        yield paragraphs.read(element)
         for run in paragraphs.shown_runs(element):
             for box in find_nearest(run, "txbxContent"):
                 yield from _blocks(box, paragraphs)
@@ -69,9 +71,9 @@ def table_of(element: Element, paragraphs: Paragraphs) -> Table:
 def _row(row: Element, above: dict[int, TableCell], paragraphs: Paragraphs) -> dict[int, TableCell]:
     """Return a row's cells by column, including those merged down from above."""
     cells: dict[int, TableCell] = {}
-    column = int(setting(row, "trPr/gridBefore", "0"))
+    column = max(0, integer(setting(row, "trPr/gridBefore")))
     for element in find_nearest(row, "tc"):
-        width = max(1, int(setting(element, "tcPr/gridSpan", "1")))
+        width = max(1, integer(setting(element, "tcPr/gridSpan")))
         if _continues(element, "tcPr/vMerge") and column in above:
             cells[column] = above[column]
             cells[column].height += 1

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from xml.etree.ElementTree import Element
 
-from office.kit.tables.formats.markup import is_on, setting
+from office.kit.tables.formats.markup import integer, is_on, setting
 
 _SERIES = {
     "decimalZero": "01",
@@ -27,6 +27,7 @@ class Numbering:
     def __init__(self, root: Element) -> None:
         self._levels: dict[str, dict[int, Element]] = {}
         self._counts: dict[str, dict[int, int]] = {}
+        self._starts: dict[str, dict[int, int]] = {}
         self._restarts: dict[tuple[str, int], int] = {}
         definitions = _definitions(root)
         counts: dict[Element, dict[int, int]] = {}
@@ -37,11 +38,16 @@ class Numbering:
                 *definition.findall("lvl")[:_MOST_LEVELS],
                 *entry.findall("lvlOverride/lvl")[:_MOST_LEVELS],
             )
-            self._levels[name] = {int(level.get("ilvl", 0)): level for level in levels}
+            self._levels[name] = {integer(level.get("ilvl")): level for level in levels}
+            self._starts[name] = {
+                integer(level.get("ilvl")): integer(start)
+                for level in levels
+                if (start := setting(level, "start"))
+            }
             self._counts[name] = counts.setdefault(definition, {})
             for override in entry.findall("lvlOverride"):
                 if start := setting(override, "startOverride"):
-                    self._restarts[name, int(override.get("ilvl", 0))] = int(start)
+                    self._restarts[name, integer(override.get("ilvl"))] = integer(start)
 
     def depth_of(self, name: str, style: str | None, default: int) -> int:
         """Return the level of a list that is tied to a paragraph style."""
@@ -54,12 +60,12 @@ class Numbering:
         if level is None:
             return ""
         counts = self._counts[name]
-        following = counts[depth] + 1 if depth in counts else _start(level)
+        following = counts[depth] + 1 if depth in counts else self._start(name, depth)
         counts[depth] = self._restarts.pop((name, depth), following)
         for deeper in [other for other in counts if other > depth]:
             # A level may run on, as articles do through chapters.
             own = self._levels[name].get(deeper, Element(""))
-            if depth < int(setting(own, "lvlRestart", str(deeper))):
+            if depth < integer(setting(own, "lvlRestart"), deeper):
                 del counts[deeper]
         pattern = setting(level, "lvlText")[:_LONGEST_PATTERN]
         legal = is_on(level, "isLgl")
@@ -73,10 +79,16 @@ class Numbering:
             count=_MOST_LEVELS,
         )
 
+    def _start(self, name: str, depth: int) -> int:
+        """Return a level's first number, which is 0 if it names none (ECMA-376, 17.9.25)."""
+        return self._starts[name].get(depth, 0)
+
     def _numeral(self, name: str, depth: int, legal: bool) -> str:
         level = self._levels[name].get(depth, Element(""))
-        series = "1" if legal else _SERIES.get(setting(level, "numFmt"), "1")
-        return format_number(self._counts[name].setdefault(depth, _start(level)), series)
+        series = _SERIES.get(setting(level, "numFmt"), "1")
+        if legal and not series.isdigit():
+            series = "1"
+        return format_number(self._counts[name].setdefault(depth, self._start(name, depth)), series)
 
 
 def format_number(number: int, first: str) -> str:
@@ -91,10 +103,6 @@ def format_number(number: int, first: str) -> str:
         times, number = divmod(number, worth)
         numeral += letters * times
     return numeral if first.isupper() else numeral.lower()
-
-
-def _start(level: Element) -> int:
-    return int(setting(level, "start", "1"))
 
 
 def _definitions(root: Element) -> dict[str, Element]:

@@ -9,7 +9,8 @@ from typing import TYPE_CHECKING
 from office.kit.old_fonts.encodings import DECODED, encoding_of
 from office.kit.tables.formats.book import PLAIN, Font, Span
 from office.kit.tables.formats.docx_numbering import Numbering
-from office.kit.tables.formats.markup import child, is_on, is_true, setting
+from office.kit.tables.formats.markup import child, integer, is_on, is_true, setting, twips
+from office.kit.word_text import gaps
 from office.kit.word_text.equations import linear
 from office.kit.word_text.indices import LOWERED, RAISED, SHIFTS, shifted
 from office.kit.word_text.symbols import decode, is_symbol_font
@@ -19,12 +20,21 @@ if TYPE_CHECKING:
     from xml.etree.ElementTree import Element
 
 # A fallback duplicates its sibling for older programs.
-_IGNORED_TAGS = {"del", "moveFrom", "Fallback"}
+IGNORED_TAGS = {"del", "moveFrom", "Fallback"}
+MADE_TEXT = "made"  # our own element: text in Unicode, whatever the font of its run
 # Word takes TCVN3's "ư" for a soft hyphen.
-_SIGNS = {"tab": " ", "br": "\n", "cr": "\n", "noBreakHyphen": "-", "softHyphen": "\xad"}
+_SIGNS = {
+    "tab": " ",
+    "ptab": " ",
+    "br": "\n",
+    "cr": "\n",
+    "noBreakHyphen": "-",
+    "softHyphen": "\xad",
+}
 _TICKS = {**dict.fromkeys("✓✗☑☒√", "x"), "☐": ""}
 _EQUATIONS = ("oMath", "oMathPara")
 _FIGURE = re.compile(r"[-+]?\d{1,2} ?")
+_CODE = re.compile(r"[\da-fA-F]{1,4}")
 _LEAST_SHIFT = 4  # half points
 _LONGEST_CHAIN = 20  # of styles; it is walked for every run
 
@@ -34,33 +44,12 @@ def find_nearest(parent: Element, *tags: str) -> Iterator[Element]:
     for element in parent:
         if element.tag in tags:
             yield element
-        elif element.tag not in _IGNORED_TAGS:
+        elif element.tag not in IGNORED_TAGS:
             yield from find_nearest(element, *tags)
 
 
-def remove_deleted_cells(body: Element) -> None:
-    """Remove the rows and cells whose deletion is tracked; their text need not be marked."""
-    for parent in [
-        element for element in body.iter() if element.tag in ("tbl", "tr", "sdtContent")
-    ]:
-        parent[:] = [
-            element
-            for element in parent
-            if element.find("trPr/del") is None and element.find("tcPr/cellDel") is None
-        ]
-
-
-def joins_next(paragraph: Element) -> bool:
-    """Whether the paragraph mark was deleted."""
-    return any(change.tag in _IGNORED_TAGS for change in child(paragraph, "pPr/rPr"))
-
-
-def clear_prompts(body: Element) -> None:
-    """Empty the content controls that still say "Click here to enter text"."""
-    for control in body.iter("sdt"):
-        if is_on(control, "sdtPr/showingPlcHdr"):
-            for text in control.iter("t"):
-                text.clear()
+def is_mark_deleted(paragraph: Element) -> bool:
+    return any(change.tag in IGNORED_TAGS for change in child(paragraph, "pPr/rPr"))
 
 
 class Paragraphs:
@@ -85,7 +74,7 @@ class Paragraphs:
         for style in styles:
             font = _font(style, font)
         spans = self._spans(paragraph, font)
-        if not spans and joins_next(paragraph):
+        if not spans and is_mark_deleted(paragraph):
             return []
         label = self._label([*styles, paragraph])
         if not spans and self._is_hidden(child(paragraph, "pPr"), _styles_hide_text(styles)):
@@ -162,7 +151,7 @@ class Paragraphs:
             numbering = child(owner, "pPr/numPr")
             name = setting(numbering, "numId", name)
             depth = self._numbering.depth_of(name, owner.get("styleId"), depth)
-            depth = int(setting(numbering, "ilvl", str(depth)))
+            depth = integer(setting(numbering, "ilvl"), depth)
         return self._numbering.next_label(name, depth)
 
 
@@ -177,11 +166,12 @@ def _styles_hide_text(styles: list[Element]) -> bool:
 def _manual_shift(run: Element) -> str:
     """A figure may be moved off the line by its position. For words, that is only layout."""
     position = setting(child(run, "rPr"), "position")
-    if not (_FIGURE.fullmatch(position) and _FIGURE.fullmatch(run.findtext("t", ""))):
+    if not position or not _FIGURE.fullmatch(run.findtext("t", "")):
         return ""
-    if abs(int(position)) < _LEAST_SHIFT:
+    half_points = integer(position) or twips(position) / 10
+    if abs(half_points) < _LEAST_SHIFT:
         return ""
-    return RAISED if int(position) > 0 else LOWERED
+    return RAISED if half_points > 0 else LOWERED
 
 
 def _as_index(spans: list[Span], shift: str) -> Iterator[Span]:
@@ -192,10 +182,12 @@ def _as_index(spans: list[Span], shift: str) -> Iterator[Span]:
 
 
 def _span(element: Element, font: Font) -> Span:
-    if element.tag == "gap":  # our own note, of something that is no text
+    if element.tag in ("gap", MADE_TEXT):  # a gap notes something that is no text
         return element.text or "", font._replace(name=DECODED)
     if element.tag == "sym":
-        code, name = int(element.get("char", "F000")[:4], 16), element.get("font", font.name)
+        if not (digits := _CODE.match(element.get("char", "F000"))):
+            return gaps.SYMBOL, font._replace(name=DECODED)
+        code, name = int(digits[0], 16), element.get("font", font.name)
         if encoding_of(name):
             return chr(code & 0xFF), font._replace(name=name)
         return decode(chr(code), name), font._replace(name=DECODED)
@@ -214,4 +206,6 @@ def _font(owner: Element, inherited: Font) -> Font:
     bold = is_on(properties, "b", inherited.bold)
     italic = is_on(properties, "i", inherited.italic)
     underlined = setting(properties, "u", "single" if inherited.underlined else "none") != "none"
-    return Font(name, struck, bold, italic, underlined)
+    caps = is_on(properties, "caps", inherited.caps)
+    small_caps = is_on(properties, "smallCaps", inherited.small_caps)
+    return Font(name, struck, bold, italic, underlined, caps=caps, small_caps=small_caps)

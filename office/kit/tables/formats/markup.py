@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+import re
 from functools import cache
 from xml.etree.ElementTree import Element, TreeBuilder
 from xml.parsers import expat
 
 from office.kit.tables.limits import DEPTH_LIMIT
+
+_MEASURE = re.compile(r"\s*([-+]?\d{1,15}(?:[.,]\d*)?)\s*([a-z]*)\s*")
+_TWIPS = {"": 1, "pt": 20, "pc": 240, "pi": 240, "in": 1440, "cm": 1440 / 2.54, "mm": 144 / 2.54}
 
 
 def parse(xml: bytes) -> Element:
@@ -54,6 +58,18 @@ def child(element: Element, path: str) -> Element:
 def setting(element: Element, path: str, default: str = "") -> str:
     """Return a property that Open XML writes as `<name val="…"/>`."""
     return child(element, path).get("val", default)
+
+
+def integer(value: str | None, default: int = 0) -> int:
+    """Return a number that some programs write with a fraction; `default` if it is none."""
+    match = _MEASURE.fullmatch(value or "")
+    return round(float(match[1].replace(",", "."))) if match and not match[2] else default
+
+
+def twips(value: str | None) -> float:
+    """Return a length, which may have a unit, in twentieths of a point; 0 if it is none."""
+    match = _MEASURE.fullmatch(value or "")
+    return float(match[1].replace(",", ".")) * _TWIPS.get(match[2], 0) if match else 0
 
 
 def is_true(value: str | None) -> bool:

@@ -33,10 +33,10 @@ class Link(NamedTuple):
 class Package:
     """Only the parts that are read count towards the limits: pictures cost nothing."""
 
-    def __init__(self, data: bytes) -> None:
-        if _END_OF_ZIP not in data:
+    def __init__(self, data: bytes | ZipFile) -> None:
+        if not isinstance(data, ZipFile) and _END_OF_ZIP not in data:
             raise Unreadable("office.import.file_cut_off")
-        self._zip = ZipFile(io.BytesIO(data))
+        self._zip = data if isinstance(data, ZipFile) else ZipFile(io.BytesIO(data))
         parts = self._zip.infolist()
         if len(parts) > PARTS_LIMIT:
             raise Unreadable("office.import.file_too_many_parts", limit=PARTS_LIMIT)
@@ -52,7 +52,7 @@ class Package:
     def main_part(self) -> str:
         """Return the name of the part that holds the document; empty in a mere archive."""
         declared = (link.part for link in self.links("").values() if link.kind == "officeDocument")
-        return next((name for name in (*_MAIN_PARTS, *declared) if name in self), "")
+        return next((name for name in (*declared, *_MAIN_PARTS) if name in self), "")
 
     def read(self, name: str) -> bytes:
         part = self._parts[name]

@@ -27,6 +27,7 @@ from tests.office.documents.pipeline.samples import (
     saved_as,
     share_found,
 )
+from tests.office.documents.rendering.test_word_stamps import IN_CAPITALS, OPEN, WATERMARKED
 
 pytestmark = [
     pytest.mark.slow,
@@ -172,6 +173,19 @@ def test_a_password_opens_an_office_file(mill: Mill, type):
 def test_a_stamp_in_a_header_or_an_old_font_is_found(mill: Mill, content):
     assert mill.made(content()).state == "erased"
     assert not list(mill.settings.files_dir.glob("??/*"))
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("content", [WATERMARKED["watermark"], IN_CAPITALS["capitals"]])
+def test_a_stamp_in_a_watermark_or_in_formatted_capitals_is_found(mill: Mill, content):
+    made = mill.made(content())
+    assert (made.state, said(made)) == ("erased", ["secret"])
+    assert not list(mill.settings.files_dir.glob("??/*"))
+
+
+@pytest.mark.long
+def test_a_draft_with_another_watermark_is_shown(mill: Mill):
+    assert "Hội đồng nhân dân" in mill.text(mill.made(OPEN["draft"]()).id)
 
 
 @pytest.mark.long

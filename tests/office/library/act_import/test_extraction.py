@@ -13,6 +13,7 @@ from office.library.act_import.extraction import extract
 from office.library.act_import.rules import OTHER_TYPE, SECRET
 from tests.machine import needs
 from tests.office.documents.pipeline.samples import docx_of, pdf_of, saved, saved_as, scan, stamped
+from tests.office.documents.rendering.test_word_stamps import IN_CAPITALS, WATERMARKED
 
 LINE = "Điều 1. Hội đồng nhân dân quyết định."
 
@@ -77,6 +78,17 @@ def test_word_keeps_the_rows_of_a_table_but_not_of_a_letterhead(read):
     paragraphs = read(file.getvalue(), "a.docx").paragraphs
     assert {"Số: 12/NQ-HĐND", "| Mầm non | 50.000 |", LINE} <= set(paragraphs)
     assert refusal(read, docx_of(LINE, header="MẬT"), "a.docx") == SECRET
+
+
+def test_a_stamp_in_a_watermark_or_in_formatted_capitals_is_refused(read):
+    assert refusal(read, WATERMARKED["watermark"](), "a.docx") == SECRET
+    assert refusal(read, IN_CAPITALS["capitals"](), "a.docx") == SECRET
+
+
+@pytest.mark.long
+@needs("libreoffice")
+def test_a_watermark_in_an_old_word_file_is_refused(read):
+    assert refusal(read, saved_as(WATERMARKED["watermark"](), "docx", "doc"), "a.doc") == SECRET
 
 
 @pytest.mark.slow

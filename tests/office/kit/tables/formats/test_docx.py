@@ -93,7 +93,8 @@ def test_a_table_in_a_frame_is_a_table_and_one_in_a_cell_is_text() -> None:
 def test_levels_count_anew_under_each_heading_and_where_a_list_says_so() -> None:
     numbering = """<abstractNum abstractNumId="0">
         <lvl ilvl="0"><start val="3"/><numFmt val="upperRoman"/><lvlText val="%1."/></lvl>
-        <lvl ilvl="1"><numFmt val="lowerLetter"/><lvlText val="%1.%2)"/></lvl></abstractNum>
+        <lvl ilvl="1"><start val="1"/><numFmt val="lowerLetter"/><lvlText val="%1.%2)"/></lvl>
+        </abstractNum>
         <num numId="1"><abstractNumId val="0"/></num><num numId="2"><abstractNumId val="0"/>
         <lvlOverride ilvl="0"><startOverride val="1"/></lvlOverride></num>"""
     entry = '<p><pPr><numPr><numId val="{}"/><ilvl val="{}"/></numPr></pPr></p>'
@@ -108,8 +109,9 @@ def test_a_wrapped_web_page_is_not_passed_over() -> None:
 
 def chapters_and_articles(article: str) -> str:
     return (
-        '<abstractNum abstractNumId="0"><lvl ilvl="0"><lvlText val="Chương %1"/></lvl>'
-        f'<lvl ilvl="1">{article}<lvlText val="Điều %2"/></lvl></abstractNum>'
+        '<abstractNum abstractNumId="0">'
+        '<lvl ilvl="0"><start val="1"/><lvlText val="Chương %1"/></lvl>'
+        f'<lvl ilvl="1"><start val="1"/>{article}<lvlText val="Điều %2"/></lvl></abstractNum>'
         '<num numId="1"><abstractNumId val="0"/></num>'
     )
 
