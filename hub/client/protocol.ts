@@ -5272,7 +5272,6 @@ export const BEHIND: { readonly [R in RefusalReason]?: Ground } = {
   decided_already: "issue_by_issue",
   decision_needed: "questioning_decided",
   delegate_role_missing: "voters_roll",
-  delegate_suspended: "suspended_in_total",
   delegates_question: "questioning_form",
   delivery_day_out_of_range: "written_answer_days",
   draft_decided: "issue_by_issue",

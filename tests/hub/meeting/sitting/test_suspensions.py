@@ -170,3 +170,8 @@ def test_the_secret_box_takes_no_ballot_from_the_suspended():
 def test_a_suspension_that_costs_the_quorum_halts_the_vote():
     voting = Voting().here(DELEGATES[:57]).opened().given(suspended("A9"))
     assert (voting.vote.halt.present, voting.vote.halt.needed) == (56, 57)
+
+
+def test_a_suspension_applies_in_the_councils_bodies_but_not_in_the_delegation():
+    hosts = {kind: Host(bodies=(Body(kind=kind, unit=1, name="X"),)) for kind in BodyKind}
+    assert [kind for kind, host in hosts.items() if not host.is_councils] == [BodyKind.DELEGATION]
