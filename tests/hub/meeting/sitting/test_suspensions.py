@@ -172,6 +172,7 @@ def test_a_suspension_that_costs_the_quorum_halts_the_vote():
     assert (voting.vote.halt.present, voting.vote.halt.needed) == (56, 57)
 
 
-def test_a_suspension_applies_in_the_councils_bodies_but_not_in_the_delegation():
+def test_a_suspension_applies_in_the_councils_own_bodies_only():
     hosts = {kind: Host(bodies=(Body(kind=kind, unit=1, name="X"),)) for kind in BodyKind}
-    assert [kind for kind, host in hosts.items() if not host.is_councils] == [BodyKind.DELEGATION]
+    outside = {kind for kind, host in hosts.items() if not host.is_councils}
+    assert outside == {BodyKind.OFFICE, BodyKind.DELEGATION}
