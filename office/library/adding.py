@@ -13,6 +13,7 @@ from office.kit.council.profile import COUNCIL
 from office.kit.council.store import read_profile
 from office.kit.tables.words import normalize_text
 from office.library.acts import cited_reference, find_acts
+from office.library.doubts import store_unclear
 from office.library.indexing import index_resolution
 from office.library.own_dates import store_part_dates
 from office.library.reading.citations import year_of_number
@@ -127,6 +128,7 @@ def store_reading(tx: Change, key: str, parsed: ParsedAct) -> None:
     store_text(tx.connection, key, parsed.sections)
     _propose(tx, key, parsed)
     store_part_dates(tx, key, parsed.part_dates)
+    store_unclear(tx, key, parsed.unclear)
 
 
 def _held(key: str, state: str) -> Added:

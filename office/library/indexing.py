@@ -12,6 +12,7 @@ from sqlalchemy import Text, cast, exists, literal, select
 from db.engine import write
 from hub.vote_signal import should_wait_for_vote
 from office.kit.jobs import Job, JobKind
+from office.library.rereading import reread_stored
 from office.library.search.meaning import count_unencoded, encode_batch
 from office.library.sections import Section, split_sections
 from office.library.tables import passages
@@ -84,6 +85,7 @@ def index_missing(office: Engine) -> None:
 
 def _catch_up(job: Job) -> None:
     index_missing(job.office)
+    reread_stored(job)
     if not count_unencoded(job.office, job.settings):
         return
     job.require_slot()

@@ -12,10 +12,10 @@ from office.kit.shortcuts import or_404
 from office.library.tables import WAITING, other_texts
 from office.record.life import operations
 from office.record.life.queries import life_of
-from office.record.life.rules import LinkState, Stage, entered_key
+from office.record.life.rules import AFTER_CHECK, LinkState, Stage, entered_key
 from office.record.life.tables import entered, link_passages, links, stages
 from office.record.resolutions.effect import Effects, IssuedResolution, Relation
-from office.record.resolutions.register import ActIndex
+from office.record.resolutions.register import DOUBTED, ActIndex
 
 if TYPE_CHECKING:
     from collections.abc import Collection
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 NAME_LENGTH = 120
 UNCHECKED = ~entered.c.checked
-DOUBTFUL = UNCHECKED & (entered.c.doubts != "")
+DOUBTFUL = (UNCHECKED & (entered.c.doubts != "")) | DOUBTED
 PROPOSED = links.c.state == LinkState.PROPOSED
 
 
@@ -47,12 +47,12 @@ def correct_act(tx: Change, id: int, **facts: Any) -> None:
 
 
 def confirm_acts(tx: Change, ids: Collection[int]) -> int:
-    """Return how many were still unchecked. Their relations stay proposals."""
-    found = tx.connection.scalars(
-        select(entered.c.id).where(UNCHECKED, entered.c.id.in_(ids))
-    ).all()
-    for id in found:
-        tx.update(entered, id, checked=True)
+    """Return how many were unchecked or newly doubted. Their relations stay proposals."""
+    query = select(*entered.c["id", "doubts"]).where(UNCHECKED | DOUBTED, entered.c.id.in_(ids))
+    found = tx.connection.execute(query).all()
+    for id, doubts in found:
+        seen = " ".join(code for code in doubts.split() if code != AFTER_CHECK)
+        tx.update(entered, id, checked=True, doubts=seen)
     return len(found)
 
 

@@ -40,6 +40,17 @@ other_texts = Table(
     sqlite_autoincrement=True,
 )
 
+# The sentences about force that the reader did not understand.
+unclear_sentences = Table(
+    "library_unclear_sentences",
+    office,
+    Column("act", Text, primary_key=True),
+    Column("sentences", JSON, nullable=False),
+)
+
+# A migration lists the acts whose texts an earlier reader has read.
+to_reread = Table("library_to_reread", office, Column("act", Text, primary_key=True))
+
 passage_terms = Table(
     "library_passage_terms",
     office,

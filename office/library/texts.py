@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from office.kit.search.rules import JOINT, folded_words, terms_with_pairs
 from office.library.sections import Section
-from office.library.tables import other_texts, passage_terms, passages, vectors
+from office.library.tables import other_texts, passage_terms, passages, unclear_sentences, vectors
 from office.record.life.tables import entered
 from office.record.resolutions.tables import texts
 
@@ -60,6 +60,7 @@ def load_paragraphs(connection: Connection, act: str) -> list[str]:
 def erase_act(connection: Connection, act: str) -> None:
     """Delete an act's text, and the other texts that were imported under its number."""
     delete_text(connection, act)
+    connection.execute(unclear_sentences.delete().filter_by(act=act))
     own = (other_texts.c.act == act) | (other_texts.c.separate == act)
     connection.execute(other_texts.delete().where(own))
 

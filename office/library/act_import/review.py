@@ -19,6 +19,7 @@ from office.kit.jobs.queue import give_way
 from office.kit.registry import job_kinds
 from office.library import review
 from office.library.act_import.forms import ReviewForm
+from office.library.doubts import load_unclear
 from office.library.other_texts import hold_if_known
 from office.library.reading.numbering import NumberingFault, numbering_faults
 from office.library.review import DOUBTFUL, PROPOSED, UNCHECKED
@@ -67,6 +68,7 @@ class DoubtfulAct(NamedTuple):
     first_lines: str
     form: ReviewForm
     numbering: list[NumberingFault]
+    unclear: list[str]
 
 
 def count_pending(connection: Connection) -> Pending:
@@ -126,7 +128,8 @@ def _doubtful(connection: Connection, request: PageRequest, row: Row[Any]) -> Do
     first_lines = "\n".join(connection.scalars(start))[:FIRST_LINES_LENGTH]
     form = ReviewForm(request.user.language, sent or None, stored)
     sections = load_text(connection, key) if "article_" in row.doubts else []
-    return DoubtfulAct(key, row, first_lines, form, numbering_faults(sections)[:MOST_FAULTS])
+    faults = numbering_faults(sections)[:MOST_FAULTS]
+    return DoubtfulAct(key, row, first_lines, form, faults, load_unclear(connection, key))
 
 
 def sent_ids(request: PageRequest, name: str) -> list[int]:
@@ -179,11 +182,11 @@ def save_relations(tx: Change, request: PageRequest) -> tuple[int, dict[int, Use
 
 
 def remove_ticked(tx: Change, request: PageRequest) -> int:
-    """Reject the ticked relations and delete the ticked acts. Return their count."""
+    """Reject the ticked relations and delete the ticked, unchecked acts. Return their count."""
     relations = _ticked_proposals(tx.connection, request)
     review.reject_relations(tx, relations)
     query = select(entered.c.id).where(DOUBTFUL, entered.c.id.in_(sent_ids(request, "acts")))
-    acts = tx.connection.scalars(query).all()
+    acts = tx.connection.scalars(query.where(UNCHECKED)).all()
     for id in acts:
         review.refuse_if_text_waits(tx.connection, entered_key(id))
         review.remove_act(tx, id)

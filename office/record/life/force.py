@@ -340,6 +340,8 @@ def _own_statuses(
     statuses = ["void" if act.state == State.ANNULLED else "in_force"]
     if not act.checked:
         statuses.append("unchecked")
+    elif act.doubted:
+        statuses.append("uncertain")
     if day < max(first):
         statuses.append("not_yet" if day < min(first) else "partly_not_yet")
     if min(last) < day:

@@ -14,7 +14,7 @@ from office.outgoing.operations import State
 from office.outgoing.tables import outgoing
 from office.record.life.issuers import DISTRICT_ACTS_END, is_district
 from office.record.life.matching import Reference, law_name
-from office.record.life.rules import LIBRARY, Stage, entered_key
+from office.record.life.rules import AFTER_CHECK, LIBRARY, Stage, entered_key
 from office.record.life.tables import entered, stages
 from office.record.resolutions.store import KEPT
 from office.record.resolutions.tables import resolutions, texts
@@ -28,6 +28,7 @@ if TYPE_CHECKING:
 NUMBERED = outgoing.c.state.in_((State.ISSUED, State.ANNULLED)) & ~resolutions.c.withheld
 # The council's own resolutions and proposals that somebody typed in.
 TYPED = ~entered.c.imported & (entered.c.issuer == "") & (entered.c.kind == "resolution")
+DOUBTED = entered.c.doubts.contains(AFTER_CHECK, autoescape=True)
 UNDATED = date.min
 MAX_PARAMETERS = 2000
 _DAY = timedelta(days=1)
@@ -52,6 +53,7 @@ class IssuedResolution(Struct, frozen=True):
     checked: bool = True
     period_end: date | None = None
     file_name: str = ""
+    doubted: bool = False  # after it was checked
 
     @property
     def key(self) -> str:
@@ -133,6 +135,7 @@ _ENTERED = select(
     _stage_day(_ENTERED_KEY, Stage.EXPIRED),
     *entered.c["id", "notation", "day", "title"],
     *entered.c["issuer", "kind", "checked", "period_end", "file_name"],
+    DOUBTED,
 ).where((entered.c.notation != "") | (entered.c.file_name != ""))
 _RECORDED = (
     select(resolutions.c.id, outgoing.c.notation, outgoing.c.day, texts.c.title)

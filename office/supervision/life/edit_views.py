@@ -190,8 +190,10 @@ def _apply(tx: Change, request: PageRequest, key: str) -> bool:
             raise UserError("life.examined", title=supervision.title)
         review.refuse_if_text_waits(tx.connection, key)
         operations.remove(tx, life)
-    elif what in ("check", "uncheck") and life.issued and life.issued.file_name:
-        tx.update(entered, life.id, checked=what == "check")
+    elif what == "check" and life.issued and life.issued.file_name:
+        review.confirm_acts(tx, [life.id])
+    elif what == "uncheck" and life.issued and life.issued.file_name:
+        tx.update(entered, life.id, checked=False)
     elif what == "stage":
         if tx.connection.execute(stages.select().filter_by(id=id, resolution=key)).first():
             tx.delete(stages, id)

@@ -25,6 +25,7 @@ from office.kit.rights import actor_of, may
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.shortcuts import or_404
 from office.library.acts import describe_act
+from office.library.doubts import load_unclear
 from office.library.indexing import official_sections
 from office.library.review import load_passages
 from office.library.texts import load_text
@@ -218,6 +219,7 @@ def _text(
         sections = load_text(connection, life.key)
         values["original"] = file_of(connection, life.key)
         values["doubts"] = connection.scalar(select(entered.c.doubts).filter_by(id=life.id))
+        values["unclear"] = load_unclear(connection, life.key)
     values["section_statuses"] = section_statuses(act, sections)
     return values | {"marked": mark_text(act, sections)}
 

@@ -1,0 +1,123 @@
+"""Reads again, once, the texts that an earlier release stored. A clerk's decisions stay."""
+
+from __future__ import annotations
+
+import logging
+from datetime import date
+from typing import TYPE_CHECKING, NamedTuple
+
+from sqlalchemy import select
+
+from hub.auth.audit import ActingUser
+from hub.meeting.base import HUB_ACTOR
+from hub.vote_signal import should_wait_for_vote
+from office.documents.compare.clauses import Place
+from office.kit.changes import change, history
+from office.library.doubts import add_doubts, store_unclear
+from office.library.own_dates import store_part_dates
+from office.library.reading.acts import ParsedAct, read_act
+from office.library.reading.numbering import NUMBERING_DOUBTS
+from office.library.reading.origins import find_origins
+from office.library.sections import split_sections
+from office.library.tables import to_reread
+from office.library.texts import load_paragraphs, load_text, store_text
+from office.record.life.rules import OWN_DATES, Stage, encode_origins
+from office.record.life.tables import entered, links, stages
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
+    from office.kit.changes import Change
+    from office.kit.jobs import Job
+
+log = logging.getLogger(__name__)
+ACTS_A_RUN = 200  # so that other jobs get their turn
+
+
+class _Reading(NamedTuple):
+    paragraphs: list[str]
+    parsed: ParsedAct | None  # None if the reader failed
+
+
+def reread_stored(job: Job) -> None:
+    """Reread some of the waiting texts, each in a short change of its own."""
+    with job.office.connect() as connection:
+        keys = connection.scalars(select(to_reread.c.act).limit(ACTS_A_RUN)).all()
+    for done, key in enumerate(keys):
+        if should_wait_for_vote(job.settings.data_dir):
+            return
+        job.progress(done, len(keys))
+        with job.office.connect() as connection:
+            reading = _read(connection, key)
+        with change(job.office, ActingUser(HUB_ACTOR, ""), job.now) as tx:
+            # The act may have been removed, or given another text, while it was being read.
+            waited = tx.connection.execute(to_reread.delete().filter_by(act=key)).rowcount
+            if waited and reading.paragraphs == load_paragraphs(tx.connection, key):
+                _store(tx, key, reading)
+
+
+def _read(connection: Connection, key: str) -> _Reading:
+    paragraphs = load_paragraphs(connection, key)
+    query = select(*entered.c["file_name", "day"]).filter_by(id=int(key.removeprefix("n")))
+    name, day = connection.execute(query).first() or ("", None)
+    try:
+        return _Reading(paragraphs, read_act(paragraphs, name, adopted=day))
+    except Exception:  # one text must not hold up all the others
+        log.exception("act %s could not be read again", key)
+        return _Reading(paragraphs, None)
+
+
+def _store(tx: Change, key: str, reading: _Reading) -> None:
+    id, parsed = int(key.removeprefix("n")), reading.parsed
+    if not reading.paragraphs:
+        return
+    if parsed is None:
+        add_doubts(tx, id, ["force_unclear"])
+        return
+    sections = split_sections(reading.paragraphs)
+    if sections != load_text(tx.connection, key):
+        store_text(tx.connection, key, sections)
+        tx.touch(entered, id)  # cached pages follow
+    store_part_dates(tx, key, parsed.part_dates)
+    store_unclear(tx, key, parsed.unclear)
+    _store_origins(tx, key, parsed)
+    codes = [code for code in parsed.doubts if code in NUMBERING_DOUBTS]
+    add_doubts(tx, id, codes + ["other_dates"] * _has_other_dates(tx.connection, key, parsed))
+
+
+def _store_origins(tx: Change, key: str, parsed: ParsedAct) -> None:
+    """Note which of the act's provisions make each relation, since those may start later."""
+    query = select(*links.c["id", "notation", "places"]).filter_by(resolution=key, origins="")
+    for id, number, places in tx.connection.execute(
+        query.where(~links.c.kind.in_(OWN_DATES))
+    ).all():
+        changed = [Place(*place.split("/")) for place in places.split()]
+        if origins := encode_origins(find_origins(parsed.sections, number, changed)):
+            tx.update(links, id, origins=origins)
+
+
+def _has_other_dates(connection: Connection, key: str, parsed: ParsedAct) -> bool:
+    """Say whether the text gives a first or last day that nobody has stored or corrected."""
+    last = parsed.expires
+    read = {
+        Stage.IN_FORCE: parsed.effective,
+        Stage.EXPIRED: last + date.resolution if last and last < date.max else None,
+    }
+    stored = {
+        row.stage: row for row in connection.execute(select(stages).filter_by(resolution=key))
+    }
+    for stage, day in read.items():
+        row = stored.get(stage)
+        if day and not row and day != parsed.day:
+            return True
+        if day and row and row.day != day and not _is_typed(connection, key, row.id):
+            return True
+    return False
+
+
+def _is_typed(connection: Connection, key: str, stage: int) -> bool:
+    """Say whether a stage was written after the change that imported its act."""
+    imported = history(connection, entered, int(key.removeprefix("n")))[:1]
+    return [it.change for it in history(connection, stages, stage)] != [
+        it.change for it in imported
+    ]

@@ -1,0 +1,53 @@
+"""A sentence about force that was not understood is put before a clerk."""
+
+from datetime import date
+
+import pytest
+
+from office.library.act_import.queue_views import PATH
+from office.library.acts import load_acts
+from office.library.doubts import load_unclear
+from office.record.life.tables import entered
+from tests.office.library.act_import.samples import choose, resolution
+from tests.office.library.act_import.test_views import decide, imported
+from tests.office.supervision.life.test_library import Workshop, press
+
+SENTENCE = "Điều 1 có hiệu lực khi Chính phủ ban hành hướng dẫn."
+UNCLEAR = f"{resolution(12)}Điều 3. {'Các xã thi hành. ' * 40}{SENTENCE}"
+ACT = "/office/library/n1"
+
+
+def status(backoffice):
+    with backoffice.office.connect() as connection:
+        return load_acts(connection, ["n1"], date(2026, 1, 1))["n1"].status
+
+
+@pytest.mark.both_databases
+def test_the_sentence_is_quoted_and_erased_with_its_act(backoffice):
+    page = imported(backoffice, {"a.txt": UNCLEAR})
+    assert "Có câu về hiệu lực chưa đọc được" in page
+    assert f"<b>{SENTENCE}</b>" in page
+    assert f'lang="vi">{SENTENCE}</blockquote>' in backoffice.clerk.open(ACT).text
+    assert status(backoffice) == "unchecked"
+    backoffice.clerk.open(PATH)
+    decide(backoffice, act="remove", acts=["1"])
+    with backoffice.office.connect() as connection:
+        assert load_unclear(connection, "n1") == []
+
+
+@pytest.mark.parametrize("where", ["list", "page"])
+def test_a_doubt_in_a_checked_acts_new_text_needs_another_confirmation(backoffice, where):
+    imported(backoffice, {"a.txt": resolution(12), "b.txt": UNCLEAR})
+    press(Workshop(backoffice), "n1", "check")
+    assert status(backoffice) == "in_force"
+    choose(backoffice.clerk, 1, "take")
+    assert (status(backoffice), backoffice.rows(entered, "checked")) == ("uncertain", [(True,)])
+    assert SENTENCE in backoffice.clerk.open(PATH).text
+
+    if where == "list":
+        decide(backoffice, act="remove", acts=["1"])  # it may be public, so it is not deleted
+        decide(backoffice, act="confirm", acts=["1"], shown=["1"])
+    else:
+        press(Workshop(backoffice), "n1", "check")
+    assert status(backoffice) == "in_force"
+    assert SENTENCE not in backoffice.clerk.open(PATH).text

@@ -1,0 +1,81 @@
+"""The texts that release f0fb27ca stored are read again after the upgrade."""
+
+import sqlite3
+from contextlib import closing
+from datetime import date
+
+from sqlalchemy import func, select
+
+from db.engine import OFFICE_FILE
+from hub.auth.audit import ActingUser
+from office.documents.compare.clauses import Place
+from office.kit.changes import change
+from office.kit.database.tables import changes
+from office.kit.jobs import Job
+from office.library import review
+from office.library.acts import load_acts
+from office.library.doubts import load_unclear
+from office.library.indexing import CATCH_UP
+from office.library.texts import load_text
+from office.record.life.tables import entered, links
+from tests.releases.test_opening import WRITTEN, opened, unpack
+
+NOW, TODAY = WRITTEN["f0fb27ca"], date(2027, 1, 3)
+UNCLEAR = "Điều 1 hết hiệu lực khi Chính phủ có quy định mới."
+# Added to the last article of checked acts of the demonstration.
+ADDED = {
+    "n7": "Điều 1 của Nghị quyết này có hiệu lực từ ngày 01/01/2030.",
+    "n8": UNCLEAR,
+    "n15": "Nghị quyết này chỉ được áp dụng đến hết ngày 31/12/2026.",
+}
+
+
+def store_old_texts(data):
+    with closing(sqlite3.connect(data / OFFICE_FILE)) as database, database:
+        last = "SELECT max(id) FROM library_passage WHERE act = ? AND article != ''"
+        for key, sentence in ADDED.items():
+            update = f"UPDATE library_passage SET text = text || ? WHERE id = ({last})"
+            database.execute(update, (f"\n{sentence}", key))
+        database.execute("UPDATE library_passage SET annex = 1 WHERE act = 'n9' AND section > 1")
+
+
+def catch_up(app):
+    values = {"id": 0, "args": {}, "owner": None, "done": 0, "now": NOW}
+    CATCH_UP.run(Job(**values, office=app.site.office, settings=app.settings, progress=min))
+    with app.site.office.connect() as connection:
+        return connection.scalar(select(func.count()).select_from(changes))
+
+
+def decisions(connection):
+    relations = select(*links.c["id", "state", "target"]).where(links.c.notation != "")
+    acts = select(*entered.c["id", "title", "day", "checked"])
+    return set(connection.execute(relations)), set(connection.execute(acts))
+
+
+def test_stored_acts_get_their_dates_and_doubts_and_keep_a_clerks_decisions(tmp_path, bundled):
+    data = unpack("f0fb27ca", "demo", tmp_path)
+    store_old_texts(data)
+    with opened(data, NOW) as app:
+        office = app.site.office
+        with change(office, ActingUser("C1", ""), NOW) as tx:
+            review.correct_act(tx, 12, effective=date(2026, 10, 5))
+            before = decisions(tx.connection)
+
+        logged = catch_up(app)
+        assert catch_up(app) == logged
+
+        with office.connect() as connection:
+            acts = load_acts(connection, [*ADDED, "n12"], TODAY)
+            doubts = select(*entered.c["id", "doubts"]).where(entered.c.doubts != "")
+            assert dict(connection.execute(doubts).all()) == {
+                8: "after_check force_unclear",
+                14: "no_issuer no_day",
+                15: "after_check other_dates",
+            }
+            assert load_unclear(connection, "n8") == [UNCLEAR]
+            assert not any(section.annex for section in load_text(connection, "n9"))
+            assert decisions(connection) == before
+    assert acts["n7"].force(Place("1"), 0).status == "not_yet"
+    assert acts["n7"].force(Place("2"), 0).status == "in_force"
+    assert acts["n8"].status == acts["n15"].status == "uncertain"
+    assert acts["n12"].effective == date(2026, 10, 5)
