@@ -135,8 +135,9 @@ def _load_facts(connection: Connection, key: str) -> Facts:
     query = select(*entered.c["title", "kind", "day", "period_end"])
     row = connection.execute(query.filter_by(id=int(key.removeprefix("n")))).one()
     marked = select(*stages.c["stage", "day"]).filter_by(resolution=key)
-    days = dict(connection.execute(marked).all())
-    return Facts(*row, days.get(Stage.IN_FORCE), days.get(Stage.EXPIRED))
+    days = {found.stage: found.day for found in connection.execute(marked)}
+    effective, ends = days.get(Stage.IN_FORCE), days.get(Stage.EXPIRED)
+    return Facts(row.title, row.kind, row.day, row.period_end, effective, ends)
 
 
 def _facts_in(parsed: ParsedAct) -> dict[str, Any]:

@@ -79,7 +79,9 @@ def _import(office: Engine, settings: Settings, piece: Piece) -> Result:
     with office.connect() as connection:
         act = name_acts(connection, [key]).get(key, "")
     message = text(terminal_language(), f"act_import.file_{outcome}", act=act)
-    return Result(piece.name, piece.path, outcome.value, key, message)
+    if outcome == Outcome.DIFFERS:
+        return Result(piece.name, piece.path, "differs", key, message)
+    return Result(piece.name, piece.path, "duplicate", key, message)
 
 
 def _refused(piece: Piece, error: UserError) -> Result:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from msgspec import Struct
-from sqlalchemy import func, select
+from sqlalchemy import Text, cast, func, literal, select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
@@ -37,9 +37,10 @@ if TYPE_CHECKING:
 
 BATCH_SIZE = 100
 FIRST_LINES_LENGTH = 500
-_WAITS = other_texts.c.state == WAITING
 MOST_FAULTS = 10
-_CLEAR = UNCHECKED & ~DOUBTFUL
+_WAITS = other_texts.c.state == WAITING
+_CONTESTED = (literal("n") + cast(entered.c.id, Text)).in_(select(other_texts.c.act).where(_WAITS))
+_CLEAR = UNCHECKED & ~DOUBTFUL & ~_CONTESTED
 
 
 class ConfirmArgs(Struct, frozen=True):

@@ -82,6 +82,16 @@ def test_a_taken_text_is_read_again_and_the_first_can_come_back(backoffice):
         assert WAITS not in clerk.open(ACT).text
 
 
+def test_an_act_is_not_confirmed_as_clear_while_another_text_waits(backoffice):
+    assert "Xác nhận 1 văn bản" not in imported(backoffice, {"a.txt": FIRST, "b.txt": CORRECTED})
+    for checked in (False, True):
+        backoffice.clerk.open(PATH)
+        decide(backoffice, act="clear", newest="1")
+        backoffice.work()
+        assert backoffice.rows(entered, "checked") == [(checked,)]
+        choose(backoffice.clerk, 1, "take")
+
+
 def test_a_page_that_is_out_of_date_exchanges_nothing(backoffice):
     imported(backoffice, {"a.txt": FIRST, "b.txt": CORRECTED})
     backoffice.clerk.open(COMPARISON)
