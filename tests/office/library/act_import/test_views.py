@@ -185,3 +185,9 @@ def test_a_new_drop_counts_from_zero_and_still_names_earlier_failures(backoffice
     page = imported(backoffice, {"c.txt": resolution(13)}, position=0)
     assert "1 trong 1 tệp" in page
     assert "hỏng.pdf" in page
+
+
+def test_the_review_names_where_the_numbers_of_articles_skip(backoffice):
+    page = imported(backoffice, {"a.txt": resolution(11).replace("Điều 2.", "Điều 4.")})
+    assert "Số điều bị nhảy cóc" in page
+    assert "Điều 4 đứng ngay sau Điều 1." in page
