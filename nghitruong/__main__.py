@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import codecs
 import gc
+import io
 import os
 import sys
 from argparse import Action, ArgumentParser
@@ -108,6 +110,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     parsed: list[Namespace] = []
     if argv is None:
         gc.set_threshold(GC_THRESHOLD)
+        make_output_printable()
     # As under systemd: databases, settings and exports hold secrets and personal data.
     umask = os.umask(0o077)
     try:
@@ -122,6 +125,18 @@ def main(argv: Sequence[str] | None = None) -> int:
         return report_error(failure, getattr(parsed[0], "data", None) if parsed else None)
     finally:
         os.umask(umask)
+
+
+def make_output_printable() -> None:
+    """Write UTF-8 under an ASCII locale such as `LC_ALL=C`, and escape what another one lacks."""
+    for stream in (sys.stdout, sys.stderr):
+        if not isinstance(stream, io.TextIOWrapper):
+            continue
+        encoding = codecs.lookup(stream.encoding).name
+        if encoding == "ascii":  # a file's name that was read in this locale gets its bytes back
+            stream.reconfigure(encoding="utf-8", errors="surrogateescape")
+        elif stream.errors == "strict":
+            stream.reconfigure(errors="backslashreplace")
 
 
 def run(args: Sequence[str], parsed: list[Namespace]) -> int:

@@ -33,6 +33,19 @@ def test_help_names_every_command_in_both_languages() -> None:
     assert "People's Council" in english.stdout
 
 
+@pytest.mark.parametrize(
+    ("encoding", "printed"), [("", "kiến nghị".encode()), ("latin-1", rb"ki\u1ebfn ngh\u1ecb")]
+)
+def test_vietnamese_is_printed_in_any_locale(encoding: str, printed: bytes) -> None:
+    locale = {"LC_ALL": "C", "PYTHONUTF8": "0", "PYTHONCOERCECLOCALE": "0"}
+    environment = os.environ | locale | {"NGHITRUONG_LANGUAGE": "vi", "PYTHONIOENCODING": encoding}
+    command = [sys.executable, "-m", "nghitruong", "petitions", "--help"]
+    answer = subprocess.run(
+        command, env=environment, capture_output=True, check=True, timeout=PATIENCE
+    )
+    assert printed in answer.stdout
+
+
 @pytest.mark.parametrize("command", COMMANDS)
 def test_every_command_explains_its_options(command: str) -> None:
     answer = run_command(command, "--help")
