@@ -34,6 +34,7 @@ if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection, Engine, RowMapping, Table
 
     from hub.auth.audit import ActingUser
+    from hub.settings import Settings
     from hub.web.requests import PageRequest
 
 Id = int | str
@@ -71,6 +72,7 @@ class Change:
         self._rows: list[tuple[int, int, str, str, str | None, str | None]] = []
         self.request: PageRequest | None = None  # set if a form makes the change
         self.touched: dict[str, dict[Id, bool]] = {}  # by table and id: whether the row is new
+        self.settings: Settings | None = None  # set for a bulk action, which may run in a job
         # Each runs afterwards as a change of its own in the same transaction. Undo skips them.
         self.follow_ups: list[Callable[[Change], None]] = []
 

@@ -1,5 +1,7 @@
 """The items that a slice adds to the "today" page (Việc hôm nay)."""
 
+from __future__ import annotations
+
 from collections.abc import Mapping
 from datetime import date, time
 
@@ -19,6 +21,8 @@ class Todo(Struct, frozen=True, kw_only=True):
     urgent: bool = False  # it is blocking people now, so it sorts first
     waiting: bool = False  # it is somebody else's turn
     running: bool = False  # the server is working on it for the user
+    backlog: bool = False  # overdue work that was brought in; Today joins all these in one line
+    parts: tuple[Todo, ...] = ()  # of that line
 
 
 class Panel(Struct, frozen=True):

@@ -21,6 +21,7 @@ from office.kit.forms import (
     PhoneField,
     TextField,
 )
+from office.kit.forms.fields import check_not_before
 from office.kit.tables.cells import format_value
 from office.letters import labels
 from office.letters.rules import CROWD, PROTECTED, Eligibility, Originals, Source
@@ -129,6 +130,8 @@ class LetterForm(_Start, _Dated):
 
 
 class NewLetterForm(LetterForm, WriterForm):
+    reference = TextField("letters.reference", width=2, longest=60)
+
     def accepted(self) -> bool:
         accepted, field = super().accepted(), self.fields.get("representatives")
         if field is not None and not field.data and (self.people.data or 0) >= CROWD:
@@ -147,9 +150,13 @@ class StepForm(_Dated):
     body = TextField("letters.body", required=True, width=6)
     day = DateField("letters.day", required=True)
     notation = TextField("letters.notation", longest=60)
+    due = DateField("letters.due_given")
     text = LongTextField("letters.remark")
     capacity = TextField("paperwork.capacity", required=True)
     signer = TextField("letters.signer", required=True)
 
     def validate_day(self, field: Field) -> None:
         self.check_day(field)
+
+    def validate_due(self, field: Field) -> None:
+        check_not_before(field, self.day)

@@ -10,6 +10,7 @@ from msgspec import structs
 from sqlalchemy import and_, select, true
 
 from hub.clock import localtime
+from office.kit.acts import get_action_summary
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.jobs.display import recent_jobs
 from office.kit.lists import Exporter, ListColumn, Listing, ListPage, update_saved_views
@@ -19,6 +20,7 @@ from office.kit.rights import actor_of, permitted
 from office.letters import labels
 from office.letters.figures import count_letters
 from office.letters.identity import Identities
+from office.letters.importing.importer import IMPORTER
 from office.letters.permissions import READ
 from office.letters.rules import OURS, Eligibility, Originals, Relation
 from office.letters.store import PATH
@@ -34,7 +36,7 @@ if TYPE_CHECKING:
     from office.kit.jobs import Job
     from office.kit.lists.listing import Selection
 
-FLAGS = ("late", "crowd", "ineligible", "duplicate", "repeat", "originals")
+FLAGS = ("late", "crowd", "ineligible", "duplicate", "repeat", "originals", "backlog")
 FLAG = ListColumn("flag", "letters.flag", {flag: f"letters.flag_{flag}" for flag in FLAGS})
 
 
@@ -46,6 +48,7 @@ def flag_condition(flag: str, today: date) -> ColumnElement[bool]:
         "duplicate": letters.c.relation == Relation.DUPLICATE,
         "repeat": letters.c.relation == Relation.REPEAT,
         "originals": letters.c.originals == Originals.HELD,
+        "backlog": letters.c.backlog & (letters.c.due < today),
     }.get(flag, true())
 
 
@@ -118,7 +121,7 @@ EXPORTER = _Exporter("letters.exporting", "letters.book", LISTING, _EXPORTED, RE
 def every(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         jobs, listing = (
-            recent_jobs(connection, request, [EXPORTER.job]),
+            recent_jobs(connection, request, [EXPORTER.job, IMPORTER.job]),
             listing_for(connection, request),
         )
         page = ListPage(connection, request, listing, permitted(actor_of(request), READ, letters))
@@ -130,8 +133,10 @@ def every(request: PageRequest) -> Response:
         first = connection.execute(ours.order_by(letters.c.due.nulls_last()).limit(1)).mappings()
         summaries = {row["id"]: row["summary"] for row in identities.masked(page.rows)}
         values = {"writers": shown, "summaries": summaries, "jobs": jobs, "first": first.first()}
+        values["done"] = get_action_summary(connection, request, letters)
+        values |= {"importer": IMPORTER, "drafts": IMPORTER.waiting(connection, request)}
     if request.query.get("show") == "figures":  # they read a whole year, so only on request
-        flags = {flag: flag_condition(flag, request.today) for flag in FLAGS}
+        flags = {flag: flag_condition(flag, request.today) for flag in FLAGS if flag != "backlog"}
         values |= count_letters(request, flags)
     return render(request, "letters/list.html", 200, list=page, labels=labels, **values)
 

@@ -42,11 +42,28 @@ class Step(Struct, frozen=True, kw_only=True):
 
 def take(tx: Change, letter: int, step: Step) -> int:
     row = store.read(tx.connection, letter)
+    return _apply(tx, row, step, _consequences(tx, row, step), with_paper=step.act in SERIES)
+
+
+def record_earlier(tx: Change, letter: int, step: Step, due: date | None = None) -> int:
+    """Record a step that was taken outside the program. It drafts no paper.
+
+    `due` is the deadline that was set then, if it is known.
+    """
+    row = store.read(tx.connection, letter)
     values = _consequences(tx, row, step)
-    store.amend(tx, letter, **values)
+    if due and due != values["due"]:
+        values |= store.stated_limit(step.day, due)
+    return _apply(tx, row, step, values, with_paper=False)
+
+
+def _apply(
+    tx: Change, row: RowMapping, step: Step, values: dict[str, Any], *, with_paper: bool
+) -> int:
+    store.amend(tx, row["id"], **values, backlog=False)
     step = structs.replace(step, body=step.body or values.get("body", row["body"]))
-    paper = _enter_paper(tx, row, step) if step.act in SERIES else None
-    own = {"letter": letter, "owner": tx.by.actor, "due": values.get("due", row["due"])}
+    paper = _enter_paper(tx, row, step) if with_paper else None
+    own = {"letter": row["id"], "owner": tx.by.actor, "due": values.get("due", row["due"])}
     return int(tx.insert(steps, **structs.asdict(step), **own, paper=paper))
 
 

@@ -19,6 +19,7 @@ from office.letters import (
     step_views,
     today,
 )
+from office.letters.importing.importer import IMPORTER
 from office.letters.jobs import MASK_NAMES
 from office.letters.mergers import merged
 from office.letters.paper_privacy import mask_changed_papers
@@ -35,6 +36,7 @@ SLICE = Slice(
     pages=[
         Page(PATH, READERS, lists.every, lists.save_view),
         lists.EXPORTER.page,
+        *IMPORTER.pages,
         Page(f"{PATH}/figures", READERS, redirect_to(FIGURES)),
         Page(f"{PATH}/new", KEEPERS, entry_views.new, entry_views.new),
         Page(ONE, READERS, detail_views.page),
@@ -65,10 +67,11 @@ SLICE = Slice(
             Area.VOTERS, "letters.title", PATH, today.waiting, order=4, keywords="letters.keywords"
         ),
         Entry(Area.VOTERS, "letters.form_new", f"{PATH}/new", action=True),
+        Entry(Area.VOTERS, "letters.importing", f"{PATH}/import", action=True),
         Entry(Area.VOTERS, "letters.looks", oversight.LOOKS, action=True),
         Entry(Area.VOTERS, "letters.figures", FIGURES, parent=PATH, action=True),
     ],
-    jobs=[lists.EXPORTER.job, OVERWRITE, MASK_NAMES, annulment.RETURN_MISSED],
+    jobs=[lists.EXPORTER.job, IMPORTER.job, OVERWRITE, MASK_NAMES, annulment.RETURN_MISSED],
     search=[
         TableSearch("letters.title", letters, today.hit_of, today.visible),
         OwnSearch("letters.by_writer", today.by_writer, {}),

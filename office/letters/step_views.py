@@ -58,6 +58,7 @@ def step(request: PageRequest) -> Response:
         form.accepted()
     scrub_form(request, form, row["writer"], TYPED)
     values = {"letter": row, "act": _act(request), "answer": answer}
+    values["earlier"] = _is_earlier(request)
     return show_filled(request, form, "step", f"{PATH}/{row['id']}", **values)
 
 
@@ -70,6 +71,11 @@ def _act(request: PageRequest) -> Act:
     if request.query.get("act") not in tuple(Act):
         raise UserError("letters.choose_step")
     return Act(request.query["act"])
+
+
+def _is_earlier(request: PageRequest) -> bool:
+    """Return whether a transfer is only recorded, since its paper was sent long ago."""
+    return _act(request) == Act.TRANSFER and "earlier" in request.query
 
 
 def _form(request: PageRequest, connection: Connection) -> StepForm:
@@ -94,6 +100,12 @@ def _form(request: PageRequest, connection: Connection) -> StepForm:
     wanted = {"text", *ASKED.get(action, ()), *(("capacity", "signer") if action in SERIES else ())}
     if (action, row["state"]) == (Act.URGE, State.MONITORING):
         wanted.remove("body")  # another body would need a transfer, and a limit of its own
+    if _is_earlier(request):
+        wanted = {"body", "day", "notation", "due"}
+        form.day.label.text = text(form.language, "letters.sent_on")
+        form.first = row["due_from"] or row["received"]
+        if not request.form:
+            form.day.data = None
     for name in form.fields.keys() - wanted:
         del form[name]
     return form
@@ -123,7 +135,12 @@ def _take(request: PageRequest, tx: Change, form: StepForm) -> int:
     if values.get("body"):
         values["body"] = Directory(tx.connection).body(values["body"])["body"]
     values.setdefault("day", form.today)
-    operations.take(tx, row["id"], operations.Step(act=_act(request), **values))
+    due = values.pop("due", None)
+    taken = operations.Step(act=_act(request), **values)
+    if _is_earlier(request):
+        operations.record_earlier(tx, row["id"], taken, due)
+    else:
+        operations.take(tx, row["id"], taken)
     return int(row["id"])
 
 

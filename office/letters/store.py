@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from datetime import date
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, structs
 from sqlalchemy import func, select
 
+from hub.catalogue import LANGUAGES, text
 from office.deadlines.calculator import Deadlines
 from office.deadlines.rules import Due, Rule
 from office.kit.derived_columns import derived_values
@@ -42,6 +44,8 @@ class NewLetter(Struct, frozen=True, kw_only=True):
     originals: str = Originals.NONE
     earlier: int | None = None
     relation: str = ""
+    reference: str = ""
+    identity: str = ""
 
 
 def receive(tx: Change, settings: Settings, new: NewLetter) -> int:
@@ -50,19 +54,20 @@ def receive(tx: Change, settings: Settings, new: NewLetter) -> int:
     shown = new.neutral if protected and new.neutral else new.summary
     if isinstance(new.writer, Writer):
         writer = identities.seal(new.writer, protected=protected)
-        summary = mask_writer(new.writer, shown, protected=protected)
+        scrub = partial(mask_writer, new.writer, protected=protected)
     else:
         writer = new.writer
         if protected:
             identities.protect(writer)
-        summary = identities.scrub(tx, writer, shown)
+        scrub = partial(identities.scrub, tx, writer)
     if shown != new.summary:
         identities.keep_originals(writer, [new.summary])
     year = new.received.year
     number = (
         tx.connection.scalar(select(func.max(letters.c.number)).filter_by(year=year)) or 0
     ) + 1
-    row = structs.asdict(new) | {"writer": writer, "summary": summary, "owner": tx.by.actor}
+    row = structs.asdict(new) | {"writer": writer, "summary": scrub(shown), "owner": tx.by.actor}
+    row["reference"] = new.reference and scrub(new.reference)
     del row["neutral"]
     row |= {"year": year, "number": number, "code": f"{number}/{year}"}
     row |= {"code_order": f"{year}{number:08}", "state": State.RECEIVED, "outcome": "", "body": ""}
@@ -116,6 +121,13 @@ def limit(connection: Connection, kind: str, state: str, start: date) -> dict[st
     due = Deadlines(connection).due(code, start)
     how = {"due_days": due.rule.days, "due_working": due.rule.working, "due_basis": due.rule.basis}
     return {"due": due.day, "due_from": start, **how}
+
+
+def stated_limit(start: date, due: date) -> dict[str, Any]:
+    """Return the columns of a limit that an earlier paper or book has set."""
+    how = {"due_days": (due - start).days, "due_working": False}
+    basis = text(LANGUAGES[0], "letters.stated_limit")
+    return {"due": due, "due_from": start, "due_basis": basis, **how}
 
 
 def due_of(row: RowMapping) -> Due | None:

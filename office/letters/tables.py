@@ -67,8 +67,12 @@ letters = Table(
     Column("due_days", Integer),
     Column("due_working", Boolean),
     text_column("due_basis"),
+    Column("reference", Text, nullable=False, server_default=""),  # its number in an earlier book
+    Column("identity", Text, nullable=False, server_default=""),  # keyed; only if it was imported
+    # It was imported overdue, and nobody has taken a step since.
+    Column("backlog", Boolean, nullable=False, server_default=false()),
     order_column("body"),
-    words_column("code", "summary", "body"),
+    words_column("code", "reference", "summary", "body"),
     UniqueConstraint("year", "number"),
     Index("ix_letter_state_due", "state", "due"),
     Index("ix_letter_body", "body", "body_order"),

@@ -6,7 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from msgspec import structs
-from sqlalchemy import Select, func, select
+from sqlalchemy import Select, case, func, select
 
 from hub.catalogue import LANGUAGES, text
 from office.kit.council.cached_sql import cached_sql
@@ -16,6 +16,8 @@ from office.kit.search.sources import Hit, joined
 from office.kit.today import Todo
 from office.letters.forms import placeholder
 from office.letters.identity import Identities
+from office.letters.importing.importer import IMPORTER
+from office.letters.lists import flag_condition
 from office.letters.permissions import KEEP, READ
 from office.letters.rules import OURS, State
 from office.letters.store import PATH
@@ -31,16 +33,17 @@ if TYPE_CHECKING:
     from office.kit.search.rules import Query
 
 MOST_FOUND = 50
+BACKLOG = "backlog"
 
 
 @cached_sql
 def _by_state(day: date) -> Select[str, int, date]:
+    """Count the letters of each state. Those of the backlog count under `BACKLOG` instead."""
     state, due = letters.c.state, letters.c.due
-    count = func.count().filter((state != State.MONITORING) | (due < day))
-    counted = select(state, count, func.min(due)).where(
-        state.in_((*OURS, State.MONITORING)), in_workspace(letters)
-    )
-    return counted.group_by(state)
+    pile = case((flag_condition(BACKLOG, day), BACKLOG), else_=state).label("pile")
+    is_ours = state.in_(OURS) | ((state == State.MONITORING) & (due < day))
+    piled = select(pile, due).where(is_ours, in_workspace(letters)).subquery()
+    return select(piled.c.pile, func.count(), func.min(piled.c.due)).group_by(piled.c.pile)
 
 
 def _chores(request: PageRequest) -> list[Any]:
@@ -48,7 +51,7 @@ def _chores(request: PageRequest) -> list[Any]:
     if not may(actor_of(request), KEEP, None):
         return []
     with request.site.office.connect() as connection:
-        return [row for row in connection.execute(_by_state(request.today)) if row[1]]
+        return list(connection.execute(_by_state(request.today)))
 
 
 def waiting(request: PageRequest) -> int:
@@ -57,11 +60,13 @@ def waiting(request: PageRequest) -> int:
 
 def today(request: PageRequest) -> Iterator[Todo]:
     t = partial(text, request.user.language)
+    yield from IMPORTER.today(request)
     for state, count, due in _chores(request):
         late = "&flag=late" if state == State.MONITORING else ""
-        path = f"{PATH}?state={state}{late}&sort=due"
+        is_backlog = state == BACKLOG
+        path = f"{PATH}?{'flag' if is_backlog else 'state'}={state}{late}&sort=due"
         title = t(f"letters.todo_{state}", count=count)
-        yield Todo(title=title, path=path, act=t("letters.open_list"), due=due)
+        yield Todo(title=title, path=path, act=t("letters.open_list"), due=due, backlog=is_backlog)
     if ids := _without_summary(request):
         title = t("letters.todo_summary", count=len(ids))
         yield Todo(title=title, path=f"{PATH}/{ids[0]}", act=t("letters.open_first"))
@@ -87,7 +92,9 @@ def visible(request: PageRequest) -> ColumnElement[bool]:
 
 def hit_of(row: Any) -> Hit:
     title = text(LANGUAGES[0], "letters.called", code=row.code)
-    return Hit(title, f"{PATH}/{row.id}", joined(row.summary, row.body), day=row.received)
+    return Hit(
+        title, f"{PATH}/{row.id}", joined(row.summary, row.body, row.reference), day=row.received
+    )
 
 
 def by_writer(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:

@@ -27,8 +27,8 @@ def today(request: PageRequest) -> Iterator[Todo]:
         t = partial(text, request.user.language)
         yield Todo(
             title=t("petitions.todo_late", count=count),
-            detail=t("petitions.todo_late_why"),
             path=list_link(timely="unreminded"),
             act=t("assignments.open_list"),
             due=due,
+            backlog=True,
         )

@@ -12,6 +12,19 @@ from office.kit.rendering import render
 from office.kit.today import Todo
 from office.setup.steps import load_steps, next_step
 
+# In this order each import finds the names that it refers to.
+IMPORTS = {
+    "delegates": "/office/roster/import",
+    "units": "/office/units/import",
+    "places": "/office/places/import",
+    "acts": "/office/library/import",
+    "incoming": "/office/incoming/import",
+    "petitions": "/office/petitions/import",
+    "letters": "/office/letters/import",
+    "tasks": "/office/tasks/import",
+    "feedback": "/office/feedback/old-cases/import",
+}
+
 
 def index(request: PageRequest) -> Response:
     """Show every step. The primary button opens the next one."""
@@ -21,6 +34,7 @@ def index(request: PageRequest) -> Response:
         request,
         "setup/guide.html",
         steps=steps,
+        imports=IMPORTS,
         address=request.origin,
         progress=progress,
         next=next_step(steps, progress.skipped),

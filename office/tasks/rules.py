@@ -28,6 +28,7 @@ class Source(StrEnum):
     PETITION = auto()
     OUTLINE = auto()  # a report that a supervised body owes: no recommendation
     REQUEST = auto()  # a file or an answer that a procedure asks for; see `requests.py`
+    IMPORTED = auto()  # a row of an earlier register
 
 
 class SourceChange(StrEnum):

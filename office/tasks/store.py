@@ -30,6 +30,8 @@ TO_REVIEW = tasks.c.source_change > ""  # unlike `!=`, this uses the index
 SUSPENDED = tasks.c.source_change.in_(SUSPENDING)
 TO_JUDGE = tasks.c.id.in_(select(reports.c.task).where(reports.c.state == ReportState.SENT))
 TO_EXTEND = tasks.c.id.in_(select(extensions.c.task).where(extensions.c.state.in_(UNDECIDED)))
+# It was overdue when it was imported, and has got no new deadline since.
+BACKLOG = IS_OPEN & tasks.c.imported_on.is_not(None) & (tasks.c.due < tasks.c.imported_on)
 ON_TIME = (tasks.c.status == Status.DONE) & (tasks.c.done_on <= tasks.c.first_due)
 
 

@@ -31,6 +31,7 @@ tasks = Table(
     Column("unit", ForeignKey(unit.c.id)),
     text_column("person", index=True),  # the account that answers for it, if one is named
     Column("given_on", Date, nullable=False),
+    Column("imported_on", Date),  # set if it comes from an earlier register
     Column("first_due", Date, nullable=False),  # by which "on time" is judged, for ever
     Column("due", Date, nullable=False),
     text_column("due_basis"),

@@ -7,11 +7,10 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from hub.catalogue import text
 from office.kit.formats import format_weekday
+from office.kit.today import Todo
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from office.kit.today import Todo
+    from collections.abc import Iterable, Sequence
 
 HEADINGS = "today", "week", "undated", "later", "running", "waiting"
 SOON = 180  # minutes within which the time that is left is said
@@ -33,6 +32,22 @@ def by_heading(todos: Iterable[Todo], today: date) -> dict[str, list[Todo]]:
     return result
 
 
+def join_backlog(todos: Sequence[Todo], language: str) -> list[Todo]:
+    """Replace the to-dos about old overdue work by one that links to each."""
+    others = [todo for todo in todos if not todo.backlog]
+    if not (parts := tuple(todo for todo in todos if todo.backlog)):
+        return others
+    line = Todo(
+        title=text(language, "today.backlog"),
+        detail=text(language, "today.backlog_why"),
+        path=parts[0].path,
+        act=parts[0].act,
+        due=min(filter(None, (part.due for part in parts)), default=None),
+        parts=parts,
+    )
+    return [*others, line]
+
+
 def _heading(todo: Todo, today: date) -> str:
     if todo.running:
         return "running"
@@ -47,7 +62,7 @@ def _heading(todo: Todo, today: date) -> str:
 
 def _urgency(todo: Todo, today: date) -> tuple[bool, date, time]:
     due = date.min if _cannot_wait(todo, today) else todo.due or date.max
-    return not todo.urgent, due, todo.hour or time.max
+    return not todo.urgent, date.max if todo.parts else due, todo.hour or time.max
 
 
 def _cannot_wait(todo: Todo, today: date) -> bool:

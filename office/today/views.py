@@ -28,7 +28,7 @@ from office.kit.workspaces import (
     serves_delegation,
     workspaces_at,
 )
-from office.today.rules import by_heading, when
+from office.today.rules import by_heading, join_backlog, when
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
@@ -85,6 +85,7 @@ def _gather(request: PageRequest) -> TodayItems:
             todo for todo in todos if may_see(request.site, request.user, todo.path)
         ]
         today_items.panels += [part for part in parts if isinstance(part, Panel)]
+    today_items.todos = join_backlog(today_items.todos, request.user.language)
     return today_items
 
 

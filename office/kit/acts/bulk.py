@@ -72,6 +72,7 @@ class Bulk:
             submission_key(request), step, actor_of(request), request.user.address, len(batches)
         )
         if len(batches) == 1:
+            tx.settings = request.site.auth.settings
             self._run_batch(tx, args, 0)
         else:
             enqueue(tx.connection, self.job, args, owner=request.acting_user.actor)
@@ -94,6 +95,7 @@ class Bulk:
                 time.sleep(PAUSE_SECONDS)
             try:
                 with change(job.office, acting_user, job.now) as tx:
+                    tx.settings = job.settings
                     self._run_batch(tx, job.args, number)
             except UserError:
                 message_key = "parts.bulk_partly"

@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection, RowMapping
 
+    from hub.auth.keys import Key
     from hub.web.requests import PageRequest
 
 MAX_DRAFTS = 10  # per user and list
@@ -36,10 +37,16 @@ def _names(owned: ColumnElement[bool]) -> Select[int, str]:
 
 
 class DraftStore:
-    """The user's drafts of one kind. `load`, `save` and `delete` use the URL's `{draft}`."""
+    """The user's drafts of one kind. `load`, `save` and `delete` use the URL's `{draft}`.
 
-    def __init__(self, connection: Connection, request: PageRequest, kind: str) -> None:
+    With a `key` all but their names is sealed.
+    """
+
+    def __init__(
+        self, connection: Connection, request: PageRequest, kind: str, key: Key | None = None
+    ) -> None:
         self._connection = connection
+        self._key = key
         self._owner_values = {"kind": kind, "owner": request.session.person}
         self._is_owned = _owned(kind, request.acting_user.actor)
         self._requested = parse_ids([request.path.get("draft", "")])
@@ -54,27 +61,40 @@ class DraftStore:
     def add(self, draft: Draft) -> int:
         """Store a draft unless an identical one exists, and return its id."""
         packed = _pack(draft)
-        query = select(drafts.c.id).where(self._is_owned, drafts.c.packed == packed)
-        if existing_id := self._connection.scalar(query):
-            return int(existing_id)
+        query = select(drafts.c.id, drafts.c.packed).filter_by(name=draft.name)
+        for id, stored in self._connection.execute(query.where(self._is_owned)).all():
+            if self._unsealed(stored) == packed:
+                return int(id)
         if len(self.waiting()) >= MAX_DRAFTS:
             raise UserError("parts.drafts_full", limit=MAX_DRAFTS)
-        statement = drafts.insert().values(**self._owner_values, name=draft.name, packed=packed)
+        statement = drafts.insert().values(
+            **self._owner_values, name=draft.name, packed=self._sealed(packed)
+        )
         return int(self._connection.execute(statement.returning(drafts.c.id)).scalar_one())
 
     def load(self) -> Draft:
         packed = self._connection.scalar(select(drafts.c.packed).where(self._is_requested))
-        if packed is None:
+        if packed is None or not (packed := self._unsealed(packed)):
             raise UserError("parts.draft_gone")
         return msgspec.msgpack.decode(zlib.decompress(packed), type=Draft)
 
     def save(self, draft: Draft) -> None:
         self._connection.execute(
-            drafts.update().where(self._is_requested).values(packed=_pack(draft))
+            drafts.update().where(self._is_requested).values(packed=self._sealed(_pack(draft)))
         )
 
     def delete(self) -> None:
         self._connection.execute(drafts.delete().where(self._is_requested))
+
+    def _sealed(self, packed: bytes) -> bytes:
+        return self._key.seal(packed) if self._key else packed
+
+    def _unsealed(self, stored: bytes) -> bytes:
+        """Return a packed draft, or nothing if another installation's key has sealed it."""
+        try:
+            return self._key.unseal(stored) if self._key else stored
+        except ValueError:
+            return b""
 
 
 def _pack(draft: Draft) -> bytes:

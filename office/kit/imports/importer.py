@@ -12,7 +12,7 @@ from sqlalchemy import select
 from db.engine import write
 from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import UserError
-from office.kit.acts import Bulk, is_resubmission, submission_key
+from office.kit.acts import Bulk, is_resubmission, submission_key, undoable_changes
 from office.kit.changes import change
 from office.kit.council.workspace import (
     workspace_key,
@@ -35,7 +35,7 @@ from office.kit.preview.rules import (
 from office.kit.preview.view import View, return_query
 from office.kit.processes import make_file
 from office.kit.rendering import render
-from office.kit.rights import actor_of, permitted
+from office.kit.rights import actor_of, permitted, require
 from office.kit.slice import Page
 from office.kit.tables import schema
 from office.kit.tables.cells import tidy
@@ -52,8 +52,10 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection, RowMapping, Select, Table
     from starlette.responses import Response
 
+    from hub.auth.keys import Key
+    from hub.settings import Settings
     from hub.web.requests import PageRequest
-    from office.kit.changes import Change
+    from office.kit.changes import Change, Revision
     from office.kit.forms import Form
     from office.kit.jobs import JobKind
     from office.kit.rights import Actor, Policy
@@ -85,6 +87,8 @@ class Importer:
     headings: Mapping[str, Sequence[str]] = field(default_factory=dict)
     also_takes: Sequence[str] = ()  # extra file extensions that a custom reader supports
     file_label: str = "parts.file"
+    hint: str = ""  # the catalogue key of what the user should know before choosing a file
+    key_of: Callable[[Settings], Key] | None = None  # seals the drafts, if rows are confidential
 
     @property
     def pages(self) -> list[Page]:
@@ -110,6 +114,10 @@ class Importer:
     def _draft_key(self) -> str:
         """An unfinished import stays with the body for which it was begun."""
         return workspace_key(self.name) if "workspace" in self.table.c else self.name
+
+    def _drafts(self, connection: Connection, request: PageRequest) -> DraftStore:
+        key = self.key_of(request.site.auth.settings) if self.key_of else None
+        return DraftStore(connection, request, self._draft_key, key)
 
     def waiting(self, connection: Connection, request: PageRequest) -> Sequence[RowMapping]:
         """Return the user's unfinished imports, for the `waiting` macro in `imports/parts.html`."""
@@ -137,20 +145,43 @@ class Importer:
         return render(request, "imports/front.html", importer=self, refusal=error, **context)
 
     def _upload(self, request: PageRequest) -> Response:
+        if "undo" in request.form:
+            return self._start_undo(request)
         try:
             name, content = _get_uploaded_file(request)
             decisions = Decisions(layouts=self._memory(request).recall())
             draft = self._read(request, Draft(name=name, decisions=decisions), content)
             with write(request.site.office) as connection:
-                draft_id = DraftStore(connection, request, self._draft_key).add(draft)
+                draft_id = self._drafts(connection, request).add(draft)
         except UserError as error:
             return self._index(request, error)
         url = f"{self.path}/import/{draft_id}"
         return request.redirect(url if draft.review.rows else f"{url}?tab=columns")
 
+    def _start_undo(self, request: PageRequest) -> Response:
+        with change(request.site.office, request.acting_user, request.now) as tx:
+            changes = undoable_changes(tx.connection, request.form["undo"], request.session.person)
+            self._bulk.start(tx, request, "undo", changes, size=1)
+        return request.redirect(f"{self.path}?done={submission_key(request)}")
+
+    def _undo_batch(self, tx: Change, actor: Actor, changes: list[int]) -> None:
+        """Undo a change, and roll that back unless it began by importing a row."""
+        revisions = tx.undo(*changes)
+        first = revisions[0]
+        added = first.after if first.table == self.table.name and not first.before else None
+        require(actor, self.write, added if added and self.is_imported(added) else None)
+        self.undone(tx, revisions)
+
+    def is_imported(self, row: Mapping[str, Any]) -> bool:
+        """Return whether a row may have come from a file, so that this page may undo it."""
+        return bool(row.get("identity"))
+
+    def undone(self, tx: Change, revisions: list[Revision]) -> None:
+        """Remove what an undone import has stored outside the change log."""
+
     def _preview(self, request: PageRequest) -> Response:
         with request.site.office.connect() as connection:
-            draft = DraftStore(connection, request, self._draft_key).load()
+            draft = self._drafts(connection, request).load()
         return self._render_preview(request, draft)
 
     def _render_preview(
@@ -171,7 +202,7 @@ class Importer:
         with request.site.office.connect() as connection:
             if is_resubmission(connection, request):
                 return request.redirect(f"{self.path}?done={submission_key(request)}")
-            stored = DraftStore(connection, request, self._draft_key).load()
+            stored = self._drafts(connection, request).load()
         labels = self._labels(request.user.language)
         draft = replace(
             stored, decisions=apply_form(stored.decisions, request.form, stored.review, labels)
@@ -191,7 +222,7 @@ class Importer:
                 return self._download_workbook(request, draft)
             case "discard":
                 with write(request.site.office) as connection:
-                    DraftStore(connection, request, self._draft_key).delete()
+                    self._drafts(connection, request).delete()
                 return request.redirect(self.path)
             case "forget":
                 self._memory(request).forget(reused_signatures(stored.review))
@@ -204,7 +235,7 @@ class Importer:
         with change(request.site.office, request.acting_user, request.now) as tx:
             if is_resubmission(tx.connection, request):
                 return response
-            drafts = DraftStore(tx.connection, request, self._draft_key)
+            drafts = self._drafts(tx.connection, request)
             draft = drafts.load()
             if draft.mark != request.form.get("seen"):
                 return request.redirect(f"{request.user.path}?again")
@@ -236,7 +267,7 @@ class Importer:
             draft = replace(self._read(request, draft), stale=False)
         finally:  # save the corrections even if no child process is free
             with write(request.site.office) as connection:
-                DraftStore(connection, request, self._draft_key).save(draft)
+                self._drafts(connection, request).save(draft)
         return draft
 
     def reader(self, request: PageRequest) -> FormReader:
@@ -319,7 +350,9 @@ class Importer:
 
     @property
     def _bulk(self) -> Bulk:
-        return Bulk(f"{self.name}.importing", self.path, {"add": self.add_all})
+        return Bulk(
+            f"{self.name}.importing", self.path, {"add": self.add_all, "undo": self._undo_batch}
+        )
 
     @property
     def _identity(self) -> Any:

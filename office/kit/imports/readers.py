@@ -16,6 +16,7 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
+from hub.catalogue import LANGUAGES, text
 from office.kit.forms import DateField, Field, Form, LongTextField
 from office.kit.imports.draft import DUPLICATE, ROWS, Draft, Record
 from office.kit.imports.remarks import read_remarks
@@ -32,6 +33,8 @@ from office.kit.tables.schema import Schema
 from office.kit.tables.words import normalize_text, split_marker
 
 if TYPE_CHECKING:
+    from datetime import date
+
     from office.kit.tables.blocks import Block
     from office.kit.tables.rows import Row
 
@@ -112,6 +115,36 @@ class FormReader(Struct, frozen=True, dict=True):
             if any(problem.severity is Severity.ERROR for problem in row.problems)
             else form.data
         )
+
+
+def reject(row: Row, field: str, language: str, key: str) -> None:
+    """Report an error in a cell, with the message of a catalogue key."""
+    message = text(language, key).removesuffix(".")
+    row.report("office.import.cell_invalid", field, value=message, suggestion="")
+
+
+def reject_future(row: Row, days: Mapping[str, date | None], today: date, language: str) -> bool:
+    """Report each day of something done that lies after today. Return whether there is one."""
+    ahead = [field for field, day in days.items() if day and day > today]
+    for field in ahead:
+        reject(row, field, language, "parts.day_to_come")
+    return bool(ahead)
+
+
+def leave_out_finished(row: Row, field: str, language: str) -> None:
+    """Leave out a row whose work has ended. If the user wants it, ask for an open state."""
+    row.leave_out("finished")
+    if not row.why:
+        reject(row, field, language, "parts.only_open")
+
+
+def build_columns(form: type[Form]) -> dict[str, tuple[str, ...]]:
+    """Return the headings of a row's number, and of a form's fields in each language."""
+    fields = _fields(form, LANGUAGES[0])
+    return {"order": ("STT", "TT", "Số TT", "Số thứ tự", "No.")} | {
+        name: tuple(text(language, field.key) for language in LANGUAGES)
+        for name, field in fields.items()
+    }
 
 
 class Reader(FormReader, frozen=True, dict=True):

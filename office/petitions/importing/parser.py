@@ -9,7 +9,7 @@ import msgspec
 
 from hub.catalogue import text
 from office.kit.imports.draft import DUPLICATE, Record
-from office.kit.imports.readers import FormReader
+from office.kit.imports.readers import FormReader, reject
 from office.kit.imports.remarks import confirm_done
 from office.kit.tables.cells import abbreviate_value, as_date, format_value
 from office.kit.tables.findings import literal_choice
@@ -140,8 +140,7 @@ class PetitionReader(FormReader, frozen=True, dict=True):
         if ahead and mended(values | dict.fromkeys(ahead)):
             return True
         for name in ahead:
-            content = text(self.language, "petitions.day_to_come").removesuffix(".")
-            row.report("office.import.cell_invalid", name, value=content, suggestion="")
+            reject(row, name, self.language, "petitions.day_to_come")
         return bool(ahead)
 
     def _likely_day(self, values: Values, signed: date | None) -> date:

@@ -20,7 +20,7 @@ from office.tasks.escalation.steps import ladders_of
 from office.tasks.escalation.tables import explanations, steps
 from office.tasks.permissions import GIVE, decidable, led_by, readable
 from office.tasks.rules import Status
-from office.tasks.store import PATH, SUSPENDED, WORK, overdue
+from office.tasks.store import BACKLOG, PATH, SUSPENDED, WORK, overdue
 from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
@@ -57,8 +57,9 @@ def views(today: date) -> dict[str, ColumnElement[bool]]:
     )
     query = unissued.union(given, resting, _OWED.where(explanations.c.due >= today))
     failing = overdue(today) | (tasks.c.status == Status.UNSATISFACTORY)
+    untouched = BACKLOG & tasks.c.id.not_in(select(steps.c.task))  # Today has its own line for it
     return {
-        "due": failing & ~SUSPENDED & tasks.c.id.not_in(query),
+        "due": failing & ~SUSPENDED & ~untouched & tasks.c.id.not_in(query),
         "unissued": tasks.c.id.in_(unissued),
         "owed": tasks.c.id.in_(_OWED),
         "given": tasks.c.id.in_(given),

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import func, select
+from sqlalchemy import case, func, select
 
 from office.assignments.kinds import Reminders
 from office.deadlines.reminder_days import steps_of
@@ -12,12 +13,11 @@ from office.tasks import notifications
 from office.tasks.doing.links import LINKS
 from office.tasks.reminders.tables import mails, reminded, schedules
 from office.tasks.rules import ENDING, ExtensionState, ReportState
-from office.tasks.store import IS_OPEN, PATH, SUSPENDED, WORK
+from office.tasks.store import BACKLOG, IS_OPEN, PATH, SUSPENDED, WORK
 from office.tasks.tables import extensions, reports, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
-    from datetime import date
 
     from sqlalchemy import Connection, RowMapping
 
@@ -56,10 +56,12 @@ def _notice(task: RowMapping, today: date) -> str:
 _EXTENDED_ON = select(func.max(extensions.c.decided_on)).where(
     extensions.c.task == T.id, extensions.c.state == ExtensionState.GRANTED
 )
+_TOLD_ON = func.coalesce(_EXTENDED_ON.scalar_subquery(), T.imported_on, T.given_on)
+_NEVER = date(9999, 1, 1)  # no step comes after it, so the backlog is reminded only by hand
 REMINDERS = Reminders(
     items=select(
         *T["id", "code", "title", "body", "unit", "person", "due"],
-        func.coalesce(_EXTENDED_ON.scalar_subquery(), T.given_on).label("told_on"),
+        case((BACKLOG, _NEVER), else_=_TOLD_ON).label("told_on"),
         T.id.label("subject"),
     ).where(OWED),
     marks=R.task,

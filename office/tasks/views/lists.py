@@ -27,7 +27,7 @@ from office.tasks import rules
 from office.tasks.links import EXTENDED, timeliness
 from office.tasks.permissions import READ, readable
 from office.tasks.rules import Source, SourceChange, Status
-from office.tasks.store import COUNTED, IS_OPEN, PATH, overdue, status_on
+from office.tasks.store import BACKLOG, COUNTED, IS_OPEN, PATH, overdue, status_on
 from office.tasks.tables import helpers, tasks
 from office.tasks.views.conditions import WAITING, calendar_day, whose
 
@@ -56,6 +56,7 @@ _YES_NO = {value: f"views.answer_{value}" for value in ("yes", "no")}
 _EITHER: dict[str, dict[str, ColumnElement[bool]]] = {
     "extended": {"yes": EXTENDED, "no": ~EXTENDED},
     "open": {"yes": IS_OPEN, "no": ~IS_OPEN},
+    "backlog": {"yes": BACKLOG, "no": ~BACKLOG},
 }
 # Filters that are shown only where a link sets them.
 _OF_LINKS = (
@@ -63,6 +64,7 @@ _OF_LINKS = (
     TitledColumn("subject_begins", "views.source_title"),
     ListColumn("helping", "views.helping"),
     ListColumn("day", "views.day"),
+    ListColumn("backlog", "views.backlog", _YES_NO),
 )
 
 

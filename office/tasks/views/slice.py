@@ -8,6 +8,7 @@ from office.kit.live.sockets import changes_page
 from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
+from office.tasks.importing.importer import IMPORTER
 from office.tasks.permissions import READ
 from office.tasks.store import PATH
 from office.tasks.tables import tasks
@@ -28,6 +29,7 @@ SLICE = Slice(
     pages=[
         Page(PATH, READ.allowed, table.every, table.save_view),
         replace(EXPORTER.page, post=table.export),
+        *IMPORTER.pages,
         Page(BOARD, READ.allowed, board.board),
         Page(unreported.CALENDAR, READ.allowed, calendar.calendar),
         Page(f"{PATH}/bodies", READ.allowed, redirect_to(BY_BODY)),
@@ -53,8 +55,9 @@ SLICE = Slice(
             tab="views.way_calendar",
         ),
         Entry(Area.FOLLOW_UP, "views.bodies_title", BY_BODY, action=True, keywords="views.bodies"),
+        Entry(Area.FOLLOW_UP, "tasks.importing", f"{PATH}/import", action=True),
     ],
-    jobs=[EXPORTER.job],
+    jobs=[EXPORTER.job, IMPORTER.job],
     search=[TableSearch("views.task", tasks, _hit, visible)],
     today=todos.today,
     manual="tasks",

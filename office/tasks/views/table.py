@@ -6,9 +6,12 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
+from office.kit.acts import get_action_summary
 from office.kit.jobs.display import recent_jobs
 from office.kit.lists import ListPage, update_saved_views
 from office.kit.rendering import render
+from office.tasks.importing.importer import IMPORTER
+from office.tasks.tables import tasks
 from office.tasks.views.conditions import visible
 from office.tasks.views.lists import EXPORTER, LISTING, listing_for, on_day
 
@@ -22,7 +25,9 @@ if TYPE_CHECKING:
 
 def every(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
-        jobs = recent_jobs(connection, request, [EXPORTER.job])
+        jobs = recent_jobs(connection, request, [EXPORTER.job, IMPORTER.job])
+        drafts = IMPORTER.waiting(connection, request)
+        done = get_action_summary(connection, request, tasks)
         page = ListPage(
             connection, request, listing_for(connection, request, request.query), visible(request)
         )
@@ -34,7 +39,8 @@ def every(request: PageRequest) -> Response:
         }
         for row in page.rows
     ]
-    return render(request, "views/table.html", list=page, jobs=jobs)
+    imports = {"importer": IMPORTER, "drafts": drafts, "done": done}
+    return render(request, "views/table.html", list=page, jobs=jobs, **imports)
 
 
 def _source(row: Mapping[Any, Any], language: str) -> str:

@@ -13,9 +13,10 @@ from office.kit.formats import format_number
 from office.kit.rights import Actor, actor_of, permitted
 from office.kit.text import gist
 from office.kit.today import Todo
+from office.tasks.importing.importer import IMPORTER
 from office.tasks.links import list_link
 from office.tasks.permissions import DECIDE, DECIDE_REFERRED, READ, decidable
-from office.tasks.store import COUNTED, PATH, overdue
+from office.tasks.store import BACKLOG, COUNTED, PATH, overdue
 from office.tasks.tables import tasks
 from office.tasks.views.conditions import WAITING, followed_by
 
@@ -33,6 +34,7 @@ _LISTS = {
     "referred": list_link(waiting="referred"),
     "source": list_link(whose="followed", waiting="source"),
     "overdue": list_link(whose="followed", status="overdue"),
+    "backlog": list_link(whose="followed", backlog="yes"),
 }
 
 
@@ -43,7 +45,8 @@ def _piles(actor: Actor, day: date) -> dict[str, ColumnElement[bool]]:
         "extension": own & WAITING["extension"],
         "referred": permitted(actor, DECIDE_REFERRED, tasks) & WAITING["referred"],
         "source": decidable(actor, day) & WAITING["source"],
-        "overdue": own & overdue(day),
+        "overdue": own & overdue(day) & ~BACKLOG,
+        "backlog": own & BACKLOG,
     }
 
 
@@ -74,6 +77,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     """One todo a pile; a pile of one leads to its task."""
     if not request.user.may(READ.allowed):
         return
+    yield from IMPORTER.today(request)
     with request.site.office.connect() as connection:
         rows = connection.execute(_summaries(actor_of(request), request.today)).all()
     language = request.user.language
@@ -81,11 +85,13 @@ def today(request: PageRequest) -> Iterator[Todo]:
     if request.user.may(DECIDE.all):  # they see everybody's, since people leave
         lists["source"] = list_link(waiting="source")
     for pile, total, task, title, body, due in (row for row in rows if row[1]):
-        one = text(language, f"views.one_{pile}", body=body, title=gist(title))
         many = text(language, f"views.many_{pile}", count=format_number(language, total))
+        is_single = total == 1 and pile != "backlog"
+        one = is_single and text(language, f"views.one_{pile}", body=body, title=gist(title))
         yield Todo(
-            title=one if total == 1 else many,
-            path=f"{PATH}/{task}" if total == 1 else lists[pile],
+            title=one or many,
+            path=f"{PATH}/{task}" if is_single else lists[pile],
             act=text(language, f"views.act_{pile}"),
-            due=due if pile in ("overdue", "extension", "referred") else None,
+            due=due if pile in ("overdue", "extension", "referred", "backlog") else None,
+            backlog=pile == "backlog",
         )

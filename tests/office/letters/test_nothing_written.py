@@ -31,6 +31,7 @@ from tests.days import day_ahead
 from tests.office.kit.files.sending import patch
 from tests.office.letters.searching import Somebody, files_of, found
 from tests.office.members.council import Postbox, give_addresses
+from tests.office.petitions.importing.files import as_xlsx
 from tests.office.secretariat import Secretariat, Visitor, secretariat
 from tests.office.test_routes import ROLES, filled
 from tests.pace import PATIENCE
@@ -39,7 +40,8 @@ BY_LETTER = Somebody("Lý Thị Quyễnhoắc", "17 đường Ngoạchướm, x�
 IN_PERSON = Somebody("Mạc Văn Khuỵuđiếng", "28 ngõ Thoẳngxíu, xã An", "0928475639", "046284930216")
 RECLASSED = Somebody("Tạ Thị Nghuệchoàm", "39 kiệt Suỵtloẵng, xã An", "0939586741", "046395041327")
 CORRECTED = Somebody("Ứng Văn Phoẻnđuỗi", "41 hẻm Truỵchoẻo, xã An", "0941697852", "046406152438")
-DENOUNCERS = BY_LETTER, IN_PERSON, RECLASSED, CORRECTED
+IMPORTED = Somebody("Âu Thị Khoèoxuỵt", "63 xóm Ngoẳnthuỷp, xã An", "0963829174", "046628374651")
+DENOUNCERS = BY_LETTER, IN_PERSON, RECLASSED, CORRECTED, IMPORTED
 ORDINARY = Somebody("Đỗ Văn Hoẵngkhuýp", "52 phố Luỵnhoắt, xã An", "0952718963", "046517263549")
 MATTER, BODY = "thu tiền ngoài quy định", "Thanh tra tỉnh"
 POSTS = {"A6": "department", "A7": "committee", "A8": "office"}
@@ -126,6 +128,7 @@ def a_day_at(office: Secretariat, postbox: Postbox) -> Written:
     export(office, clerk)  # while the complaint is still one
     fill(clerk, f"{PATH}/2/edit", kind="denunciation", summary=told_by(RECLASSED), neutral=MATTER)
     fill(clerk, f"{VISITS}/2/edit", kind="denunciation", reason=f"{CORRECTED.name} tố cáo")
+    import_letters(clerk, written)
     look(office, clerk)
     export(office, clerk)
     work_off(office)
@@ -177,6 +180,20 @@ def enter_letters(clerk: Visitor, written: Written) -> None:
         assert clerk.hand_in(f"{PATH}/{id}/scans", *scan).status_code == 303
         step = {"body": BODY, "signer": "Trần Đức Lưu", "text": f"Theo đơn của {one.name}"}
         fill(clerk, f"{PATH}/{id}/do?act={'guide' if kind == 'complaint' else 'transfer'}", **step)
+
+
+def import_letters(clerk: Visitor, written: Written) -> None:
+    """The second row is faulty, so the draft stays."""
+    headings = "Họ và tên", "Địa chỉ", "SĐT", "CCCD", "Loại đơn", "Nội dung", "Ngày nhận", "Cơ quan"
+    rows = [(*IMPORTED, "Tố cáo", told_by(IMPORTED), day, BODY) for day in (day_ahead(-90), "?")]
+    path, file = f"{PATH}/import", as_xlsx(Sổ=[headings, *rows])
+    clerk.open(path)
+    preview = clerk.follow(clerk.hand_in(path, f"Đơn của {IMPORTED.name}.xlsx", file))
+    written["an import's preview"] = clerk.page.encode()
+    written["its faulty rows"] = clerk.fill_in(preview, do="faulty:").content
+    clerk.open(preview)
+    clerk.follow(clerk.fill_in(preview))
+    assert "Đã thêm 1 đơn" in clerk.text()
 
 
 def receive_visitors(clerk: Visitor, written: Written) -> None:

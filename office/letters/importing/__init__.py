@@ -1,0 +1,1 @@
+"""Imports the open letters of an earlier register."""

@@ -1,0 +1,71 @@
+"""The import of letters. Whatever waits, in a draft or in a job's batch, is sealed."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+import msgspec
+from sqlalchemy import select
+
+from office.kit.council.workspace_sql import in_workspace
+from office.kit.imports.draft import Record
+from office.kit.imports.importer import Importer
+from office.letters.identity import key_of, release_writers
+from office.letters.importing.forms import RowForm, schema
+from office.letters.importing.reader import KnownLetter, LetterReader
+from office.letters.importing.records import OldLetter, add_old_letter
+from office.letters.permissions import KEEP, READ
+from office.letters.store import PATH
+from office.letters.tables import letters
+from office.petitions.directory import Directory
+from office.petitions.importing.spellings import Spellings
+
+if TYPE_CHECKING:
+    from hub.web.requests import PageRequest
+    from office.kit.changes import Change, Revision
+    from office.kit.imports.draft import Draft
+    from office.kit.rights import Actor
+
+
+class LetterImporter(Importer):
+    def reader(self, request: PageRequest) -> LetterReader:
+        known = select(*letters.c[KnownLetter._fields]).where(in_workspace(letters))
+        bodies = select(letters.c.body).where(in_workspace(letters)).distinct()
+        with request.site.office.connect() as connection:
+            stored = [KnownLetter(*row) for row in connection.execute(known)]
+            spellings = Spellings(Directory(connection), bodies=tuple(connection.scalars(bodies)))
+        secret = key_of(request.site.auth.settings).digest("import", b"")
+        language = request.user.language
+        return LetterReader(schema(), RowForm, language, stored, request.today, secret, spellings)
+
+    def to_store(self, request: PageRequest, draft: Draft) -> list[Record]:
+        key = key_of(request.site.auth.settings)
+        return [
+            Record(key.seal(record.values.encode()).hex(), record.forced)
+            for record in draft.records.values()
+        ]
+
+    def add_all(self, tx: Change, actor: Actor, records: list[Any]) -> None:
+        assert tx.settings is not None
+        key = key_of(tx.settings)
+        for sealed, forced in records:
+            old = msgspec.json.decode(key.unseal(bytes.fromhex(sealed)), type=OldLetter)
+            same = select(letters.c.id).filter_by(identity=old.identity, reference=old.reference)
+            if forced or not tx.connection.scalar(same.where(in_workspace(letters))):
+                add_old_letter(tx, tx.settings, old)
+
+    def undone(self, tx: Change, revisions: list[Revision]) -> None:
+        rows = (revision.after for revision in revisions if revision.table == letters.name)
+        release_writers(tx.connection, (row["writer"] for row in rows if row))
+
+
+IMPORTER = LetterImporter(
+    name="letters",
+    path=PATH,
+    table=letters,
+    form=RowForm,
+    read=READ,
+    write=KEEP,
+    hint="letters.import_about",
+    key_of=key_of,
+)

@@ -1,0 +1,70 @@
+"""Keeps denouncers and their words out of an import's preview and its file of errors."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, TypeVar
+
+from msgspec.structs import replace
+
+from office.kit.tables.problems import Problem
+from office.kit.tables.review import Question
+from office.letters.identity import FIELDS, Writer, mask_writer
+from office.privacy.redaction import MASK
+
+if TYPE_CHECKING:
+    from collections.abc import Container, Mapping
+
+    from office.kit.imports.draft import Draft
+    from office.kit.tables.review import SeenRow, SeenTable
+
+Remark = TypeVar("Remark", Problem, Question)
+SEALED = (*FIELDS, "summary", "answer")
+_SAMPLED = ("order", "people", "received", "sent_on", "due", "answered_on")
+
+
+def conceal(draft: Draft, ordinary: Container[str]) -> Draft:
+    """Mask every row but those that are known to be `ordinary` letters."""
+    review = draft.review
+    writers = {
+        row.id: Writer(**{field: row.cells.get(field, "") for field in FIELDS})
+        for row in review.rows
+        if row.id not in ordinary
+    }
+    review = replace(
+        review,
+        tables=tuple(map(_without_samples, review.tables)),
+        rows=tuple(_row(row, writers[row.id]) if row.id in writers else row for row in review.rows),
+        questions=tuple(_remark(question, writers) for question in review.questions),
+    )
+    problems = tuple(_remark(problem, writers) for problem in draft.problems)
+    return replace(draft, review=review, problems=problems)
+
+
+def _without_samples(table: SeenTable) -> SeenTable:
+    columns = (
+        column if column.field in _SAMPLED else replace(column, sample=column.sample and MASK)
+        for column in table.columns
+    )
+    return replace(table, columns=tuple(columns))
+
+
+def _row(row: SeenRow, writer: Writer) -> SeenRow:
+    cells = {
+        field: MASK if cell and field in SEALED else mask_writer(writer, cell, protected=True)
+        for field, cell in row.cells.items()
+    }
+    return replace(row, cells=cells, text=MASK)
+
+
+def _remark(remark: Remark, writers: Mapping[str, Writer]) -> Remark:
+    """Mask what a problem or question quotes. A field's own error message quotes nothing."""
+    writer = writers.get(remark.at)
+    is_about_table = isinstance(remark, Question) and not remark.at and "date" not in remark.key
+    if not (writer or is_about_table) or remark.key == "office.import.cell_invalid":
+        return remark
+    if "value" not in remark.values:
+        return remark
+    if writer and remark.field and remark.field not in SEALED:
+        value = mask_writer(writer, str(remark.values["value"]), protected=True)
+        return replace(remark, values=remark.values | {"value": value})
+    return replace(remark, values=remark.values | {"value": MASK})

@@ -1,0 +1,175 @@
+"""Makes letters of a file's rows. All of this runs in a child process."""
+
+from __future__ import annotations
+
+import hmac
+from collections import defaultdict
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+import msgspec
+from msgspec.structs import replace
+
+from hub.catalogue import text
+from office.kit.doubles import wording
+from office.kit.imports.draft import DUPLICATE, Record
+from office.kit.imports.readers import FormReader, leave_out_finished, reject, reject_future
+from office.kit.tables.cells import format_value
+from office.kit.tables.review import KEEP, SKIP, Choice
+from office.kit.tables.times import extract_times
+from office.kit.tables.words import normalize_text, search_words
+from office.letters.identity import FIELDS, Writer, mask_writer
+from office.letters.importing.preview import SEALED, conceal
+from office.letters.importing.records import OldLetter
+from office.letters.importing.wording import DENOUNCING, kind_in, split_writer, state_in
+from office.letters.rules import PROTECTED, Kind, State
+from office.petitions.importing.spellings import Spellings
+from office.privacy.redaction import MASK
+
+if TYPE_CHECKING:
+    from datetime import date
+
+    from office.kit.imports.draft import Draft
+    from office.kit.tables.rows import Row
+
+Values = dict[str, Any]
+_ORDER = tuple(State)
+_NOBODY = "^(đơn )?(nặc danh|khuyết danh|không (rõ|ghi|có)( họ)?( tên)?)$"
+
+
+class KnownLetter(NamedTuple):
+    code: str  # empty for a row of this file
+    received: date
+    reference: str
+    identity: str
+    summary: str
+
+
+class LetterReader(FormReader, frozen=True, dict=True):
+    """A record holds an `OldLetter`. `secret` keys its identity, which is stored in the open."""
+
+    stored: list[KnownLetter]
+    today: date
+    secret: bytes
+    spellings: Spellings = Spellings()
+    ordinary: set[str] = msgspec.field(default_factory=set)  # the rows that may be shown
+
+    def read(self, draft: Draft, content: bytes | None = None) -> Draft:
+        concealed = conceal(super().read(draft, content), self.ordinary)
+        # A file may be named after its writer.
+        return replace(concealed, name=text(self.language, "parts.sealed_file"))
+
+    def records(self, rows: list[Row]) -> dict[str, Record]:
+        self.spellings.unify(rows)
+        return {row.id: record for row in rows if (record := self._record(row))}
+
+    @cached_property
+    def _by_day(self) -> dict[date, list[KnownLetter]]:
+        known = defaultdict(list)
+        for letter in self.stored:
+            known[letter.received].append(letter)
+        return known
+
+    def _record(self, row: Row) -> Record | None:
+        _split_cells(row)
+        if _is_ordinary(row):
+            self.ordinary.add(row.id)
+        if state_in(row.written("state")) == State.CLOSED:
+            leave_out_finished(row, "state", self.language)
+            return None
+        for field in (field for field in SEALED if row.written(field) == MASK):
+            reject(row, field, self.language, "letters.cell_masked")
+        if (values := self.values(row)) is None:
+            return None
+        if values["state"] == State.CLOSED:
+            leave_out_finished(row, "state", self.language)
+            return None
+        values["kind"] = self._kind(row, values)
+        days = {field: values[field] for field in ("received", "sent_on", "answered_on")}
+        if reject_future(row, days, self.today, self.language) or not self._settle(row, values):
+            return None
+        if search_words(_NOBODY, values["name"]):
+            values["name"] = ""
+        writer = Writer(**{field: values.pop(field) for field in FIELDS})
+        named = f"{values['received']}|{normalize_text(writer.name)}|{wording(values['summary'])}"
+        identity = hmac.digest(self.secret, named.encode(), "sha256").hex()[:32]
+        old = OldLetter(writer=writer, identity=identity, **values)
+        is_double = self._check_double(row, old)
+        return None if row.why else Record(msgspec.json.encode(old).decode(), is_double)
+
+    def _kind(self, row: Row, values: Values) -> str:
+        """Return the class. A text about denouncing is protected unless the user objects."""
+        kind: str = values["kind"]
+        if kind not in PROTECTED and search_words(DENOUNCING, values["summary"]):
+            offered = tuple(Choice(str(it), f"letters.kind_{it}") for it in (Kind.MIXED, kind))
+            kind = row.put_question("denounces", "kind", offered)
+        if kind not in PROTECTED:
+            self.ordinary.add(row.id)
+        return kind
+
+    def _settle(self, row: Row, values: Values) -> bool:
+        """Derive the state from all cells, and supply the days that it needs."""
+        has_answer = values["answered_on"] or values["answer_notation"]
+        if values["answer"] and not values["state"]:  # the column may hold "chưa có kết quả"
+            has_answer = has_answer or state_in(values["answer"]) != State.MONITORING
+        is_sent = (
+            values["sent_on"] or values["notation"] or (values["body"] and not values["state"])
+        )
+        implied = State.ANSWERED if has_answer else State.MONITORING if is_sent else State.RECEIVED
+        values["state"] = state = max(implied, values["state"] or implied, key=_ORDER.index)
+        row.put("state", self.form(self.language).fields["state"].format(state))
+        if state == State.RECEIVED:
+            return True
+        if not values["body"]:
+            reject(row, "body", self.language, "letters.body_needed")
+            return False
+        self._assume(row, values, "sent_on", "notation", values["received"])
+        if state != State.MONITORING:
+            self._assume(row, values, "answered_on", "answer_notation", values["sent_on"])
+        return True
+
+    def _assume(self, row: Row, values: Values, field: str, paper: str, earliest: date) -> None:
+        """Take a missing day from its paper's number, or else warn and take the earliest."""
+        if values[field]:
+            return
+        dated = extract_times(values[paper]).on()
+        if dated and earliest <= dated <= self.today:
+            values[field] = dated
+        else:
+            values[field] = earliest
+            row.report("letters.day_assumed", field, day=format_value(earliest))
+
+    def _check_double(self, row: Row, old: OldLetter) -> bool:
+        """Return whether a letter is known, and leave it out if so. Ask about a likely one."""
+        same_day, reference = self._by_day[old.received], normalize_text(old.reference)
+        others = [
+            letter
+            for letter in same_day
+            if not (reference and letter.reference) or normalize_text(letter.reference) == reference
+        ]
+        if any(letter.identity == old.identity for letter in others):
+            row.leave_out(DUPLICATE)
+            return True
+        summary = wording(mask_writer(old.writer, old.summary))
+        for letter in (letter for letter in others if letter.code):
+            is_typed = not letter.identity and wording(letter.summary) == summary
+            if is_typed or (reference and letter.reference):
+                row.doubt("vague", SKIP, KEEP, other=letter.code)
+                break
+        same_day.append(KnownLetter("", old.received, old.reference, old.identity, ""))
+        return False
+
+
+def _is_ordinary(row: Row) -> bool:
+    """Return whether a row surely holds no denunciation, whatever else is wrong with it."""
+    is_plain = kind_in(row.written("kind")) in (Kind.COMPLAINT, Kind.FEEDBACK)
+    return is_plain and not search_words(DENOUNCING, row.written("summary"))
+
+
+def _split_cells(row: Row) -> None:
+    """Separate a name from the address that many registers keep in the same column."""
+    if not row.has("address") and "name" not in row.corrected:
+        name, address = split_writer("\n".join(row.lines("name")))
+        if name and address:
+            row.put("name", name)
+            row.put("address", address)

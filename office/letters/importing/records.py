@@ -1,0 +1,92 @@
+"""Stores a letter of an earlier register, with the steps that it has behind it."""
+
+from __future__ import annotations
+
+from datetime import date
+from functools import partial
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+
+from hub.clock import localtime
+from office.letters import store
+from office.letters.forms import placeholder
+from office.letters.identity import Identities, Writer, mask_writer
+from office.letters.operations import Step, record_earlier
+from office.letters.rules import PROTECTED, Act, Source, State, first_eligibility
+from office.letters.traces import sealed_note
+
+if TYPE_CHECKING:
+    from hub.settings import Settings
+    from office.kit.changes import Change
+
+_AFTER_ANSWER: dict[str, tuple[Act, ...]] = {
+    State.EVALUATED: (Act.ACCEPT,),
+    State.TOLD: (Act.ACCEPT, Act.TELL),
+}
+
+
+class OldLetter(Struct, frozen=True, kw_only=True):
+    """`sent_on` and `answered_on` are set if the letter has come that far."""
+
+    writer: Writer
+    kind: str
+    summary: str
+    received: date
+    state: str
+    identity: str
+    reference: str = ""
+    neutral: str = ""
+    people: int | None = None
+    body: str = ""
+    notation: str = ""
+    sent_on: date | None = None
+    due: date | None = None
+    answered_on: date | None = None
+    answer_notation: str = ""
+    answer: str = ""
+
+
+def add_old_letter(tx: Change, settings: Settings, old: OldLetter) -> int:
+    """Seal and enter a letter as a typed one is. It drafts no paper and tells nobody."""
+    new = store.NewLetter(
+        writer=old.writer,
+        kind=old.kind,
+        summary=old.summary,
+        neutral=old.neutral or placeholder(),
+        received=old.received,
+        people=old.people or 1,
+        eligibility=first_eligibility(Source.POST, old.writer.name or old.writer.representatives),
+        reference=old.reference,
+        identity=old.identity,
+    )
+    letter = store.receive(tx, settings, new)
+    _record_steps(tx, settings, letter, old)
+    due = store.read(tx.connection, letter)["due"]
+    store.amend(tx, letter, backlog=bool(due and due < localtime(tx.now).date()))
+    return letter
+
+
+def _record_steps(tx: Change, settings: Settings, letter: int, old: OldLetter) -> None:
+    protected = old.kind in PROTECTED
+    mask = partial(mask_writer, old.writer, protected=protected)
+    if old.sent_on:
+        sent = Step(
+            act=Act.TRANSFER, day=old.sent_on, body=mask(old.body), notation=mask(old.notation)
+        )
+        record_earlier(tx, letter, sent, old.due)
+    elif old.due:
+        store.amend(tx, letter, **store.stated_limit(old.received, old.due))
+    if not old.answered_on:
+        return
+    said = mask(old.answer)
+    if protected and said:  # nobody wrote it to be shown beside a sealed letter
+        writer = store.read(tx.connection, letter)["writer"]
+        Identities(tx.connection, settings).keep_originals(writer, [old.answer])
+        said = sealed_note()
+    notation = mask(old.answer_notation)
+    record_earlier(
+        tx, letter, Step(act=Act.ANSWER, day=old.answered_on, notation=notation, text=said)
+    )
+    for act in _AFTER_ANSWER.get(old.state, ()):
+        record_earlier(tx, letter, Step(act=act, day=old.answered_on))

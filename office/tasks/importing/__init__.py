@@ -1,0 +1,1 @@
+"""Imports the open tasks of an earlier register."""

@@ -1,0 +1,65 @@
+"""The import of tasks. Whoever imports a task follows it, as if they had given it."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+import msgspec
+from sqlalchemy import select
+
+from hub.clock import localtime
+from office.kit.council.workspace_sql import in_workspace
+from office.kit.imports.importer import Importer
+from office.kit.rights import actor_of
+from office.petitions.directory import Directory
+from office.petitions.importing.spellings import Spellings
+from office.tasks.giving.bodies import Bodies
+from office.tasks.importing.forms import RowForm, schema
+from office.tasks.importing.reader import TaskReader, likeness_of
+from office.tasks.importing.records import OldTask, add_old_task
+from office.tasks.permissions import GIVE, READ, readable
+from office.tasks.rules import Source
+from office.tasks.store import COUNTED, PATH
+from office.tasks.tables import tasks
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from hub.web.requests import PageRequest
+    from office.kit.changes import Change
+    from office.kit.rights import Actor
+
+
+class TaskImporter(Importer):
+    def reader(self, request: PageRequest) -> TaskReader:
+        query = select(tasks.c["subject", "code", "title", "body"])
+        with request.site.office.connect() as connection:
+            stored = connection.execute(query.where(readable(actor_of(request)), COUNTED)).all()
+            directory = Directory(connection)
+        subjects = {task.subject for task in stored}
+        codes = {likeness_of(task.title, task.body): task.code for task in stored}
+        spellings = Spellings(directory, bodies=tuple(sorted({task.body for task in stored})))
+        language = request.user.language
+        return TaskReader(schema(), RowForm, language, subjects, codes, request.today, spellings)
+
+    def add_all(self, tx: Change, actor: Actor, records: list[Any]) -> None:
+        bodies = Bodies(tx.connection, localtime(tx.now).date())
+        for values, forced in records:
+            old = msgspec.json.decode(values, type=OldTask)
+            same = select(tasks.c.id).filter_by(subject=old.subject)
+            if forced or not tx.connection.scalar(same.where(in_workspace(tasks), COUNTED)):
+                add_old_task(tx, bodies, old)
+
+    def is_imported(self, row: Mapping[str, Any]) -> bool:
+        return bool(row["source"] == Source.IMPORTED)
+
+
+IMPORTER = TaskImporter(
+    name="tasks",
+    path=PATH,
+    table=tasks,
+    form=RowForm,
+    read=READ,
+    write=GIVE,
+    hint="tasks.import_about",
+)

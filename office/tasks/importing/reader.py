@@ -1,0 +1,108 @@
+"""Makes tasks of a file's rows. All of this runs in a child process."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING, Any
+
+import msgspec
+
+from office.kit.doubles import wording
+from office.kit.fingerprints import fingerprint_of
+from office.kit.imports.draft import DUPLICATE, Record
+from office.kit.imports.readers import FormReader, leave_out_finished, reject_future
+from office.kit.tables.cells import format_value
+from office.kit.tables.review import KEEP, SKIP
+from office.kit.tables.times import extract_times
+from office.kit.tables.words import search_words
+from office.petitions.directory import body_key
+from office.petitions.importing.spellings import Spellings
+from office.tasks.importing.forms import names_in, status_in
+from office.tasks.importing.records import OldTask, title_of
+from office.tasks.rules import OPEN, Source, Status
+
+if TYPE_CHECKING:
+    from datetime import date
+
+    from office.kit.tables.rows import Row
+
+_ROLE = re.compile(r"[(,:]? *\b(?:chủ trì|phối hợp(?: với)?)\b *[):]?", re.I)
+_HELPERS_BEGIN = re.compile(r"[,;]? *(?:và )?(?=phối hợp(?: với|:))", re.I)
+_LINE_BREAK = re.compile(r"\n(?![-–+] |Sở |Ban |UBND |Phối hợp)")  # inside a name
+
+
+class TaskReader(FormReader, frozen=True, dict=True):
+    """A record holds an `OldTask`."""
+
+    subjects: set[str]  # of the imported tasks
+    codes: dict[tuple[str, str], str]  # of all tasks, by `likeness_of`
+    today: date
+    spellings: Spellings = Spellings()
+
+    def records(self, rows: list[Row]) -> dict[str, Record]:
+        for row in rows:
+            _split_bodies(row)
+        self.spellings.unify(rows)
+        return {row.id: record for row in rows if (record := self._record(row))}
+
+    def _record(self, row: Row) -> Record | None:
+        # A finished task is left out whatever its other cells hold.
+        if _has_ended(status_in(row.written("status") or row.written("remark")), row):
+            leave_out_finished(row, "status", self.language)
+            return None
+        if (values := self.values(row)) is None:
+            return None
+        if _has_ended(values["status"], row):
+            leave_out_finished(row, "status", self.language)
+            return None
+        if reject_future(row, {"given_on": values["given_on"]}, self.today, self.language):
+            return None
+        status = values["status"] or status_in(values["remark"])
+        values["status"] = status if status in OPEN else Status.NOT_DONE
+        values["given_on"] = values["given_on"] or self._assume_given_on(row, values)
+        values["helping"] = names_in(values["helping"])
+        named = wording(values["title"]), body_key(values["body"]), values["due"].isoformat()
+        old = OldTask(subject=f"{Source.IMPORTED}:{fingerprint_of(named)}", **values)
+        is_double = self._check_double(row, old)
+        return None if row.why else Record(msgspec.json.encode(old).decode(), is_double)
+
+    def _assume_given_on(self, row: Row, values: dict[str, Any]) -> date:
+        """Return the day of the task's source, or else warn and return the latest possible."""
+        latest: date = min(values["due"], self.today)
+        dated = extract_times(values["source_title"]).on()
+        if dated and dated <= latest:
+            return dated
+        row.report("tasks.import_day_assumed", "given_on", day=format_value(latest))
+        return latest
+
+    def _check_double(self, row: Row, old: OldTask) -> bool:
+        """Return whether a task is known, and leave it out if so. Ask about a likely one."""
+        if old.subject in self.subjects:
+            row.leave_out(DUPLICATE)
+            return True
+        if code := self.codes.get(likeness_of(old.title, old.body)):
+            row.doubt("vague", SKIP, KEEP, other=code)
+        self.subjects.add(old.subject)
+        return False
+
+
+def likeness_of(title: str, body: str) -> tuple[str, str]:
+    """Return what two tasks share if they are probably one, whatever their deadlines."""
+    return wording(title_of(title)), body_key(body)
+
+
+def _has_ended(status: str, row: Row) -> bool:
+    """A note on progress ends a task only if it says nothing else: it may tell of one step."""
+    is_stated = row.has("status") or len(row.written("remark").split()) <= 3
+    return is_stated and bool(status) and status not in (*OPEN, Status.OVERDUE)
+
+
+def _split_bodies(row: Row) -> None:
+    """Keep the lead in its cell, and move the bodies beside it to those that co-operate."""
+    cell = _HELPERS_BEGIN.sub(";", _LINE_BREAK.sub(" ", "\n".join(row.lines("body"))))
+    names = sorted(names_in(cell), key=lambda name: not search_words("chủ trì", name))
+    names = [name for marked in names if (name := _ROLE.sub("", marked).strip())]
+    if names and names != [row.written("body")]:
+        row.put("body", names[0])
+    if names[1:]:
+        row.put("helping", "; ".join((*names[1:], *row.lines("helping"))))

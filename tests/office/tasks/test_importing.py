@@ -1,0 +1,114 @@
+"""The open tasks of an earlier register. The hall's day is Monday 30 November 2026."""
+
+from datetime import date
+
+import pytest
+
+from office.kit.notices.tables import notice
+from office.tasks.importing.forms import RowForm, status_in
+from office.tasks.tables import helpers, tasks
+from tests.office.petitions.importing.files import as_csv, as_xlsx
+from tests.office.tasks.reminders.test_reminders import live
+
+IMPORT = "/office/tasks/import"
+SOURCE = "Thông báo 12/TB-HĐND ngày 03/08/2026"
+REGISTER = (
+    ("BẢNG THEO DÕI NHIỆM VỤ",),
+    (
+        *("TT", "Nội dung công việc", "Văn bản giao", "Đơn vị thực hiện", "Ngày giao"),
+        *("Thời hạn hoàn thành", "Gia hạn", "Tiến độ", "Kết quả thực hiện"),
+    ),
+    (1, "Bố trí bác sĩ", SOURCE, "so y te", "", "27.11.2026", "", "Quá hạn", ""),
+    (
+        *(2, "Xây kè", SOURCE, "Sở Xây dựng chủ trì, phối hợp với Sở Y tế", "5/8/2026"),
+        *("Quý III/2026", "10/12/2026", "Đã xong 70%", "Còn 300 m"),
+    ),
+    (3, "Sửa chợ", "", "Hợp tác xã An Bình", "1/9/2026", "Tháng 3/2027", "", "", ""),
+    (4, "Báo cáo năm", "", "Sở Y tế", "", "", "", "Đã hoàn thành", ""),
+    (5, "Trực Tết", "", "Sở Y tế", "1/9/2026", "Thường xuyên", "", "", ""),
+)
+
+
+def _preview(clerk, content: bytes, name: str = "nhiem-vu.csv") -> str:
+    clerk.open(IMPORT)
+    return clerk.follow(clerk.hand_in(IMPORT, name, content))
+
+
+def _import(clerk) -> str:
+    return clerk.follow(clerk.fill_in(_preview(clerk, as_csv(REGISTER))))
+
+
+@pytest.mark.both_databases
+def test_tasks_keep_their_status_bodies_and_days(shop):
+    house = shop.house
+    _import(house.clerk)
+    assert "Đã thêm 3 nhiệm vụ" in house.clerk.text()
+    assert house.rows(tasks, "body", "unit", "status") == [
+        (*shop.health, "not_done"),
+        (*shop.roads, "partly_done"),
+        ("Hợp tác xã An Bình", None, "not_done"),
+    ]
+    assert house.rows(tasks, "given_on", "first_due", "due") == [
+        (date(2026, 8, 3), date(2026, 11, 27), date(2026, 11, 27)),
+        (date(2026, 8, 5), date(2026, 9, 30), date(2026, 12, 10)),
+        (date(2026, 9, 1), date(2027, 3, 31), date(2027, 3, 31)),
+    ]
+    assert house.rows(helpers, "task", "body", "unit") == [(2, *shop.health)]
+    house.clerk.open("/office/tasks/2")
+    assert "Còn 300 m" in house.clerk.text()
+
+
+def test_old_work_is_one_line_and_only_coming_reminders_go_out(shop):
+    clerk = shop.house.clerk
+    _import(clerk)
+    assert shop.house.rows(notice, "id") == []
+    clerk.open("/office")
+    assert "Đôn đốc 1 nhiệm vụ quá hạn" in clerk.text()
+    assert "Bố trí bác sĩ" not in clerk.text()
+    assert "escalation?view=due" not in clerk.page
+    clerk.open("/office/tasks?backlog=yes")
+    assert "Bố trí bác sĩ" in clerk.text()
+    assert "Xây kè" not in clerk.text()
+    assert clerk.open("/office/tasks/1").status_code == 200
+    # The first task's steps would fall on days 0 and 4. The second is due on day 10.
+    assert live(shop, 0, 1, 3, 4) == [3]
+
+
+def test_a_second_import_adds_nothing_and_the_first_can_be_undone(shop):
+    clerk = shop.house.clerk
+    done = _import(clerk)
+    _preview(clerk, as_xlsx(Sổ=REGISTER), "lai.xlsx")
+    assert "3 dòng trùng" in clerk.text()
+    clerk.open(done)
+    clerk.follow(clerk.send(f"{IMPORT}?undo"))
+    assert shop.house.rows(tasks, "id") == shop.house.rows(helpers, "id") == []
+
+
+def test_a_task_that_was_typed_is_asked_about(shop):
+    shop.give("Bố trí bác sĩ")
+    _preview(shop.house.clerk, as_csv(REGISTER))
+    assert "NV-0001" in shop.house.clerk.text()
+
+
+def test_the_words_of_offices():
+    statuses = {
+        "Đang thực hiện": "not_done",
+        "chua hoan thanh": "not_done",
+        "Cơ bản hoàn thành": "partly_done",
+        "Hoàn thành 80%": "partly_done",
+        "Hoàn thành (quá hạn)": "done",
+        "Chưa đạt yêu cầu": "unsatisfactory",
+        "Trễ hạn": "overdue",
+        "Xem sau": "",
+    }
+    assert {words: status_in(words) for words in statuses} == statuses
+    days = {
+        "Quý II/2027": date(2027, 6, 30),
+        "Trong năm 2027": date(2027, 12, 31),
+        "02/2027": date(2027, 2, 28),
+        "31/02/2027": None,
+        "Hằng quý": None,
+    }
+    forms = {words: RowForm("vi", {"due": words}) for words in days}
+    assert not any(form.validate() for form in list(forms.values()))
+    assert {words: form.data["due"] for words, form in forms.items()} == days
