@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hmac
+import re
 from collections import defaultdict
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -55,9 +56,10 @@ class LetterReader(FormReader, frozen=True, dict=True):
     ordinary: set[str] = msgspec.field(default_factory=set)  # the rows that may be shown
 
     def read(self, draft: Draft, content: bytes | None = None) -> Draft:
-        concealed = conceal(super().read(draft, content), self.ordinary)
-        # A file may be named after its writer.
-        return replace(concealed, name=text(self.language, "parts.sealed_file"))
+        if content is not None:  # a file may be named after its writer
+            extension = "".join(re.findall(r"\.[A-Za-z]{3,4}$", draft.name))
+            draft = replace(draft, name=text(self.language, "letters.title") + extension)
+        return conceal(super().read(draft, content), self.ordinary)
 
     def records(self, rows: list[Row]) -> dict[str, Record]:
         self.spellings.unify(rows)

@@ -7,7 +7,7 @@ import pytest
 from tests.days import day_ahead
 from tests.office.letters.test_importing import DENOUNCER
 from tests.office.petitions.importing.files import as_xlsx
-from tests.office.setup.journey import describe_council, import_members, open_device, set_up
+from tests.office.setup.journey import open_device, set_up
 
 
 def _ago(days: int) -> str:
@@ -19,20 +19,21 @@ def _ago(days: int) -> str:
 async def test_open_letters_and_tasks_become_one_line(bundled, office, set_up_path, browser):
     letters = (
         ("Ngày nhận", "Họ và tên", "Loại đơn", "Nội dung", "Cơ quan giải quyết", "Ngày chuyển"),
-        (_ago(120), "Lê Thị Thu", "Khiếu nại", "Giá bồi thường đất", "UBND xã", _ago(115)),
+        (_ago(120), "Lê Thị Thu", "Khiếu nại", "Giá bồi thường đất", "UBND tỉnh", _ago(115)),
         (_ago(3), DENOUNCER.name, "Tố cáo", "Thu phí sai quy định", "", ""),
     )
     tasks = (
         ("Nội dung công việc", "Đơn vị chủ trì", "Ngày giao", "Thời hạn", "Tiến độ"),
-        ("Sửa đường liên thôn", "UBND xã", _ago(90), _ago(20), "70%"),
-        ("Lắp đèn đường", "Công an xã", _ago(90), _ago(-40), "Đang thực hiện"),
+        ("Sửa đường liên thôn", "Sở Xây dựng", _ago(90), _ago(20), "70%"),
+        ("Lắp đèn đường", "Sở Công Thương", _ago(90), _ago(-40), "Đang thực hiện"),
     )
     files = (("letters", "Đơn thư chưa kết thúc", letters), ("tasks", "Nhiệm vụ chưa kết", tasks))
     async with AsyncExitStack() as stack:
         pc = await open_device(browser, stack, office.hub.url + set_up_path)
         await set_up(pc)
-        await describe_council(pc)
-        await import_members(pc)
+        await pc.follow("Khai báo Hội đồng")
+        await pc.fill("Tên Hội đồng", "HĐND tỉnh Hương Giang")
+        await pc.follow("Lưu")
         for name, title, rows in files:
             await pc.page.goto(f"{office.hub.url}/office/setup")
             await pc.page.locator("#imports").scroll_into_view_if_needed()
