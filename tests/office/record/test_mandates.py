@@ -1,10 +1,13 @@
 """Minutes, annex and portal agree on who left, joined or stood in, sitting by sitting."""
 
+from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import AttendanceKind
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.attendance import CheckIn, LeaveEarly, RecordAttendance
 from hub.meeting.sitting.membership import AddPerson, EndMandate
+from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.sitting.sittings import CloseSitting
+from hub.meeting.sitting.suspensions import RecordSuspensions
 from office.publishing.sessions import serializers
 from office.publishing.sessions.public import delegate_key
 from office.record.annexes.attendance import attendance
@@ -61,3 +64,25 @@ def test_leaving_during_a_vote_is_recorded_even_if_the_quorum_holds():
     record.ask("A7", LeaveEarly(sitting="B1"))
     lines = {line.key: line.text for line in draft(account_of(record))}
     assert " 2 đại biểu có mặt lúc mở biểu quyết đã rời" in lines[f"turnover:{vote}"]
+
+
+def test_the_suspended_are_named_apart_from_the_absent_and_stay_in_office():
+    record = Recorded()
+    record.opened()
+    suspended = record.ask(HUB_ACTOR, RecordSuspensions(people=("A9",)))
+    record.ask(CHAIR, CloseSitting(sitting="B1"))
+    record.ask(CHAIR, OpenSitting(sitting="B2"))
+    account = account_of(record)
+
+    lines = {line.key: line.text for line in draft(account)}
+    assert lines[f"mandate:{suspended}"].endswith("quyền hạn đại biểu; tổng số đại biểu là 85.")
+    assert "suspended:B1" not in lines
+    assert lines["suspended:B2"].endswith("Nguyễn Văn A9.")
+    assert "vẫn tính vào tổng số" in lines["suspended:B2"]
+    assert "A9" not in lines["unknown:B2"]
+
+    table = attendance(Telling(account, "en")).sections[1].contents[1]
+    remarks = {row[1]: row[4] for row in table.rows}
+    assert remarks["Nguyễn Văn A9"] == "Suspended during the session"
+    public = serializers.Telling(account, names=False).session().delegate_by_key[delegate_key("A9")]
+    assert (public.attended, public.sittings, public.in_office) == (1, 1, True)
