@@ -1,0 +1,93 @@
+"""Names the cause of a difference from LibreOffice, by the file's XML and not by our reader."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from typing import TYPE_CHECKING
+
+from office.kit.tables.formats.package import Package
+from office.kit.word_text.gaps import GAP
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable
+    from xml.etree.ElementTree import Element
+
+UNEXPLAINED = "unexplained"
+_PRIVATE = re.compile("[\ue000-\uf8ff]")
+# Two ways to write the same. Each is tried on top of those before it.
+_SPELLINGS: dict[str, Callable[[str], str]] = {
+    "spaces and soft hyphens": lambda text: unicodedata.normalize("NFC", text.replace("\xad", "")),
+    "bullets": lambda text: re.sub(r"(?<!\S)(?:[^\w\s☐☒]|o)(?!\S)", "-", text),
+    "indices": lambda text: unicodedata.normalize("NFKC", re.sub(r"[_^]\((.*?)\)", r"\1", text)),
+    "not in LibreOffice's export": lambda text: re.sub("[☐☒]", "", text),
+}
+
+
+class Causes:
+    """Knows the text of one file that either program leaves out or replaces."""
+
+    def __init__(self, file: bytes) -> None:
+        package = Package(file)
+        main = package.main_part()
+        self._root = root = package.tree(main)
+        styles = package.linked(main, "styles").iterfind("style/rPr/vanish/../..")
+        hidden = [style.get("styleId") for style in styles]
+        self._only_theirs = {
+            "tracked deletions": self._text("del", "moveFrom"),
+            "struck text": self._text("r/rPr/strike/../.."),
+            "hidden text": self._text(
+                "r/rPr/vanish/../..", *(f"p/pPr/pStyle[@val='{name}']/../.." for name in hidden)
+            ),
+            "prompts": self._text("sdt/sdtPr/showingPlcHdr/../.."),
+        }
+        self._frames = self._text("p/pPr/framePr/../..")
+        self._has_formula = root.find(".//oMath") is not None
+        self._stored = self._text("fldSimple", "sdt/sdtPr/dataBinding/../..") + _results(root)
+
+    def of(self, ours: str, theirs: str) -> str:
+        if GAP.search(ours):
+            return "named by a note"
+        if len(ours) == len(theirs) == len(_PRIVATE.findall(theirs)) > 1:
+            return "symbol fonts"
+        for cause, respell in _SPELLINGS.items():
+            ours, theirs = respell(ours), respell(theirs)
+            if "".join(ours.split()) == "".join(theirs.split()):
+                return cause
+        return self._of_words(_words(ours), _words(theirs), "/" in ours)
+
+    def _of_words(self, ours: list[str], theirs: list[str], has_fraction: bool) -> str:
+        if set(ours) <= set(theirs) and (added := set(theirs) - set(ours)):
+            causes = (name for name, text in self._only_theirs.items() if _holds(text, added))
+            return next(causes, UNEXPLAINED)
+        if ours and not theirs:
+            is_formula = self._has_formula and has_fraction
+            return (
+                "not in LibreOffice's export"
+                if is_formula or _holds(self._frames, ours)
+                else UNEXPLAINED
+            )
+        return "stored values" if ours and _holds(self._stored, ours) else UNEXPLAINED
+
+    def _text(self, *paths: str) -> str:
+        elements = (element for path in paths for element in self._root.iterfind(f".//{path}"))
+        return "".join(text for element in elements for text in element.itertext())
+
+
+def _results(root: Element) -> str:
+    """Return the stored results of the fields that are made of marks."""
+    texts, is_result = [], False
+    for element in root.iter():
+        if element.tag == "fldChar":
+            is_result = element.get("fldCharType") == "separate"
+        elif element.tag == "t" and is_result:
+            texts.append(element.text or "")
+    return "".join(texts)
+
+
+def _words(text: str) -> list[str]:
+    return re.findall(r"\w+", text)
+
+
+def _holds(text: str, words: Iterable[str]) -> bool:
+    return all(word in text for word in words)
