@@ -189,7 +189,8 @@ def test_the_edit_form_warns_that_a_new_number_takes_the_act_off(public, street,
     assert "Nếu đổi số" in read(clerk, form)
 
 
-def test_a_question_that_is_too_long_says_so(public):
+def test_a_question_that_is_too_long_says_so(public, gifts):
+    publish(public, RESOLUTIONS, KEY)
     guest = public.guest()
     for path in ("/search", "/resolutions"):
         assert "Câu hỏi quá dài" in guest.open(f"{path}?q={'abc+' * 200}").text
