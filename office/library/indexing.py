@@ -4,14 +4,17 @@ from __future__ import annotations
 
 from contextlib import suppress
 from datetime import timedelta
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from msgspec import convert
+from msgspec.structs import replace
 from sqlalchemy import Text, cast, exists, literal, select
 
 from db.engine import write
 from hub.vote_signal import should_wait_for_vote
 from office.kit.jobs import Job, JobKind
+from office.library.own_dates import store_part_dates
+from office.library.reading.force import read_force
 from office.library.rereading import reread_stored
 from office.library.search.meaning import count_unencoded, encode_batch
 from office.library.sections import Section, split_sections
@@ -22,14 +25,16 @@ from office.record.life.rules import entered_key
 from office.record.life.tables import entered
 from office.record.resolutions.effect import NUMBERED
 from office.record.resolutions.store import KEPT
-from office.record.resolutions.tables import texts
+from office.record.resolutions.tables import resolutions, texts
 from office.record.resolutions.text.pieces import Piece
 from office.similarity.process import ModelUnavailable
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from sqlalchemy import Connection, Engine
+    from sqlalchemy import Connection, Engine, Row
+
+    from office.kit.changes import Change
 
 BATCHES_A_RUN = 20  # so that other jobs get their turn
 _ISSUED = select(texts.c.id).select_from(KEPT).where(NUMBERED)
@@ -55,6 +60,18 @@ def index_resolution(connection: Connection, id: object) -> None:
     else:
         sections = official_sections(convert(row.locked, Official)) if row.locked else []
         store_text(connection, str(id), sections)
+
+
+def store_issued_dates(tx: Change, paper: Row[Any]) -> None:
+    """Store the dates that a session's resolution sets for its parts, when it is issued."""
+    query = _ISSUED.add_columns(texts.c.locked).where(resolutions.c.paper == paper.id)
+    id, locked = tx.connection.execute(query).first() or (0, None)
+    if not locked:
+        return
+    dates = read_force(official_sections(convert(locked, Official)), paper.day).part_dates
+    # `part` is logged, so it must hold no words of a text that may be marked secret later.
+    named = [part if part.places else replace(part, part="một số quy định") for part in dates]
+    store_part_dates(tx, str(id), named)
 
 
 def official_sections(official: Official) -> list[Section]:

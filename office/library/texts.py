@@ -11,7 +11,7 @@ from sqlalchemy import select
 from office.kit.search.rules import JOINT, folded_words, terms_with_pairs
 from office.library.sections import Section
 from office.library.tables import other_texts, passage_terms, passages, unclear_sentences, vectors
-from office.record.life.tables import entered
+from office.record.life.tables import entered, link_passages, links
 from office.record.resolutions.tables import texts
 
 if TYPE_CHECKING:
@@ -61,6 +61,8 @@ def erase_act(connection: Connection, act: str) -> None:
     """Delete an act's text, and the other texts that were imported under its number."""
     delete_text(connection, act)
     connection.execute(unclear_sentences.delete().filter_by(act=act))
+    read = link_passages.c.id.in_(select(links.c.id).filter_by(resolution=act))
+    connection.execute(link_passages.update().where(read).values(text=""))
     own = (other_texts.c.act == act) | (other_texts.c.separate == act)
     connection.execute(other_texts.delete().where(own))
 

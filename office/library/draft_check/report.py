@@ -159,7 +159,7 @@ class Reporter:
         undone = tuple(it for it in force.undone if self._library.acts([it.key]))
         for lapse in force.lapses + undone:
             status = self._word(lapse.status)
-            source = lapse.cause and self._library.source_of(lapse.cause)
+            source = self._library.source_of(lapse.cause) if lapse.cause else ""
             reason = self._say("cause", status=status, number=source) if source else status
             yield f"{lapse.number}: {reason}"
 

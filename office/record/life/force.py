@@ -260,8 +260,8 @@ class _Inquiry:
         days, seen, waiting = set(), {key}, [key]
         while waiting:
             for relation in self._history.upon.get(waiting.pop(), ()):
-                ends = relation.until, relation.by and relation.by.expires
-                ends += tuple(it.until for it in relation.source_dates)
+                ends = [it.until for it in (relation, *relation.source_dates)]
+                ends.append(relation.by.expires if relation.by else None)
                 days |= {end + timedelta(days=1) for end in ends if end and end < date.max}
                 days |= {relation.day or relation.since, *relation.start_days(WHOLE)}
                 days |= {it.day for it in relation.source_dates if it.day}

@@ -150,7 +150,7 @@ class _Loader:
         """Load at least the relations from and to these acts. Return how many there are by now."""
         self._loaded |= keys
         acts = [self.acts[key] for key in keys if key in self.acts]
-        numbers = {it.notation for it in (*acts, *cited)} - {""}
+        numbers = ({act.notation for act in acts} | {it.notation for it in cited}) - {""}
         laws = {law_name(act.title) for act in acts if act.kind == "law"}
         laws |= {law_name(reference.title) for reference in cited if reference.title}
         recorded = at_least(cast(relations.c.resolution, Text), keys)

@@ -33,12 +33,13 @@ def mark_text(act: Act, sections: Sequence[Section]) -> dict[str, list[MarkedPie
     }
 
 
-def section_statuses(act: Act, sections: Sequence[Section]) -> dict[str, str]:
+def section_statuses(act: Act, sections: Sequence[Section]) -> dict[str, tuple[Section, str]]:
     """A link opens the page at a section, where the act's own status is out of sight."""
     return {
-        section_anchor(position): act.status_beside(Place(section.article), section.annex)
+        section_anchor(position): (section, status)
         for position, section in enumerate(sections)
         if section.article or section.annex
+        if (status := act.status_beside(Place(section.article), section.annex))
     }
 
 

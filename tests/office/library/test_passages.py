@@ -96,7 +96,8 @@ def test_nothing_fits(library):
 def test_an_ended_act_follows_its_successor_unless_it_is_named(office_db):
     old, new = (add(office_db, f"01/{year}/NQ-HĐND", "", "Hỗ trợ lúa.") for year in (2021, 2023))
     for text, first in ("hỗ trợ lúa", new), ("hỗ trợ lúa 01/2021", old):
-        assert prefer_in_force(ask(office_db, text), {old})[0].act == first
+        found = ask(office_db, text)
+        assert prefer_in_force(found, {it for it in found if it.act == old})[0].act == first
 
 
 def test_diacritics_tell_words_apart(office_db):

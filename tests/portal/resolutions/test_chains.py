@@ -1,5 +1,7 @@
 """Own dates, amendments of repealed acts and absent texts, in the office and on the portal."""
 
+import re
+
 import pytest
 
 from office.publishing.resolutions.shapes import RESOLUTIONS
@@ -56,5 +58,5 @@ def test_a_search_for_an_absent_act_tells_of_its_repeal(public, street):
     change(street, 77, "Bãi bỏ Nghị quyết số 15/2023/NQ-HĐND.")
     publish(public, RESOLUTIONS, "77-2024-nq-hdnd-n2")
     for shown in searches(public, street, "15/2023 còn hiệu lực không"):
-        assert "77/2024/NQ-HĐND: Còn hiệu lực" in shown
+        assert re.search("77/2024/NQ-HĐND(, Điều 1)?: Còn hiệu lực", shown)
         assert "15/2023/NQ-HĐND: Bị bãi bỏ bởi 77/2024/NQ-HĐND" in shown

@@ -1,5 +1,7 @@
 """A question in each search box, and who may find what."""
 
+import json
+from datetime import date
 from urllib.parse import urlencode
 
 import pytest
@@ -9,12 +11,15 @@ from sqlalchemy import select
 from hub.auth.service import Door
 from hub.meeting.people import Role
 from office.documents.access import select_versions
+from office.documents.compare.clauses import Place
 from office.documents.tables import documents
 from office.kit.search.tables import search_terms
+from office.library.acts import load_acts
+from office.library.indexing import index_resolution
 from office.library.review import confirm_relations
 from office.library.tables import passage_terms, passages
-from office.record.life.tables import links
-from office.record.resolutions.tables import resolutions
+from office.record.life.tables import link_passages, links
+from office.record.resolutions.tables import resolutions, texts
 from tests.hub.meeting.sentences import people
 from tests.hub.past import HELD
 from tests.office.library.search.samples import QUESTION, REPEAL, TEA, add_checked
@@ -114,6 +119,26 @@ def test_a_delegate_asks_after_the_last_session_has_closed(office, papers):
     assert 'action="/my/search"' in delegate.open("/my").text
     assert next(iter(hits(delegate, "/my/search", QUESTION))).startswith(f"/my/acts/{key}#")
     assert on_tablet(delegate, QUESTION)["passages"][0]["key"] == key
+
+
+def test_a_sessions_resolution_keeps_the_dates_of_its_parts(papers, secretary):
+    council.settled(secretary)
+    council.submit(secretary, "roads")
+    later = "Điều 1 của Nghị quyết này có hiệu lực từ ngày 01/01/2090."
+    with papers.change() as tx:
+        query = select(texts.c.id, texts.c.locked).where(texts.c.locked.is_not(None))
+        id, locked = tx.connection.execute(query).one()
+        text = json.dumps(locked, ensure_ascii=False).replace(
+            "đường Trầm Hương.", f"đường. {later}"
+        )
+        tx.connection.execute(texts.update().filter_by(id=id).values(locked=json.loads(text)))
+    council.issue(papers, "roads")
+    with papers.change() as tx:
+        [act] = load_acts(tx.connection, [str(id)], date(2089, 1, 1)).values()
+        assert act.force(Place("1"), 0).status == "not_yet"
+        tx.update(resolutions, id, withheld=True)
+        index_resolution(tx.connection, id)
+        assert tx.connection.scalars(select(link_passages.c.text)).all() == [""]
 
 
 def test_a_resolution_is_listed_once_for_its_recipients_until_it_is_secret(

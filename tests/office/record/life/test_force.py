@@ -117,6 +117,10 @@ def store(tx, acts, relations):
         tx.insert(links, resolution=it.source, kind=it.kind, day=it.day, until=it.until, **values)
 
 
+def statuses(history, key, questions):
+    return [force_of(history, key, on(day), place(it), 0).status for day, it in questions]
+
+
 def test_one_stored_act_is_loaded_with_all_that_bears_on_it(backoffice):
     chains = {10 * seed: random_chain(seed, void=False) for seed in range(1, 21)}
     with Workshop(backoffice).change() as tx:
@@ -132,10 +136,9 @@ def test_one_stored_act_is_loaded_with_all_that_bears_on_it(backoffice):
                 effects = Effects(connection, [key], [cited] if act.absent else [])
                 key = effects.find_absent(cited, "") if act.absent else key
                 questions = [(day, article) for day in DAYS for article in ARTICLES]
-                for history in (effects.history, everything):
-                    found = [force_of(history, key, on(d), place(a), 0) for d, a in questions]
-                    wanted = [expected[day, index, article] for day, article in questions]
-                    assert [force.status for force in found] == wanted, (offset, index)
+                wanted = [expected[day, index, article] for day, article in questions]
+                assert statuses(effects.history, key, questions) == wanted, (offset, index)
+                assert statuses(everything, key, questions) == wanted, (offset, index)
 
 
 def history_of(firsts, *made):
