@@ -31,7 +31,7 @@ _HINTS = {
     "title": "^((tên|nội dung) )?(nhiệm vụ|công việc)|^nội dung|^việc",
 }
 _FINISHED = "(hoàn thành|xong|kết thúc)"
-_STATUSES = {
+_STATUSES: dict[str, str] = {
     Status.UNSATISFACTORY: "(chưa|không) (đạt|đáp ứng)|làm lại",
     Status.PARTLY_DONE: f"một phần|1 phần|cơ bản|gần {_FINISHED}",
     Status.NOT_IMPLEMENTED: "(không|dừng|thôi) thực hiện",

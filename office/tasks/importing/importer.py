@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 class TaskImporter(Importer):
     def reader(self, request: PageRequest) -> TaskReader:
-        query = select(tasks.c["subject", "code", "title", "body"])
+        query = select(*tasks.c["subject", "code", "title", "body"])
         with request.site.office.connect() as connection:
             stored = connection.execute(query.where(readable(actor_of(request)), COUNTED)).all()
             directory = Directory(connection)
