@@ -15,6 +15,8 @@ if TYPE_CHECKING:
 
 UNEXPLAINED = "unexplained"
 _PRIVATE = re.compile("[\ue000-\uf8ff]")
+_LABEL = re.compile(r"(?:\w{1,4}\.)*\d+(?:\.\w{1,4})*[.)]?")
+_LATIN_FORMATS = re.compile("decimal(Zero)?|(lower|upper)(Letter|Roman)|bullet|none|custom")
 # Two ways to write the same. Each is tried on top of those before it.
 _SPELLINGS: dict[str, Callable[[str], str]] = {
     "spaces and soft hyphens": lambda text: unicodedata.normalize("NFC", text.replace("\xad", "")),
@@ -41,8 +43,15 @@ class Causes:
             ),
             "prompts": self._text("sdt/sdtPr/showingPlcHdr/../.."),
         }
-        self._frames = self._text("p/pPr/framePr/../..")
+        floating = ("p/pPr/framePr/../..", "tbl/tblPr/tblpPr/../..", "tc//txbxContent")
+        self._frames = self._text(*floating, "oMath") + " ".join(
+            entry.get("val", "") for entry in root.iter("listEntry")
+        )
         self._has_formula = root.find(".//oMath") is not None
+        formats = package.linked(main, "numbering").iter("numFmt")
+        self._has_other_numerals = not all(
+            _LATIN_FORMATS.fullmatch(entry.get("val", "")) for entry in formats
+        )
         self._stored = self._text("fldSimple", "sdt/sdtPr/dataBinding/../..") + _results(root)
 
     def of(self, ours: str, theirs: str) -> str:
@@ -50,6 +59,10 @@ class Causes:
             return "named by a note"
         if len(ours) == len(theirs) == len(_PRIVATE.findall(theirs)) > 1:
             return "symbol fonts"
+        if ours and ours.replace("☐", "\uf0a3") == theirs:
+            return "symbol fonts"
+        if self._has_other_numerals and _LABEL.fullmatch(ours) and _is_other_numeral(theirs):
+            return "numbers in words or other scripts"
         for cause, respell in _SPELLINGS.items():
             ours, theirs = respell(ours), respell(theirs)
             if "".join(ours.split()) == "".join(theirs.split()):
@@ -83,6 +96,11 @@ def _results(root: Element) -> str:
         elif element.tag == "t" and is_result:
             texts.append(element.text or "")
     return "".join(texts)
+
+
+def _is_other_numeral(text: str) -> bool:
+    """Whether a text is one word that has more than figures and single Latin letters."""
+    return len(text.split()) == 1 and bool(re.search(r"[^\x00-\x7f]|\*|[a-zA-Z]{2}", text))
 
 
 def _words(text: str) -> list[str]:

@@ -61,8 +61,9 @@ def _gap(run: Element, in_cell: bool) -> str:
         program = child(run, ".//OLEObject").get("ProgID", "")
         return gaps.EQUATION if program.startswith("Equation") else gaps.OBJECT
     if "txbxContent" in tags:
-        words = "".join(entry.text or "" for entry in child(run, ".//txbxContent").iter("t"))
-        return "" if _FORM_BOX.match(words) else gaps.TEXT_BOX
+        boxes = (box.iter("t") for box in run.iter("txbxContent"))  # a group has several
+        texts = ("".join(entry.text or "" for entry in box) for box in boxes)
+        return "" if all(map(_FORM_BOX.match, texts)) else gaps.TEXT_BOX
     if tags & {"blip", "chart", "imagedata"} and (in_cell or "drawing" not in tags):
         return gaps.PICTURE
     return ""

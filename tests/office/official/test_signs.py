@@ -57,6 +57,7 @@ def test_signs_are_not_taken_for_letters_of_an_old_font():
         ("<w:r><w:object/></w:r>", gaps.OBJECT),
         (f"<w:r><w:rPr>{RAISED}</w:rPr><w:footnoteReference/></w:r>", gaps.FOOTNOTE),
         (f"<w:r><w:txbxContent><w:p>{run('5%')}</w:p></w:txbxContent></w:r>", gaps.TEXT_BOX),
+        (f"<w:r><w:txbxContent/><w:txbxContent>{run('5%')}</w:txbxContent></w:r>", gaps.TEXT_BOX),
     ],
 )
 def test_what_is_no_text_is_named_in_its_place(content, note):

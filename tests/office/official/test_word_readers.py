@@ -143,16 +143,56 @@ def test_a_list_without_a_start_begins_at_nought(read):
     assert read(word(article(run("A")), article(run("B")), start="")) == ["Điều 0. A", "Điều 1. B"]
 
 
+def clause(text):
+    return article(run(text)).replace("<w:rPr>", '<w:numPr><w:ilvl w:val="1"/></w:numPr><w:rPr>', 1)
+
+
+def second_level(style, pattern):
+    return f'<w:lvl w:ilvl="1"><w:start w:val="1"/>{style}<w:lvlText w:val="{pattern}"/></w:lvl>'
+
+
+@pytest.mark.parametrize(
+    ("content", "lines"),
+    [
+        ("", ["Điều 1. A", "Điều 2. C"]),
+        (run("") + deleted("Bỏ"), ["Điều 1. A", "Điều 2. C"]),
+        (run("B"), ["Điều 1. A", "Điều 2. B", "Điều 3. C"]),
+    ],
+)
+def test_a_section_break_alone_takes_no_number(read, content, lines):
+    last = article(content).replace("</w:pPr>", "<w:sectPr/></w:pPr>")
+    assert read(word(article(run("A")), last, article(run("C")))) == lines
+
+
+def test_a_skipped_level_uses_up_its_first_number(read):
+    file = word(clause("A"), article(run("B")), levels=second_level("", "%2)"))
+    assert read(file) == ["1) A", "Điều 2. B"]
+
+
+PADDED = (
+    '<AlternateContent><Choice><w:numFmt w:val="custom" w:format="001, 002, 003, ..."/></Choice>'
+    '<Fallback><w:numFmt w:val="decimal"/></Fallback></AlternateContent>'
+)
+
+
+@pytest.mark.parametrize(
+    ("style", "pattern", "line"),
+    [
+        (PADDED, "%2.", "001. A"),
+        ('<w:numFmt w:val="cardinalText"/>', "%2.", "1. A"),
+        ('<w:numFmt w:val="bullet"/>', "", "A"),
+        ('<w:numFmt w:val="bullet"/>', "•", "- A"),
+    ],
+    ids=["padded", "in words", "no bullet", "bullet"],
+)
+def test_a_label_follows_the_format_of_its_level(read, style, pattern, line):
+    assert read(word(clause("A"), levels=second_level(style, pattern))) == [line]
+
+
 def test_legal_numbering_keeps_a_leading_nought(read):
-    level = (
-        '<w:lvl w:ilvl="1"><w:start w:val="1"/><w:numFmt w:val="decimalZero"/><w:isLgl/>'
-        '<w:lvlText w:val="%1.%2"/></w:lvl>'
-    )
-    second = article(run("B")).replace(
-        "<w:rPr>", '<w:numPr><w:ilvl w:val="1"/></w:numPr><w:rPr>', 1
-    )
+    level = second_level('<w:numFmt w:val="decimalZero"/><w:isLgl/>', "%1.%2")
     roman = '<w:start w:val="2"/><w:numFmt w:val="upperRoman"/>'
-    assert read(word(article(run("A")), second, start=roman, levels=level)) == [
+    assert read(word(article(run("A")), clause("B"), start=roman, levels=level)) == [
         "Điều II. A",
         "2.01 B",
     ]
@@ -185,6 +225,9 @@ FIELDS = [
     (field("SEQ Bang", "4"), "4"),
     (field("DOCPROPERTY Company") + run("70%"), "70%"),
     (field(r'SYMBOL 163 \f "Symbol"'), "≤"),
+    (field(r'\SYMBOL 163 \f "Symbol"'), "≤"),
+    (field("SET muc 70%", "70%") + field("REF muc", "70%"), "70%"),
+    (f'<w:fldSimple w:instr="ASK muc Mức?">{run("50%")}</w:fldSimple>{run("70%")}', "70%"),
     (field(r"EQ \f(1,2)"), gaps.EQUATION),
     (field("MACROBUTTON NoMacro 70%"), "70%"),
     (f"<w:del {BY}>{menu('')}</w:del>{run('70%')}", "70%"),

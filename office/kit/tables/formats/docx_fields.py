@@ -22,8 +22,9 @@ _COMPUTED = {
     *("LISTNUM", "SEQ", "NOTEREF", "STYLEREF", "QUOTE", "INCLUDETEXT"),
     *("REF", "DATE", "TIME", "CREATEDATE", "SAVEDATE", "PRINTDATE", "="),
 }
+_UNPRINTED = {"SET", "ASK"}  # their stored text is the value of a bookmark
 _SERIES = {"alphabetic": "a", "ALPHABETIC": "A", "roman": "i", "ROMAN": "I", "Roman": "I"}
-_SYMBOL = re.compile(r'\s*SYMBOL\s+(\d{1,3})\s.*?\\f\s*"([^"]+)"', re.IGNORECASE)
+_SYMBOL = re.compile(r'[\s\\]*SYMBOL\s+(\d{1,3})\s.*?\\f\s*"([^"]+)"', re.IGNORECASE)
 _BUTTON = re.compile(r"\s*\w+BUTTON\s+\S+\s+(.+)", re.IGNORECASE)
 
 
@@ -33,13 +34,15 @@ class Field:
 
     mark: Element
     style: str  # of its paragraph
+    texts: list[Element]  # of its stored result
     instruction: str = ""
     has_result: bool = False  # which may be empty
     has_text: bool = False
 
     @property
     def name(self) -> str:
-        return re.split(r"[\s\\]|(?<==)", self.instruction.strip(), maxsplit=1)[0].upper()
+        instruction = self.instruction.strip().lstrip("\\")
+        return re.split(r"[\s\\]|(?<==)", instruction, maxsplit=1)[0].upper()
 
 
 def write_out_fields(part: Element) -> None:
@@ -51,6 +54,9 @@ def write_out_fields(part: Element) -> None:
         count += field.name == "AUTONUM"
         if field.name == "EQ":
             _put(field, _text(gaps.EQUATION))
+        elif field.name in _UNPRINTED:
+            for text in field.texts:
+                text.text = ""
         elif field.has_text:
             continue
         elif field.name == "AUTONUM" and len(counters) == 1:  # else headings may restart it
@@ -66,12 +72,13 @@ def _fields(part: Element) -> Iterator[Field]:
         kind = element.get("fldCharType")
         if element.tag == "fldSimple":
             has_text = any(entry.text or entry.tag == "sym" for entry in element.iterfind(".//r/*"))
-            yield Field(element, style, element.get("instr", ""), len(element) > 0, has_text)
+            texts = list(element.iter("t"))
+            yield Field(element, style, texts, element.get("instr", ""), len(element) > 0, has_text)
         elif kind == "begin":
-            opened.append(Field(element, style))
+            opened.append(Field(element, style, []))
         elif not opened:
             if element.tag == "instrText":  # some programs write it without its marks
-                yield Field(element, style, element.text or "")
+                yield Field(element, style, [], element.text or "")
         elif kind == "end":
             ended = opened.pop()
             if not opened or opened[-1].has_result:
@@ -80,8 +87,9 @@ def _fields(part: Element) -> Iterator[Field]:
             opened[-1].has_result = True
         elif element.tag == "instrText":
             opened[-1].instruction += element.text or ""
-        elif element.tag == "sym" or (element.text or "").strip():
-            opened[-1].has_text = True
+        else:
+            opened[-1].texts.append(element)
+            opened[-1].has_text |= element.tag == "sym" or bool((element.text or "").strip())
 
 
 def _walk(parent: Element, style: str) -> Iterator[tuple[Element, str]]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from xml.etree.ElementTree import Element
 
-from office.kit.tables.formats.markup import integer, is_on, setting
+from office.kit.tables.formats.markup import child, integer, is_on, setting
 
 _SERIES = {
     "decimalZero": "01",
@@ -15,6 +15,7 @@ _SERIES = {
     "upperRoman": "I",
     "none": "",
 }
+_PADDED = re.compile(r"0{1,4}1(?=,)")  # a custom format, such as "001, 002, 003, ..."
 _ROMAN = {"C": 100, "XC": 90, "L": 50, "XL": 40, "X": 10, "IX": 9, "V": 5, "IV": 4, "I": 1}
 _LAST_IN_LETTERS = 399
 # Each paragraph of a list goes through these. Word has nine levels, and LibreOffice ten.
@@ -60,6 +61,10 @@ class Numbering:
         if level is None:
             return ""
         counts = self._counts[name]
+        # A level that is skipped uses up its first number, whether or not the label shows it.
+        for higher in self._levels[name]:
+            if higher < depth and higher not in counts:
+                counts[higher] = self._restarts.pop((name, higher), self._start(name, higher))
         following = counts[depth] + 1 if depth in counts else self._start(name, depth)
         counts[depth] = self._restarts.pop((name, depth), following)
         for deeper in [other for other in counts if other > depth]:
@@ -69,7 +74,7 @@ class Numbering:
                 del counts[deeper]
         pattern = setting(level, "lvlText")[:_LONGEST_PATTERN]
         legal = is_on(level, "isLgl")
-        if setting(level, "numFmt") == "bullet":
+        if setting(level, "numFmt") == "bullet" and pattern:
             # Offices put "+" one level below "-".
             return "+" if pattern in {"+", "\uf02b"} else "-"
         return re.sub(
@@ -85,10 +90,18 @@ class Numbering:
 
     def _numeral(self, name: str, depth: int, legal: bool) -> str:
         level = self._levels[name].get(depth, Element(""))
-        series = _SERIES.get(setting(level, "numFmt"), "1")
+        series = _series(level)
         if legal and not series.isdigit():
             series = "1"
         return format_number(self._counts[name].setdefault(depth, self._start(name, depth)), series)
+
+
+def _series(level: Element) -> str:
+    """Return how a level writes "one". Words and other scripts become figures."""
+    style = child(level, ".//numFmt")  # a custom one comes before its fallback
+    if padded := _PADDED.match(style.get("format", "")):
+        return padded[0]
+    return _SERIES.get(style.get("val", ""), "1")
 
 
 def format_number(number: int, first: str) -> str:

@@ -52,6 +52,14 @@ def is_mark_deleted(paragraph: Element) -> bool:
     return any(change.tag in IGNORED_TAGS for change in child(paragraph, "pPr/rPr"))
 
 
+def _is_bare_section_break(paragraph: Element) -> bool:
+    """Whether a paragraph only ends a section. It then takes no number of its list."""
+    if paragraph.find("pPr/sectPr") is None:
+        return False
+    content = (element.tag for run in find_nearest(paragraph, "r") for element in run)
+    return set(content) <= {"rPr", "t", "lastRenderedPageBreak"}
+
+
 class Paragraphs:
     """Reads paragraphs; they must come in the document's order, to be numbered right."""
 
@@ -74,7 +82,7 @@ class Paragraphs:
         for style in styles:
             font = _font(style, font)
         spans = self._spans(paragraph, font)
-        if not spans and is_mark_deleted(paragraph):
+        if not spans and (is_mark_deleted(paragraph) or _is_bare_section_break(paragraph)):
             return []
         label = self._label([*styles, paragraph])
         if not spans and self._is_hidden(child(paragraph, "pPr"), _styles_hide_text(styles)):
