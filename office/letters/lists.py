@@ -132,7 +132,8 @@ def every(request: PageRequest) -> Response:
         )
         first = connection.execute(ours.order_by(letters.c.due.nulls_last()).limit(1)).mappings()
         summaries = {row["id"]: row["summary"] for row in identities.masked(page.rows)}
-        values = {"writers": shown, "summaries": summaries, "jobs": jobs, "first": first.first()}
+        values: dict[str, Any] = {"writers": shown, "summaries": summaries, "jobs": jobs}
+        values["first"] = first.first()
         values["done"] = get_action_summary(connection, request, letters)
         values |= {"importer": IMPORTER, "drafts": IMPORTER.waiting(connection, request)}
     if request.query.get("show") == "figures":  # they read a whole year, so only on request

@@ -57,8 +57,8 @@ def step(request: PageRequest) -> Response:
     if request.form:
         form.accepted()
     scrub_form(request, form, row["writer"], TYPED)
-    values = {"letter": row, "act": _act(request), "answer": answer}
-    values["earlier"] = _is_earlier(request)
+    earlier = _is_earlier(request)
+    values = {"letter": row, "act": _act(request), "answer": answer, "earlier": earlier}
     return show_filled(request, form, "step", f"{PATH}/{row['id']}", **values)
 
 

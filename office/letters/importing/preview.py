@@ -59,7 +59,7 @@ def _row(row: SeenRow, writer: Writer) -> SeenRow:
 def _remark(remark: Remark, writers: Mapping[str, Writer]) -> Remark:
     """Mask what a problem or question quotes. A field's own error message quotes nothing."""
     writer = writers.get(remark.at)
-    is_about_table = isinstance(remark, Question) and not remark.at and "date" not in remark.key
+    is_about_table = _is_about_table(remark)
     if not (writer or is_about_table) or remark.key == "office.import.cell_invalid":
         return remark
     if "value" not in remark.values:
@@ -68,3 +68,7 @@ def _remark(remark: Remark, writers: Mapping[str, Writer]) -> Remark:
         value = mask_writer(writer, str(remark.values["value"]), protected=True)
         return replace(remark, values=remark.values | {"value": value})
     return replace(remark, values=remark.values | {"value": MASK})
+
+
+def _is_about_table(remark: Problem | Question) -> bool:
+    return isinstance(remark, Question) and not remark.at and "date" not in remark.key

@@ -21,7 +21,8 @@ def with_digits(text: str) -> str:
 def _value(words: str) -> str:
     if words.isdecimal():
         return words
-    total, digits = 0, []
+    total = 0
+    digits: list[int] = []
     for word in words.lower().split():
         if word in _POWERS:
             total, digits = total + (digits[-1] if digits else 1) * _POWERS[word], []
