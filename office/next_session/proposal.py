@@ -31,6 +31,8 @@ from office.session.membership.plans import with_roster
 
 OUTGOING_ID = "CT001"  # the pattern of such an id
 
+EARLY_DAYS = 180  # in which a term may still be waiting for its first session
+
 
 class Proposal(Struct, frozen=True, kw_only=True):
     plan: Plan  # without name, days and programme
@@ -45,6 +47,7 @@ class Proposal(Struct, frozen=True, kw_only=True):
     outgoing_chair: Person | None = None  # only then, and if the last term is stored
     unused_id: str = ""  # for an outgoing chair whose name is typed
     latest_day: date | None = None  # of the first session
+    is_mid_term: bool = False  # so the term probably had sessions that are not stored
 
     @property
     def delegates(self) -> list[Person]:
@@ -93,6 +96,7 @@ def propose(request: PageRequest, day: date | None) -> Proposal:
         outgoing_chair=former,
         unused_id=next_id({*names, *(person.id for person in plan.people)}, OUTGOING_ID),
         latest_day=latest_day if is_first else None,
+        is_mid_term=bool(is_first and roster and (day - roster.term.first_day).days > EARLY_DAYS),
         secretaries=secretaries,
         secretary=next(iter(usual + own), ""),
         notice_signer=next((person.id for person in deputies if person.name == last_signer), ""),

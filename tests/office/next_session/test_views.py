@@ -1,12 +1,13 @@
 """One form gives a session that is ready to open."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from lxml.html import fromstring
 from msgspec.structs import replace
 
 from hub.auth import accounts
+from hub.clock import localtime
 from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import Convener
 from hub.meeting.people import Person, Role
@@ -233,3 +234,13 @@ def test_a_secretary_who_names_another_is_told_that_the_session_is_saved(office)
     assert made.status_code == 200
     assert "The session is saved" in made.text
     assert Role.SECRETARY not in office.meeting(2).people["A3"].roles
+
+
+@pytest.mark.parametrize(("days", "warned"), [(-400, True), (20, False)])
+def test_a_council_that_starts_in_mid_term_is_told_to_check_the_number(backoffice, days, warned):
+    first_day = localtime(backoffice.now).date() + timedelta(days=days)
+    chair = with_role(Delegate(person="N1", name="Hà Văn Mới"), "chair", {})
+    with change(backoffice.office, BY, backoffice.now) as tx:
+        save_list(tx, begin_term(tx, "II", "", first_day), first_day, [chair])
+    assert backoffice.clerk.open(PATH).status_code == 200
+    assert ("máy chưa lưu kỳ họp nào" in backoffice.clerk.text()) == warned
