@@ -12,6 +12,7 @@ from hub.auth.rights import ATTENDING
 from hub.meeting.base import HALL
 from hub.meeting.kinds import ItemKind, Stage
 from hub.meeting.people import Role
+from hub.meeting.sitting.attendance import suspended_delegates
 from hub.meeting.sitting.discussion import group_rooms, groups_places
 from office.kit.hooks import ChecklistItem, Phase
 from office.session.agenda import agenda_items
@@ -59,13 +60,20 @@ def checklist(
     return (
         Step("agenda", items, max(items, 1), "/office/import"),
         *_days(meeting, path),
-        Step("people", len(delegates), max(len(delegates), 1), f"{path}/people"),
+        _people(meeting, len(delegates), path),
         Step("accounts", known, len(meeting.people), f"{path}/people"),
         Step("seats", seated, len(delegates), f"{path}/seats"),
         *_groups(meeting, path),
         Step("cards", carded, len(attending), f"{path}/cards"),
         Step("displays", displays, max(displays, 1), "/office/displays"),
     )
+
+
+def _people(meeting: Meeting, acting: int, path: str) -> Step:
+    """Return the line of the delegates, which counts and names the suspended too."""
+    names = [meeting.people[person].name for person in suspended_delegates(meeting)]
+    count, how = acting + len(names), "suspended" if names else "how"
+    return Step("people", count, max(count, 1), f"{path}/people", how, ", ".join(names))
 
 
 def desk_step(

@@ -111,6 +111,8 @@ def test_a_planned_session_keeps_the_seat_of_a_suspended_chair(office, clerk):
     wait_until(lambda: office.meeting(2).people["DB001"].suspended, PATIENCE)
     meeting = office.meeting(2)
     assert (total_delegates(meeting), meeting.rooms["hall"].presiding) == (5, None)
+    clerk.open("/office/sessions/2")
+    assert f"5 delegates, including the suspended: {before['DB001'].name}" in clerk.page
     assert submit(clerk, f"{ROSTER}/1/suspensions/1/end", day="09/07/2077", paper="14")
     wait_until(lambda: office.meeting(2).people == before, PATIENCE)
     assert office.meeting(2).rooms["hall"].presiding == "DB001"
