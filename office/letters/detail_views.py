@@ -18,6 +18,7 @@ from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.kit.tables.words import normalize_text
 from office.letters import labels, papers, store
+from office.letters.forms import placeholder
 from office.letters.identity import Identities
 from office.letters.permissions import KEEP, READ, has_permit
 from office.letters.rules import (
@@ -61,6 +62,7 @@ def page(request: PageRequest) -> Response:
         unnumbered = _unnumbered(connection, row)
     due, own_papers = store.due_of(row), select(steps.c.paper).filter_by(letter=row["id"])
     values |= {
+        "lacks_summary": row["summary"] == placeholder(),
         "keeps": may(actor_of(request), KEEP, row),
         "sections": load_sections(request, Slot.LETTER, f"letter:{row['id']}"),
         "issuing": load_chosen(request, outgoing.c.id.in_(own_papers), unnumbered),

@@ -23,6 +23,7 @@ class Source(StrEnum):
     RECEPTION = auto()
     FORWARDED = auto()
     ONLINE = auto()
+    UNKNOWN = auto()
 
 
 class Eligibility(StrEnum):

@@ -102,7 +102,10 @@ RULES = {
         AFTER,
     ),
     "mailed at once": (lambda day: mail_time(noon(day), DUE) == noon(day), FROM),
-    "task redated": (lambda day: may_redate(OPEN_TASK, day, asked=False), UNTIL),
+    "task redated": (
+        lambda day: may_redate(OPEN_TASK | {"imported_on": None}, day, asked=False),
+        UNTIL,
+    ),
     "score: in time": (lambda day: in_time(DUE, day, day) == (1, 1), UNTIL),
     "score: missed": (lambda day: in_time(DUE, None, day) == (0, 1), AFTER),
     "body reminded": (lambda day: step_due([0], DUE, DUE - 9 * DAY, day) == 0, FROM),
@@ -146,7 +149,7 @@ def test_days_on_which_a_rule_holds(holds, expected):
 
 
 class DayForm(Form):
-    today = DUE
+    today = earliest = DUE
     day = DateField("today.today")
 
 

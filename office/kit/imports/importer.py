@@ -23,6 +23,7 @@ from office.kit.forms import ChoiceField
 from office.kit.imports.draft import ROWS, Draft, Record
 from office.kit.imports.draft_store import DraftStore
 from office.kit.imports.readers import FormReader, Reader, build_workbook
+from office.kit.imports.recent import recent_imports, remember_import
 from office.kit.imports.tables import layouts
 from office.kit.preview.layouts import LayoutStore
 from office.kit.preview.rules import (
@@ -141,7 +142,9 @@ class Importer:
             return self._download_workbook(request, None)
         with request.site.office.connect() as connection:
             drafts = self.waiting(connection, request)
-        context = {"drafts": drafts, "sent": request.form, "form": self.form(request.user.language)}
+            recent = recent_imports(connection, request, self._draft_key)
+        form = self.form(request.user.language)
+        context = {"drafts": drafts, "recent": recent, "sent": request.form, "form": form}
         return render(request, "imports/front.html", importer=self, refusal=error, **context)
 
     def _upload(self, request: PageRequest) -> Response:
@@ -240,6 +243,7 @@ class Importer:
             if draft.mark != request.form.get("seen"):
                 return request.redirect(f"{request.user.path}?again")
             self._bulk.start(tx, request, "add", self.to_store(request, draft))
+            remember_import(tx.connection, request, self._draft_key, draft.name)
             if draft.unfinished:
                 drafts.save(draft.without(draft.stored.union(draft.records)))
             else:

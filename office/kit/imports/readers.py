@@ -26,7 +26,7 @@ from office.kit.tables.findings import Findings
 from office.kit.tables.formats import open_file
 from office.kit.tables.grid import Grid
 from office.kit.tables.names import is_person, names_several
-from office.kit.tables.problems import UNCLEAR_CELLS, Severity
+from office.kit.tables.problems import UNCLEAR_CELLS, Problem, Severity
 from office.kit.tables.reader import read_tables
 from office.kit.tables.review import KEEP, SKIP
 from office.kit.tables.schema import Schema
@@ -51,7 +51,7 @@ class FormReader(Struct, frozen=True, dict=True):
     def read(self, draft: Draft, content: bytes | None = None) -> Draft:
         """Parse the draft with its current decisions. Pass `content` for a new draft."""
         if content is not None:
-            encoded = msgspec.msgpack.encode(open_file(content, draft.name))
+            encoded = msgspec.msgpack.encode(self.open(content, draft.name))
             draft = replace(draft, grids=zlib.compress(encoded))
         grids = msgspec.msgpack.decode(zlib.decompress(draft.grids), type=list[Grid])
         findings = Findings(self.schema, draft.decisions)
@@ -68,10 +68,13 @@ class FormReader(Struct, frozen=True, dict=True):
         problems = tuple(
             problem
             for problem in findings.problems
-            if not (problem.key in UNCLEAR_CELLS and problem.at in left_out)
+            if not (problem.at in left_out and _is_about_storing(problem))
         )
         parsed = replace(draft, review=findings.review(), problems=problems, records=records)
         return parsed.without(draft.stored)
+
+    def open(self, content: bytes, name: str) -> Sequence[Grid]:
+        return open_file(content, name)
 
     def date_fields(self) -> Sequence[str]:
         fields = _fields(self.form, self.language)
@@ -232,6 +235,11 @@ class Reader(FormReader, frozen=True, dict=True):
                     value=abbreviate_value(new),
                     other=abbreviate_value(old) or "–",
                 )
+
+
+def _is_about_storing(problem: Problem) -> bool:
+    """Return whether a problem only says how a cell would be stored."""
+    return problem.key in UNCLEAR_CELLS or problem.key.endswith("day_assumed")
 
 
 def _report_shifted(block: Block) -> None:

@@ -18,7 +18,7 @@ from office.kit.imports.readers import FormReader, leave_out_finished, reject, r
 from office.kit.tables.cells import format_value
 from office.kit.tables.review import KEEP, SKIP, Choice
 from office.kit.tables.times import extract_times
-from office.kit.tables.words import normalize_text, search_words
+from office.kit.tables.words import COMMON, normalize_text, search_words
 from office.letters.identity import FIELDS, Writer, mask_writer
 from office.letters.importing.preview import SEALED, conceal
 from office.letters.importing.records import OldLetter
@@ -31,6 +31,7 @@ if TYPE_CHECKING:
     from datetime import date
 
     from office.kit.imports.draft import Draft
+    from office.kit.tables.grid import Grid
     from office.kit.tables.rows import Row
 
 Values = dict[str, Any]
@@ -60,6 +61,13 @@ class LetterReader(FormReader, frozen=True, dict=True):
             extension = "".join(re.findall(r"\.[A-Za-z]{3,4}$", draft.name))
             draft = replace(draft, name=text(self.language, "letters.title") + extension)
         return conceal(super().read(draft, content), self.ordinary)
+
+    def open(self, content: bytes, name: str) -> list[Grid]:
+        """Number the sheets, since one may be named after a denouncer."""
+        return [
+            replace(grid, name=_sheet_name(grid, number, self.language))
+            for number, grid in enumerate(super().open(content, name), 1)
+        ]
 
     def records(self, rows: list[Row]) -> dict[str, Record]:
         self.spellings.unify(rows)
@@ -160,6 +168,12 @@ class LetterReader(FormReader, frozen=True, dict=True):
                 break
         same_day.append(KnownLetter("", old.received, old.reference, old.identity, ""))
         return False
+
+
+def _sheet_name(grid: Grid, number: int, language: str) -> str:
+    """Return a neutral name that still marks an outdated copy, so that the preview skips it."""
+    key = "letters.sheet_stale" if search_words(COMMON.stale, grid.name) else "letters.sheet"
+    return text(language, key, number=number)
 
 
 def _is_ordinary(row: Row) -> bool:

@@ -56,7 +56,10 @@ def add_old_letter(tx: Change, settings: Settings, old: OldLetter) -> int:
         neutral=old.neutral or placeholder(),
         received=old.received,
         people=old.people or 1,
-        eligibility=first_eligibility(Source.POST, old.writer.name or old.writer.representatives),
+        source=Source.UNKNOWN,
+        eligibility=first_eligibility(
+            Source.UNKNOWN, old.writer.name or old.writer.representatives
+        ),
         reference=old.reference,
         identity=old.identity,
     )

@@ -57,13 +57,13 @@ class DayForm(Form):
 
 
 class RedatingForm(Form):
-    today: date
+    earliest: date
 
     due = DateField("detail.right_due", deadline=True, required=True)
     remark = LongTextField("detail.reason", required=True)
 
     def validate_due(self, field: Field) -> None:
-        if field.data < self.today:
+        if field.data < self.earliest:
             raise Invalid(field, "detail.day_passed")
 
 

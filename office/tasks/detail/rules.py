@@ -82,9 +82,14 @@ def extension_steps(state: str, source: str, *, decides: bool, leads: bool) -> t
 
 
 def may_redate(task: Record, today: date, *, asked: bool) -> bool:
-    """A slip is mended early. Once time is asked for or has run out, it would hide a delay."""
-    age = (today - task["given_on"]).days
-    early = age == 0 or (age <= DAYS_TO_REDATE and today <= task["first_due"])
+    """A slip is mended early. Once time is asked for or has run out, it would hide a delay.
+
+    An imported task counts from its import, and its deadline may have passed before that.
+    """
+    imported_on, due = task["imported_on"], task["first_due"]
+    age = (today - (imported_on or task["given_on"])).days
+    came_overdue = imported_on is not None and due < imported_on
+    early = age == 0 or (age <= DAYS_TO_REDATE and (today <= due or came_overdue))
     return early and task["status"] in OPEN and not asked
 
 

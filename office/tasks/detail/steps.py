@@ -109,7 +109,7 @@ def _day_form(connection: Connection, request: PageRequest, matter: Matter) -> F
 
 def _redating_form(connection: Connection, request: PageRequest, matter: Matter) -> Form:
     form = RedatingForm(request.user.language, request.form or None)
-    form.today = request.today
+    form.earliest = matter.task["given_on"] if matter.task["imported_on"] else request.today
     return form
 
 

@@ -73,6 +73,9 @@ def test_letters_go_on_from_their_state_without_a_new_paper(backoffice):
     assert backoffice.rows(outgoing, "id") == backoffice.rows(notice, "id") == []
     clerk.open(f"{PATH}/1")
     assert all(it in clerk.text() for it in (ORDINARY.name, ORDINARY.address, "45/PC-HĐND"))
+    assert "không rõ nguồn" in clerk.text()
+    assert "Viết tóm tắt" not in clerk.text()
+    assert "Viết tóm tắt" in clerk.open(f"{PATH}/2").text
 
     clerk.open("/office")
     assert "Xử lý 1 đơn thư quá hạn" in clerk.text()
@@ -88,6 +91,7 @@ def test_a_second_import_adds_nothing_and_an_undo_forgets_the_writers(backoffice
     done = _import(clerk)
     _preview(clerk, as_xlsx(Sổ=REGISTER), "lai.xlsx")
     assert "3 dòng trùng" in clerk.text()
+    assert "Tệp không ghi ngày này" not in clerk.text()
     clerk.open(done)
     clerk.follow(clerk.send(f"{IMPORT}?undo"))
     assert backoffice.rows(letters, "id") == backoffice.rows(steps, "id") == []
@@ -129,6 +133,18 @@ def test_neither_a_files_name_nor_its_first_row_shows_a_denouncer(backoffice, fi
     tabs = ("ready", "look", "left", "columns")
     shown = {tab: clerk.open(f"{preview}?tab={tab}").content for tab in tabs}
     assert found((DENOUNCER, UNCLEAR), shown) == set()
+
+
+def test_a_sheets_name_shows_no_denouncer_and_an_old_copy_is_still_skipped(backoffice):
+    clerk = backoffice.clerk
+    sheets = {DENOUNCER.name: REGISTER[:5], f"{UNCLEAR.name} cũ": [*REGISTER[:2], REGISTER[6]]}
+    preview = _preview(clerk, as_xlsx(**sheets), "so.xlsx")
+    tabs = ("ready", "look", "left", "columns")
+    shown = {tab: clerk.open(f"{preview}?tab={tab}").content for tab in tabs}
+    assert found((DENOUNCER, UNCLEAR), shown) == set()
+    clerk.open(preview)
+    clerk.follow(clerk.fill_in(preview))
+    assert backoffice.rows(letters, "reference") == [("1/ĐT",), ("2/ĐT",)]
 
 
 def test_ticked_classes_are_read_and_masked_cells_refused(backoffice):

@@ -3,6 +3,7 @@
 from datetime import date
 
 import pytest
+from lxml.html import fromstring
 
 from office.kit.notices.tables import notice
 from office.tasks.importing.forms import RowForm, status_in
@@ -112,3 +113,43 @@ def test_the_words_of_offices():
     forms = {words: RowForm("vi", {"due": words}) for words in days}
     assert not any(form.validate() for form in list(forms.values()))
     assert {words: form.data["due"] for words, form in forms.items()} == days
+
+
+def test_a_file_of_questions_alone_is_not_discarded_by_the_gold_button(shop):
+    shop.give("Bố trí bác sĩ")
+    clerk = shop.house.clerk
+    preview = _preview(clerk, as_csv(REGISTER[:3]))
+    page = fromstring(clerk.page)
+    (answer,) = page.xpath("//input[@type='radio'][@value='keep']/@name")
+    (gold,) = page.xpath("//button[@form='preview'][contains(@class, 'gold')]/@value")
+    clerk.follow(clerk.fill_in(preview, do=gold, **{answer: "keep"}))
+    clerk.follow(clerk.fill_in(preview))
+    assert len(shop.house.rows(tasks, "id")) == 2
+
+
+@pytest.mark.both_databases
+def test_an_import_is_found_and_undone_later(shop):
+    clerk = shop.house.clerk
+    _import(clerk)
+    links = "//a[contains(@href, 'done=')]/@href"
+    assert not fromstring(clerk.open("/office/petitions/import").text).xpath(links)
+    (link,) = fromstring(clerk.open(IMPORT).text).xpath(links)
+    clerk.open(link)
+    clerk.follow(clerk.send(f"{IMPORT}?undo"))
+    assert shop.house.rows(tasks, "id") == []
+    assert not fromstring(clerk.open(IMPORT).text).xpath(links)
+
+
+def test_a_past_deadline_that_was_imported_wrongly_is_corrected(shop):
+    clerk, path = shop.house.clerk, "/office/tasks/1/decide/redate"
+    _import(clerk)
+    assert path in clerk.open("/office/tasks/1").text
+    clerk.open(path)
+    clerk.follow(clerk.fill_in(path, due="27/10/2026", remark="Tệp ghi nhầm"))
+    assert shop.house.rows(tasks, "first_due", "due")[0] == (date(2026, 10, 27),) * 2
+
+
+def test_the_preview_warns_of_a_body_that_is_not_listed(shop):
+    _preview(shop.house.clerk, as_csv(REGISTER))
+    assert shop.house.clerk.text().count("chưa có trong danh sách cơ quan") == 1
+    assert "“Hợp tác xã An Bình” chưa có" in shop.house.clerk.text()

@@ -35,11 +35,13 @@ def test_the_line_is_filled_up_to_today_or_to_the_day_it_was_done():
 
 
 def test_a_deadline_is_corrected_only_early_and_never_once_it_has_run_out():
-    def days(due):
+    def days(due, imported_on=None):
         task = {"given_on": march(2), "first_due": march(due), "status": "not_done"}
+        task["imported_on"] = imported_on
         return [it for it in range(2, 31) if may_redate(task, march(it), asked=False)]
 
     assert (days(1), days(4), days(30)[-1]) == ([2], [2, 3, 4], 9)
+    assert (days(4, march(10))[-1], days(12, march(10))[-1]) == (17, 12)
 
 
 def test_a_report_that_ends_the_task_comes_before_more_time():
