@@ -19,7 +19,8 @@ _OPENING = re.compile(r'^[“"«]|(?<=:) ?[“"«]')
 _DIVISION = re.compile(r"\W*(?:chương|mục|phần|quy định|quy chế|phụ lục)\b", re.IGNORECASE)
 _END_OF_ACT = re.compile(r"Nghị quyết này (?:đã )?được (?:Hội đồng|HĐND)|\W*Nơi nhận:")
 _NEXT_ORDER = re.compile(
-    r"(?:\d{1,2}\.|[a-zđ]\)) (?:(?:Sửa đổi|Bổ sung|Bãi bỏ|Thay thế)\b.{0,60}(?:Điều|[Kk]hoản) \d"
+    r"(?:\d{1,2}\.|[a-zđ]\)) (?:(?:Sửa đổi|Bổ sung|Thay thế|(?:Bãi b|Hủy b|Huỷ b|Xóa b|Xoá b|B)ỏ)\b"
+    r".{0,60}(?:(?:Điều|[Kk]hoản) \d|(?:Chương|Mục|Phụ lục) [IVX\d]+\b)"
     r"|.{0,80} được sửa đổi.{0,20} như sau)"
 )
 

@@ -16,6 +16,7 @@ from office.library.reading.citations import (
 from office.library.reading.contents import without_contents
 from office.library.reading.file_names import is_named_draft, number_in_name, stem_of
 from office.library.reading.force import read_force, statements_on_itself
+from office.library.reading.guesses import guess_repeals
 from office.library.reading.heading import read_act_heading
 from office.library.reading.issuers import issuer_at, issuer_of_number
 from office.library.reading.numbering import NUMBERING_DOUBTS, numbering_faults
@@ -88,6 +89,7 @@ def read_act(paragraphs: Sequence[str], file_name: str, adopted: date | None = N
     title = sentence_case(heading.title, paragraphs, issuer)
     force = read_force(sections, adopted or day)
     relations = merge_relations(force.relations, title) if kind != "other" or statements else []
+    relations += guess_repeals(force.unclear, relations, number)
     if "nhân dân" in issuer:  # a local body cannot change national law
         relations = [relation for relation in relations if not _is_national(relation.citation)]
     faults = {fault.doubt for fault in numbering_faults(stored)}

@@ -38,7 +38,8 @@ _CODES = {
     "UBTVQH": "other",
 }
 _NUMBERED = re.compile(
-    rf"(?i:\b(?P<kind>{'|'.join(KINDS)})(?: liên tịch)?:? )?(?i:số ?:? ?)?(?P<number>{NUMBER})"
+    rf"(?i:\b(?:(?P<kind>{'|'.join(KINDS)})(?: liên tịch)?|(?<![/-])(?:NQ|QĐ)):? )?"
+    rf"(?i:số ?:? ?)?(?P<number>{NUMBER})"
 )
 _MAY_CITE = re.compile(r"/|[Nn][QqĐđD]|[Qq][ĐđDdH]")  # much quicker than `_NUMBERED`
 _LAW = re.compile(r"\b(?<![Pp]háp )(?:Bộ [Ll]uật|Luật|Pháp lệnh|Hiến pháp)\b")

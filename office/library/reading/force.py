@@ -13,10 +13,15 @@ from office.library.reading.part_dates import PartDate, Statement, read_statemen
 from office.library.reading.parts import spell_out
 from office.library.reading.places import places_in
 from office.library.reading.provisions import order_in
-from office.library.reading.relations import ProposedRelation, relations_by_sentence
+from office.library.reading.relations import (
+    ProposedRelation,
+    changes_wording,
+    relations_by_sentence,
+)
 from office.library.reading.sentences import Sentence, own_sentences
 from office.library.reading.timings import Days, prepare, subject_first
 from office.library.reading.unread import (
+    has_day_in_brackets,
     has_stray_day,
     is_qualified,
     is_unread,
@@ -118,14 +123,16 @@ class _ForceReader:
         own = [
             one for one in self._statements[sentence] if one in self._whole or one in self._parts
         ]
-        if not all(map(self._is_clear, own)):
+        if not all(map(self._is_clear, own)) or has_day_in_brackets(sentence, self._days):
             return False
         if relations := self._relations.get(sentence.text):
             return not misses_act(sentence, relations) and (
                 bool(own) or not misses_day(sentence, relations, self._days)
             )
-        if self._details_relation(sentence):
-            return True
+        if kind := self._detail_of_relation(sentence):
+            # An item that repeals must give a relation, unless its own items do.
+            is_repeal = kind in ("annuls", "suspends") and not changes_wording(sentence.text)
+            return not is_repeal or sentence.text.endswith(":")
         if sentence in self._lead_ins or self._lists_in_annex(sentence):
             return True  # its items are judged
         words = subject_first(prepare(sentence.bare))
@@ -177,12 +184,12 @@ class _ForceReader:
         places = places_in(spell_out(excepted[1], sentence.place))
         return bool(places) and all(any(_within(at, place) for at in dated) for place in places)
 
-    def _details_relation(self, sentence: Sentence) -> bool:
-        """Say whether an item only spells out what its lead-in does to the act named there."""
+    def _detail_of_relation(self, sentence: Sentence) -> str:
+        """Return what an item does to the act that its lead-in names, if anything."""
         lead_in = sentence.lead_in
         if not lead_in or lead_in.text not in self._relations or self._statements[sentence]:
-            return False
-        return not find_citations(sentence.bare) and bool(order_in(sentence.bare)[0])
+            return ""
+        return "" if find_citations(sentence.bare) else order_in(sentence.bare)[0]
 
     def _lists_in_annex(self, sentence: Sentence) -> bool:
         listed = (relation for group in self._relations.values() for relation in group)

@@ -7,13 +7,20 @@ from office.documents.compare.clauses import Place
 LONGEST_RANGE = 200
 _NUMBER = r"\d{1,4}[a-zđ]?(?:\.\d{1,2})?(?![\w/])"
 _LETTER = r"(?:[a-zđ](?:\.?\d)?|\d{1,2}(?:\.\d{1,2}){0,2})(?![\w/])\)?"
-_AND = r"(?:, ?| và | đến )"
+_POINTS = "abcdđeghiklmnopqrstuvxy"
+_THROUGH = r" (?:cho )?(?:đến|tới)(?: hết)? | ?[-–—] ?"
+_AND = rf"(?:, ?|,? và | & |; (?=\w{{1,3}}(?:;| và))|{_THROUGH})"
 _UNIT = (
     rf"(?:(?:điều|khoản) {_NUMBER}(?:{_AND}{_NUMBER}){{0,60}}"
     rf"|điểm {_LETTER}(?:{_AND}{_LETTER}){{0,30}})"
 )
-_BETWEEN = r"[,;]? (?:(?:và|của|tại|hoặc|đến|các|(?:mục|phần) [ivx\d]+,?) ){0,3}"
+_BETWEEN = rf"(?:{_THROUGH}|[,;]? (?:(?:và|của|tại|hoặc|đến|các|(?:mục|phần) [ivx\d]+,?) ){{0,3}})"
 PLACES = re.compile(rf"\b{_UNIT}(?:{_BETWEEN}{_UNIT}){{0,60}}", re.IGNORECASE)
+DIVISIONS = re.compile(
+    r"\b(?:chương|mục|phần|phụ lục)(?: số)? (?-i:[IVXL]+|\d+)\b(?:(?:,| và) (?-i:[IVXL]+|\d+)\b)*"
+    r"|\bphụ lục\b",
+    re.IGNORECASE,
+)
 _TOKEN = re.compile(rf"(?:mục|phần) \w+|điều|khoản|điểm|đến|\b(?:{_NUMBER}|{_LETTER})")
 
 
@@ -43,15 +50,24 @@ def _expand(run: str) -> list[Place]:
 def _units(run: str) -> list[tuple[str, str]]:
     units: list[tuple[str, str]] = []
     unit = first = ""
-    for token in _TOKEN.findall(run):
+    for token in _TOKEN.findall(re.sub(_THROUGH, " đến ", run)):
         if token in ("điều", "khoản", "điểm"):
             unit = token
         elif token == "đến":
             first = units[-1][1] if units else ""
         elif " " not in token:
-            if first.isdecimal() and token.isdecimal() and units[-1][0] == unit:
-                between = range(int(first) + 1, int(token))[:LONGEST_RANGE]
-                units += [(unit, str(number)) for number in between]
-            units.append((unit, token.rstrip(")").lstrip("0")))
+            last = token.rstrip(")").lstrip("0")
+            if first and units[-1][0] == unit:
+                units += [(unit, number) for number in _between(first, last)]
+            units.append((unit, last))
             first = ""
     return units
+
+
+def _between(first: str, last: str) -> list[str]:
+    """Return the numbers or letters inside a range. Điều 4 comes before Điều 4a."""
+    if first in _POINTS and last in _POINTS:
+        return list(_POINTS[_POINTS.index(first) + 1 : _POINTS.index(last)])
+    start, end = (re.fullmatch(r"(\d+)([a-zđ]?)", number) for number in (first, last))
+    numbers = range(int(start[1]) + 1, int(end[1]) + bool(end[2])) if start and end else range(0)
+    return [str(number) for number in numbers[:LONGEST_RANGE]]

@@ -15,6 +15,8 @@ _VERBS = {
     "amends": r"sửa đổi|bổ sung|điều chỉnh|đính chính",
     "replaces": r"thay thế",
     "annuls": r"bãi bỏ|h(?:ủy|uỷ) bỏ|công bố hết hiệu lực"
+    r"|(?:(?:xóa|xoá|loại|lược) )?bỏ(?= (?:các )?(?:(?:điều|khoản|điểm|chương|mục|phụ lục)"
+    r" (?:số )?(?:\d|[a-zđ]\b|[ivx]+\b)))"
     r"|(?:chấm dứt|dừng)(?: việc)?(?: hiệu lực| thi hành| thực hiện| áp dụng){1,2}",
 }
 _VERB = "|".join(_VERBS.values())

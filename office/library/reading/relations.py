@@ -13,7 +13,7 @@ from office.documents.compare.quotations import quoted_positions
 from office.library.reading.citations import Citation, find_citations
 from office.library.reading.dates import plausible
 from office.library.reading.issuers import PROVINCES, sole_issuer
-from office.library.reading.places import PLACES, places_in
+from office.library.reading.places import DIVISIONS, PLACES, places_in
 from office.library.reading.provisions import (
     EXCEPTION,
     Target,
@@ -131,6 +131,11 @@ class _SectionReader:
                 self._lead_in, self._listed, self._level = sentence, kind, level
 
 
+def changes_wording(words: str) -> bool:
+    """Say whether words remove or replace a phrase, which only amends a provision."""
+    return bool(_WORDING.search(words))
+
+
 def _list_kind(sentence: str) -> str:
     kind, words = order_in(sentence)
     return (kind or passive_kind(sentence)) if _LIST.search(words) else ""
@@ -139,7 +144,7 @@ def _list_kind(sentence: str) -> str:
 def _relation(target: Target, sentence: str, bare: str, lead_in: str) -> ProposedRelation:
     """`bare` is the sentence with filler in place of quotations and brackets."""
     kind, words, citation = target
-    if _WORDING.search(words) or (kind == "replaces" and words.startswith(" một số")):
+    if changes_wording(words) or (kind == "replaces" and words.startswith(" một số")):
         kind = "amends"
     start = citation.start - len(words)
     if kind == "amends":
@@ -164,6 +169,14 @@ def _relation(target: Target, sentence: str, bare: str, lead_in: str) -> Propose
         else _day_after(_SUSPENDED_FROM if kind == "suspends" else _FROM, timing),
         _day_after(_UNTIL, timing) if kind == "suspends" else None,
     )
+
+
+def guessed_repeal(sentence: str, words: str, citation: Citation) -> ProposedRelation:
+    """Return the repeal of a cited act, or of the parts that the words before its number name."""
+    places = places_in(words)
+    named = _named_places(words, in_annex=bool(_IN_ANNEX.search(words))) if places else ""
+    part = "; ".join(filter(None, (*_whole_divisions(words), named)))[:LONGEST_PART]
+    return ProposedRelation("annuls", citation, sentence[:LONGEST_PASSAGE], part, places)
 
 
 def _with_shared_part(before: ProposedRelation, relation: ProposedRelation) -> ProposedRelation:
@@ -212,12 +225,22 @@ def _change(subject: ProposedRelation, sentence: str, bare: str) -> ProposedRela
     kind = (
         kind or passive_kind(bare) or (subject.kind if PLACES.fullmatch(bare.rstrip(".;:")) else "")
     )
-    if not kind or " này" in words or not (places := places_in(words)):
+    places, divisions = places_in(words), _whole_divisions(words)
+    if not kind or " này" in words or not (places or divisions):
         return None
-    part = _named_places(words, in_annex=bool(_IN_ANNEX.search(subject.passage.partition("/")[0])))
-    if kind == "replaces" or not PLACES.match(re.sub(r"^ ?(?:toàn bộ )?(?:các )?", "", words)):
+    in_annex = bool(_IN_ANNEX.search(subject.passage.partition("/")[0]))
+    named = _named_places(words, in_annex=in_annex) if places else ""
+    part = "; ".join(filter(None, (*divisions, named)))
+    first = re.sub(r"^ ?(?:toàn bộ )?(?:các )?", "", words)
+    if kind == "replaces" or not (PLACES.match(first) or DIVISIONS.match(first)):
         kind = "amends"
     return ProposedRelation(kind, subject.citation, sentence[:LONGEST_PASSAGE], part, places)
+
+
+def _whole_divisions(words: str) -> list[str]:
+    """Return the chapters, sections and annexes that are not only the address of an article."""
+    items = re.split(r"; | và (?![IVXL\d])", words)
+    return [name for item in items if not places_in(item) for name in DIVISIONS.findall(item)]
 
 
 def _merge(relations: Iterable[ProposedRelation]) -> list[ProposedRelation]:

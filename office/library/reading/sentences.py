@@ -12,11 +12,13 @@ from office.record.resolutions.text.pieces import BASIS, below, mark_in
 
 LONGEST_SENTENCE = 8000
 _NUMBERING = re.compile(
-    r"(?:Điều \w+\.|\d+(?:\.\d+)*[.)/](?= )|[a-zđ]{1,2}\d?[.)]|[-+•–]|\|(?: \d+\.? \|)?)? ?"
+    r"(?:Điều \w+\.|\d+(?:\.\d+)*[.)/](?= )|[a-zđ]{1,2}\d?[.)]|[-+•–]|\|(?: \d+\.? \|)?"
+    r"|\d{1,3}(?= (?:\d+/\d{4}/|(?:Nghị quyết|Quyết định) (?:số )?\d)))? ?"  # a row typed with tabs
 )
 _SENTENCE_END = re.compile(
     r"(?<!TP)(?<!Tp)\. (?=[A-ZĐ])(?!Thời (?:gian|hạn) (?:ng[ưừ]ng|tạm|đình chỉ))"
     r"|(?<=thi hành):? (?=(?:Nghị quyết|Quyết định) này|Bãi bỏ)"
+    r"|(?<=^Hiệu lực):? (?=Nghị quyết|Quyết định)"
 )
 _ASIDE = re.compile(r"\((?!trừ|ngoại trừ|riêng)[^()]*\)")
 _ITEM = re.compile(

@@ -66,6 +66,21 @@ _TIME = re.compile(
     r"(?=(?:ngày|tháng|quý|năm) [\dI]|năm học|\d{1,2}[/.-]\d)[^;]{0,25}?(?P<year>20\d\d)",
     re.IGNORECASE,
 )
+_DATING_ASIDE = re.compile(
+    rf"\((?:[^()]{{0,80}}[,;] )?(?:(?:chỉ|được|bắt đầu|mức này|thời (?:gian|điểm|hạn)) ){{0,3}}"
+    rf"(?:{_USE}|(?:có |hết )?hiệu lực|kể từ|đến hết)[^()]*\)",
+    re.IGNORECASE,
+)
+_SCHEME = r"(?:thí điểm|chính sách|hỗ trợ|ưu đãi)"
+# The end of a pilot or of a support scheme leaves nothing of its rules to apply.
+_SCHEME_ENDS = re.compile(
+    rf"^(?:việc |các |thời (?:gian|hạn) |thực hiện ){{0,3}}{_SCHEME}[^,;:]{{0,80}}?"
+    r" (?:kết thúc|chấm dứt|hết hạn|dừng|kéo dài)[^,;]{0,25}?(?:ngày|tháng|năm|\d/)"
+    rf"|^(?:kết thúc|chấm dứt|dừng) (?:việc )?{_SCHEME}[^;]{{0,120}}20\d\d"
+    rf"|^thời (?:gian|hạn) (?:{_USE} |hưởng )?{_SCHEME}[^;]{{0,120}}?"
+    rf"(?:(?:tháng|năm),? (?:kể |tính )?từ {OWN_START}|đến [^;]{{0,30}}20\d\d)",
+    re.IGNORECASE,
+)
 _QUALIFIED = re.compile(r"\b(?:trừ|nếu|khi|đối với|với điều kiện)\b", re.IGNORECASE)
 # These describe an act or a paper, and do nothing to it.
 _DESCRIPTION = re.compile(
@@ -110,6 +125,8 @@ def is_unread(sentence: Sentence, words: str, *, closing: bool) -> bool:
         return bool(_NAMES_ACT.match(words) or _UNIDENTIFIED.match(words)) or _cites_act(words)
     if _ITSELF.search(words) or (closing and _ALREADY.search(words) and _cites_act(words)):
         return True
+    if _SCHEME_ENDS.search(words):
+        return True
     if not speaks_of_force(words) or _HARMLESS.search(words):
         return False
     if _cites_act(words):
@@ -127,6 +144,13 @@ def has_stray_day(words: str, days: Days, *, closing: bool) -> bool:
     is_own = _OWN_PART.match(words) or PLACES.search(words) or re.match(THIS_ACT, words, re.I)
     times = (time for time in _TIME.finditer(words) if is_own or time["start"])
     return any(_is_coming(words, time, days) for time in times)
+
+
+def has_day_in_brackets(sentence: Sentence, days: Days) -> bool:
+    """Say whether brackets, which the reader skips, give their provision a coming day."""
+    asides = _DATING_ASIDE.finditer(sentence.text)
+    texts = (prepare(it[0]) for it in asides if sentence.bare.startswith("(_", it.start()))
+    return any(_is_coming(text, time, days) for text in texts for time in _TIME.finditer(text))
 
 
 def is_qualified(rest: str) -> bool:

@@ -11,7 +11,7 @@ from msgspec import Struct
 
 from office.documents.compare.clauses import Place
 from office.record.life.matching import Reference
-from office.record.life.rules import STARTS
+from office.record.life.rules import OWN_DATES, STARTS
 from office.record.resolutions.register import UNDATED, IssuedResolution, Name
 
 if TYPE_CHECKING:
@@ -19,6 +19,13 @@ if TYPE_CHECKING:
 
 WHOLE = Place()
 _ANNEX = re.compile("kèm theo|Quy định(?! tại| về)|[Qq]uy chế|[Pp]hụ lục|Điều lệ|Nội quy")
+
+# An item of a list such as "Điều 2 và Chương III" that names no article, so it has no places.
+_DIVISION = re.compile(
+    r"(?:^|; | và )(?:các |toàn bộ )?(?:(?:chương|mục|phần) [IVXL\d]|(?P<annex>phụ lục))"
+    r"(?:(?! và |điều \d)[^;])*(?=$|;| và )",
+    re.IGNORECASE,
+)
 
 
 class Reach(IntEnum):
@@ -71,12 +78,23 @@ class Relation(Struct, frozen=True):
     @property
     def in_annex(self) -> bool:
         """Whether its places are in an attached regulation, which numbers its articles anew."""
-        return bool(_ANNEX.search(self.part))
+        part = _DIVISION.sub("", self.part) if self._divisions else self.part
+        return bool(_ANNEX.search(part))
+
+    @property
+    def _divisions(self) -> list[re.Match[str]]:
+        """The chapters and annexes that it concerns beside its places."""
+        has_both = self.places and self.kind not in OWN_DATES
+        return list(_DIVISION.finditer(self.part)) if has_both else []
 
     def reach(self, place: Place, annex: int | None = None) -> Reach:
         """Return how much of a place it concerns. With no `annex`, the place may be in any."""
         if not self.part:
             return Reach.ALL
+        may_hold = any(annex != 0 or not division["annex"] for division in self._divisions)
+        return max(self._reach_of_places(place, annex), Reach.SOME if may_hold else Reach.NONE)
+
+    def _reach_of_places(self, place: Place, annex: int | None) -> Reach:
         is_located = self.places or self.in_annex  # a part named by its subject may be anywhere
         if is_located and annex is not None and self.in_annex != bool(annex):
             return Reach.NONE

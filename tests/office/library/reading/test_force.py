@@ -153,7 +153,6 @@ def test_a_provision_dates_itself(words, places):
         "Điều 2, trừ khoản 1 Điều 2, có hiệu lực từ ngày 01/01/2030.",
         "Nghị quyết này có thời hạn 05 năm.",
         "Các quy định trước đây trái với Nghị quyết này đều bị bãi bỏ.",
-        f"Bỏ Điều 3 của {OLD}.",
         f"Bãi bỏ {OLD} từ năm 2030.",
         f"Sửa đổi Điều 3 {OLD} kể từ ngày 01/01/2030.",
         "Dieu 2 co hieu luc tu ngay 01/01/2030.",
