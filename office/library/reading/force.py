@@ -23,6 +23,7 @@ from office.library.reading.timings import Days, prepare, subject_first
 from office.library.reading.unread import (
     has_day_in_brackets,
     has_stray_day,
+    has_two_readings,
     is_qualified,
     is_unread,
     misses_act,
@@ -126,6 +127,8 @@ class _ForceReader:
         if not all(map(self._is_clear, own)) or has_day_in_brackets(sentence, self._days):
             return False
         if relations := self._relations.get(sentence.text):
+            if any(map(has_two_readings, relations)):
+                return False
             return not misses_act(sentence, relations) and (
                 bool(own) or not misses_day(sentence, relations, self._days)
             )

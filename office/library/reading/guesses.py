@@ -9,8 +9,8 @@ from office.library.reading.relations import LONGEST_PASSAGE, ProposedRelation, 
 from office.library.reading.sentences import blank_asides
 
 _ENDING = re.compile(
-    r"(?<!không )(?<!chưa )(?:b[aã]i b[oỏ]|h(?:ủy|uỷ)\b|thay (?:thế|cho)|thu hồi|vô hiệu|chấm dứt"
-    r"|(?:không còn|hết|mất) (?:hi[eệê]u l[uựư]c|giá trị)"
+    r"(?<!không )(?<!chưa )(?:b[aã]i b[oỏ]|h(?:ủy|uỷ)\b|thay (?:thế|cho|bằng)|thu hồi"
+    r"|vô hiệu|chấm dứt|(?:không còn|hết|mất) (?:hi[eệê]u l[uựư]c|giá trị)"
     r"|(?:không còn|không tiếp tục|thôi|(?<!tạm )ngừng)(?: được)? (?:áp dụng|thực hiện|thi hành))",
     re.IGNORECASE,
 )

@@ -36,6 +36,14 @@ _CHAPTER = re.compile(r"(?:Chương|CHƯƠNG) ([IVXL]+|\d+)\b")
 _NARROWED = re.compile(
     r"\b(?:đối với (?!(?:các )?(?:quy định|điều|khoản|điểm))|mục [\dIVX]+\b)", re.I
 )
+# A list whose articles are not all of it, or a range of chapters.
+_MIXED = re.compile(
+    r"\b(?:điều \w+(?: [^;]{0,30}này)?(?: và|;) (?:các )?(?:chương [IVXL\d]+\b|(?:mức|nội dung"
+    r"|quy định|chính sách|chế độ)\b(?!.*điều \d))"
+    r"|chương [IVXL\d]+(?:(?:,| và|;) (?:các )?(?:điều|khoản|điểm) "
+    r"|(?: đến (?:hết )?| ?[-–] ?)(?:chương )?(?-i:[IVXL]+|\d+)\b))",
+    re.IGNORECASE,
+)
 _OTHER_ACT = re.compile(rf"{OTHER_ACT.pattern}|\d/(?:\d{{4}}/)?(?:NQ|QĐ)", re.IGNORECASE)
 _THIS_ACT = re.compile(THIS_ACT, re.IGNORECASE)
 
@@ -77,7 +85,8 @@ def read_subject(words: str, sentence: Sentence, sections: Sequence[Section]) ->
         places, names = _articles_of(numbers, sections, attached), [match[0] for match in chapters]
     annexes = "; ".join(_ANNEXES.findall(words))
     is_regulation = _ATTACHED.search(words) and sections[-1].annex > 0
-    if _NARROWED.search(words) or not (places or annexes or is_regulation):
+    is_vague = _NARROWED.search(words) or _MIXED.search(words)
+    if is_vague or not (places or annexes or is_regulation):
         return Subject("topic", words[:1].lower() + words[1:LONGEST_PART])
     if places and annexes and not re.search(r"\d,? (?:của |tại )?phụ", words, re.IGNORECASE):
         return Subject("topic", words[:1].lower() + words[1:LONGEST_PART])

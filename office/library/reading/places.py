@@ -21,12 +21,14 @@ DIVISIONS = re.compile(
     r"|\bphụ lục\b",
     re.IGNORECASE,
 )
+_TITLE = re.compile(r" \((?:(?!điều|khoản|điểm)[^()]){1,80}\)", re.IGNORECASE)
 _TOKEN = re.compile(rf"(?:mục|phần) \w+|điều|khoản|điểm|đến|\b(?:{_NUMBER}|{_LETTER})")
 
 
 def places_in(text: str) -> list[Place]:
     """Return the places that a text names. One without an article is left out."""
-    places = (place for run in PLACES.finditer(text) for place in _expand(run[0].lower()))
+    runs = PLACES.finditer(_TITLE.sub("", text))
+    places = (place for run in runs for place in _expand(run[0].lower()))
     return list(dict.fromkeys(places))
 
 

@@ -22,7 +22,8 @@ _FORCE = re.compile(
     r"|này (?:chỉ )?có (?:thời hạn|giá trị)"
     rf"|(?:không còn|thôi|ng[ưừ]ng|dừng|chấm dứt|đình chỉ|hoãn|kết thúc)(?: việc| được)? {_USE}"
     rf"|(?:kéo dài|gia hạn|lùi|rút ngắn)(?: thời (?:gian|hạn|điểm|kỳ)| việc)? {_USE}"
-    rf"|(?:được|bị) (?:thay thế|kéo dài|gia hạn|đình chỉ|thu hồi|tạm ng[ưừ]ng|tạm dừng)"
+    rf"|(?:được|bị) (?:thay (?:thế|bằng|bởi)|kéo dài|gia hạn|đình chỉ|thu hồi"
+    r"|tạm ng[ưừ]ng|tạm dừng)"
     rf"|(?:thay thế|thay cho|hủy|huỷ|thu hồi|\bbỏ|đình chỉ|ng[ưừ]ng|gia hạn|khôi phục"
     rf"|tiếp tục áp dụng|^(?:không|chưa) (?:tiếp tục )?{_USE}|{_USE} (?:trở )?lại){_OBJECT}"
     rf"|này thay thế|(?<!về )tiếp tục (?:được )?{_USE}(?=[^;]{{0,300}} đến (?:hết|ngày|năm))"
@@ -203,6 +204,11 @@ def misses_act(sentence: Sentence, relations: Sequence[ProposedRelation]) -> boo
         elif citation.number and not (_IN_TITLE.search(clause) or _KEPT.match(text, position)):
             return True
     return False
+
+
+def has_two_readings(relation: ProposedRelation) -> bool:
+    """Say whether a part, as in "Điều 2, Phụ lục I", may be one provision or a list of two."""
+    return bool(re.search(r"Điều \w+, Phụ lục", relation.part, re.IGNORECASE))
 
 
 def _name(citation: Citation) -> str:

@@ -22,7 +22,8 @@ _ANNEX = re.compile("kèm theo|Quy định(?! tại| về)|[Qq]uy chế|[Pp]hụ
 
 # An item of a list such as "Điều 2 và Chương III" that names no article, so it has no places.
 _DIVISION = re.compile(
-    r"(?:^|; | và )(?:các |toàn bộ )?(?:(?:chương|mục|phần) [IVXL\d]|(?P<annex>phụ lục))"
+    r"(?:^|; | và |, (?=chương \w+ và ))(?:các |toàn bộ )?"
+    r"(?:(?:chương|mục|phần) [IVXL\d]|(?P<annex>phụ lục)|(?<=và )(?:nội dung|mức|chính sách))"
     r"(?:(?! và |điều \d)[^;])*(?=$|;| và )",
     re.IGNORECASE,
 )
@@ -83,7 +84,7 @@ class Relation(Struct, frozen=True):
 
     @property
     def _divisions(self) -> list[re.Match[str]]:
-        """The chapters and annexes that it concerns beside its places."""
+        """The chapters, annexes and subjects that it concerns beside its places."""
         has_both = self.places and self.kind not in OWN_DATES
         return list(_DIVISION.finditer(self.part)) if has_both else []
 

@@ -26,6 +26,7 @@ def repeals(act):
         ("các Điều 2; 3; 5 và 7", "2 3 5 7"),
         ("Điều 2, 3, và 5", "2 3 5"),
         ("khoản 1-3 Điều 2", "2.1 2.2 2.3"),
+        ("khoản 1 (mức thu) Điều 2", "2.1"),
         ("khoản 1 - Điều 3", "3.1"),
         ("từ điểm c đến điểm e khoản 1 Điều 2", "2.1.c 2.1.d 2.1.đ 2.1.e"),
     ],
@@ -58,6 +59,8 @@ def test_an_item_that_repeals_by_subject_is_a_doubt():
     ("part", "reaches"),
     [
         ("Điều 2 và Chương III", [Reach.ALL, Reach.SOME, Reach.SOME]),
+        ("Điều 2, Chương III và Phụ lục I", [Reach.ALL, Reach.SOME, Reach.SOME]),
+        ("Điều 2 và nội dung hỗ trợ vịt", [Reach.ALL, Reach.SOME, Reach.SOME]),
         ("Mục 2; Điều 2", [Reach.ALL, Reach.SOME, Reach.SOME]),
         ("Điều 2 và Phụ lục I", [Reach.ALL, Reach.NONE, Reach.SOME]),
         ("Điều 2, Chương I", [Reach.ALL, Reach.NONE, Reach.NONE]),
@@ -90,6 +93,8 @@ def test_a_list_may_abbreviate_or_use_tabs(listing):
         (f"Điều 3 của {OLD} mất giá trị.", [(NUMBER, "Điều 3")]),
         (f"Thu hồi {OLD} sửa đổi Nghị quyết số 01/2010/NQ-HĐND.", [(NUMBER, "")]),
         ("Huỷ bỏ Nghị quyết 12/2015 của HĐND tỉnh.", [(NUMBER, "")]),
+        (f"{OLD} được thay bằng Nghị quyết này.", [(NUMBER, "")]),
+        (f"Bãi bỏ Điều 2, Phụ lục I {OLD}.", [(NUMBER, "Điều 2, Phụ lục I")]),
         ("Hủy bỏ Quyết định 12/2015.", []),
         (f"Khôi phục hiệu lực của {OLD}.", []),
     ],
@@ -123,3 +128,12 @@ def test_a_repeal_ends_a_new_wording_without_quotation_marks():
 
 def test_a_heading_that_runs_into_its_sentence_is_no_doubt():
     assert read(f"Hiệu lực {OWN}.").doubts == []
+
+
+@pytest.mark.parametrize(
+    "parts",
+    ["Chương II và Điều 4", "Điều 4 và Chương II", "Chương I đến III", "Điều 2 và mức thu ở bản"],
+)
+def test_a_day_for_parts_that_are_read_only_in_part_is_a_doubt(parts):
+    sentence = f"{parts} có hiệu lực từ ngày 01/01/2030."
+    assert read(f"1. {OWN}.\n2. {sentence}").unclear == [sentence]
