@@ -9,6 +9,7 @@ import { Key } from "../../hub/client/parts/Key.tsx";
 import { SeatMark } from "../../hub/client/parts/SeatMark.tsx";
 import type { PersonShape } from "../../hub/client/protocol.ts";
 import { of } from "../../hub/client/format.ts";
+import { seatState } from "../../hub/client/parts/seats.ts";
 import { isShutOut } from "../../hub/client/shut-out.ts";
 import { type Desk, EXPLAIN } from "./desk.ts";
 import { type Facts, groupOf, isHere, seatOf } from "./facts.ts";
@@ -78,10 +79,12 @@ function pick(desk: Desk, person: PersonShape): void {
 }
 
 function PersonRow({ desk, f, person }: { desk: Desk; f: Facts; person: PersonShape }): JSX.Element {
-  const here = isHere(f, person.id) && !person.suspended;
+  const state = seatState({
+    present: isHere(f, person.id), connected: f.lost[person.id] === undefined, shutOut: isShutOut(f.attendance, person.id), suspended: person.suspended === true,
+  }, "talk");
   return (
     <li class="ps">
-      <span class="ld"><SeatMark state={{ kind: here ? f.lost[person.id] === undefined ? "present" : "lost" : isShutOut(f.attendance, person.id) ? "shut_out" : "absent" }} /></span>
+      <span class="ld"><SeatMark state={state} /></span>
       <button type="button" class="who go" onClick={() => pick(desk, person)}>
         <span class="nm">{person.name}</span>
         <span class="mt">{[told(shortGroup(f, person.id)), told(attends(f, person.id))].filter(Boolean).join(" · ")}</span>

@@ -12,7 +12,7 @@ import { countsInBreak } from "./middle.ts";
 import type { Phase } from "./phase.ts";
 import type { Phrase, Words } from "./words.ts";
 
-export type Lead = { readonly icon: IconName; readonly loss?: boolean } | { readonly mark: Choice } | { readonly seat: "absent" | "unpressed" | "silent" };
+export type Lead = { readonly icon: IconName; readonly loss?: boolean } | { readonly mark: Choice } | { readonly seat: "absent" | "suspended" | "unpressed" | "silent" };
 
 export interface Row {
   readonly person: string;
@@ -123,7 +123,7 @@ function departed(f: Facts): Group {
   const gone = rows(f, leavers(f), (person) => {
     const at = f.attendance?.people[person]?.at;
     const why: Words[] = isHere(f, person) ? [[personOf(f, person)?.suspended ? "desk.suspended_delegate" : "desk.halt_no_mandate"]] : [attends(f, person), ...(at === undefined ? [] : [hour(at / 1000)])];
-    return { lead: { seat: "absent" }, facts: [shortGroup(f, person), ...why] };
+    return { lead: { seat: personOf(f, person)?.suspended ? "suspended" : "absent" }, facts: [shortGroup(f, person), ...why] };
   });
   return gone.length === 0 ? absent(f) : { title: ["desk.halt_left", { count: gone.length }], rows: gone };
 }
@@ -233,7 +233,7 @@ export function answered(f: Facts, answer: Answer): readonly Row[] | undefined {
     : roll.filter((id) => (choices[id] ?? "silent") === answer);
   const lead: Lead = answer === "silent" || answer === "absent" ? { seat: answer } : { mark: answer };
   return rows(f, people, (person) => {
-    if (answer === "absent" && personOf(f, person)?.suspended) return { lead, facts: [shortGroup(f, person), attends(f, person)] };
+    if (answer === "absent" && personOf(f, person)?.suspended) return { lead: { seat: "suspended" }, facts: [shortGroup(f, person), attends(f, person)] };
     const why = vote.unreached_people?.[person];
     if (why) return { lead: unreachedLead(why), facts: [shortGroup(f, person), [`words.unreached.${why}`]] };
     return { lead, facts: [shortGroup(f, person), ...(vote.corrected?.includes(person) ? [["desk.by_correction"] as const] : [])] };

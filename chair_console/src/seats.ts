@@ -2,7 +2,7 @@
 
 import { type Seat, type SeatFacts, type SeatKind, type SeatPhase, type SeatState, seatState } from "../../hub/client/parts/seats.ts";
 import { isShutOut } from "../../hub/client/shut-out.ts";
-import { type Shown, type Facts, inGroup, isHere, waitingOf } from "./facts.ts";
+import { type Shown, type Facts, inGroup, isHere, personOf, waitingOf } from "./facts.ts";
 import type { Phase } from "./phase.ts";
 import { membersOf, rollOf } from "./room.ts";
 import { say } from "./words.ts";
@@ -33,6 +33,7 @@ function factsOf(f: Facts, person: string, places: ReadonlyMap<string, number>):
     present: vote?.roll && vote.stage !== "prepared" ? vote.roll.includes(person) && (!vote.halt || isHere(f, person) || person in (vote.voted ?? {})) : isHere(f, person),
     ...(f.lost[person] === undefined ? {} : { connected: false }),
     shutOut: isShutOut(f.attendance, person),
+    suspended: personOf(f, person)?.suspended === true,
     speaking: f.floor?.speech?.person === person,
     ready: vote?.ready?.[person] !== undefined,
     pressed: vote?.voted?.[person] !== undefined,
@@ -72,12 +73,13 @@ export interface Legend {
 /** Counts the room's delegates, with a seat or without, and no guests. Who speaks or asks is present all the same; whose device is lost too. */
 export function legendOf(f: Facts, phase: Phase): readonly Legend[] {
   const shown = seatPhase(f, phase);
-  const states = membersOf(f).map(({ id }) => id).map(personStates(f, phase)).map(({ kind }) => kind);
+  const suspended = inGroup(f) ? [] : Object.values(f.people?.people ?? {}).filter((person) => person.suspended);
+  const states = [...membersOf(f), ...suspended].map(({ id }) => id).map(personStates(f, phase)).map(({ kind }) => kind);
   const count = (kind: SeatKind): number => states.filter((one) => one === kind).length;
   const { present = 0, absent = 0 } = inGroup(f) ? { present: rollOf(f).present, absent: count("absent") } : f.attendance ?? {};
   const known: Partial<Record<SeatKind, number>> = shown === "talk" ? { present, absent, asking: waitingOf(f).length } : {};
   const usual = LEGENDS[shown];
-  const kinds = [...usual, ...(["lost", "shut_out"] as const).filter((kind) => !usual.includes(kind) && count(kind) > 0)];
+  const kinds = [...usual, ...(["lost", "shut_out", "suspended"] as const).filter((kind) => !usual.includes(kind) && count(kind) > 0)];
   return kinds.map((kind): Legend => {
     const state = (kind === "asking" ? { kind, place: 1 } : { kind }) as SeatState;
     // The counts of a result stand above, with their shares.

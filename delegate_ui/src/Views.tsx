@@ -55,7 +55,8 @@ export function SeatsView({ tablet }: { tablet: Tablet }): JSX.Element {
   const note = counts && say("tablet.present_of", { present: counts.present, total: counts.total });
   const current = showsResult(vote.value, agenda.value, tablet.putAway.value) ? vote.value : undefined;
   const shown = { attendance: attendance.value, floor: floor.value, vote: current };
-  const state = stateOf(shown);
+  const state = stateOf(shown, people.value);
+  const anySuspended = Object.values(people.value?.people ?? {}).some(({ suspended }) => suspended);
   return (
     <Panel tablet={tablet} title={say("tablet.seats")} {...(note ? { note } : {})} fixed>
       {current && revealed(shown) && <p class="seats-of">{say("tablet.seats_of_vote", { title: current.title })}</p>}
@@ -67,7 +68,7 @@ export function SeatsView({ tablet }: { tablet: Tablet }): JSX.Element {
           />
         )}
       </div>
-      <div class="keys"><SeatLegend entries={(revealed(shown) ? REVEALED.concat(current?.unreached?.cut_off ? [{ kind: "lost" }] : []) : LEGEND).concat(counts?.shut_out ? [{ kind: "shut_out" }] : []).map((entry) => ({ state: entry }))} /></div>
+      <div class="keys"><SeatLegend entries={(revealed(shown) ? REVEALED.concat(current?.unreached?.cut_off ? [{ kind: "lost" }] : []) : LEGEND).concat(counts?.shut_out ? [{ kind: "shut_out" }] : [], anySuspended ? [{ kind: "suspended" }] : []).map((entry) => ({ state: entry }))} /></div>
     </Panel>
   );
 }

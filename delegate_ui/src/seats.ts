@@ -2,7 +2,7 @@
 
 import type { Seat, SeatFacts, SeatState } from "../../hub/client/parts/seats.ts";
 import { seatState } from "../../hub/client/parts/seats.ts";
-import type { AttendanceKind, Parts } from "../../hub/client/protocol.ts";
+import type { AttendanceKind, Parts, PeoplePart } from "../../hub/client/protocol.ts";
 import { waitingIn } from "../../hub/client/scenes/waiting.ts";
 import { isShutOut } from "../../hub/client/shut-out.ts";
 
@@ -10,10 +10,14 @@ const HERE: ReadonlySet<AttendanceKind | undefined> = new Set(["present", "late"
 
 type Shown = { readonly [N in "attendance" | "floor" | "vote"]: Parts[N] | undefined };
 
-export function stateOf(shown: Shown): (seat: Seat) => SeatState {
+export function stateOf(shown: Shown, people?: PeoplePart): (seat: Seat) => SeatState {
   const facts = revealed(shown) ? voted : talking;
   const phase = revealed(shown) ? "declared" : "talk";
-  return ({ person }) => seatState(person === undefined ? undefined : { ...facts(person, shown), shutOut: isShutOut(shown.attendance, person) }, phase);
+  return ({ person }) => {
+    if (person === undefined) return seatState(undefined, phase);
+    const suspended = people?.people[person]?.suspended === true;
+    return seatState({ ...facts(person, shown), shutOut: isShutOut(shown.attendance, person), suspended }, phase);
+  };
 }
 
 /** How each voted is before these eyes, until somebody speaks. */

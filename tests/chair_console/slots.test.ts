@@ -8,7 +8,7 @@ import { nextAct } from "../../chair_console/src/next-act.ts";
 import { actsFound, otherActs } from "../../chair_console/src/other-acts.ts";
 import { phaseOf } from "../../chair_console/src/phase.ts";
 import { papers } from "../../chair_console/src/printing.ts";
-import { legendOf } from "../../chair_console/src/seats.ts";
+import { legendOf, personStates } from "../../chair_console/src/seats.ts";
 import { type Offer, breakSlot, endSlot, undoOffer } from "../../chair_console/src/slots.ts";
 import { told } from "../../chair_console/src/words.ts";
 import { DESK, MINUTE, NINE, floor, moment, request, session, sitting, speech, vote } from "./moments.ts";
@@ -116,4 +116,12 @@ test("who is shut out neither waits nor is present or absent, and the legend add
   const legend = Object.fromEntries(legendOf(f, "item").map(({ state, count }) => [state.kind, count]));
   assert.deepEqual(legend, { speaking: undefined, asking: 1, present: 3, lost: 0, absent: 1, shut_out: 1 });
   assert.deepEqual([nextAct(f)?.number, nextAct(f)?.bold], [1, ["desk.waiting", { count: 1 }]]);
+});
+
+test("a suspended delegate has a seat state and a count of their own", () => {
+  const { people } = moment();
+  const suspended = { id: "A9", name: "An", title: "", room: "hall", mandate: false, suspended: true };
+  const f = moment({ people: { ...people!, people: { ...people!.people, A9: suspended } } });
+  assert.equal(personStates(f, "item")("A9").kind, "suspended");
+  assert.deepEqual(legendOf(f, "item").at(-1), { state: { kind: "suspended" }, count: 1 });
 });

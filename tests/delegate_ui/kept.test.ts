@@ -129,6 +129,8 @@ test("seats show presence and floor, and choices only once they are revealed", (
   assert.equal(talk(seat("D1")).kind, "present");
   assert.equal(talk(seat("D2")).kind, "absent");
   assert.equal(talk(seat()).kind, "vacant");
+  const people = { people: { D2: { id: "D2", name: "An", title: "", room: "hall", mandate: false, suspended: true } }, order: ["D2"], groups: {} };
+  assert.equal(stateOf({ attendance, floor: undefined, vote: undefined }, people)(seat("D2")).kind, "suspended");
   const vote = { stage: "open", choices: { D1: "for" } } as unknown as VotePart;
   assert.ok(!revealed({ attendance, floor: undefined, vote }));
   const declared = { ...vote, stage: "declared" } as VotePart;

@@ -11,6 +11,7 @@ const SHAPES: Readonly<Record<SeatKind, readonly (readonly [string, string])[]>>
   present: [["p", "M-4-9h8a5 5 0 0 1 5 5v8a5 5 0 0 1-5 5h-8a5 5 0 0 1-5-5v-8a5 5 0 0 1 5-5z"]],
   absent: [["x", "M-5 0h10"]],
   shut_out: [["x", "M-7-1h14v9h-14zM-4-1v-3a4 4 0 0 1 8 0v3"]],
+  suspended: [["x", "M-4-6v12M4-6v12"]],
   vacant: [["v", "M-2 0h4"]],
   lost: [
     ["off", "M-4-8h8a4 4 0 0 1 4 4v8a4 4 0 0 1-4 4h-8a4 4 0 0 1-4-4v-8a4 4 0 0 1 4-4z"],
@@ -64,6 +65,7 @@ const WORDS = {
   present: "words.seat_present",
   absent: "words.seat_absent",
   shut_out: "words.seat_shut_out",
+  suspended: "words.seat_suspended",
   vacant: "words.seat_vacant",
   lost: "words.seat_lost",
   asking: "words.seat_asking",

@@ -28,7 +28,7 @@ export interface Plan {
 /** What a seat can look like (SCREENS.md §5); *ready* and *pressed* share a shape and differ in words. */
 export type SeatState =
   | { readonly kind: "asking"; readonly place: number }
-  | { readonly kind: "speaking" | "present" | "absent" | "shut_out" | "lost" | "vacant" }
+  | { readonly kind: "speaking" | "present" | "absent" | "shut_out" | "suspended" | "lost" | "vacant" }
   | { readonly kind: "pressed" | "unpressed" | "ready" | "unready" | "silent" | ChoiceName };
 
 export type SeatKind = SeatState["kind"];
@@ -39,6 +39,7 @@ export type SeatPhase = "talk" | "ready" | "open" | "declared";
 export interface SeatFacts {
   readonly present: boolean;
   readonly shutOut?: boolean;
+  readonly suspended?: boolean;
   readonly connected?: boolean;
   readonly speaking?: boolean;
   readonly asking?: number;
@@ -54,6 +55,7 @@ export function seatState(facts: SeatFacts | undefined, phase: SeatPhase): SeatS
   if (!facts) return { kind: "vacant" };
   if (phase === "declared" && facts.choice) return { kind: facts.choice };
   // Whoever is on the roll of a vote was there when it was taken.
+  if (facts.suspended && (phase === "talk" || phase === "ready" || !facts.present)) return { kind: "suspended" };
   if (facts.shutOut && (phase === "talk" || !facts.present)) return { kind: "shut_out" };
   if (!facts.present) return { kind: "absent" };
   const lost = facts.connected === false;

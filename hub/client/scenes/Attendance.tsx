@@ -47,6 +47,7 @@ function Apart({ roll, picture }: { roll: AttendancePart } & Pick<SceneProps, "p
     <p class="w-apart">
       <span>{text("words.absent")} <b>{roll.absent}</b></span>
       {delegatesShutOut(roll) > 0 && <span>{text("words.seat_shut_out")} <b>{delegatesShutOut(roll)}</b></span>}
+      {(roll.suspended ?? 0) > 0 && <span>{text("words.seat_suspended")} <b>{roll.suspended}</b></span>}
       {atSites > 0 && <span>{say("hall.at_sites")} <b>{atSites}</b></span>}
       {atHome > 0 && <span>{text("words.at_home")} <b>{atHome}</b></span>}
     </p>

@@ -57,6 +57,7 @@ export type StateOf = (seat: Seat) => SeatState;
 /** Who is in the hall, and no more than that. */
 export function presence({ attendance, people }: Picture): StateOf {
   return ({ person }) => {
+    if (person !== undefined && people?.people[person]?.suspended) return { kind: "suspended" };
     if (person === undefined || !people?.people[person]?.mandate) return seatState(undefined, "talk");
     return seatState({ present: HERE.has(attendance?.people[person]?.kind), shutOut: isShutOut(attendance, person) }, "talk");
   };
@@ -66,9 +67,10 @@ export function presence({ attendance, people }: Picture): StateOf {
 export function revealed(vote: VotePart, people: PeoplePart | undefined, attendance?: Picture["attendance"]): StateOf {
   const roll = new Set(vote.roll ?? Object.keys(vote.choices ?? {}));
   return ({ person }) => {
-    if (person === undefined || !people?.people[person]?.mandate) return seatState(undefined, "declared");
+    const { mandate = false, suspended = false } = people?.people[person ?? ""] ?? {};
+    if (person === undefined || !(mandate || suspended)) return seatState(undefined, "declared");
     const choice = vote.choices?.[person];
     const unreached = vote.unreached_people?.[person] === "cut_off";
-    return seatState({ present: roll.has(person), shutOut: !roll.has(person) && isShutOut(attendance, person), unreached, ...(choice ? { choice } : {}) }, "declared");
+    return seatState({ present: roll.has(person), shutOut: !roll.has(person) && isShutOut(attendance, person), suspended, unreached, ...(choice ? { choice } : {}) }, "declared");
   };
 }

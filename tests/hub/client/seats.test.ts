@@ -123,3 +123,9 @@ test("a council of four keeps its whole stage, and small seats at the desk", () 
     }
   }
 });
+
+test("a suspended delegate is never absent, and keeps their place on a vote's roll", () => {
+  const kinds = (present: boolean) => (["talk", "ready", "open", "declared"] as const).map((phase) => seatState({ present, suspended: true }, phase).kind);
+  assert.deepEqual(kinds(false), ["suspended", "suspended", "suspended", "suspended"]);
+  assert.deepEqual(kinds(true), ["suspended", "suspended", "unpressed", "silent"]);
+});

@@ -37,3 +37,10 @@ test("after a declaration it says how each voted, who was silent, who was away",
   assert.equal(state(seat("A3")).kind, "absent");
   assert.equal(state(seat("V1")).kind, "vacant");
 });
+
+test("a suspended delegate's seat is neither vacant nor absent", () => {
+  const people = { ...PICTURE.people!, people: { A9: { id: "A9", name: "An", title: "", room: "hall", mandate: false, suspended: true } } };
+  assert.equal(presence({ ...PICTURE, people })(seat("A9")).kind, "suspended");
+  assert.equal(revealed({ ...VOTE, roll: [] }, people)(seat("A9")).kind, "suspended");
+  assert.equal(revealed({ ...VOTE, roll: ["A9"], choices: { A9: "for" } }, people)(seat("A9")).kind, "for");
+});
