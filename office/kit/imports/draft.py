@@ -20,6 +20,7 @@ if TYPE_CHECKING:
 
 ROWS = "rows"  # the name of the only table in the import's schema
 DUPLICATE = "twice"
+FINISHED = "finished"
 
 
 def identity_of(sources: tuple[str, ...], row: Mapping[Any, Any]) -> str:
@@ -64,6 +65,14 @@ class Draft(Struct, frozen=True, kw_only=True):
     @property
     def unfinished(self) -> bool:
         return any(problem.severity is Severity.ERROR for problem in self.problems)
+
+    @property
+    def nothing_new(self) -> bool:
+        """Whether every row is known or finished, so that nothing is left to import or decide."""
+        settled = {row.id for row in self.review.rows if row.why.endswith((DUPLICATE, FINISHED))}
+        asked = {question.at for question in self.review.questions if question.answer is None}
+        has_work = self.records or self.faulty or self.unfinished or self.stale
+        return bool(settled) and not has_work and asked <= {"", *settled}
 
     def faults(self, fields: Sequence[str], language: str) -> list[list[str]]:
         """Return the cells of each invalid row, followed by its error messages."""

@@ -33,7 +33,9 @@ def _owned(kind: str, owner: str) -> ColumnElement[bool]:
 
 @cached_sql
 def _names(owned: ColumnElement[bool]) -> Select[int, str]:
-    return select(drafts.c.id, drafts.c.name).where(owned).order_by(drafts.c.id)
+    return (
+        select(drafts.c.id, drafts.c.name).where(owned, ~drafts.c.nothing_new).order_by(drafts.c.id)
+    )
 
 
 class DraftStore:
@@ -56,6 +58,7 @@ class DraftStore:
         return self._is_owned & drafts.c.id.in_(self._requested)
 
     def waiting(self) -> Sequence[RowMapping]:
+        """Return the drafts that have something left to import or to decide."""
         return self._connection.execute(_names(self._is_owned)).mappings().all()
 
     def add(self, draft: Draft) -> int:
@@ -67,8 +70,13 @@ class DraftStore:
                 return int(id)
         if len(self.waiting()) >= MAX_DRAFTS:
             raise UserError("parts.drafts_full", limit=MAX_DRAFTS)
+        # No list shows a draft with nothing new, so nobody would discard it.
+        self._connection.execute(drafts.delete().where(self._is_owned, drafts.c.nothing_new))
         statement = drafts.insert().values(
-            **self._owner_values, name=draft.name, packed=self._sealed(packed)
+            **self._owner_values,
+            name=draft.name,
+            packed=self._sealed(packed),
+            nothing_new=draft.nothing_new,
         )
         return int(self._connection.execute(statement.returning(drafts.c.id)).scalar_one())
 
@@ -79,9 +87,8 @@ class DraftStore:
         return msgspec.msgpack.decode(zlib.decompress(packed), type=Draft)
 
     def save(self, draft: Draft) -> None:
-        self._connection.execute(
-            drafts.update().where(self._is_requested).values(packed=self._sealed(_pack(draft)))
-        )
+        values = {"packed": self._sealed(_pack(draft)), "nothing_new": draft.nothing_new}
+        self._connection.execute(drafts.update().where(self._is_requested).values(values))
 
     def delete(self) -> None:
         self._connection.execute(drafts.delete().where(self._is_requested))

@@ -18,7 +18,7 @@ from msgspec.structs import replace
 
 from hub.catalogue import LANGUAGES, text
 from office.kit.forms import DateField, Field, Form, LongTextField
-from office.kit.imports.draft import DUPLICATE, ROWS, Draft, Record
+from office.kit.imports.draft import DUPLICATE, FINISHED, ROWS, Draft, Record
 from office.kit.imports.remarks import read_remarks
 from office.kit.tables.cells import abbreviate_value, as_date, as_text, format_value
 from office.kit.tables.date_columns import resolve_date_order
@@ -136,7 +136,7 @@ def reject_future(row: Row, days: Mapping[str, date | None], today: date, langua
 
 def leave_out_finished(row: Row, field: str, language: str) -> None:
     """Leave out a row whose work has ended. If the user wants it, ask for an open state."""
-    row.leave_out("finished")
+    row.leave_out(FINISHED)
     if not row.why:
         reject(row, field, language, "parts.only_open")
 

@@ -1,6 +1,6 @@
 """Unfinished imports, and the column layouts remembered from earlier ones."""
 
-from sqlalchemy import BigInteger, Column, Integer, LargeBinary, Table, Text
+from sqlalchemy import BigInteger, Boolean, Column, Integer, LargeBinary, Table, Text, false
 
 from db.tables import office
 
@@ -12,6 +12,7 @@ drafts = Table(
     Column("owner", Text, nullable=False, index=True),
     Column("name", Text, nullable=False),
     Column("packed", LargeBinary, nullable=False),
+    Column("nothing_new", Boolean, nullable=False, server_default=false()),
     sqlite_autoincrement=True,
 )
 
