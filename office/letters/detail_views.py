@@ -12,7 +12,7 @@ from office.deadlines.calculator import describe_deadline
 from office.kit.acts import get_action_summary
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.hooks import Slot
-from office.kit.register.history import format_history
+from office.kit.register.history import IMPORTED, format_history
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
@@ -41,6 +41,7 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
+    from office.kit.changes import Revision
     from office.letters.identity import Writer
 
 NAMESAKES = 200  # the latest letters under the same name, among which the same person is sought
@@ -56,7 +57,12 @@ def page(request: PageRequest) -> Response:
             "unsigned": awaits_signature(row) and identities.has_name(row["writer"]),
             "done": get_action_summary(connection, request, steps),
             "story": format_history(
-                connection, request, letters, row["id"], (*labels.EDITED, labels.STATE)
+                connection,
+                request,
+                letters,
+                row["id"],
+                (*labels.EDITED, labels.STATE),
+                _history_verb,
             ),
         }
         unnumbered = _unnumbered(connection, row)
@@ -83,6 +89,12 @@ def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
     with request.site.office.connect() as connection:
         letter = connection.execute(own).mappings().first()
     return chosen_path(paper) if letter and may(actor_of(request), READ, letter) else None
+
+
+def _history_verb(revision: Revision) -> str:
+    """Return the verb of an import. Only a letter from a file has an identity."""
+    is_new = not (revision.before or revision.undoes)
+    return IMPORTED if is_new and (revision.after or {}).get("identity") else ""
 
 
 def _unnumbered(connection: Connection, letter: RowMapping) -> int | None:

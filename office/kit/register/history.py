@@ -22,6 +22,8 @@ if TYPE_CHECKING:
     from office.kit.changes import Revision
     from office.kit.lists import ListColumn
 
+IMPORTED = "imported"
+
 
 class HistoryEntry(NamedTuple):
     when: str
@@ -51,6 +53,7 @@ def format_history(
     """Return the history of a row and its files, newest first, showing only `columns`.
 
     `deed` returns a more specific verb than "changed": the suffix of a `parts.story_…` key.
+    An `IMPORTED` revision stands for the rest of its change.
     `unlogged` adds events from other tables, oldest first.
     """
     names = accounts.names(request.site.auth)
@@ -60,6 +63,8 @@ def format_history(
     for revision in history(connection, table, id):
         verb = deed(revision) or change_verb(revision.before, revision.after, revision.undoes)
         steps.append((revision, verb, list(differences(revision, columns, language))))
+    imports = {revision.change for revision, verb, _ in steps if verb == IMPORTED}
+    steps = [step for step in steps if step[1] == IMPORTED or step[0].change not in imports]
     steps.extend(map(_attachment_step, attachment_history(connection, table, id)))
     steps.sort(key=lambda step: step[0].change)
     logged = (

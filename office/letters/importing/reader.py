@@ -71,7 +71,9 @@ class LetterReader(FormReader, frozen=True, dict=True):
 
     def records(self, rows: list[Row]) -> dict[str, Record]:
         self.spellings.unify(rows)
-        return {row.id: record for row in rows if (record := self._record(row))}
+        records = {row.id: record for row in rows if (record := self._record(row))}
+        self.spellings.report_unlisted([row for row in rows if row.id in records])
+        return records
 
     @cached_property
     def _by_day(self) -> dict[date, list[KnownLetter]]:

@@ -73,6 +73,7 @@ class PetitionReader(FormReader, frozen=True, dict=True):
             if (existing_petition := self._read(row, doubles))
         ]
         new = {row.id: known for row, known in read if not row.why}
+        self.spellings.report_unlisted([row for row in rows if row.id in new])
         links = _links(read, doubles)
         return {
             id: Record(

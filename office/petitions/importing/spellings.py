@@ -44,6 +44,12 @@ class Spellings(Struct, frozen=True):
         _unify(rows, "field", fields, field_key)
         _unify(rows, "body", bodies, _body_key)
 
+    def report_unlisted(self, rows: list[Row]) -> None:
+        """Warn once of each body that is not in the office's list."""
+        for name, own in _by_name(rows, "body").items():
+            if self.directory and self.directory.body(name)["unit"] is None:
+                own[0].report("parts.body_unlisted", "body", value=name)
+
 
 def _body_key(name: str) -> str:
     if search_words(_LOCAL, name):

@@ -12,7 +12,7 @@ from office.kit.lists import ListColumn
 from office.kit.register.history import HistoryEntry, differences
 from office.kit.text import format_timestamp
 from office.tasks.detail.tables import helper_changes
-from office.tasks.rules import ExtensionState, ReportState, SourceChange, Status
+from office.tasks.rules import ExtensionState, ReportState, Source, SourceChange, Status
 from office.tasks.tables import extensions, reports, tasks
 
 if TYPE_CHECKING:
@@ -77,7 +77,9 @@ def _history_verb(revision: Revision) -> str:
         kept = (revision.after or {}).get("source_kept")
         if kept and revision.before and revision.before.get("source_change"):
             return "kept"
-        return "" if revision.before else "given"
+        if revision.before:
+            return ""
+        return "imported" if (revision.after or {}).get("source") == Source.IMPORTED else "given"
     moved = _state(revision) != (revision.before or {}).get("state")
     told = moved and _state(revision) != ExtensionState.LAPSED
     return f"{_DEEDS[revision.table]}_{_state(revision)}" if told else ""

@@ -44,16 +44,8 @@ class TaskReader(FormReader, frozen=True, dict=True):
             _split_bodies(row)
         self.spellings.unify(rows)
         records = {row.id: record for row in rows if (record := self._record(row))}
-        self._report_unlisted([row for row in rows if row.id in records])
+        self.spellings.report_unlisted([row for row in rows if row.id in records])
         return records
-
-    def _report_unlisted(self, rows: list[Row]) -> None:
-        """Warn once of each lead that is not a listed body, since its officials cannot sign in."""
-        directory = self.spellings.directory
-        first_rows = {row.written("body"): row for row in reversed(rows)}
-        for name, row in first_rows.items():
-            if directory and directory.body(name)["unit"] is None:
-                row.report("tasks.import_body_unlisted", "body", value=name)
 
     def _record(self, row: Row) -> Record | None:
         # A finished task is left out whatever its other cells hold.

@@ -5,6 +5,7 @@ from contextlib import suppress
 from datetime import date
 
 import pytest
+from lxml.html import fromstring
 
 from office.kit.imports.tables import drafts
 from office.kit.notices.tables import notice
@@ -196,3 +197,26 @@ def test_the_words_of_offices():
     assert {words: state_in(words) for words in states} == states
     assert split_writer("Lê Thu (thôn 3, xã An)") == ("Lê Thu", "thôn 3, xã An")
     assert split_writer("Lê Thu, trú tại xã An") == ("Lê Thu", "xã An")
+
+
+def test_an_import_is_one_line_of_a_letters_history(backoffice):
+    _import(backoffice.clerk)
+    story = fromstring(backoffice.clerk.open(f"{PATH}/1").text).find_class("story")[-1]
+    (entry,) = story
+    assert "nhập từ tệp" in entry.text_content()
+
+
+@pytest.mark.parametrize("path", [IMPORT, "/office/petitions/import"])
+def test_the_preview_warns_once_of_a_body_that_is_not_listed(backoffice, path):
+    clerk = backoffice.clerk
+    rows = [("Nội dung", "Ngày nhận", "Phân loại đơn", "Cơ quan giải quyết")]
+    for subject, body in (
+        ("Sửa cột điện.", "Điện lực An Bình"),
+        ("Thay công tơ.", "Điện lực An Bình"),
+        ("Xây chợ.", ""),
+    ):
+        rows.append((subject, "01/09/2026", "Phản ánh", body))
+    clerk.open(path)
+    clerk.follow(clerk.hand_in(path, "so.csv", as_csv(rows)))
+    assert clerk.text().count("chưa có trong danh sách cơ quan") == 1
+    assert "“Điện lực An Bình” chưa có" in clerk.text()

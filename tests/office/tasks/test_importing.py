@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 from lxml.html import fromstring
 
+from office.kit.imports.tables import drafts
 from office.kit.notices.tables import notice
 from office.tasks.importing.forms import RowForm, status_in
 from office.tasks.tables import helpers, tasks
@@ -120,6 +121,7 @@ def test_a_file_of_questions_alone_is_not_discarded_by_the_gold_button(shop):
     clerk = shop.house.clerk
     preview = _preview(clerk, as_csv(REGISTER[:3]))
     page = fromstring(clerk.page)
+    assert shop.house.rows(drafts, "nothing_new") == [(False,)]
     (answer,) = page.xpath("//input[@type='radio'][@value='keep']/@name")
     (gold,) = page.xpath("//button[@form='preview'][contains(@class, 'gold')]/@value")
     clerk.follow(clerk.fill_in(preview, do=gold, **{answer: "keep"}))
@@ -153,3 +155,26 @@ def test_the_preview_warns_of_a_body_that_is_not_listed(shop):
     _preview(shop.house.clerk, as_csv(REGISTER))
     assert shop.house.clerk.text().count("chưa có trong danh sách cơ quan") == 1
     assert "“Hợp tác xã An Bình” chưa có" in shop.house.clerk.text()
+
+
+def test_the_history_says_that_a_task_was_imported(shop):
+    _import(shop.house.clerk)
+    (story,) = fromstring(shop.house.clerk.open("/office/tasks/1").text).find_class("story")
+    (entry,) = story
+    assert "nhập từ tệp" in entry.text_content()
+
+
+@pytest.mark.both_databases
+def test_a_file_with_nothing_new_does_not_wait(shop):
+    clerk = shop.house.clerk
+    preview = _preview(clerk, as_csv(REGISTER[:6]))
+    assert "Nhập nốt" in clerk.open("/office").text
+    clerk.open(preview)
+    clerk.follow(clerk.fill_in(preview))
+    for name in ("lai.csv", "lai-nua.csv"):
+        _preview(clerk, as_csv(REGISTER[:6]), name)
+        assert "3 dòng trùng" in clerk.text()
+        assert "Nhập nốt" not in clerk.open("/office").text
+    assert shop.house.rows(drafts, "name") == [("lai-nua.csv",)]
+    _preview(clerk, as_csv(REGISTER))  # its last row needs mending
+    assert "Nhập nốt" in clerk.open("/office").text
