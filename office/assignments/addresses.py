@@ -8,11 +8,9 @@ from starlette.responses import Response
 
 from hub.meeting.base import NotFound
 from hub.web.requests import PageRequest
-from office.assignments.contacts import address_of, remember_address
 from office.assignments.kinds import assignment_kinds
 from office.assignments.links import Links
 from office.assignments.open_work import count_open_work, mail_open_work
-from office.assignments.tables import contacts
 from office.kit.changes import Change, change
 from office.kit.forms import EmailField, Form
 from office.kit.rendering import render
@@ -20,8 +18,10 @@ from office.kit.rights.actors import post_is_staffed
 from office.kit.rights.groups import OFFICE
 from office.kit.rights.tables import post, unit
 from office.kit.tables.words import normalize_text
+from office.units.addresses import address_of, remember_address
 from office.units.queries import row_of
 from office.units.register import UNITS
+from office.units.tables import contacts
 
 PATH = "/office/addresses"
 MAX_NAME = 500

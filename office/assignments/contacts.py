@@ -7,34 +7,11 @@ from typing import Any
 from sqlalchemy import Connection, literal, select
 
 from hub.clock import localtime
-from office.assignments.tables import contacts
-from office.kit.changes import Change, history
 from office.kit.rights.actors import deputy_in_force, people_in_units, post_is_staffed
 from office.kit.rights.closed_accounts import account_is_open
 from office.kit.rights.departures import has_left, office_staff
 from office.kit.rights.tables import deputy, post, unit
-
-
-def address_of(connection: Connection, name: str) -> str:
-    return connection.scalar(select(contacts.c.address).filter_by(name=name)) or ""
-
-
-def remember_address(tx: Change, name: str, address: str) -> None:
-    if existing := tx.connection.scalar(select(contacts.c.id).filter_by(name=name)):
-        tx.update(contacts, existing, address=address)
-    elif address:
-        tx.insert(contacts, name=name, address=address)
-
-
-def earlier_address(connection: Connection, name: str) -> str:
-    """Return the address that a body had before it first got its present one."""
-    row = connection.execute(select(contacts).filter_by(name=name)).first()
-    if row is None:
-        return ""
-    for revision in history(connection, contacts, row.id):
-        if revision.after and revision.after["address"] == row.address:
-            return str(revision.before["address"]) if revision.before else ""
-    return ""
+from office.units.addresses import address_of
 
 
 def people_of_lead(connection: Connection, item: Mapping[Any, Any], now: int) -> list[str]:

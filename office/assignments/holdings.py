@@ -11,7 +11,6 @@ from hub.auth.audit import ActingUser
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.base import HUB_ACTOR
-from office.assignments.contacts import address_of
 from office.assignments.kinds import assignment_kinds
 from office.assignments.links import Action, Links, holder_name
 from office.assignments.tables import events
@@ -22,6 +21,7 @@ from office.kit.notices.tables import mailbox
 from office.kit.rights import Policy
 from office.kit.rights.departures import has_left
 from office.kit.rights.groups import COMMITTEES, DELEGATION_STAFF, LEADERS
+from office.units.addresses import address_of
 
 _SENDERS = Policy(all=DELEGATION_STAFF | LEADERS | COMMITTEES)
 

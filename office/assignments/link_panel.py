@@ -13,7 +13,6 @@ from hub.auth import accounts
 from hub.meeting.base import NotFound, UserError
 from hub.web.requests import PageRequest
 from office.assignments.addresses import links_at, revoke_address
-from office.assignments.contacts import address_of, earlier_address, remember_address
 from office.assignments.links import Links, link_holder
 from office.assignments.tables import events
 from office.kit.acts import run_idempotent
@@ -22,6 +21,7 @@ from office.kit.formats import parse_id
 from office.kit.forms import EmailField, Form
 from office.kit.link_keys import VALID_DAYS
 from office.kit.notices.outbox import Outbox
+from office.units.addresses import address_of, earlier_address, remember_address
 
 if TYPE_CHECKING:
     from starlette.responses import Response

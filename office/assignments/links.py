@@ -17,11 +17,11 @@ from hub.auth.audit import ActingUser
 from hub.auth.service import MINUTE
 from hub.meeting.base import UserError
 from hub.web.access import ANYBODY
-from office.assignments.contacts import address_of
 from office.assignments.tables import events
 from office.kit.link_keys import LinkKeys
 from office.kit.slice import Page
 from office.kit.zalo.views import link_consent
+from office.units.addresses import address_of
 
 if TYPE_CHECKING:
     from collections.abc import Iterable

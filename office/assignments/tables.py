@@ -1,18 +1,8 @@
-"""The bodies' e-mail addresses and the log of their links."""
+"""The log of the bodies' links."""
 
 from sqlalchemy import BigInteger, Column, Index, Integer, Table, Text
 
 from db.tables import office
-
-# By name, because a ministry is not a unit. A migration of `office.petitions.sending` creates it.
-contacts = Table(
-    "petition_contact",
-    office,
-    Column("id", Integer, primary_key=True),
-    Column("name", Text, nullable=False, unique=True),
-    Column("address", Text, nullable=False),
-    sqlite_autoincrement=True,
-)
 
 # Not in the change log: undoing a change must not remove the record that a link was used.
 events = Table(

@@ -3,7 +3,16 @@
 from typing import Any
 
 from office.kit.council.profile import current_profile
-from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, SelectField, TextField
+from office.kit.forms import (
+    ChoiceField,
+    DateField,
+    EmailField,
+    Field,
+    Form,
+    Invalid,
+    SelectField,
+    TextField,
+)
 from office.kit.rights.tables import KINDS, RANKS
 from office.kit.tables.words import normalize_text, search_words
 
@@ -61,6 +70,10 @@ class UnitForm(DatedForm):
             territory = current_profile().territory
             own = territory and normalize_text(field.data).endswith(normalize_text(territory))
             kind.data = "peoples_committee" if own else "commune"
+
+
+class UnitRowForm(UnitForm):
+    email = EmailField("units.email")
 
 
 class AppointmentForm(DatedForm):

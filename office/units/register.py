@@ -1,16 +1,41 @@
 """The register of units."""
 
+from collections.abc import Mapping
+from functools import cached_property
+from typing import Any
+
+from office.kit.changes import Change
+from office.kit.imports.importer import Importer
 from office.kit.register import Register
+from office.kit.rights import Actor
 from office.kit.rights.tables import INSIDE_KINDS, OUTSIDE_KINDS, unit
-from office.units.forms import UnitForm
+from office.units.addresses import remember_address
+from office.units.forms import UnitForm, UnitRowForm
+from office.units.importer import UnitImporter
 from office.units.permissions import KEEP, SEE_UNIT
+from office.units.tables import contacts
+
+
+class Units(Register):
+    @cached_property
+    def importer(self) -> Importer:
+        return UnitImporter(**vars(super().importer) | {"form": UnitRowForm})
+
+    def add(self, tx: Change, actor: Actor, values: Mapping[str, Any]) -> int:
+        """Add a unit, with the e-mail address that a file gives it."""
+        row = dict(values)
+        address = row.pop("email", "")
+        id = super().add(tx, actor, row)
+        if address:
+            remember_address(tx, row["name"], address)
+        return id
 
 
 def _of_kinds(kinds: tuple[str, ...]) -> str:
     return "&".join(f"kind.{index}={kind}" for index, kind in enumerate(kinds))
 
 
-UNITS = Register(
+UNITS = Units(
     name="units",
     table=unit,
     form=UnitForm,
@@ -22,5 +47,18 @@ UNITS = Register(
         "units.inside": _of_kinds(INSIDE_KINDS),
         "units.outside": _of_kinds(OUTSIDE_KINDS),
     },
-    headings={"name": ["Tên đơn vị", "Đơn vị", "Cơ quan", "Tên"], "kind": ["Loại đơn vị", "Loại"]},
+    headings={
+        "name": ["Tên đơn vị", "Đơn vị", "Cơ quan", "Tên"],
+        "kind": ["Loại đơn vị", "Loại"],
+        "email": [
+            "Email",
+            "Mail",
+            "Thư điện tử",
+            "Hộp thư",
+            "Địa chỉ email",
+            "Địa chỉ e-mail",
+            "Địa chỉ thư điện tử",
+        ],
+    },
+    also_writes=(contacts,),
 )

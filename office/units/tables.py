@@ -1,4 +1,4 @@
-"""Which unit was merged into which. Units, posts and deputies are in `office.kit.rights.tables`."""
+"""Mergers and e-mail addresses. Units, posts and deputies are in `office.kit.rights.tables`."""
 
 from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text
 
@@ -13,5 +13,15 @@ mergers = Table(
     Column("heir", ForeignKey(unit.c.id), nullable=False),
     Column("day", Date, nullable=False),  # the first without the old unit
     Column("moved", Text, nullable=False),  # JSON: how many went over, by the key of their words
+    sqlite_autoincrement=True,
+)
+
+# By name, because a ministry is not a unit. A migration of `office.petitions.sending` creates it.
+contacts = Table(
+    "petition_contact",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("name", Text, nullable=False, unique=True),
+    Column("address", Text, nullable=False),
     sqlite_autoincrement=True,
 )

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from nghitruong.demo.office.registers import CLERK
-from office.assignments.contacts import remember_address
 from office.kit.changes import change
 from office.outgoing import operations
 from office.paperwork.drafts import say
@@ -17,6 +16,7 @@ from office.petitions.rules import State
 from office.petitions.sending.batches import Kind
 from office.petitions.sending.operations import SERIES, note_letter
 from office.petitions.tables import petitions
+from office.units.addresses import remember_address
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

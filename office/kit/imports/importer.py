@@ -257,13 +257,17 @@ class Importer:
 
     def add_all(self, tx: Change, actor: Actor, records: list[Any]) -> None:
         """Add the records, skipping any that another user has added since the preview."""
-        rows = [(decode(self.table, values), forced) for values, forced in records]
+        rows = [(self.decode(values), forced) for values, forced in records]
         identities = [self._identity(row) for row, _ in rows]
         query = self._select_identities(actor).where(self.table.c.identity.in_(identities))
         existing = set(tx.connection.scalars(query))
         for (row, forced), identity in zip(rows, identities, strict=True):
             if forced or identity not in existing:
                 self.add(tx, actor, row)
+
+    def decode(self, values: str) -> dict[str, Any]:
+        """Return a record's values for `add`. Override to keep another table's field."""
+        return decode(self.table, values)
 
     def _read_again(self, request: PageRequest, draft: Draft) -> Draft:
         draft = replace(draft, stale=True)
@@ -276,11 +280,8 @@ class Importer:
 
     def reader(self, request: PageRequest) -> FormReader:
         """Return the reader. Override this and `add_all` to detect duplicates in another way."""
-        fields = self.table.c[tuple(self.form(request.user.language).fields)]
         with request.site.office.connect() as connection:
-            rows = connection.execute(
-                self._select_identities(actor_of(request)).add_columns(*fields)
-            ).mappings()
+            rows = connection.execute(self.select_existing(actor_of(request))).mappings()
             existing = {row["identity"]: dict(row) for row in rows}
         identity_fields = self.table.c.identity.info["named_by"]
         return Reader(
@@ -291,6 +292,12 @@ class Importer:
             identity_fields,
             existing,
         )
+
+    def select_existing(self, actor: Actor) -> Select[Any]:
+        """Select the stored rows' identities and fields. Override to add another table's field."""
+        fields = self.form(LANGUAGES[0]).fields
+        columns = (self.table.c[name] for name in fields if name in self.table.c)
+        return self._select_identities(actor).add_columns(*columns)
 
     def _read(self, request: PageRequest, draft: Draft, content: bytes | None = None) -> Draft:
         try:

@@ -49,6 +49,7 @@ class Register:
     acts: Mapping[str, Mapping[str, object]] = field(default_factory=dict)  # label: values to set
     headings: Mapping[str, Sequence[str]] = field(default_factory=dict)  # field: names in files
     links: Mapping[str, str] = field(default_factory=dict)  # label: path of a related page
+    also_writes: Sequence[Table] = ()  # other tables that `add` changes, and Undo restores
 
     @property
     def path(self) -> str:
@@ -166,6 +167,7 @@ class Register:
     def _undo_all(self, tx: Change, actor: Actor, change_ids: list[int]) -> None:
         """Undo a change. Roll back if it is another register's, or the actor has lost access."""
         (change_id,) = change_ids
-        for revision in tx.undo(change_id):
+        others = {table.name for table in self.also_writes}
+        for revision in (it for it in tx.undo(change_id) if it.table not in others):
             same_table = revision.table == self.table.name
             require(actor, self.write, (revision.after or revision.before) if same_table else None)

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.clock import localtime
-from office.assignments.tables import contacts
 from office.kit.unit_merge import belongs_to_body, reassign_rows, select_rows
 from office.outgoing import operations as papers
 from office.outgoing.tables import outgoing
@@ -17,6 +16,7 @@ from office.petitions.evaluation.tables import voices
 from office.petitions.rules import UNCOUNTED, Confirmation, State
 from office.petitions.sending.tables import lines, transfers
 from office.petitions.tables import answers, fields, meetings, petitions
+from office.units.tables import contacts
 
 if TYPE_CHECKING:
     from sqlalchemy import Row

@@ -8,7 +8,6 @@ from sqlalchemy import exists, select
 
 from hub.clock import localtime
 from hub.meeting.base import UserError
-from office.assignments.contacts import address_of
 from office.deadlines.calculator import Deadlines
 from office.outgoing.reached import note_shown
 from office.outgoing.series import LETTER
@@ -24,6 +23,7 @@ from office.petitions.sending.choices import waiting_petitions
 from office.petitions.sending.tables import lines, transfers
 from office.petitions.sending.texts import addressee_of
 from office.petitions.tables import petitions
+from office.units.addresses import address_of
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

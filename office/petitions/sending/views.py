@@ -10,8 +10,6 @@ from sqlalchemy import Select, func, select
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.base import NotFound, UserError
-from office.assignments.contacts import address_of, remember_address
-from office.assignments.tables import contacts
 from office.kit.acts import run_idempotent
 from office.kit.changes import change
 from office.kit.council.cached_sql import cached_sql
@@ -41,6 +39,8 @@ from office.petitions.sending.paper import build_letter
 from office.petitions.sending.submission import SUBMIT_ALL, SubmitArgs, sender_of, submit_letter
 from office.petitions.sending.tables import transfers
 from office.petitions.sending.texts import WORDING, WordingForm, addressee_of
+from office.units.addresses import address_of, remember_address
+from office.units.tables import contacts
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

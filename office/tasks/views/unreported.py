@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import func, select
 
-from office.assignments.tables import contacts
 from office.kit.council.cached_sql import cached_sql
 from office.kit.lists.listing import all_of
 from office.kit.rights import Actor, actor_of
@@ -19,6 +18,7 @@ from office.tasks.permissions import decidable
 from office.tasks.reminders.tables import reminded
 from office.tasks.store import IS_OPEN, PATH
 from office.tasks.tables import tasks
+from office.units.tables import contacts
 
 if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection, Select

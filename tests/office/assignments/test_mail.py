@@ -8,9 +8,7 @@ import pytest
 from hub.auth.service import Door
 from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
-from office.assignments.contacts import remember_address
 from office.assignments.reminders import send_reminder
-from office.assignments.tables import contacts
 from office.feedback import answers
 from office.kit.notices.mail import is_closed_address
 from office.kit.notices.tables import notice
@@ -18,6 +16,8 @@ from office.members.addresses import keep_address
 from office.petitions import store as petitions
 from office.petitions.answering.notifications import with_accounts
 from office.tasks.reminders.reminders import REMINDERS
+from office.units.addresses import remember_address
+from office.units.tables import contacts
 from tests.hub.auth.hall import ADMIN, SON
 from tests.office.assignments.council import links_in
 from tests.office.kit.notices.test_mail import MailServer

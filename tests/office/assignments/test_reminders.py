@@ -5,7 +5,6 @@ import pytest
 from db.engine import write
 from hub.meeting.base import UserError
 from office.assignments import mail
-from office.assignments.contacts import remember_address
 from office.feedback import answers, dispatch, store
 from office.kit.notices.tables import mailbox, notice
 from office.kit.rights.bodies import Body
@@ -13,6 +12,7 @@ from office.kit.rights.tables import post
 from office.petitions.answering.tables import reminded as petition_marks
 from office.tasks.reminders.tables import mails as task_mails
 from office.tasks.reminders.tables import reminded as task_marks
+from office.units.addresses import remember_address
 from tests.hub.auth.hall import CLERK, SON
 from tests.office.assignments.council import links_in
 from tests.office.kit.notices.test_mail import ADDRESS, MailServer

@@ -4,7 +4,6 @@ import pytest
 from sqlalchemy import select
 
 from hub.auth.service import Door
-from office.assignments.contacts import remember_address
 from office.kit.tables.cells import format_value
 from office.outgoing import operations
 from office.outgoing.series import next_number
@@ -12,6 +11,7 @@ from office.outgoing.tables import outgoing
 from office.tasks import extensions as task_extensions
 from office.tasks import store
 from office.tasks.tables import extensions, tasks
+from office.units.addresses import remember_address
 from tests.hub.auth.hall import SON
 from tests.office.kit.notices.test_mail import ADDRESS, MailServer
 from tests.office.paperwork.issuing import issue_paper

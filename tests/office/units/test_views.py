@@ -18,6 +18,7 @@ from hub.meeting.sitting.session import OpenSitting
 from office.kit.notices.tables import notice
 from office.kit.rights import actor
 from office.kit.rights.tables import deputy, post, unit
+from office.units.tables import contacts
 from tests.hub.auth.hall import ADMIN, HA, SON
 from tests.hub.web.guests import where
 from tests.office.backoffice import BackOffice
@@ -240,3 +241,19 @@ def test_units_are_read_with_an_office_s_own_headings_and_words(backoffice) -> N
     admin.open(f"{UNITS}/import")
     admin.fill_in(admin.follow(admin.hand_in(f"{UNITS}/import", "a.csv", table.encode())))
     assert backoffice.rows(unit, "kind") == [("department",), ("commune",)]
+
+
+@pytest.mark.parametrize("heading", ["Email", "E-mail", "Địa chỉ email", "Thư điện tử"])
+def test_an_import_brings_addresses_and_its_undo_takes_them_away(backoffice, heading) -> None:
+    admin, path = backoffice.signed_in(ADMIN, Door.DESK), f"{UNITS}/import"
+    table = f"Tên cơ quan;Loại;Địa chỉ;{heading}\nSở Y tế;Sở;Huế;syt@example.vn\nKhe Sến;Xã;Huế;"
+    admin.open(path)
+    done = admin.follow(admin.fill_in(admin.follow(admin.hand_in(path, "a.csv", table.encode()))))
+    assert backoffice.rows(unit, "name") == [("Sở Y tế",), ("Khe Sến",)]
+    assert backoffice.rows(contacts, "name", "address") == [("Sở Y tế", "syt@example.vn")]
+    admin.open(path)
+    admin.follow(admin.hand_in(path, "b.csv", table.replace("syt@", "yte@").encode()))
+    assert "syt@example.vn" in admin.text()  # the preview names the address that stays
+    admin.open(done)
+    admin.follow(admin.fill_in(f"{UNITS}/acts?undo"))
+    assert backoffice.rows(unit, "id") == backoffice.rows(contacts, "id") == []

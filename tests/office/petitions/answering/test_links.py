@@ -13,7 +13,6 @@ from db.tables import office
 from hub.auth.service import DAY
 from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
-from office.assignments.contacts import remember_address
 from office.assignments.reminders import remind
 from office.kit.jobs import Job
 from office.kit.notices.tables import notice
@@ -24,6 +23,7 @@ from office.petitions.answering.mail import MAIL_AGAIN
 from office.petitions.answering.reminders import REMINDERS, choose_days
 from office.petitions.answering.tables import keys, mails
 from office.petitions.sending.batches import PATH
+from office.units.addresses import remember_address
 from tests.office.kit.files.sending import PDF
 from tests.office.kit.notices.test_mail import ADDRESS, MailServer
 from tests.office.outgoing.papers import kept

@@ -8,7 +8,6 @@ from msgspec.structs import replace
 
 from hub.auth.service import DAY
 from hub.meeting.base import UserError
-from office.assignments.contacts import remember_address
 from office.kit.hooks import Origin
 from office.kit.jobs import Job
 from office.kit.rights.bodies import Body
@@ -16,6 +15,7 @@ from office.tasks import operations
 from office.tasks.doing.mail import MAIL_AGAIN
 from office.tasks.doing.tables import mails
 from office.tasks.tables import reports
+from office.units.addresses import remember_address
 from tests.failures import expects_error
 from tests.office.kit.files.sending import PDF
 from tests.office.kit.notices.test_mail import ADDRESS, MailServer

@@ -3,7 +3,6 @@
 import pytest
 
 from hub.auth.service import Door
-from office.assignments.tables import contacts
 from office.guests.tables import guests
 from office.kit.derived_columns import empty_text_values
 from office.kit.rights.bodies import Body
@@ -22,6 +21,7 @@ from office.tasks.escalation.tables import explanations, steps
 from office.tasks.giving.tables import drafts
 from office.tasks.reminders.absence import warning
 from office.tasks.tables import extensions, helpers, reports, tasks
+from office.units.tables import contacts
 from tests.hub.auth.hall import ADMIN, SON
 from tests.office.tasks.workshop import DAY, ROADS_OFFICIAL, Workshop
 

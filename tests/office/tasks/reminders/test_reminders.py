@@ -9,7 +9,6 @@ from msgspec.structs import replace
 from db.engine import write
 from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
-from office.assignments.contacts import remember_address
 from office.assignments.reminders import REMIND, remind
 from office.kit.jobs import Job, enqueue
 from office.kit.jobs.worker import Worker
@@ -22,6 +21,7 @@ from office.tasks.reminders.record import reminders_of
 from office.tasks.reminders.reminders import REMINDERS
 from office.tasks.reminders.tables import reminded
 from office.tasks.rules import Status
+from office.units.addresses import remember_address
 from tests.hub.auth.hall import SON
 from tests.office.forms import filled
 from tests.office.kit.notices.test_mail import ADDRESS, MailServer
