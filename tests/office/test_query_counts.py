@@ -50,6 +50,7 @@ ROWS = {
     "consultation_text": {"id": 1, "pieces": []},
     "feedback_look": {"person": "VP01"},
     "legal_finding": {"owner": "VP01", "reviewer": "standing", "verdict": "unlawful"},
+    "library_other_text": {"act": "n1", "state": "waiting", "paragraphs": []},
     "recording_choice": {},
     "recording_deletion": {},
     "recording_period": {"days": 365},
