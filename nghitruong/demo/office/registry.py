@@ -5,6 +5,7 @@ from collections.abc import Callable
 from hub import progress
 from hub.web.users import Site
 from nghitruong.demo.office import (
+    backlog,
     calendars,
     centre,
     citizen_inbox,
@@ -125,6 +126,7 @@ DATA: dict[str, Callable[[Site], None]] = {
     "office.feedback.old_cases": feedback_old_cases.add_demo_cases,
     "office.centre.api_keys": centre.add_demo_keys,
     "office.centre.periodic": centre.add_demo_report,
+    "office.my_work": backlog.add_demo_backlog,
     "office.publishing": published_session.publish_demo_session,
     "office.publishing.look": library.set_look_and_add_library,
     "office.publishing.meetings": portal.publish_demo_meetings,

@@ -5,10 +5,13 @@ from datetime import date
 import pytest
 from lxml.html import fromstring
 
+from hub.auth.audit import ActingUser
+from nghitruong.demo.office import backlog
 from office.kit.imports.tables import drafts
 from office.kit.notices.tables import notice
 from office.tasks.importing.forms import RowForm, status_in
 from office.tasks.tables import helpers, tasks
+from tests.hub.auth.hall import CLERK
 from tests.office.petitions.importing.files import as_csv, as_xlsx
 from tests.office.tasks.reminders.test_reminders import live
 
@@ -178,3 +181,11 @@ def test_a_file_with_nothing_new_does_not_wait(shop):
     assert shop.house.rows(drafts, "name") == [("lai-nua.csv",)]
     _preview(clerk, as_csv(REGISTER))  # its last row needs mending
     assert "Nhập nốt" in clerk.open("/office").text
+
+
+def test_the_demonstration_has_a_backlog(shop, monkeypatch):
+    monkeypatch.setattr(backlog, "CLERK", ActingUser(CLERK, ""))
+    backlog.add_demo_backlog(shop.house.site)
+    shop.house.clerk.open("/office")
+    assert "Đôn đốc 2 nhiệm vụ quá hạn" in shop.house.clerk.text()
+    assert "Xử lý 2 đơn thư quá hạn" in shop.house.clerk.text()
