@@ -7,17 +7,17 @@ from enum import StrEnum, auto
 from hashlib import sha256
 from typing import TYPE_CHECKING, NamedTuple
 
-from sqlalchemy import case, false, select
+from sqlalchemy import false, select
 
 from office.kit.council.profile import COUNCIL
 from office.kit.council.store import read_profile
 from office.kit.tables.words import normalize_text
-from office.library.acts import cited_reference, find_acts
+from office.library.acts import find_acts
 from office.library.doubts import store_unclear
 from office.library.indexing import index_resolution
 from office.library.own_dates import store_part_dates
+from office.library.proposals import propose_relations
 from office.library.reading.citations import year_of_number
-from office.library.reading.origins import find_origins
 from office.library.sameness import is_same_text, repeats_record
 from office.library.sections import split_sections
 from office.library.tables import WAITING, other_texts
@@ -25,8 +25,8 @@ from office.library.texts import load_text, paragraphs_in, store_text
 from office.record.life.matching import Reference, across_merger
 from office.record.life.names import issuer_key
 from office.record.life.operations import mark, stored_issuer
-from office.record.life.rules import LinkState, Stage, encode_origins, encode_places, entered_key
-from office.record.life.tables import entered, link_passages, links
+from office.record.life.rules import Stage, entered_key
+from office.record.life.tables import entered
 from office.record.resolutions.register import ActIndex
 
 if TYPE_CHECKING:
@@ -126,7 +126,7 @@ def insert_act(tx: Change, parsed: ParsedAct, source: Source) -> str:
 def store_reading(tx: Change, key: str, parsed: ParsedAct) -> None:
     """Store an act's text and what is proposed from it, also in place of an earlier text."""
     store_text(tx.connection, key, parsed.sections)
-    _propose(tx, key, parsed)
+    propose_relations(tx, key, parsed)
     store_part_dates(tx, key, parsed.part_dates)
     store_unclear(tx, key, parsed.unclear)
 
@@ -198,32 +198,3 @@ def _namesakes(connection: Connection, parsed: ParsedAct) -> list[str]:
     query = query.filter_by(issuer=stored_issuer(connection, parsed.issuer))
     ids = connection.scalars(query.order_by(entered.c.id.desc()).limit(MAX_NAMESAKES))
     return [entered_key(id) for id in ids]
-
-
-def _propose(tx: Change, key: str, parsed: ParsedAct) -> None:
-    """Skip what was typed about the same act, and what was decided about the same part of it."""
-    was_read = links.c.id.in_(select(link_passages.c.id))
-    query = select(*links.c["kind", "notation", "year"], case((was_read, links.c.part)))
-    known = {tuple(row) for row in tx.connection.execute(query.where(links.c.resolution == key))}
-    for relation in parsed.relations:
-        to = cited_reference(relation.citation)
-        if known & {(relation.kind, to.notation, to.year, part) for part in (None, relation.part)}:
-            continue
-        id = tx.insert(
-            links,
-            resolution=key,
-            kind=relation.kind,
-            notation=to.notation,
-            year=to.year,
-            issuer=to.issuer,
-            issued_on=to.day,
-            title=to.title,
-            part=relation.part,
-            places=encode_places(relation.places),
-            origins=encode_origins(find_origins(parsed.sections, to.notation, relation.places)),
-            day=relation.day,
-            until=relation.until,
-            state=LinkState.PROPOSED,
-        )
-        passage = {"id": id, "text": relation.passage.replace("\0", "")}
-        tx.connection.execute(link_passages.insert(), passage)

@@ -15,6 +15,7 @@ from office.documents.compare.clauses import Place
 from office.kit.changes import change, history
 from office.library.doubts import add_doubts, store_unclear
 from office.library.own_dates import store_part_dates
+from office.library.proposals import propose_missed
 from office.library.reading.acts import ParsedAct, read_act
 from office.library.reading.numbering import NUMBERING_DOUBTS
 from office.library.reading.origins import find_origins
@@ -81,6 +82,7 @@ def _store(tx: Change, key: str, reading: _Reading) -> None:
     store_part_dates(tx, key, parsed.part_dates)
     store_unclear(tx, key, parsed.unclear)
     _store_origins(tx, key, parsed)
+    propose_missed(tx, key, parsed)
     codes = [code for code in parsed.doubts if code in NUMBERING_DOUBTS]
     add_doubts(tx, id, codes + ["other_dates"] * _has_other_dates(tx.connection, key, parsed))
 

@@ -5,21 +5,9 @@ from sqlalchemy import JSON, Column, ForeignKey, Integer, LargeBinary, Table, Te
 from db.tables import office
 from office.kit.files.tables import files
 from office.kit.search.tables import FULL_TEXT
+from office.record.life.tables import passages as passages
 
 PASSAGES_FULL_TEXT = f"{FULL_TEXT}_passages"
-
-# In the order of their ids, an act's passages are its whole text.
-passages = Table(
-    "library_passage",
-    office,
-    Column("id", Integer, primary_key=True),
-    Column("act", Text, nullable=False, index=True),  # its key in the register
-    Column("section", Integer, nullable=False),  # from 0; a long section has several passages
-    Column("annex", Integer, nullable=False),
-    Column("article", Text, nullable=False),
-    Column("text", Text, nullable=False),  # a paragraph a line
-    sqlite_autoincrement=True,
-)
 
 WAITING, SET_ASIDE, SEPARATE = "waiting", "set_aside", "separate"
 

@@ -17,7 +17,7 @@ from office.library.acts import load_acts
 from office.library.doubts import load_unclear
 from office.library.indexing import CATCH_UP
 from office.library.texts import load_text
-from office.record.life.tables import entered, links
+from office.record.life.tables import entered, link_passages, links
 from tests.releases.test_opening import WRITTEN, opened, unpack
 
 NOW, TODAY = WRITTEN["f0fb27ca"], date(2027, 1, 3)
@@ -79,3 +79,31 @@ def test_stored_acts_get_their_dates_and_doubts_and_keep_a_clerks_decisions(tmp_
     assert acts["n7"].force(Place("2"), 0).status == "in_force"
     assert acts["n8"].status == acts["n15"].status == "uncertain"
     assert acts["n12"].effective == date(2026, 10, 5)
+
+
+def test_a_missed_relation_is_proposed_unless_a_clerk_has_overruled_it(tmp_path, bundled):
+    data = unpack("f0fb27ca", "demo", tmp_path)
+    numbers = [f"0{serial}/2001/NQ-HĐND" for serial in (1, 2, 3)]
+    with closing(sqlite3.connect(data / OFFICE_FILE)) as database, database:
+        last = "SELECT max(id) FROM library_passage WHERE act = 'n7' AND article != ''"
+        text = "".join(f"\nBãi bỏ Điều 2 - 4 Nghị quyết số {number}." for number in numbers)
+        database.execute(f"UPDATE library_passage SET text = text || ? WHERE id = ({last})", [text])
+    with opened(data, NOW) as app:
+        read = {"resolution": "n7", "kind": "annuls", "year": 2001, "part": "Điều 2"}
+        with change(app.site.office, ActingUser("C1", ""), NOW) as tx:
+            rejected, corrected = (tx.insert(links, **read, notation=it) for it in numbers[:2])
+            passages = [{"id": id, "text": "Bãi bỏ"} for id in (rejected, corrected)]
+            tx.connection.execute(link_passages.insert(), passages)
+        with change(app.site.office, ActingUser("C1", ""), NOW) as tx:
+            review.reject_relations(tx, [rejected])
+            tx.update(links, corrected, notation="20/2001/NQ-HĐND")
+
+        catch_up(app)
+
+        with app.site.office.connect() as connection:
+            query = select(*links.c["notation", "state", "places"]).filter_by(year=2001)
+            assert sorted(connection.execute(query)) == [
+                (numbers[0], "rejected", ""),
+                (numbers[2], "proposed", "2// 3// 4//"),
+                ("20/2001/NQ-HĐND", "confirmed", ""),
+            ]

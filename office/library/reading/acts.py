@@ -16,7 +16,7 @@ from office.library.reading.citations import (
 from office.library.reading.contents import without_contents
 from office.library.reading.file_names import is_named_draft, number_in_name, stem_of
 from office.library.reading.force import read_force, statements_on_itself
-from office.library.reading.guesses import guess_repeals
+from office.library.reading.guesses import guess_relations
 from office.library.reading.heading import read_act_heading
 from office.library.reading.issuers import issuer_at, issuer_of_number
 from office.library.reading.numbering import NUMBERING_DOUBTS, numbering_faults
@@ -89,9 +89,14 @@ def read_act(paragraphs: Sequence[str], file_name: str, adopted: date | None = N
     title = sentence_case(heading.title, paragraphs, issuer)
     force = read_force(sections, adopted or day)
     relations = merge_relations(force.relations, title) if kind != "other" or statements else []
-    relations += guess_repeals(force.unclear, relations, number)
+    guesses = guess_relations(force.readings, relations, number)
     if "nhân dân" in issuer:  # a local body cannot change national law
         relations = [relation for relation in relations if not _is_national(relation.citation)]
+        guesses = [guess for guess in guesses if not _is_national(guess.citation)]
+    relations += guesses
+    unclear = list(force.unclear)
+    for guess in guesses:
+        unclear += [] if any(guess.passage in text for text in unclear) else [guess.passage]
     faults = {fault.doubt for fault in numbering_faults(stored)}
     doubts = {
         **{code: code in faults for code in NUMBERING_DOUBTS},
@@ -106,7 +111,7 @@ def read_act(paragraphs: Sequence[str], file_name: str, adopted: date | None = N
         "number_mismatch": _disagrees(number, in_name, day),
         "number_from_annex": bool(number) and not (heading.number or in_name),
         "relation_unclear": not relations and bool(_ACTS_ON_OTHERS.match(title)),
-        "force_unclear": bool(force.unclear),
+        "force_unclear": bool(unclear),
     }
     return ParsedAct(
         kind=kind,
@@ -121,7 +126,7 @@ def read_act(paragraphs: Sequence[str], file_name: str, adopted: date | None = N
         relations=relations,
         doubts=[code for code in DOUBTS if doubts[code]],
         part_dates=force.part_dates,
-        unclear=force.unclear,
+        unclear=unclear,
     )
 
 

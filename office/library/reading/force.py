@@ -1,7 +1,7 @@
 """Reads all that an act says about force, and finds the sentences that were not understood."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from datetime import date
 from typing import NamedTuple
 
@@ -9,6 +9,7 @@ from office.documents.compare.clauses import Place
 from office.documents.compare.quotations import quoted_positions
 from office.library.reading import dates
 from office.library.reading.citations import find_citations
+from office.library.reading.guesses import Reading
 from office.library.reading.part_dates import PartDate, Statement, read_statements
 from office.library.reading.parts import spell_out
 from office.library.reading.places import places_in
@@ -43,6 +44,7 @@ class Force(NamedTuple):
     part_dates: list[PartDate]
     relations: list[ProposedRelation]  # one for each mention
     unclear: list[str]  # the sentences that a person must read
+    readings: list[Reading]
 
 
 def statements_on_itself(sections: Sequence[Section]) -> list[str]:
@@ -80,12 +82,20 @@ class _ForceReader:
 
     def read(self) -> Force:
         days = (one.as_part_date() for one in self._parts if self._differs(one))
+        readings = [
+            Reading(
+                it, self._relations.get(it.text, ()), self._is_understood(it), self._is_closing(it)
+            )
+            for it in self._sentences
+        ]
+        unclear = (it.sentence.with_lead_in for it in readings if not it.is_understood)
         return Force(
             self._days.effective,
             self._expires,
             [part for part in days if part.part and (part.starts or part.ends)],
             [relation for group in self._relations.values() for relation in group],
-            list(dict.fromkeys(self._unclear())),
+            list(dict.fromkeys(unclear)),
+            readings,
         )
 
     def _is_closing(self, sentence: Sentence) -> bool:
@@ -115,11 +125,6 @@ class _ForceReader:
     def _differs(self, statement: Statement) -> bool:
         return statement.timing.has_end or statement.timing.starts != self._days.effective
 
-    def _unclear(self) -> Iterator[str]:
-        for sentence in self._sentences:
-            if not self._is_understood(sentence):
-                yield f"{sentence.lead_in.text if sentence.lead_in else ''} {sentence.text}".strip()
-
     def _is_understood(self, sentence: Sentence) -> bool:
         own = [
             one for one in self._statements[sentence] if one in self._whole or one in self._parts
@@ -127,7 +132,7 @@ class _ForceReader:
         if not all(map(self._is_clear, own)) or has_day_in_brackets(sentence, self._days):
             return False
         if relations := self._relations.get(sentence.text):
-            if any(map(has_two_readings, relations)):
+            if any(it.is_vague or has_two_readings(it) for it in relations):
                 return False
             return not misses_act(sentence, relations) and (
                 bool(own) or not misses_day(sentence, relations, self._days)

@@ -1,51 +1,202 @@
-"""Proposes the repeals that unclear sentences may hold, so that their targets are in doubt too."""
+"""Proposes a relation for each act that is named in words that were not understood.
+
+The wording only chooses the kind of relation, so one that nobody foresaw still gives a doubt.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
+from itertools import groupby
+from typing import NamedTuple
 
+from msgspec.structs import replace
+
+from office.documents.compare.quotations import blank_quotations
 from office.kit.act_numbers import find_numbers, read_number
 from office.library.reading.citations import KINDS, Citation, find_citations, kind_of_number
+from office.library.reading.places import DIVISIONS, PLACES, places_in
+from office.library.reading.provisions import order_in
 from office.library.reading.relations import LONGEST_PASSAGE, ProposedRelation, guessed_repeal
-from office.library.reading.sentences import blank_asides
+from office.library.reading.sentences import Sentence
 
+SOME_PART = "một số quy định"  # names no place, so it leaves every place in doubt
 _ENDING = re.compile(
     r"(?<!không )(?<!chưa )(?:b[aã]i b[oỏ]|h(?:ủy|uỷ)\b|thay (?:thế|cho|bằng)|thu hồi"
     r"|vô hiệu|chấm dứt|(?:không còn|hết|mất) (?:hi[eệê]u l[uựư]c|giá trị)"
-    r"|(?:không còn|không tiếp tục|thôi|(?<!tạm )ngừng)(?: được)? (?:áp dụng|thực hiện|thi hành))",
+    r"|(?:không còn|không tiếp tục|^không|thôi|(?<!tạm )ngừng)(?: được)?"
+    r" (?:áp dụng|thực hiện|thi hành))",
     re.IGNORECASE,
 )
+_PAUSING = re.compile(r"\b(?:hoãn|ngưng|đình chỉ|tạm (?:dừng|ngừng|thời))\b", re.IGNORECASE)
 _KEPT = re.compile(r"giữ nguyên|khôi phục|(?<!không )tiếp tục", re.IGNORECASE)
+_UNTOUCHED = re.compile(r"(?:các|những|mọi) [^;/]{0,40}(?:khác|còn lại|không)\b", re.IGNORECASE)
 # After these words, a number belongs to another act's title or is only referred to.
-_MENTIONED = re.compile(r"sửa đổi|bổ sung|hướng dẫn|(?<!kèm )\btheo\b|\b(?:bởi|bằng|với)\b", re.I)
-_CALLED = re.compile(r"(?:(?P<kind>nghị quyết|quyết định)|NQ|QĐ) (?:số:? ?)?$", re.IGNORECASE)
+_MENTIONED = re.compile(
+    r"sửa đổi|bổ sung|hướng dẫn|\b(?:(?<!kèm )(?<!tiếp )theo|bởi|bằng|với)\b", re.I
+)
+_CITING = re.compile(r"\b(?:căn cứ|(?<!kèm )(?<!tiếp )theo|phù hợp với)\b", re.IGNORECASE)
+_USING = re.compile(r"\b(?:tại|thực hiện|áp dụng)\b", re.IGNORECASE)
+_AFFIRMED = re.compile(r"giữ nguyên|(?:vẫn|tiếp tục) (?:có hiệu lực|được áp dụng)|là căn cứ")
+# What may happen to the act one day, or what somebody is to prepare.
+_SUPPOSING = re.compile(r"^(?:(?:trong )?trường hợp|nếu|giao) [^,;]*$|\bđến khi $", re.IGNORECASE)
+# With one of these, a sentence may take away what it seems only to cite.
+_NEGATING = re.compile(
+    r"\b(?:không(?! quá| thấp| vượt)|chưa|thôi|nữa|ng[ưừ]ng|dừng|hoãn|chấm dứt|kết thúc|đình chỉ"
+    r"|bỏ|h(?:ủy|uỷ)|thay(?! đổi)|hết|chỉ còn)\b",
+    re.IGNORECASE,
+)
+_CALLED = re.compile(
+    r"(?:(?P<kind>nghị quyết|quyết định)|NQ|QĐ) (?:số:? ?)?(?:[\d/]+(?:,|;| và) (?:số )?)*$", re.I
+)
+_SERIALS = re.compile(
+    r"(?:số|quyết|định|NQ|QĐ):? ((?:\d{1,4}(?:,|;|,? và) (?:số )?)+)$", re.IGNORECASE
+)
 
 
-def guess_repeals(
-    unclear: Sequence[str], known: Sequence[ProposedRelation], own_number: str
+class Reading(NamedTuple):
+    """What the reader made of a sentence."""
+
+    sentence: Sentence
+    relations: Sequence[ProposedRelation]
+    is_understood: bool
+    is_closing: bool
+
+
+def guess_relations(
+    readings: Sequence[Reading], known: Sequence[ProposedRelation], own_number: str
 ) -> list[ProposedRelation]:
-    """Return a repeal for each further act that a sentence about losing effect names."""
-    seen = {own_number, *(it.citation.number for it in known if it.kind != "amends")}
+    """Return what an act may do to others beside the `known` relations, each with its sentence."""
+    ended = {it.citation.number for it in known if it.kind != "amends" and not it.part}
+    related = {own_number, *(it.citation.number for it in known)}
+    seen = {(it.kind, it.citation.number, it.part) for it in known}
     guesses = []
-    for sentence in unclear:
-        bare = blank_asides(sentence[:LONGEST_PASSAGE])
-        if not (verb := _ENDING.search(bare)) or _KEPT.search(bare):
-            continue
-        for citation in [*find_citations(bare), *_short_citations(bare, own_number)]:
-            before = bare[: citation.start].rpartition(";")[2]
-            if citation.number and citation.number not in seen and not _MENTIONED.search(before):
-                seen.add(citation.number)
-                start = verb.end() if verb.end() <= citation.start else 0
-                guesses.append(guessed_repeal(sentence, bare[start : citation.start], citation))
+    for _, article in groupby(readings, lambda it: (it.sentence.annex, it.sentence.place.article)):
+        for guess in _guesses_in(list(article), related, own_number):
+            name = guess.kind, guess.citation.number, guess.part
+            if name not in seen and guess.citation.number not in {"", own_number, *ended}:
+                seen.add(name)
+                guesses.append(guess)
     return guesses
+
+
+def _guesses_in(
+    article: Sequence[Reading], related: set[str], own_number: str
+) -> Iterator[ProposedRelation]:
+    is_about_force = any(it.is_closing or it.relations for it in article)
+    changed: Citation | None = None  # the act whose changes the article is listing
+    for reading in article:
+        sentence, relations = reading.sentence, reading.relations
+        words = blank_quotations(sentence.text)
+        named = _named_acts(words, own_number)
+        for relation in relations:
+            changed = relation.citation if relation.kind == "amends" or relation.part else None
+            if relation.is_vague:
+                yield _anywhere(relation)
+        if changed and not (relations or named) and _may_change(reading):
+            yield ProposedRelation(_kind(words), changed, _passage(sentence), SOME_PART)
+        read = {relation.citation.number for relation in relations}
+        for citation in (it for it in named if it.number not in read and not _stays(words, it)):
+            if not reading.is_understood or _is_unexplained(
+                reading, citation, related, strict=is_about_force
+            ):
+                yield _guess(sentence, words, citation)
+
+
+def _stays(words: str, citation: Citation) -> bool:
+    """Say whether words are no more than "X tiếp tục có hiệu lực"."""
+    return not citation.start and bool(_AFFIRMED.fullmatch(words[citation.end :].strip(" .")))
+
+
+def _may_change(reading: Reading) -> bool:
+    """Say whether an item of an amending list, which gave no relation, may change a provision."""
+    words = reading.sentence.bare
+    if reading.is_closing or re.search(r"\bnày\b", words) or _KEPT.search(words):
+        return False
+    lead_in = reading.sentence.lead_in
+    if lead_in and places_in(lead_in.bare) and order_in(words)[0] == "amends":
+        return not reading.is_understood  # it stays within the places that its lead-in names
+    return not reading.is_understood or bool(PLACES.search(words) or DIVISIONS.search(words))
+
+
+def _is_unexplained(
+    reading: Reading, citation: Citation, related: set[str], *, strict: bool
+) -> bool:
+    """Say whether a sentence that seemed clear does more than cite an act.
+
+    `strict` is for an article that ends or amends acts. Elsewhere only "Không …" and the like
+    at the start of a sentence count against a citation.
+    """
+    sentence = reading.sentence
+    if reading.relations:  # the others stand in titles, unless they share a target's year and code
+        return not citation.kind
+    lead_in = sentence.lead_in.bare if sentence.lead_in else ""
+    words = f"{lead_in} {sentence.bare}".strip()
+    if not sentence.place.article or (sentence.annex and not strict):
+        return False
+    is_affirmed = _AFFIRMED.search(words)
+    if _UNTOUCHED.match(sentence.bare) and (is_affirmed or citation.number in related):
+        return False
+    if _SUPPOSING.search(sentence.text[: citation.start]):
+        return False
+    if _NEGATING.search(words) if strict else _NEGATING.match(words):
+        return True
+    before = f"{lead_in} {sentence.text[: citation.start]}"
+    if is_affirmed or _CITING.search(before) or (not strict and _USING.search(before)):
+        return False
+    return citation.number not in related or (strict and bool(PLACES.search(before)))
+
+
+def _guess(sentence: Sentence, words: str, citation: Citation) -> ProposedRelation:
+    citation = replace(citation, kind=citation.kind or kind_of_number(citation.number))
+    before = words[: citation.start].rpartition(";")[2]
+    kind = _kind(f"{sentence.lead_in.bare} {words}" if sentence.lead_in else words)
+    if kind == "amends" or _MENTIONED.search(before):
+        return ProposedRelation("amends", citation, _passage(sentence))
+    verb = _ENDING.search(before)
+    guess = guessed_repeal(_passage(sentence), before[verb.end() if verb else 0 :], citation)
+    is_vague = guess.is_vague or (not guess.part and before.endswith((" tại ", " trong ")))
+    return replace(_anywhere(guess) if is_vague else guess, kind=kind)
+
+
+def _anywhere(relation: ProposedRelation) -> ProposedRelation:
+    return replace(relation, part=SOME_PART, places=[])
+
+
+def _kind(words: str) -> str:
+    """Return "amends", which takes least away, unless the words suggest more."""
+    if _KEPT.search(words):
+        return "amends"
+    return "suspends" if _PAUSING.search(words) else "annuls" if _ENDING.search(words) else "amends"
+
+
+def _passage(sentence: Sentence) -> str:
+    return sentence.with_lead_in[:LONGEST_PASSAGE]
+
+
+def _named_acts(text: str, own_number: str) -> list[Citation]:
+    """Return the acts that words name by number. One whose number is shortened has no kind."""
+    whole = [it for it in find_citations(text) if it.number]
+    cited = [*whole, *_short_citations(text, own_number)]
+    return [*cited, *(it for last in cited for it in _listed_before(text, last))]
 
 
 def _short_citations(text: str, own_number: str) -> Iterator[Citation]:
     """Read "Nghị quyết 17/2019" in a resolution as a resolution with the same code."""
     own, kind = read_number(own_number), kind_of_number(own_number)
     for span, number in find_numbers(text):
-        called = _CALLED.search(text, 0, span.start)
-        if not own or not called or number.code or not number.year:
+        if not own or number.code or not number.year:
             continue
-        if kind == (KINDS.get((called["kind"] or "").lower()) or kind_of_number(called[0])):
+        called = _CALLED.search(text, max(0, span.start - 200), span.start)
+        if called and kind == KINDS.get((called["kind"] or "").lower(), kind_of_number(called[0])):
             whole = str(number._replace(code=own.code))
-            yield Citation(called.start(), span.stop, kind, whole, int(number.year))
+            yield Citation(span.start, span.stop, "", whole, int(number.year))
+
+
+def _listed_before(text: str, last: Citation) -> Iterator[Citation]:
+    """Read the 12 of "số 12, 13/2015/NQ-HĐND"."""
+    digit = re.compile(r"\d").search(text, last.start)
+    listed = digit and _SERIALS.search(text, max(0, last.start - 200), digit.start())
+    number = read_number(last.number)
+    for serial in re.findall(r"\d+", listed[1]) if listed else ():
+        if listed and number:
+            whole = str(number._replace(serial=f"{int(serial):02}"))
+            yield Citation(listed.start(1), listed.end(1), "", whole, last.year, issuer=last.issuer)

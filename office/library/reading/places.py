@@ -17,12 +17,43 @@ _UNIT = (
 _BETWEEN = rf"(?:{_THROUGH}|[,;]? (?:(?:và|của|tại|hoặc|đến|các|(?:mục|phần) [ivx\d]+,?) ){{0,3}})"
 PLACES = re.compile(rf"\b{_UNIT}(?:{_BETWEEN}{_UNIT}){{0,60}}", re.IGNORECASE)
 DIVISIONS = re.compile(
-    r"\b(?:chương|mục|phần|phụ lục)(?: số)? (?-i:[IVXL]+|\d+)\b(?:(?:,| và) (?-i:[IVXL]+|\d+)\b)*"
+    r"\b(?:chương|(?:tiểu )?mục|phần|phụ lục)(?: số)? (?-i:[IVXL]+|\d+)\b"
+    r"(?:(?:,| và| đến(?: hết)?(?: chương| mục)?) (?-i:[IVXL]+|\d+)\b)*"
     r"|\bphụ lục\b",
     re.IGNORECASE,
 )
 _TITLE = re.compile(r" \((?:(?!điều|khoản|điểm)[^()]){1,80}\)", re.IGNORECASE)
 _TOKEN = re.compile(rf"(?:mục|phần) \w+|điều|khoản|điểm|đến|\b(?:{_NUMBER}|{_LETTER})")
+_ATTACHED = re.compile(r"\b(?:bản )?quy (?:định|chế)\b(?:(?!điều \d).)*(?:kèm|hành) theo", re.I)
+_UNREAD_PLACE = re.compile(
+    r"\b(?:điều(?! chỉnh| kiện| hành| lệ| tra| của)|(?<!tài )khoản(?! thu| chi)|chương(?! trình)"
+    r"|trở đi|tiếp theo|kế tiếp|còn lại|trừ)\b",
+    re.IGNORECASE,
+)
+_JOINING = re.compile(
+    r"\b(?:và|của|tại|trong|thuộc|các|toàn bộ|từ|được|đã|quy định|ban hành|kèm theo|như sau"
+    r"|nghị quyết|quyết định|số|(?:bị )?(?:bãi|hủy|huỷ) bỏ|hết hiệu lực|thi hành)\b|[\W_]",
+    re.IGNORECASE,
+)
+
+
+def has_unread_places(words: str, *, repealed: bool) -> bool:
+    """Say whether words that name places may name others too, as "Điều 2 và điều cuối" does.
+
+    In a list of `repealed` places, any unknown word after the first place counts.
+    """
+    words = _ATTACHED.sub("", _TITLE.sub("", words))
+    first, *rest = DIVISIONS.sub("\n", PLACES.sub("\n", words)).split("\n")
+    others = re.sub(r"một số điều", "", " ".join([first, *rest]))
+    if not rest or _UNREAD_PLACE.search(others):
+        return bool(rest)
+    if (
+        repealed
+        and len(rest) > 1
+        and not all(_expand(run.lower()) for run in PLACES.findall(words))
+    ):
+        return True  # a clause without its article
+    return repealed and bool(_JOINING.sub("", " ".join(rest)) or first.endswith((" và ", ", ")))
 
 
 def places_in(text: str) -> list[Place]:

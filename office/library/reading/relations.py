@@ -13,7 +13,7 @@ from office.documents.compare.quotations import quoted_positions
 from office.library.reading.citations import Citation, find_citations
 from office.library.reading.dates import plausible
 from office.library.reading.issuers import PROVINCES, sole_issuer
-from office.library.reading.places import DIVISIONS, PLACES, places_in
+from office.library.reading.places import DIVISIONS, PLACES, has_unread_places, places_in
 from office.library.reading.provisions import (
     EXCEPTION,
     Target,
@@ -42,6 +42,9 @@ _WORDING = re.compile(r"cụm từ|\btừ [“\"]|một số từ", re.IGNORECAS
 _IN_ANNEX = re.compile(r"\b(?:Quy (?:định|chế)|của quy (?:định|chế))\b.{0,300}(?:kèm|hành) theo")
 _POSITION = re.compile(r" (?:vào )?(?:sau|trước) (?:điều|khoản|điểm) \w+", re.IGNORECASE)
 _TOPIC = re.compile(r"(?:các )?(?:quy định|nội dung) ", re.IGNORECASE)
+_NARROWED_DIVISION = re.compile(
+    rf"(?:(?:{PLACES.pattern}|{DIVISIONS.pattern}).{{0,200}})?(?:{DIVISIONS.pattern})", re.I
+)
 _PARTLY = re.compile(r"một phần|một số (?:điều|nội dung)")
 _OWN_DAY = re.compile(r"có hiệu lực[^,;]{0,30}? từ ")
 # A bare "từ ngày …" after other words belongs to the title of the other act.
@@ -64,6 +67,7 @@ class ProposedRelation(Struct, frozen=True):
     places: list[Place] = []
     day: date | None = None  # if the text names one; else the day its own act takes effect
     until: date | None = None  # the last day of a suspension
+    is_vague: bool = False  # its words may name more places, or fewer, than were read
 
 
 def relations_by_sentence(sections: Sequence[Section]) -> dict[str, list[ProposedRelation]]:
@@ -168,6 +172,8 @@ def _relation(target: Target, sentence: str, bare: str, lead_in: str) -> Propose
         if kind == "amends"
         else _day_after(_SUSPENDED_FROM if kind == "suspends" else _FROM, timing),
         _day_after(_UNTIL, timing) if kind == "suspends" else None,
+        has_unread_places(words.rpartition(": ")[2], repealed=kind != "amends")
+        or bool(kind != "amends" and DIVISIONS.search(words) and _exception(bare[citation.end :])),
     )
 
 
@@ -176,7 +182,8 @@ def guessed_repeal(sentence: str, words: str, citation: Citation) -> ProposedRel
     places = places_in(words)
     named = _named_places(words, in_annex=bool(_IN_ANNEX.search(words))) if places else ""
     part = "; ".join(filter(None, (*_whole_divisions(words), named)))[:LONGEST_PART]
-    return ProposedRelation("annuls", citation, sentence[:LONGEST_PASSAGE], part, places)
+    is_vague = has_unread_places(words, repealed=True)
+    return ProposedRelation("annuls", citation, sentence, part, places, is_vague=is_vague)
 
 
 def _with_shared_part(before: ProposedRelation, relation: ProposedRelation) -> ProposedRelation:
@@ -231,16 +238,22 @@ def _change(subject: ProposedRelation, sentence: str, bare: str) -> ProposedRela
     in_annex = bool(_IN_ANNEX.search(subject.passage.partition("/")[0]))
     named = _named_places(words, in_annex=in_annex) if places else ""
     part = "; ".join(filter(None, (*divisions, named)))
+    if in_annex and not places and "phụ lục" not in part.lower():
+        part = f"{part} của {ANNEX}"
     first = re.sub(r"^ ?(?:toàn bộ )?(?:các )?", "", words)
     if kind == "replaces" or not (PLACES.match(first) or DIVISIONS.match(first)):
         kind = "amends"
-    return ProposedRelation(kind, subject.citation, sentence[:LONGEST_PASSAGE], part, places)
+    is_vague = has_unread_places(words, repealed=kind != "amends")
+    passage = sentence[:LONGEST_PASSAGE]
+    return ProposedRelation(kind, subject.citation, passage, part, places, is_vague=is_vague)
 
 
 def _whole_divisions(words: str) -> list[str]:
     """Return the chapters, sections and annexes that are not only the address of an article."""
     items = re.split(r"; | và (?![IVXL\d])", words)
-    return [name for item in items if not places_in(item) for name in DIVISIONS.findall(item)]
+    # With what narrows them: "Mục 2 Chương III" and "khoản 2 Mục II" are one name each.
+    found = (_NARROWED_DIVISION.search(item) for item in items if not places_in(item))
+    return [name[0] for name in found if name]
 
 
 def _merge(relations: Iterable[ProposedRelation]) -> list[ProposedRelation]:

@@ -35,6 +35,10 @@ class Sentence(NamedTuple):
     annex: int
     lead_in: "Sentence | None" = None  # of the list in which it is an item
 
+    @property
+    def with_lead_in(self) -> str:
+        return f"{self.lead_in.text} {self.text}" if self.lead_in else self.text
+
 
 def split_sentences(paragraph: str) -> Iterator[str]:
     """Yield a paragraph's sentences and independent clauses, without its number."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from datetime import date
 from enum import IntEnum
+from string import ascii_lowercase
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
@@ -23,7 +24,8 @@ _ANNEX = re.compile("kèm theo|Quy định(?! tại| về)|[Qq]uy chế|[Pp]hụ
 # An item of a list such as "Điều 2 và Chương III" that names no article, so it has no places.
 _DIVISION = re.compile(
     r"(?:^|; | và |, (?=chương \w+ và ))(?:các |toàn bộ )?"
-    r"(?:(?:chương|mục|phần) [IVXL\d]|(?P<annex>phụ lục)|(?<=và )(?:nội dung|mức|chính sách))"
+    r"(?:(?:chương|(?:tiểu )?mục|phần) [IVXL\d]|(?P<annex>phụ lục)"
+    r"|(?<=và )(?:nội dung|mức|chính sách))"
     r"(?:(?! và |điều \d)[^;])*(?=$|;| và )",
     re.IGNORECASE,
 )
@@ -58,6 +60,7 @@ class Relation(Struct, frozen=True):
     meant: tuple[str, ...] = ()  # the keys of those that fit best, or the key of an absent act
     origins: tuple[tuple[Place, Place], ...] = ()  # a place of `by`, and the place that it changes
     source_dates: tuple[Relation, ...] = ()  # the dates that `by` gives its own parts
+    located: bool = False  # `places` has the articles of the chapters and sections in `part`
 
     @property
     def name(self) -> Name:
@@ -85,14 +88,18 @@ class Relation(Struct, frozen=True):
     @property
     def _divisions(self) -> list[re.Match[str]]:
         """The chapters, annexes and subjects that it concerns beside its places."""
-        has_both = self.places and self.kind not in OWN_DATES
+        has_both = self.places and self.kind not in OWN_DATES and not self.located
         return list(_DIVISION.finditer(self.part)) if has_both else []
 
     def reach(self, place: Place, annex: int | None = None) -> Reach:
         """Return how much of a place it concerns. With no `annex`, the place may be in any."""
         if not self.part:
             return Reach.ALL
-        may_hold = any(annex != 0 or not division["annex"] for division in self._divisions)
+        if self.located:  # an inserted Điều 5a is not in the text, but may be in Điều 5's chapter
+            may_hold = Place(place.article.rstrip(ascii_lowercase + "đ")) in self.places
+            may_hold &= annex is None or self.in_annex == bool(annex)
+        else:
+            may_hold = any(annex != 0 or not division["annex"] for division in self._divisions)
         return max(self._reach_of_places(place, annex), Reach.SOME if may_hold else Reach.NONE)
 
     def _reach_of_places(self, place: Place, annex: int | None) -> Reach:

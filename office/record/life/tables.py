@@ -109,3 +109,17 @@ link_passages = Table(
     Column("id", Integer, primary_key=True, autoincrement=False),  # the link's
     Column("text", Text, nullable=False),
 )
+
+# The library writes it, without a log. Force needs it for the articles of a chapter.
+# In the order of their ids, an act's passages are its whole text.
+passages = Table(
+    "library_passage",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("act", Text, nullable=False, index=True),  # its key in the register
+    Column("section", Integer, nullable=False),  # from 0; a long section has several passages
+    Column("annex", Integer, nullable=False),
+    Column("article", Text, nullable=False),
+    Column("text", Text, nullable=False),  # a paragraph a line
+    sqlite_autoincrement=True,
+)

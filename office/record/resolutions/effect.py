@@ -15,6 +15,7 @@ from office.kit.act_numbers import read_number
 from office.kit.council.profile import COUNCIL
 from office.kit.council.store import read_profile
 from office.outgoing.operations import State
+from office.record.life.divisions import locate_divisions
 from office.record.life.force import History, force_of
 from office.record.life.issuers import territory_key
 from office.record.life.matching import Reference, absent_key, best_matches, law_name
@@ -75,7 +76,7 @@ class Effects:
         self._upon: dict[str, list[Relation]] = defaultdict(list)
         loader = _Loader(connection, self.council, self.known)
         near = loader.load(wanted or set(self.known), cited)
-        every = _with_source_dates(loader.follow())
+        every = _with_source_dates(locate_divisions(connection, loader.follow()))
         self.history = History(loader.acts.values(), every)
         for relation in every[:near]:
             if relation.kind in OWN_DATES:
@@ -204,7 +205,7 @@ def load_history(connection: Connection, register: Sequence[IssuedResolution]) -
     """Return the history of the whole register, without loading its acts again."""
     stored = _load_stored(connection, true(), links.c.kind != BASED_ON)
     identified = _identify(stored, ActIndex(register), read_profile(connection).name)
-    return History(register, _with_source_dates(list(identified)))
+    return History(register, _with_source_dates(locate_divisions(connection, identified)))
 
 
 def _identify(stored: Sequence[Relation], index: ActIndex, council: str) -> Iterator[Relation]:

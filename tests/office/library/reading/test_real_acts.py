@@ -43,8 +43,8 @@ def test_laws():
         articles = (f"Điều {article['id']}. {article['text']}" for article in law["articles"])
         act = read_act(paragraphs_of("\n".join([law["id"], *articles])), "law.txt")
         numbers = [article["id"] for article in law["articles"]] + unlisted.get(law["id"], [])
-        # Three of its rules start later, and it names them only by their subject.
-        unclear = 3 if law["id"] == "Luật Tố tụng hành chính" else 0
+        # One dates rules by their subject, and the other changes points of another law's annex.
+        unclear = {"Luật Tố tụng hành chính": 3, "Luật Bảo vệ môi trường": 2}.get(law["id"], 0)
         assert (act.title, len(act.unclear)) == (law["id"], unclear)
         skips = ["article_skips"] if act.title in incomplete else []
         assert act.doubts == (["force_unclear"] if unclear else skips)

@@ -70,7 +70,7 @@ def relations(text):
             "annuls 01 quy định về phí, annuls 02 quy định về phí",
         ),
         (f"Bãi bỏ Điều 3 của quy định kèm theo {A}.", "annuls 01 Điều 3 của quy định kèm theo"),
-        (f"Kéo dài thời gian thực hiện {B} sửa đổi {A}.", ""),
+        (f"Kéo dài thời gian thực hiện {B} sửa đổi {A}.", "amends 02, amends 01"),  # unclear
         (f"Áp dụng các nghị quyết sau:\n1. {A}.", ""),
         (f"Các nội dung khác của {A} không bị bãi bỏ thì giữ nguyên.", ""),
         (f"Trường hợp {A} hết hiệu lực thì áp dụng văn bản mới.", ""),

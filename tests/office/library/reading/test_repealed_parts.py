@@ -3,6 +3,7 @@
 import pytest
 
 from office.documents.compare.clauses import Place
+from office.library.reading.guesses import SOME_PART
 from office.library.reading.places import places_in
 from office.record.life.matching import Reference
 from office.record.life.relation import Reach, Relation
@@ -137,3 +138,40 @@ def test_a_heading_that_runs_into_its_sentence_is_no_doubt():
 def test_a_day_for_parts_that_are_read_only_in_part_is_a_doubt(parts):
     sentence = f"{parts} có hiệu lực từ ngày 01/01/2030."
     assert read(f"1. {OWN}.\n2. {sentence}").unclear == [sentence]
+
+
+@pytest.mark.parametrize(
+    ("sentence", "kind", "part"),
+    [
+        (f"Tạm hoãn thi hành {OLD}.", "suspends", ""),
+        (f"Không áp dụng {OLD} nữa.", "annuls", ""),
+        ("Bãi bỏ Nghị quyết số 12, 13/2015/NQ-HĐND.", "annuls", ""),
+        ("Nghị quyết 11/2015 và 12/2015 cùng hết hiệu lực.", "annuls", ""),
+        (f"Quy định cũ ({OLD}) hết hiệu lực.", "annuls", ""),
+        (f"Nghị quyết này thế chỗ {OLD}.", "amends", ""),
+        (f"Các mức thu theo {OLD} không dùng nữa.", "amends", ""),
+        (f"Mức chi quy định tại {OLD} được thay bằng mức mới.", "annuls", SOME_PART),
+        (f"Bãi bỏ từ Điều 3 trở đi của {OLD}.", "annuls", SOME_PART),
+        (f"Bãi bỏ Điều 2 cùng hai điều tiếp theo của {OLD}.", "annuls", SOME_PART),
+        (f"Bãi bỏ Chương II của {OLD}, trừ Điều 5.", "annuls", SOME_PART),
+    ],
+)
+def test_an_act_in_an_unknown_wording_is_proposed(sentence, kind, part):
+    act = read(f"1. {OWN}.\n2. {sentence}")
+    assert (kind, NUMBER, part) in [(it.kind, it.citation.number, it.part) for it in act.relations]
+    assert act.unclear == [sentence]
+
+
+@pytest.mark.parametrize(
+    "item", ["Gạch Điều 3.", "Gộp Điều 3 vào Điều 2.", "Bãi bỏ Điều 2 và điều cuối cùng."]
+)
+def test_an_unknown_item_of_an_amendment_leaves_every_place_in_doubt(item):
+    act = read(f"{OWN}.", f"{AMENDING}\n2. {item}")
+    assert (SOME_PART, []) in [(it.part, it.places) for it in act.relations]
+    assert act.doubts == ["force_unclear"]
+
+
+def test_a_plain_citation_proposes_nothing():
+    closing = f"1. {OWN}.\n2. Hồ sơ đã nộp được giải quyết theo quy định tại {OLD}."
+    act = read(closing, f"1. Hộ nghèo quy định tại {OLD} không phải nộp.")
+    assert (act.relations, act.doubts) == ([], [])

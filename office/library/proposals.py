@@ -1,0 +1,98 @@
+"""Stores the relations that were read from an act's text, for a clerk to decide."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+
+from sqlalchemy import case, select
+
+from office.kit.changes import history
+from office.library.acts import cited_reference
+from office.library.reading.origins import find_origins
+from office.record.life.rules import OWN_DATES, LinkState, encode_origins, encode_places
+from office.record.life.tables import link_passages, links
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from sqlalchemy import Connection
+
+    from office.kit.changes import Change
+    from office.library.reading.acts import ParsedAct
+    from office.library.reading.relations import ProposedRelation
+
+_WAS_READ = links.c.id.in_(select(link_passages.c.id))
+
+
+class _Stored(NamedTuple):
+    """A relation as it is, or as it was before a clerk corrected it."""
+
+    kind: str
+    notation: str
+    title: str
+    part: str
+    places: str
+    is_overruled: bool  # a clerk has typed, corrected or rejected it
+
+    def settles(self, relation: ProposedRelation) -> bool:
+        cited = relation.citation
+        is_same_act = self.notation == cited.number and (cited.number or self.title == cited.name)
+        if not is_same_act or self.kind != relation.kind:
+            return False
+        if self.is_overruled or not self.part:
+            return True
+        has_places = set(encode_places(relation.places).split()) <= set(self.places.split())
+        return has_places and self.part == relation.part
+
+
+def propose_relations(tx: Change, key: str, parsed: ParsedAct) -> None:
+    """Skip what was typed about the same act, and what was decided about the same part of it."""
+    query = select(*links.c["kind", "notation", "year"], case((_WAS_READ, links.c.part)))
+    known = {tuple(row) for row in tx.connection.execute(query.where(links.c.resolution == key))}
+    for relation in parsed.relations:
+        to = cited_reference(relation.citation)
+        names = {(relation.kind, to.notation, to.year, part) for part in (None, relation.part)}
+        if not known & names:
+            _insert(tx, key, parsed, relation)
+
+
+def propose_missed(tx: Change, key: str, parsed: ParsedAct) -> None:
+    """Propose what an earlier reader missed in the same text, unless a clerk has overruled it."""
+    stored = list(_load_stored(tx.connection, key))
+    for relation in parsed.relations:
+        if not any(it.settles(relation) for it in stored):
+            _insert(tx, key, parsed, relation)
+
+
+def _load_stored(connection: Connection, key: str) -> Iterator[_Stored]:
+    columns = _Stored._fields[:-1]
+    query = select(*links.c["id", "state"], _WAS_READ, *links.c[columns]).filter_by(resolution=key)
+    for id, state, was_read, *values in connection.execute(
+        query.where(~links.c.kind.in_(OWN_DATES))
+    ).all():
+        first = next((it.after for it in history(connection, links, id) if it.after), {})
+        read = [first.get(name, value) for name, value in zip(columns, values, strict=True)]
+        is_overruled = state == LinkState.REJECTED or not was_read or read != values
+        yield from (_Stored._make([*it, is_overruled]) for it in (read, values))
+
+
+def _insert(tx: Change, key: str, parsed: ParsedAct, relation: ProposedRelation) -> None:
+    to = cited_reference(relation.citation)
+    id = tx.insert(
+        links,
+        resolution=key,
+        kind=relation.kind,
+        notation=to.notation,
+        year=to.year,
+        issuer=to.issuer,
+        issued_on=to.day,
+        title=to.title,
+        part=relation.part,
+        places=encode_places(relation.places),
+        origins=encode_origins(find_origins(parsed.sections, to.notation, relation.places)),
+        day=relation.day,
+        until=relation.until,
+        state=LinkState.PROPOSED,
+    )
+    passage = {"id": id, "text": relation.passage.replace("\0", "")}
+    tx.connection.execute(link_passages.insert(), passage)

@@ -1,0 +1,126 @@
+"""Finds the articles of a repealed or suspended chapter or section in its act's text."""
+
+from __future__ import annotations
+
+import re
+from functools import cache, partial
+from itertools import groupby
+from typing import TYPE_CHECKING, NamedTuple
+
+from msgspec.structs import replace
+from sqlalchemy import case, select
+
+from office.documents.compare.clauses import Place
+from office.record.life.rules import REPEALS, SUSPENDS
+from office.record.life.tables import passages
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+
+    from sqlalchemy import Connection
+
+    from office.record.life.relation import Relation
+
+_NUMBER = r"(?-i:[IVXL]+|\d+)\b"
+_HEADING = re.compile(
+    rf"(chương|mục|phần) ?({_NUMBER}|(?-i:[IVXL]+|\d+)[a-z]\b|thứ)", re.IGNORECASE
+)
+_NAMED = re.compile(rf"(?:chương|mục) {_NUMBER}", re.IGNORECASE)
+_NEXT_ITEM = re.compile(r"; | và (?=(?:các )?(?:chương|mục|điều|khoản|điểm) )", re.IGNORECASE)
+_ITEM = re.compile(
+    rf"(?:từ |các |toàn bộ )*(?P<unit>chương|mục) "
+    rf"(?P<numbers>{_NUMBER}(?:(?:,| và| đến(?: hết)?| ?[-–]) ?(?:(?P=unit) )?{_NUMBER})*)"
+    rf"(?:,? (?:của |tại )?chương (?P<chapter>{_NUMBER}))?",
+    re.IGNORECASE,
+)
+_PLACES = re.compile(
+    r"(?=.*điều \d)(?:(?:các|điều|khoản|điểm|và|của|từ|đến|\d+[a-zđ]?|[a-zđ])\b\W*)+", re.IGNORECASE
+)
+_ATTACHED = re.compile(r" (?:của )?(?:bản )?quy (?:định|chế)\b[^;]*kèm theo$", re.IGNORECASE)
+_ROMAN = {"I": 1, "V": 5, "X": 10, "L": 50}
+
+
+class _Article(NamedTuple):
+    number: str
+    annex: int
+    heading: tuple[int, int]  # the chapter and the section above it; 0 if there is none
+
+
+def locate_divisions(connection: Connection, relations: Iterable[Relation]) -> list[Relation]:
+    """Add its articles to each relation that ends chapters or sections of a stored text."""
+    outline = cache(partial(_load_outline, connection))
+    return [
+        _located(it, outline(it.to.key))
+        if it.to and it.kind in (*REPEALS, SUSPENDS) and _NAMED.search(it.part)
+        else it
+        for it in relations
+    ]
+
+
+def _located(relation: Relation, outline: Sequence[_Article]) -> Relation:
+    """Leave a relation as it is, on every article, unless all that it names is found."""
+    articles = [it for it in outline if bool(it.annex) == relation.in_annex]
+    items = _NEXT_ITEM.split(_ATTACHED.sub("", relation.part))
+    found = [_articles_in(item, articles) for item in items if not _PLACES.fullmatch(item)]
+    is_unique = len({it.number for it in articles}) == len(articles)
+    if not (found and all(found) and is_unique):
+        return relation
+    places = (*relation.places, *(Place(number) for numbers in found for number in numbers))
+    return replace(relation, places=tuple(dict.fromkeys(places)), located=True)
+
+
+def _articles_in(item: str, articles: Sequence[_Article]) -> list[str]:
+    """Return nothing if a division is missing, or if several chapters have such a section."""
+    if not (match := _ITEM.fullmatch(item)):
+        return []
+    level = match["unit"].lower() == "mục"
+    if match["chapter"]:
+        articles = [it for it in articles if level and it.heading[0] == _value(match["chapter"])]
+    found = []
+    for number in _numbers(match["numbers"]):
+        inside = [it for it in articles if it.heading[level] == number]
+        if len({it.heading[0] for it in inside}) != 1:
+            return []
+        found += [it.number for it in inside]
+    return found
+
+
+def _numbers(words: str) -> list[int]:
+    numbers: list[int] = []
+    for before, number in re.findall(rf"(.*?)\b({_NUMBER})", words):
+        last, through = _value(number), re.search("đến|[-–]", before)
+        numbers += range(numbers[-1] + 1, min(last, 200)) if through and numbers else ()
+        numbers.append(last)
+    return numbers
+
+
+def _value(number: str) -> int:
+    """Read an Arabic or Roman number. Any other word is -1."""
+    if number.isdecimal():
+        return int(number[:9])
+    if not set(number) <= set(_ROMAN):
+        return -1
+    values = [_ROMAN[letter] for letter in number]
+    return sum(-it if it < then else it for it, then in zip(values, [*values[1:], 0], strict=True))
+
+
+def _load_outline(connection: Connection, act: str) -> list[_Article]:
+    """Return nothing if a chapter's number repeats, as it does when each part counts anew."""
+    between = case((passages.c.article == "", passages.c.text), else_="")
+    query = select(passages.c.section, passages.c.annex, passages.c.article, between)
+    articles: dict[int, _Article] = {}
+    chapter = section = last_annex = 0
+    rows = connection.execute(query.where(passages.c.act == act).order_by(passages.c.id))
+    for position, annex, article, text in rows:
+        if annex != last_annex:
+            chapter, section, last_annex = 0, 0, annex
+        for heading in filter(None, map(_HEADING.match, text.splitlines())):
+            unit, number = heading[1].lower(), _value(heading[2])
+            if unit == "mục":
+                section = number
+            else:
+                chapter, section = number if unit == "chương" else 0, 0
+        if article:
+            articles[position] = _Article(article, annex, (chapter, section))
+    runs = [key for key, _ in groupby((it.annex, it.heading[0]) for it in articles.values())]
+    return list(articles.values()) if len(runs) == len(set(runs)) else []
