@@ -61,7 +61,7 @@ _DRIVER_OPTIONS: dict[str, Any] = {
 }
 
 
-MIN_VERSION = 10
+MIN_VERSION = 11  # older servers do not know the setting `jit`
 
 
 class UnsuitableServer(Exception):
@@ -190,11 +190,16 @@ _LOCK = """
 """
 
 
-def check_server(connection: Connection) -> None:
-    """Raise UnsuitableServer unless the server is recent, commits durably and uses UTF-8."""
+def check_server_version(connection: Connection) -> None:
+    """Raise ServerTooOld if the server's version is not supported."""
     driver: DriverConnection = connection.connection.driver_connection  # type: ignore[assignment]
     if (version := driver.info.server_version // 10_000) < MIN_VERSION:
         raise ServerTooOld(version)
+
+
+def check_server(connection: Connection) -> None:
+    """Raise UnsuitableServer unless the server is recent, commits durably and uses UTF-8."""
+    check_server_version(connection)
     query = "SELECT name, setting FROM pg_settings WHERE name = ANY(%s)"
     for name, setting in connection.exec_driver_sql(query, ([*DURABLE, ENCODING],)):
         if setting == "off" or (name == ENCODING and setting != "UTF8"):

@@ -22,7 +22,8 @@ SAID: Mapping[str, str] = {
     r"failed to resolve host|invalid port": "cli.database_address",
     r"database \"(?P<name>[^\"]+)\" does not exist": "cli.database_none",
     r"authentication failed|no password supplied|pg_hba|role \"": "cli.database_login",
-    r"unrecognized configuration parameter": "cli.database_old",
+    # Such a server refuses the connection before it tells its version.
+    r"unrecognized configuration parameter \"(jit|idle_in_trans)": "cli.database_old",
     r"refused|timeout|No such file|unreachable|No route|starting up": "cli.database_silent",
 }
 MAY_PASS = frozenset({"cli.database_host", "cli.database_silent"})
@@ -39,7 +40,7 @@ def database_error(failure: psycopg.Error) -> CommandError:
     for pattern, key in SAID.items():
         if match := re.search(pattern, text):
             known = {name: value for name, value in match.groupdict().items() if value}
-            names = {"host": where[1] if where else "", "name": "", "version": "9.5"}
+            names = {"host": where[1] if where else "", "name": ""}
             kind = TemporaryError if key in MAY_PASS else CommandError
             return kind(key, least=MIN_VERSION, **names | known)
     _, _, last = text.partition("FATAL:")

@@ -39,7 +39,7 @@ def explain_error(failure: BaseException, data: Path) -> CommandError | None:
         case AlreadyServed():
             return CommandError("cli.already_served", data=failure)
         case ServerTooOld():
-            return CommandError("cli.database_old", version=failure, least=MIN_VERSION)
+            return CommandError("cli.database_old", least=MIN_VERSION)
         case UnsuitableServer():
             return CommandError("cli.unfit_database", setting=failure)
         case StandbyMissing():

@@ -68,7 +68,15 @@ def test_a_server_that_is_too_old_is_told(
     engine.dispose()
     why = explain_error(old.value, tmp_path)
     assert why is not None
-    assert f"PostgreSQL {old.value} is too old" in why.told("en")
+    assert "too old: version 11 or newer" in why.told("en")
+    doctor = asked("doctor", "--data", tmp_path, DATABASE_URL=strict.address())
+    assert "The PostgreSQL server is too old" in doctor.stdout
+
+
+def test_postgresql_10_is_told_which_version_is_needed() -> None:
+    refusal = psycopg.OperationalError('FATAL:  unrecognized configuration parameter "jit"')
+    told = database_error(refusal).told("en")
+    assert told == "This PostgreSQL server is too old: version 11 or newer is needed."
 
 
 @pytest.mark.parametrize(
