@@ -1,5 +1,6 @@
 """The live hub: everything that runs while a council sits."""
 
-from hub import aliases
+from hub import aliases, optional_numpy
 
 aliases.install()
+optional_numpy.install()

@@ -135,6 +135,8 @@ def _summary(status: ModelStatus) -> str:
         lines.append(_text("ml_models.install_again", file=status.damaged_file))
     if status.overridden:
         lines.append(_text("ml_models.overridden"))
+    if status.old_processor:
+        lines.append(_text("ml_models.old_processor"))
     if not status.has_library:
         lines.append(_text("ml_models.no_library"))
     return "\n".join(lines)

@@ -52,6 +52,7 @@ def run(arguments: Namespace) -> int:
 
 
 def _search(office: Engine, settings: Settings, query: str, place: str) -> list[Suggestion]:
+    from office.ml_models.processor import processor_is_too_old
     from office.petitions.likeness import meaning
     from office.petitions.likeness.suggestions import suggest
     from office.similarity.process import ModelUnavailable
@@ -60,7 +61,9 @@ def _search(office: Engine, settings: Settings, query: str, place: str) -> list[
         meaning.index_missing(office, settings)
     except ModelUnavailable:
         cause = "failed" if meaning.has_model(settings) else "missing"
-        print(text(terminal_language(), f"cli.petitions_similar_model_{cause}"), file=sys.stderr)
+        key = f"cli.petitions_similar_model_{cause}"
+        key = "ml_models.old_processor" if processor_is_too_old() else key
+        print(text(terminal_language(), key), file=sys.stderr)
     with progress.step("progress.petition_search"), office.connect() as connection:
         return suggest(connection, settings, query, place=place, patient=True)
 

@@ -12,6 +12,7 @@ from hub.catalogue import text
 from office.ml_models import store
 from office.ml_models.choices import choices_for
 from office.ml_models.files import missing_files
+from office.ml_models.processor import processor_is_too_old
 
 if TYPE_CHECKING:
     from hub.settings import Settings
@@ -26,6 +27,7 @@ class ModelStatus(Struct, frozen=True, kw_only=True):
     damaged_file: str | None
     overridden: bool  # by the setting `speech_model`
     has_library: bool
+    old_processor: bool
     partly_downloaded: bool
     uploaded: list[str]
     missing: list[str]  # what the uploaded files still need
@@ -51,6 +53,7 @@ def model_status(settings: Settings, purpose: str) -> ModelStatus:
         damaged_file=store.damaged_file(folder) if folder else None,
         overridden=purpose == "speech" and bool(settings.speech_model),
         has_library=bool(find_spec(LIBRARIES[purpose])),
+        old_processor=processor_is_too_old(),
         partly_downloaded=store.downloads_folder(settings, purpose).exists(),
         uploaded=uploaded,
         missing=missing,

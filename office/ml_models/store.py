@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Annotated
 from msgspec import DecodeError, Meta, Struct, json
 
 from hub.meeting.base import UserError
+from office.ml_models.processor import processor_is_too_old
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -47,10 +48,13 @@ class Busy(UserError):
 
 
 def model_folder(settings: Settings, purpose: str) -> Path | None:
-    """Return the folder of the model in use. Its name changes whenever the model does."""
-    if purpose == "speech" and settings.speech_model:
-        return settings.speech_dir
-    return installed_folder(settings, purpose)
+    """Return the folder of the model in use, or None if there is none that this PC can run.
+
+    Its name changes whenever the model does.
+    """
+    overridden = purpose == "speech" and settings.speech_model
+    folder = settings.speech_dir if overridden else installed_folder(settings, purpose)
+    return None if folder is None or processor_is_too_old() else folder
 
 
 def installed_folder(settings: Settings, purpose: str) -> Path | None:

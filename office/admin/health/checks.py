@@ -15,6 +15,7 @@ from sqlalchemy.exc import SQLAlchemyError
 from db.audit import audit
 from db.engine import OFFICE_FILE
 from db.integrity import check_pages
+from db.postgres import MIN_VERSION, ServerTooOld, check_server_version
 from db.shares import network_share_type
 from hub.addresses import is_missing_address
 from hub.auth import certificates, installed_certificate, keys
@@ -96,6 +97,8 @@ def check_database(installation: Installation) -> Iterator[Finding]:
         yield ok("database_ok") if _is_sound(installation) else damaged_database(settings)
     except VerificationError:
         yield damaged_database(settings)
+    except ServerTooOld:
+        yield problem("database_old", least=MIN_VERSION)
     except NotReadable as error:
         yield problem("database_newer" if error.why == "newer" else "database_foreign")
     except (SQLAlchemyError, sqlite3.Error) as error:
@@ -113,6 +116,8 @@ def damaged_database(settings: Settings) -> Finding:
 def _is_sound(installation: Installation) -> bool:
     engines = [installation.live]
     with installation.live.connect() as connection:
+        if installation.settings.database_url:
+            check_server_version(connection)
         check_version(connection)
     if installation.has_database(OFFICE_FILE):
         engines.append(installation.office)
@@ -307,7 +312,11 @@ def _missing_parts(status: Status, code: str, missing: list[parts.Part], languag
 
 
 def check_models(installation: Installation) -> Iterator[Finding]:
-    statuses = (model_status(installation.settings, purpose) for purpose in PURPOSES)
+    statuses = [model_status(installation.settings, purpose) for purpose in PURPOSES]
+    if any(status.old_processor for status in statuses):
+        is_wanted = any(status.name or status.overridden for status in statuses)
+        yield Finding(Status.WARNING if is_wanted else Status.UNUSED, "models_processor")
+        return
     names = []
     for status in (status for status in statuses if status.name):
         names.append(status.title(installation.language))

@@ -26,6 +26,7 @@ from office.kit.processes import (
 from office.ml_models import conversion, files, store
 from office.ml_models.archive import unpack
 from office.ml_models.choices import Choice, choices_for
+from office.ml_models.processor import require_processor
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -40,6 +41,7 @@ CONVERSION_SECONDS = 3600.0
 def install_choice(settings: Settings, choice: Choice, progress: Progress) -> None:
     from office.ml_models.download import download  # the HTTP client is slow to load
 
+    require_processor()
     with store.locked(settings, choice.purpose) as scratch:
         source = store.downloads_folder(settings, choice.purpose) / choice.name
         download(settings, choice, source, progress)
@@ -50,6 +52,7 @@ def install_paths(
     settings: Settings, purpose: str, paths: Sequence[Path], progress: Progress
 ) -> None:
     """Install from a ZIP file, a folder or a model's loose files, and leave them unchanged."""
+    require_processor()
     with store.locked(settings, purpose) as scratch:
         found = [file for path in paths for file in (path.iterdir() if path.is_dir() else [path])]
         loose = {name: file for file in found if (name := files.standard_name(file.name))}
@@ -70,6 +73,7 @@ def add_upload(
     progress: Progress,
 ) -> bool:
     """Take one file, with the lock held. Return False if the model needs more files."""
+    require_processor()
     if not (standard := files.standard_name(name)):
         unpack(settings, content, name, scratch, progress)
         _install(settings, purpose, scratch, scratch, progress)

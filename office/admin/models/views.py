@@ -24,6 +24,7 @@ from office.ml_models import store
 from office.ml_models.archive import pack
 from office.ml_models.choices import PURPOSES, choices_for
 from office.ml_models.files import MAX_MEGABYTES, standard_name
+from office.ml_models.processor import require_processor
 from office.ml_models.status import model_status
 
 if TYPE_CHECKING:
@@ -77,6 +78,7 @@ def change(request: PageRequest) -> Response:
 
 
 def _start_download(request: PageRequest, purpose: str) -> None:
+    require_processor()
     if not (choice := choices_for(purpose).get(request.form.get("model", ""))):
         raise UserError("doors.form_expired")
     with write(request.site.office) as connection:
@@ -91,6 +93,7 @@ def upload(request: PageRequest) -> Response:
     name = safe_name(request.form.get("name", ""))
     try:
         purpose = _purpose_to_change(request)
+        require_processor()
         if not is_confirmed(request):
             raise UserError("models.confirm_again")
         if not (standard_name(name) or name.lower().endswith(".zip")):

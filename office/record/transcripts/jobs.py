@@ -64,7 +64,7 @@ def unwritten(connection: Connection, settings: Settings, session: int | None = 
 
 def write_down(job: Job) -> None:
     """Each clip is kept when it is done, so a job that is stopped loses only the one at hand."""
-    if lack(job.settings):
+    if not model_folder(job.settings, "speech") or lack(job.settings):
         return
     with job.office.connect() as connection:
         clips = unwritten(connection, job.settings)

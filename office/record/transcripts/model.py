@@ -13,6 +13,7 @@ from msgspec import Struct
 from office.kit.priority import lower_priority
 from office.kit.processes import python_command, python_environment
 from office.ml_models.choices import choices_for
+from office.ml_models.processor import processor_is_too_old
 from office.ml_models.store import model_folder, read_manifest
 
 if TYPE_CHECKING:
@@ -45,6 +46,8 @@ class Heard(Struct, frozen=True):
 
 def lack(settings: Settings) -> str:
     """Return what is missing for recognition, as the end of a key; nothing if all is there."""
+    if processor_is_too_old():
+        return "processor"
     if not (folder := model_folder(settings, "speech")):
         return "setting"
     if not all(os.access(folder / name, os.R_OK) for name in FILES):
