@@ -23,18 +23,17 @@ from hub.settings import BadSettings, Settings, load, raise_descriptor_limit
 from hub.systemd import exit_status
 from media.control.server import ControlServer
 from media.engines.embedded.engine import EmbeddedEngine
-from media.engines.janus.engine import JanusEngine
-from media.engines.janus.servers import JanusServers
 from media.recording.recorder import Recordings
 from media.transport.addresses import follow_announced, follow_local
-from media.transport.self_test import SelfTestFailed
 from media.transport.udp import UdpPort
+from media.transport.versions import SelfTestFailed
 
 if TYPE_CHECKING:
     from argparse import Namespace
     from collections.abc import Callable, Sequence
 
     from media.engines.interface import EngineEvent
+    from media.engines.janus.engine import JanusEngine
 
 SWITCH_INTERVAL_SECONDS = 0.001  # after this, the recorder's thread yields the GIL to forwarding
 TEMPORARY_ERRORS = (errno.EADDRNOTAVAIL, errno.ENOSPC)  # an address may come later than the service
@@ -132,6 +131,9 @@ def _create_engine(
 ) -> EmbeddedEngine | JanusEngine:
     port = settings.media_port and settings.media_port + share
     if settings.media_engine == "janus":
+        from media.engines.janus.engine import JanusEngine
+        from media.engines.janus.servers import JanusServers
+
         servers = JanusServers.of(settings)
         udp = UdpPort(settings.media_addresses, port) if settings.media_announced_address else None
         return JanusEngine(servers, on_event, udp)

@@ -10,7 +10,6 @@ from fractions import Fraction
 from io import BytesIO
 from typing import TYPE_CHECKING, Any
 
-import av
 import msgspec
 from msgspec import Struct
 
@@ -23,6 +22,8 @@ from media.rtp.opus_muxer import OpusMuxer
 if TYPE_CHECKING:
     from collections.abc import Iterator
     from pathlib import Path
+
+    from av import FFmpegError
 
     from hub.meeting.people import Party
     from media.rtp.retransmission import ForwardedPacket
@@ -195,6 +196,8 @@ class WebmFile:
     """One WebM file. A timestamp that runs backwards is moved forward, not dropped."""
 
     def __init__(self, folder: Folder, party: Party, began: float, size: tuple[int, int]) -> None:
+        import av  # only video needs it
+
         self.size = size
         self._began = began
         self._at = {"video": -1, "audio": -1}
@@ -223,6 +226,8 @@ class WebmFile:
         self._file.close()
 
     def _write(self, stream: Any, kind: str, at: float, data: bytes, *, key: bool) -> None:
+        import av
+
         timestamp = max(round((at - self._began) * 1000), self._at[kind] + 1)
         self._at[kind] = timestamp
         packet: Any = av.Packet(data)
@@ -235,6 +240,8 @@ class WebmFile:
 @contextmanager
 def _opus_template() -> Iterator[Any]:
     """Yield an Opus stream to use as the template of a WebM audio track."""
+    import av
+
     pages = ogg.OggWriter(1)
     opening = pages.headers(2)
     size, packet = next(opus.silence(960))
@@ -242,7 +249,14 @@ def _opus_template() -> Iterator[Any]:
         yield file.streams[0]
 
 
+def write_errors() -> tuple[type[OSError], type[FFmpegError]]:
+    """Return the errors of a file that can't be written."""
+    from av import FFmpegError
+
+    return OSError, FFmpegError
+
+
 def close_quietly(file: VoiceFile | StageFile) -> None:
     """Close a file that can't be written any more, as far as it goes."""
-    with contextlib.suppress(OSError, av.FFmpegError):
+    with contextlib.suppress(*write_errors()):
         file.close()

@@ -10,14 +10,14 @@ from collections import deque
 from threading import Event, Thread
 from typing import TYPE_CHECKING, NamedTuple
 
-import av
-
-from media.recording.files import Folder
+from media.recording.files import Folder, write_errors
 from media.recording.sitting import SittingFiles
 
 if TYPE_CHECKING:
     from collections.abc import Callable
     from pathlib import Path
+
+    from av import FFmpegError
 
     from hub.meeting.media.gates import Track
     from hub.meeting.people import Party
@@ -143,7 +143,7 @@ class Writer(Thread):
                     self._disk_checked_at = float("-inf")
                 case StopRecording():
                     self._end(item.meeting)
-        except (OSError, av.FFmpegError) as error:
+        except write_errors() as error:
             self._fail(item.meeting, error)
 
     def _end(self, meeting: str) -> None:
@@ -155,7 +155,7 @@ class Writer(Thread):
             return
         try:
             files.close()
-        except (OSError, av.FFmpegError) as error:
+        except write_errors() as error:
             self._fail(meeting, error)
             files.close_quietly()
 
@@ -169,10 +169,10 @@ class Writer(Thread):
                 begin = self._recordings[meeting]
                 self._files[meeting] = SittingFiles(Folder(begin.path, begin.clock))
                 self.trouble[meeting] = ""
-        except (OSError, av.FFmpegError) as error:
+        except write_errors() as error:
             self._fail(meeting, error)
 
-    def _fail(self, meeting: str, error: OSError | av.FFmpegError) -> None:
+    def _fail(self, meeting: str, error: OSError | FFmpegError) -> None:
         """Close files that can't be written, and retry later."""
         log.error("recording can't be written", extra={"meeting": meeting, "reason": str(error)})
         files = self._files.pop(meeting, None)

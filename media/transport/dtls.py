@@ -1,7 +1,7 @@
 """DTLS-SRTP (RFC 5764), through private parts of aiortc.
 
 Private APIs appear only here and in `srtp.py`. Their versions are pinned, and `self_test.py` checks
-them at start-up.
+them before the first connection.
 """
 
 from __future__ import annotations
@@ -9,7 +9,6 @@ from __future__ import annotations
 import asyncio
 import time
 from functools import lru_cache
-from importlib.metadata import version
 from typing import TYPE_CHECKING, Any, Protocol
 
 from aiortc.rtcdtlstransport import (
@@ -25,7 +24,6 @@ from media.transport.srtp import SrtpSession
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-PINNED = {"aiortc": "1.16.", "pylibsrtp": "1.0."}
 MAX_QUEUED = 64  # unread handshake datagrams
 DAY = 86_400.0
 
@@ -141,8 +139,3 @@ class DtlsTransport:
 
 def ignore() -> None:
     """Do nothing: the callback for a transport whose end is of no interest."""
-
-
-def versions() -> dict[str, str]:
-    """Return the versions that are installed."""
-    return {name: version(name) for name in PINNED}

@@ -1,11 +1,12 @@
-"""Parses and builds RTCP packets (RFC 3550, RFC 4585) with aiortc."""
+"""Parses and builds RTCP packets (RFC 3550, RFC 4585) with aiortc.
+
+Each function imports it, so that a process without connections never loads it.
+"""
 
 from __future__ import annotations
 
 import struct
 from typing import TYPE_CHECKING, Any
-
-from aiortc import rtp
 
 from media.rtp.feedback import (
     Feedback,
@@ -20,9 +21,13 @@ from media.rtp.feedback import (
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
 
+    from aiortc.rtp import RtcpPsfbPacket
+
 
 def parse(data: bytes) -> Iterator[Feedback]:
     """Yield the feedback in a compound RTCP packet; nothing if it is malformed."""
+    from aiortc import rtp
+
     try:
         packets: list[Any] = list(rtp.RtcpPacket.parse(data))
     except (ValueError, IndexError, struct.error):
@@ -32,6 +37,8 @@ def parse(data: bytes) -> Iterator[Feedback]:
 
 
 def _parse_packet(packet: Any) -> Iterator[Feedback]:
+    from aiortc import rtp
+
     if isinstance(packet, (rtp.RtcpSrPacket, rtp.RtcpRrPacket)):
         yield from (LossReport(report.ssrc, report.fraction_lost) for report in packet.reports)
     if isinstance(packet, rtp.RtcpSrPacket):
@@ -44,7 +51,9 @@ def _parse_packet(packet: Any) -> Iterator[Feedback]:
         yield from _parse_psfb(packet)
 
 
-def _parse_psfb(packet: rtp.RtcpPsfbPacket) -> Iterator[Feedback]:
+def _parse_psfb(packet: RtcpPsfbPacket) -> Iterator[Feedback]:
+    from aiortc import rtp
+
     if packet.fmt == rtp.RTCP_PSFB_PLI:
         yield KeyFrameRequest(packet.media_ssrc)
     elif packet.fmt == rtp.RTCP_PSFB_FIR:
@@ -58,11 +67,15 @@ def _parse_psfb(packet: rtp.RtcpPsfbPacket) -> Iterator[Feedback]:
 
 
 def pli(sender_ssrc: int, media_ssrc: int) -> bytes:
+    from aiortc import rtp
+
     return bytes(rtp.RtcpPsfbPacket(fmt=rtp.RTCP_PSFB_PLI, ssrc=sender_ssrc, media_ssrc=media_ssrc))
 
 
 def nack(sender_ssrc: int, media_ssrc: int, sequences: Iterable[int]) -> bytes:
     """Build NACKs for one or more sequence numbers, which ascend and may wrap around."""
+    from aiortc import rtp
+
     runs: list[list[int]] = []
     for sequence in sequences:
         if runs and sequence > runs[-1][-1]:
@@ -76,11 +89,15 @@ def nack(sender_ssrc: int, media_ssrc: int, sequences: Iterable[int]) -> bytes:
 
 
 def remb(sender_ssrc: int, rate: int, ssrcs: list[int]) -> bytes:
+    from aiortc import rtp
+
     fci = rtp.pack_remb_fci(rate, ssrcs)
     return bytes(rtp.RtcpPsfbPacket(fmt=rtp.RTCP_PSFB_APP, ssrc=sender_ssrc, media_ssrc=0, fci=fci))
 
 
 def receiver_report(sender_ssrc: int, blocks: Iterable[ReportBlock]) -> bytes:
+    from aiortc import rtp
+
     reports = [
         rtp.RtcpReceiverInfo(
             ssrc=entry.ssrc,
@@ -97,5 +114,7 @@ def receiver_report(sender_ssrc: int, blocks: Iterable[ReportBlock]) -> bytes:
 
 
 def sender_report(ssrc: int, ntp: int, timestamp: int, packets: int, octets: int) -> bytes:
+    from aiortc import rtp
+
     info = rtp.RtcpSenderInfo(ntp, timestamp, packets & 0xFFFFFFFF, octets & 0xFFFFFFFF)
     return bytes(rtp.RtcpSrPacket(ssrc=ssrc, sender_info=info))

@@ -1,4 +1,4 @@
-"""Checks at start-up that the private aiortc and pylibsrtp calls still behave as expected."""
+"""Checks that the private aiortc and pylibsrtp calls still behave as expected."""
 
 from __future__ import annotations
 
@@ -6,16 +6,13 @@ import asyncio
 from struct import pack
 
 from media.rtp.feedback import KeyFrameRequest, LossReport, Nack, Remb, ReportBlock
-from media.transport import dtls, rtcp, srtp
-from media.transport.dtls import PINNED, DtlsTransport, ignore
+from media.transport import rtcp, srtp
+from media.transport.dtls import DtlsTransport, ignore
 from media.transport.srtp import OUT, SrtpSession
+from media.transport.versions import SelfTestFailed
 
 TIMEOUT_SECONDS = 5.0
 SSRC, OTHER = 0x11111111, 0x22222222
-
-
-class SelfTestFailed(Exception):
-    """aiortc or pylibsrtp does not behave as expected, so the engine must not start."""
 
 
 class _Loopback:
@@ -31,10 +28,6 @@ class _Loopback:
 
 async def run() -> None:
     """Raise SelfTestFailed unless a DTLS handshake, SRTP and RTCP work between two local ends."""
-    installed = dtls.versions()
-    for name, pinned in PINNED.items():
-        if not installed[name].startswith(pinned):
-            raise SelfTestFailed(f"{name} {installed[name]}, not {pinned}*")
     try:
         await _check_all()
     except (AttributeError, TypeError, ValueError, ConnectionError) as error:

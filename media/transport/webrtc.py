@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Protocol
 
 from media.rtp import extended_reports
 from media.transport import stun
-from media.transport.dtls import DtlsTransport
 from media.transport.ice import IceSession
 from media.transport.rtcp import parse
 from media.transport.sdp import LocalTransport
@@ -63,6 +62,8 @@ class WebRtcTransport(IceSession):
     """An ICE-lite, DTLS and SRTP connection to one peer."""
 
     def __init__(self, udp: UdpPort, listener: TransportListener) -> None:
+        from media.transport.dtls import DtlsTransport  # aiortc is half of this process's memory
+
         super().__init__(udp)
         self.srtp: SrtpSession | None = None
         self.created_at = self.consent_at = time.monotonic()

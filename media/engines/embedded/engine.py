@@ -5,7 +5,8 @@ from __future__ import annotations
 import asyncio
 import logging
 import time
-from functools import partial
+from functools import cache, partial
+from importlib import import_module
 from typing import TYPE_CHECKING, Self
 
 from media.engines.base import ANSWER_SECONDS, BaseEngine, parse_sdp, refusing_bad_sdp
@@ -19,9 +20,10 @@ from media.engines.interface import (
     RequestError,
     SubscribeRequest,
 )
-from media.transport import rtcp, self_test
+from media.transport import rtcp
 from media.transport.sdp import Description, write_answer, write_offer
 from media.transport.udp import UdpPort
+from media.transport.versions import check_versions
 from media.transport.webrtc import LOCAL_SSRC
 
 if TYPE_CHECKING:
@@ -35,7 +37,6 @@ log = logging.getLogger("media")
 TICK_SECONDS = 0.02  # a lost retransmission must be requested again before the next frame
 IDLE_TICK_SECONDS = 0.2  # without a connection; a province runs dozens of these processes
 RTCP_SECONDS = 0.5  # a page that receives nothing for a second restarts ICE
-KEEPALIVE = rtcp.receiver_report(LOCAL_SSRC, [])
 
 
 class EmbeddedEngine(BaseEngine[EmbeddedRouter]):
@@ -57,10 +58,11 @@ class EmbeddedEngine(BaseEngine[EmbeddedRouter]):
         self._tasks: dict[str, asyncio.Task[None]] = {}  # ICE and DTLS, by connection
         self._closing: set[asyncio.Task[None]] = set()
         self._pipes = PipeTransport(share, control_sockets, self._routers)
+        self._loading: asyncio.Task[None] | None = None
 
     async def __aenter__(self) -> Self:
-        """Open the port, if aiortc and pylibsrtp pass the self-test."""
-        await self_test.run()
+        """Open the port, if aiortc and pylibsrtp have the pinned versions."""
+        check_versions()
         self.udp = UdpPort(self._hosts, self._port)
         await self._pipes.open()
         self.ticker = asyncio.create_task(self._tick())
@@ -68,6 +70,8 @@ class EmbeddedEngine(BaseEngine[EmbeddedRouter]):
 
     async def __aexit__(self, *raised: object) -> None:
         self.ticker.cancel()
+        if self._loading:
+            self._loading.cancel()
         await self._pipes.close()
         self._disconnect_all()
         await asyncio.gather(self.ticker, *self._closing, return_exceptions=True)
@@ -81,6 +85,7 @@ class EmbeddedEngine(BaseEngine[EmbeddedRouter]):
     # Requests from the hub.
 
     async def publish(self, request: PublishRequest) -> str:
+        await self._require_libraries()
         offer = parse_sdp(request.offer)
         router, connection = self._routers[request.meeting], request.connection
         publisher = router.publishers.get(connection)
@@ -102,6 +107,7 @@ class EmbeddedEngine(BaseEngine[EmbeddedRouter]):
         return write_answer(offer, request.tracks, publisher.transport.restart_ice())
 
     async def subscribe(self, request: SubscribeRequest) -> str:
+        await self._require_libraries()
         router, connection = self._routers[request.meeting], request.connection
         subscriber = router.subscribers.get(connection)
         if subscriber is None:
@@ -138,10 +144,20 @@ class EmbeddedEngine(BaseEngine[EmbeddedRouter]):
         self._routers[meeting].record(recorder)
 
     async def kick(self, connection: str) -> None:
+        if self._loading:  # so that it does not overtake the request for this connection
+            await self._require_libraries()
         self._disconnect(connection, "kicked")
         await asyncio.gather(*self._closing, return_exceptions=True)
 
     # Opening and closing transports.
+
+    async def _require_libraries(self) -> None:
+        """Load and test aiortc for the first connection. Most councils never have one."""
+        self._loading = self._loading or asyncio.create_task(_load_libraries())
+        if not self._loading.done():
+            await asyncio.wait([self._loading])
+        if self._loading.cancelled() or self._loading.exception():
+            raise RequestError("media_away")
 
     def _start_transport(
         self, connection: str, peer: Publisher | Subscriber, description: Description
@@ -184,6 +200,8 @@ class EmbeddedEngine(BaseEngine[EmbeddedRouter]):
         reported_at, full = time.monotonic(), False
         while True:
             await asyncio.sleep(TICK_SECONDS if self._meetings else IDLE_TICK_SECONDS)
+            if self._loading and self._loading.done():
+                self._loading.result()  # a failed self-test ends the process
             now = time.monotonic()
             for meeting, router in list(self._routers.items()):
                 if router.must_expire(now):
@@ -200,7 +218,7 @@ class EmbeddedEngine(BaseEngine[EmbeddedRouter]):
         for connection, meeting in list(self._meetings.items()):
             router = self._routers[meeting]
             peer = router.publishers.get(connection) or router.subscribers[connection]
-            peer.transport.send_rtcp(KEEPALIVE)
+            peer.transport.send_rtcp(_keepalive())
             if full:
                 peer.send_reports(now)
             if full and isinstance(peer, Publisher):
@@ -209,3 +227,14 @@ class EmbeddedEngine(BaseEngine[EmbeddedRouter]):
                 self._disconnect(connection, "never_came")
             elif peer.transport.expired(now):
                 self._disconnect(connection, "lost")
+
+
+async def _load_libraries() -> None:
+    # In a thread, because the hub's leases must be renewed meanwhile.
+    self_test = await asyncio.to_thread(import_module, "media.transport.self_test")
+    await self_test.run()
+
+
+@cache
+def _keepalive() -> bytes:
+    return rtcp.receiver_report(LOCAL_SSRC, [])

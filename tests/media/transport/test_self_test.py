@@ -1,13 +1,19 @@
 """What is borrowed keeps its contract; where it does not, nothing starts."""
 
+import asyncio
+
 import pytest
 from aiortc import RTCDtlsTransport
 from hypothesis import given
 from hypothesis import strategies as st
 
+from hub.meeting.people import Party
+from media.engines.embedded.engine import EmbeddedEngine
+from media.engines.interface import RequestError, SubscribeRequest
 from media.rtp.feedback import KeyFrameRequest, Nack, Remb, SenderInfo
-from media.transport import dtls, rtcp, self_test
-from media.transport.self_test import SelfTestFailed
+from media.transport import dtls, rtcp, self_test, versions
+from media.transport.versions import SelfTestFailed
+from tests.pace import PATIENCE
 
 
 async def test_the_installed_versions_keep_the_contract() -> None:
@@ -15,9 +21,24 @@ async def test_the_installed_versions_keep_the_contract() -> None:
 
 
 async def test_another_version_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setitem(dtls.PINNED, "aiortc", "1.17.")
+    monkeypatch.setitem(versions.PINNED, "aiortc", "1.17.")
     with pytest.raises(SelfTestFailed, match=r"aiortc .*, not 1\.17\."):
-        await self_test.run()
+        await EmbeddedEngine(["127.0.0.1"], 0, lambda _: None).__aenter__()
+
+
+async def test_a_failed_test_refuses_the_first_connection_and_ends_the_engine(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.delattr(RTCDtlsTransport, "_set_role")
+    async with EmbeddedEngine(["127.0.0.1"], 0, lambda _: None) as engine:
+        with pytest.raises(RequestError, match="media_away"):
+            await engine.subscribe(
+                SubscribeRequest(
+                    meeting="1", connection="1/a", party=Party(person="a"), room="hall", slots=()
+                )
+            )
+        with pytest.raises(SelfTestFailed):
+            await asyncio.wait_for(engine.ticker, PATIENCE)
 
 
 @pytest.mark.parametrize("name", ["_do_handshake", "_setup_srtp", "_recv_next", "_set_role"])
