@@ -8,7 +8,18 @@ import struct
 from hashlib import sha256
 from typing import TYPE_CHECKING, NamedTuple
 
-from sqlalchemy import BigInteger, Column, Index, Integer, LargeBinary, Table, Text, select, text
+from sqlalchemy import (
+    BigInteger,
+    Column,
+    Index,
+    Integer,
+    LargeBinary,
+    Table,
+    Text,
+    bindparam,
+    select,
+    text,
+)
 
 from db import postgres
 from db.tables import live
@@ -254,6 +265,11 @@ SESSIONS = """
     )
 """
 _MEETINGS = text(f"{SESSIONS} SELECT meeting FROM session WHERE meeting IS NOT NULL")
+_NEWEST_EVENTS = text(f"""{SESSIONS} SELECT meeting, (
+        SELECT number FROM event WHERE event.meeting = session.meeting AND name NOT IN :ignored
+        ORDER BY number DESC LIMIT 1
+    ) FROM session WHERE meeting IS NOT NULL
+""").bindparams(bindparam("ignored", expanding=True))
 
 
 def meetings(connection: Connection, after: int = 0) -> list[int]:
@@ -262,3 +278,8 @@ def meetings(connection: Connection, after: int = 0) -> list[int]:
     The recursive query skips from one to the next; DISTINCT would read every event.
     """
     return sorted(connection.execute(_MEETINGS, {"after": after}).scalars())
+
+
+def newest_events(connection: Connection, ignored: list[str]) -> dict[int, int]:
+    """Return, by session, the number of its last event whose name is not in `ignored`."""
+    return dict(connection.execute(_NEWEST_EVENTS, {"after": 0, "ignored": ignored}).all())

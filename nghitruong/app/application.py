@@ -231,7 +231,7 @@ class Application:
             partial(self._with_office, partial(refresh_members, self.site)),
             partial(self._with_office, partial(follow_results, self.site)),
             partial(monitor_presentations, self.record.office, self.meetings),
-            partial(self._with_office, WorkerProcess(self.settings, self._shrink).run),
+            partial(self._with_office, WorkerProcess(self.settings, self.engine, self._shrink).run),
             partial(self.storage_monitor.run, self._send_heartbeats),
             *self._media_tasks(),
             *([self.snapshots.run] if self.snapshots else []),

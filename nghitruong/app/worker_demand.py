@@ -6,12 +6,16 @@ Jobs that repeat within minutes look for changes. While nothing changes, they ca
 from __future__ import annotations
 
 from datetime import timedelta
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 from sqlalchemy import func, inspect, select
 
+from db.audit import audit
 from db.engine import LIVE_FILE, OFFICE_FILE
+from db.journal import newest_events
 from hub.meeting.base import SECOND
+from hub.meeting.registry import EVENTS
 from office.kit.database.tables import changes
 from office.kit.jobs import queue
 from office.kit.jobs.tables import State, jobs
@@ -25,6 +29,8 @@ if TYPE_CHECKING:
 IDLE_AFTER = 60 * SECOND
 LONGEST_DELAY = timedelta(minutes=5)
 _NEWEST = select(*(select(func.max(table.c.id)).scalar_subquery() for table in (changes, jobs)))
+_NEWEST_AUDITED = select(func.max(audit.c.number))
+_BALLOTS = [kind.__name__ for kind in EVENTS if kind.paced]  # and what else comes in bursts
 _UNFINISHED = select(*jobs.c["kind", "periodic", "due_at", "updated_at"]).where(jobs.c.due_at >= 0)
 _RUNNING = select(jobs.c.lease).where(jobs.c.due_at >= 0, jobs.c.state == State.RUNNING)
 
@@ -32,8 +38,9 @@ _RUNNING = select(jobs.c.lease).where(jobs.c.due_at >= 0, jobs.c.state == State.
 class WorkerDemand:
     """Asked once a second: `should_start` while there is no worker, else `may_stop`."""
 
-    def __init__(self, office: Engine, settings: Settings) -> None:
+    def __init__(self, office: Engine, live: Engine, settings: Settings) -> None:
         self._office = office
+        self._live = live
         self._settings = settings
         self._scheduled = False
         self._last_state: object = None
@@ -63,15 +70,31 @@ class WorkerDemand:
             return not (self._is_in_use(connection, now) or self._leases or due)
 
     def _never_idle(self) -> bool:
-        """Other hubs' work and incoming documents can't be seen from here."""
-        return bool(self._settings.database_url) or self._settings.exchanges
+        """Other hubs' work can't be seen from here. Incoming documents can, only in a province."""
+        settings = self._settings
+        has_local_tray = settings.on_province_server and bool(settings.exchange_folder)
+        return bool(settings.database_url) or (settings.exchanges and not has_local_tray)
+
+    def _has_post(self) -> bool:
+        tray = Path(self._settings.exchange_folder, self._settings.exchange_organ_id)
+        return self._settings.exchanges and any(tray.glob("*.*[xX][mM][lL]"))
+
+    def _record_state(self) -> object:
+        """Return a value that changes when the live record is used.
+
+        Its log gets every event, and each minute in which somebody opens a page. A province's
+        server has no room for a worker beside each reader and voter, so there those do not count.
+        """
+        if not self._settings.on_province_server:
+            log = self._settings.data_dir / f"{LIVE_FILE}-wal"
+            return log.exists() and log.stat().st_mtime_ns
+        with self._live.connect() as connection:
+            return connection.scalar(_NEWEST_AUDITED), newest_events(connection, _BALLOTS)
 
     def _is_in_use(self, connection: Connection, now: int) -> bool:
-        if self._never_idle():
+        if self._never_idle() or self._has_post():
             return True
-        # Every event is written there, and so is each minute in which somebody opens a page.
-        log = self._settings.data_dir / f"{LIVE_FILE}-wal"
-        state = (log.exists() and log.stat().st_mtime_ns, *connection.execute(_NEWEST).one())
+        state = (self._record_state(), *connection.execute(_NEWEST).one())
         if state != self._last_state:
             self._last_state, self._used_at = state, now
         return abs(now - self._used_at) < IDLE_AFTER

@@ -20,6 +20,8 @@ from office.kit.stored_settings.store import snapshot
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+    from sqlalchemy import Engine
+
     from hub.settings import Settings
 
 log = logging.getLogger(__name__)
@@ -31,8 +33,11 @@ LONGEST_PAUSE_SECONDS = 60.0
 class WorkerProcess:
     """Keeps `nghitruong work` running for a hub; nothing that goes wrong here ends the hub."""
 
-    def __init__(self, settings: Settings, on_idle: Callable[[], None] = lambda: None) -> None:
+    def __init__(
+        self, settings: Settings, live: Engine, on_idle: Callable[[], None] = lambda: None
+    ) -> None:
         self._settings = settings
+        self._live = live
         self._on_idle = on_idle
 
     async def run(self) -> None:
@@ -40,7 +45,7 @@ class WorkerProcess:
         settings = self._settings
         office = await asyncio.to_thread(office_engine, settings.data_dir, settings.database_url)
         try:
-            await self._supervise(WorkerDemand(office, settings))
+            await self._supervise(WorkerDemand(office, self._live, settings))
         finally:
             office.dispose()
 

@@ -1,11 +1,15 @@
 """The worker rests while the installation is idle, and no job is forgotten."""
 
 import asyncio
+import os
 from datetime import timedelta
 from types import SimpleNamespace
 
 import pytest
 
+from db import journal
+from db.audit import audit
+from db.engine import live_engine, write
 from hub.meeting.base import SECOND
 from hub.settings import Settings
 from nghitruong.app import worker_demand, worker_process
@@ -19,14 +23,25 @@ WATCH = JobKind("watch", lambda _: None, every=timedelta(seconds=10))
 REMIND = JobKind("remind", lambda _: None, every=timedelta(minutes=15))
 ONCE = JobKind("once", lambda _: None)
 KINDS = {kind.name: kind for kind in (WATCH, REMIND, ONCE)}
+COMMUNE = {"province_socket": "slots", "exchange_folder": "post", "exchange_organ_id": "K01.1"}
+in_a_province = pytest.mark.parametrize("idle", [COMMUNE], indirect=True)
 
 
 class Installation:
-    def __init__(self, folder):
+    def __init__(self, folder, settings):
         lay_out(folder / "office.sqlite3")
-        self.settings, self.office = Settings(data_dir=folder), open_office(folder)
-        self.demand = worker_demand.WorkerDemand(self.office, self.settings)
+        lay_out(folder / "live.sqlite3")
+        self.settings = Settings(data_dir=folder, **settings)
+        self.office, self.live = open_office(folder), live_engine(folder)
+        self.demand = worker_demand.WorkerDemand(self.office, self.live, self.settings)
         self.seconds = 1000
+        self.record(1, 1, "SessionPlanned")
+        self.record(2, 1, "SessionPlanned")
+
+    def record(self, meeting, number, name):
+        row = journal.Row(number, 0, "chair", f"{meeting}-{number}", name, b"{}", b"", b"")
+        with write(self.live) as connection:
+            journal.append(connection, meeting, [row])
 
     def work_at(self, seconds):
         self.seconds = seconds
@@ -38,8 +53,9 @@ class Installation:
 
 
 @pytest.fixture
-def idle(tmp_path, monkeypatch):
-    made = Installation(tmp_path)
+def idle(tmp_path, monkeypatch, request):
+    monkeypatch.chdir(tmp_path)
+    made = Installation(tmp_path, getattr(request, "param", {}))
     monkeypatch.setattr(worker_demand, "job_kinds", lambda: KINDS)
     monkeypatch.setattr(queue, "machine_time", lambda: made.seconds * SECOND)
     assert (made.starts_at(1000), made.starts_at(1010)) == (False, True)
@@ -50,6 +66,7 @@ def idle(tmp_path, monkeypatch):
     assert not made.starts_at(1100)
     yield made
     made.office.dispose()
+    made.live.dispose()
 
 
 def test_a_frequent_job_waits_five_minutes_at_most(idle):
@@ -75,8 +92,39 @@ def test_a_run_that_was_asked_for_does_not_wait(idle):
 
 
 def test_a_write_to_the_record_wakes_the_worker(idle, tmp_path):
-    (tmp_path / "live.sqlite3-wal").touch()
+    os.utime(tmp_path / "live.sqlite3-wal", (1, 1))
     assert idle.starts_at(1100)
+
+
+@in_a_province
+@pytest.mark.parametrize("meeting", [1, 2])
+def test_in_a_province_a_votes_end_wakes_the_worker_but_no_ballot_does(idle, meeting):
+    idle.record(meeting, 2, "BallotCast")
+    assert not idle.starts_at(1100)
+    idle.record(meeting, 3, "VoteClosed")
+    idle.record(meeting, 4, "BallotCast")
+    assert idle.starts_at(1101)
+
+
+@in_a_province
+def test_in_a_province_an_audit_entry_wakes_the_worker(idle):
+    with write(idle.live) as connection:
+        texts = dict.fromkeys(("actor", "act", "subject", "address", "detail"), "")
+        connection.execute(audit.insert().values(at=0, **texts))
+    assert idle.starts_at(1100)
+
+
+@in_a_province
+def test_in_a_province_the_worker_runs_while_a_package_is_in_the_tray(idle, tmp_path):
+    package = tmp_path / "post" / "K01.1" / "LETTER.EDXML"
+    package.parent.mkdir(parents=True)
+    assert not idle.starts_at(1100)
+    package.touch()
+    assert idle.starts_at(1101)
+    idle.work_at(1200)
+    assert not idle.demand.may_stop()
+    package.unlink()
+    assert idle.demand.may_stop()
 
 
 def test_a_running_job_is_not_stopped(idle):
@@ -106,6 +154,8 @@ async def test_an_idle_worker_is_stopped_and_started_again(tmp_path, monkeypatch
     monkeypatch.setattr(worker_process, "run_watched", work)
     monkeypatch.setattr(worker_process, "WorkerDemand", lambda *_: demand)
     async with asyncio.timeout(PATIENCE), asyncio.TaskGroup() as tasks:
-        running = tasks.create_task(worker_process.WorkerProcess(Settings(data_dir=tmp_path)).run())
+        running = tasks.create_task(
+            worker_process.WorkerProcess(Settings(data_dir=tmp_path), None).run()
+        )
         assert [await steps.get() for _ in range(3)] == ["started", "stopped", "started"]
         running.cancel()
