@@ -12,6 +12,7 @@ from threading import Thread
 from typing import TYPE_CHECKING
 
 from hub import logs
+from hub.memory import share_one_heap
 from nghitruong.cli import CommandError, command_parser, has_record, load_settings
 from nghitruong.demo.office import install_demo_hooks
 from office.kit.priority import lower_priority
@@ -37,6 +38,7 @@ def run(arguments: Namespace) -> int:
 
 def run_worker(settings: Settings, *, until_idle: bool = False, watched: bool = False) -> int:
     """Run jobs until told to stop, or `until_idle`. Return the exit status."""
+    share_one_heap()
     lower_priority()
     if not has_record(settings):
         raise CommandError("cli.no_record", data=settings.data_dir)
