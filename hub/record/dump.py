@@ -11,10 +11,7 @@ from contextlib import AbstractContextManager, closing, contextmanager
 from tempfile import TemporaryFile
 from typing import IO, TYPE_CHECKING, Any
 
-from psycopg.conninfo import conninfo_to_dict, make_conninfo
-
 from db.engine import LIVE_FILE, live_engine
-from db.failover import PrimaryFinder
 from db.migrate import latest_revision, upgrade
 from db.peer_auth import peer_user
 from db.postgres import open_read_only
@@ -109,6 +106,10 @@ def contents(file: Path, *which: str) -> AbstractContextManager[IO[bytes]]:
 
 def _place(address: str) -> tuple[str, dict[str, str]]:
     """Return where the record is just now, and its password, which no list of processes shows."""
+    from psycopg.conninfo import conninfo_to_dict, make_conninfo  # not needed with SQLite
+
+    from db.failover import PrimaryFinder
+
     with PrimaryFinder(address, open_read_only).connect() as line:
         here = {"host": line.info.host, "port": str(line.info.port)}
     said: dict[str, Any] = dict(conninfo_to_dict(address))

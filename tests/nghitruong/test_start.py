@@ -37,3 +37,24 @@ def test_each_step_of_a_start_loads_only_its_own_part(modules, unwanted):
     script = f"import sys, {modules}; print(*sys.modules)"
     loaded = subprocess.check_output((sys.executable, "-c", script), cwd=ROOT, text=True)
     assert unwanted not in loaded.split()
+
+
+OFFICE = "from office.kit.registry import job_kinds; job_kinds()"
+HEAVY = SLOW | {"av", "numpy", "onnxruntime", "docx", "lxml", "redis", "holidays"}
+
+
+@pytest.mark.no_cover
+@pytest.mark.parametrize(
+    "script",
+    [
+        f"import nghitruong.cli.serve, nghitruong.app.routes; {OFFICE}",
+        f"import nghitruong.cli.work, office.kit.jobs.worker; {OFFICE}",
+        "import nghitruong.edge.portal, portal.application; portal.application.pages()",
+        "import media.__main__",
+    ],
+    ids=["hub", "worker", "portal", "media"],
+)
+def test_an_idle_process_has_loaded_no_heavy_library(script):
+    command = (sys.executable, "-c", f"{script}; import sys; print(*sys.modules)")
+    loaded = subprocess.check_output(command, cwd=ROOT, text=True)
+    assert HEAVY.intersection(loaded.split()) == set()
