@@ -18,15 +18,23 @@ STORED_BYTES = 0xFFFF  # the most that one stored block holds
 LAST_BLOCK = b"\x03\x00"
 
 
-def compressed_snapshot(number: int, shared: Mapping[str, object], own: object) -> list[bytes]:
-    """Return binary frames that together hold one raw DEFLATE stream, and an empty one."""
+def compressed_snapshot(
+    number: int, shared: Mapping[str, object], own: object, kept: tuple[str, ...] = ()
+) -> list[bytes]:
+    """Return binary frames that together hold one raw DEFLATE stream.
+
+    The empty frame that ends it is joined to the last, to save a packet that could be lost.
+    """
     blocks = [
-        _store(b'{"say":"snapshot","number":%d,"parts":{' % number),
+        _store(b'{"say":"snapshot","number":%d,' % number),
+        _deflate("kept", json.encode(kept)) if kept else b"",
+        _store(b'"parts":{'),
         *(_deflate(name, json.encode(part)) for name, part in shared.items()),
         _store(b'"own":%b}}' % json.encode(own)),
         LAST_BLOCK,
     ]
-    return [_frame(piece) for piece in (*_split(b"".join(blocks), PIECE_BYTES), b"")]
+    *frames, last = map(_frame, _split(b"".join(blocks), PIECE_BYTES))
+    return [*frames, last + _frame(b"")]
 
 
 @lru_cache(PARTS_KEPT)

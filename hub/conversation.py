@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Protocol
 
 from db.journal import Receipt
 from hub import wire
+from hub.digests import parse_digests
 from hub.media_frames import Answer, Publish, Subscribe, Turned
 from hub.meeting.base import SECOND, CommandContext, UserError
 from hub.metrics import UNREADABLE, outcome_label
@@ -320,6 +321,7 @@ class Conversation:
 async def serve_socket(websocket: WebSocket, conversation: Conversation, build: str) -> None:
     """Serve an accepted socket until it closes. Valid text frames bypass this loop."""
     conversation.screen.compresses = websocket.query_params.get("compress") == "deflate"
+    conversation.screen.digests = parse_digests(websocket.query_params.get("have", ""))
     conversation.begin(build)
     try:
         while (await websocket.receive())["type"] != "websocket.disconnect":

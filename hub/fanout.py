@@ -12,13 +12,12 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from hub import wire
-from hub.compression import compressed_snapshot
 from hub.meeting import views
 from hub.meeting.merge import diff
 from hub.meeting.own_views import own_part
 from hub.meeting.speaking.availability import passed_over
 from hub.metrics import AT_ONCE, PACED, HubMetrics
-from hub.screens import PartCache, ScreenGroup
+from hub.screens import OWN_PART, PartCache, ScreenGroup
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Sequence
@@ -30,7 +29,6 @@ if TYPE_CHECKING:
     from hub.meeting.viewers import ViewerKind
     from hub.screens import Screen
 
-OWN_PART = "own"
 PACE_SECONDS = 0.05  # a burst of presses causes at most 20 updates a second
 YIELD_SECONDS = 0.005
 MAX_YIELDS = 30  # so that a steady stream of commands cannot keep the screens waiting
@@ -118,12 +116,8 @@ class Fanout:
         group = self._group_of(screen)
         group.invalidate()
         screen.own = self._own_part(screen)
-        screen.own_number = number = self._meeting.number
-        if screen.compresses:
-            screen.write_each(compressed_snapshot(number, group.texts(), screen.own))
-        else:
-            text = wire.encode_snapshot(number, {**group.texts(), OWN_PART: screen.own})
-            screen.connection.pipe.write(wire.frame(text))
+        screen.own_number = self._meeting.number
+        screen.send_snapshot(self._meeting.number, group.texts())
 
     def publish(self, meeting: Meeting, events: Sequence[Event], committed_at: float = 0.0) -> None:
         """Send the changes caused by `events`. Paced events wait for the next update."""

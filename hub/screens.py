@@ -9,13 +9,15 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub import wire
+from hub.compression import compressed_snapshot
+from hub.digests import matching_parts
 from hub.meeting import views
 from hub.meeting.memo import identical
 from hub.meeting.merge import diff
 from hub.meeting.own_views import EMPTY_PART
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Hashable, Iterable
+    from collections.abc import Callable, Hashable, Mapping
 
     from msgspec import Raw
 
@@ -23,6 +25,9 @@ if TYPE_CHECKING:
     from hub.meeting.shape import Shape
     from hub.meeting.state.meeting import Meeting
     from hub.meeting.viewers import ViewerKind
+
+OWN_PART = "own"
+NO_DIGESTS = frozenset[str]()
 
 
 class Screen:
@@ -35,6 +40,7 @@ class Screen:
         "compresses",
         "connection",
         "current_viewer",
+        "digests",
         "dismiss",
         "health",
         "key",
@@ -73,13 +79,24 @@ class Screen:
         self.live = True  # False while paused; only the fan-out changes it
         self.missed = False  # an update was skipped while paused
         self.compresses = False  # it asked for compressed snapshots
+        self.digests = NO_DIGESTS  # of the parts it came with, until its first snapshot
         self.address = ""
         self.at_hub = False  # on the hub's own machine
         self.health: wire.Signal | None = None  # its latest health report
         self.close_reason = ""  # why the hub closed it
 
-    def write_each(self, frames: Iterable[bytes]) -> None:
-        """One write each, because TLS delivers nothing of a write's record until all has come."""
+    def send_snapshot(self, number: int, shared: Mapping[str, Raw]) -> None:
+        """Send the own part, and the shared parts that the screen does not hold already."""
+        kept = matching_parts(shared, self.digests)
+        self.digests = NO_DIGESTS
+        missing = {name: text for name, text in shared.items() if name not in kept}
+        if self.compresses:
+            frames = compressed_snapshot(number, missing, self.own, kept)
+        else:
+            frames = [
+                wire.frame(wire.encode_snapshot(number, {**missing, OWN_PART: self.own}, kept))
+            ]
+        # One write each, because TLS delivers nothing of a write's record until all has come.
         for frame in frames:
             self.connection.pipe.write(frame)
 
@@ -204,6 +221,6 @@ class ScreenGroup(ScreenSet):
         """Return every part as last sent."""
         return {name: cached.part for name, cached in self._parts.items()}
 
-    def texts(self) -> dict[str, object]:
+    def texts(self) -> dict[str, Raw]:
         """Return every part as last sent, encoded as JSON."""
         return {name: cached.text for name, cached in self._parts.items()}

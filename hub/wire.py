@@ -64,11 +64,15 @@ class Welcome(FromHub, frozen=True, tag="welcome"):
     session: int | None = None  # a page that stays open may be joined to the next session
 
 
-class Snapshot(FromHub, frozen=True, tag="snapshot"):
-    """Everything these eyes may see after event `number`; replaces whatever the screen held."""
+class Snapshot(FromHub, frozen=True, omit_defaults=True, tag="snapshot"):
+    """Everything these eyes may see after event `number`; replaces whatever the screen held.
+
+    Only the parts named in `kept` stay as they are: the screen gave their digests in `have`.
+    """
 
     number: int
     parts: dict[str, Any]
+    kept: tuple[str, ...] = ()
 
 
 class Patch(FromHub, frozen=True, tag="patch"):
@@ -202,14 +206,14 @@ def parse_command_id(text: bytes) -> str | None:
         return None
 
 
-def encode_part(part: Shape) -> Raw:
+def encode_part(part: Shape | dict[str, Any]) -> Raw:
     """Return the JSON text of one part, to be put into a snapshot as it is."""
     return Raw(_encoder.encode(part))
 
 
-def encode_snapshot(number: int, parts: dict[str, Any]) -> bytes:
+def encode_snapshot(number: int, parts: dict[str, Any], kept: tuple[str, ...] = ()) -> bytes:
     """Return the JSON text of a snapshot."""
-    return _encoder.encode(Snapshot(number=number, parts=parts))
+    return _encoder.encode(Snapshot(number=number, parts=parts, kept=kept))
 
 
 def encode_patch(part: str, after: int, upto: int, patch: object) -> bytes:

@@ -10,6 +10,8 @@ export interface Wiring {
   /** Where the socket is, and where the hub says that it is ready. */
   readonly url: string;
   readonly healthUrl: string;
+  /** The digests of what the screen holds, so that the hub sends only the rest. */
+  readonly have?: () => string;
   /** The hub's time just now (µs). */
   readonly hubNow: () => number;
   readonly heard: (frame: FromHub) => void;
@@ -28,8 +30,12 @@ const OPENING_TRIPS = 3;
 /** TCP repeats a lost SYN ever more rarely, so fresh probes are sent beside the one that may only be slow. */
 const PROBE_EVERY_MS = 2500;
 const PROBE_MS = 5000;
-/** After a silence, so many sockets are opened without a probe: a hall's probes cost as much as its snapshots. */
+/** After a silence, so many sockets are opened without a probe, which would cost as much again. */
 const DIRECT_ATTEMPTS = 3;
+/** A link that was open for less is not opened again at once, or a hub that drops it would get no rest. */
+const SETTLED_MS = 2000;
+/** The hub closes with these when it stops or is overloaded. */
+const HUB_AWAY: ReadonlySet<number> = new Set([1012, 1013]);
 const PROVING_MS = 700;
 
 export class Connection {
@@ -41,6 +47,7 @@ export class Connection {
   private socket: WebSocket | undefined;
   private heardMs = performance.now();
   private heardAt: number | undefined;
+  private openedMs = 0;
   private directAttempts = 0;
   private probing: AbortController | undefined;
   private gone: string | undefined;
@@ -71,12 +78,12 @@ export class Connection {
   opened(): void {
     clearTimeout(this.opening);
     this.directAttempts = 0;
+    this.openedMs = performance.now();
     this.set({ open: true, attempt: 0 });
   }
 
   stop(): void {
     clearTimeout(this.watch);
-    this.probing?.abort();
     clearTimeout(this.retry);
     removeEventListener("online", this.prove);
     network()?.removeEventListener("change", this.prove);
@@ -86,13 +93,17 @@ export class Connection {
 
   private connect(): void {
     this.gone = undefined;
-    const socket = new WebSocket(this.wiring.url);
+    clearTimeout(this.retry);
+    this.retry = undefined;
+    const have = this.wiring.have?.();
+    const socket = new WebSocket(have ? `${this.wiring.url}&have=${have}` : this.wiring.url);
     this.socket = socket;
     const began = performance.now();
     const decode = createDecoder();
     this.awaitProgress(socket);
     socket.binaryType = "arraybuffer";
     socket.onopen = () => {
+      this.probing?.abort();
       noteTrip((performance.now() - began) / OPENING_TRIPS);
       this.awaitProgress(socket);
     };
@@ -116,9 +127,32 @@ export class Connection {
     const ms = patience(OPENING_MS);
     clearTimeout(this.opening);
     this.opening = setTimeout(() => {
-      if (this.directAttempts === 0) noteTrip(ms / OPENING_TRIPS);
-      this.abandon(socket);
+      if (this.directAttempts > 0) {
+        this.directAttempts -= 1;
+        return this.replace(socket);
+      }
+      noteTrip(ms / OPENING_TRIPS);
+      if (socket.readyState === WebSocket.CONNECTING) void this.probeBeside(socket);
+      else this.abandon(socket);
     }, ms);
+  }
+
+  /**
+   * Keeps a socket that may only be slow, until a probe that began later overtakes it. A second socket would not do:
+   * browsers open one at a time to a host.
+   */
+  private async probeBeside(socket: WebSocket): Promise<void> {
+    const ready = await this.probe();
+    if (ready === true) this.replace(socket);
+    else if (ready === false) this.abandon(socket);
+  }
+
+  /** Returns whether the hub is ready, or nothing if that no longer matters. */
+  private async probe(): Promise<boolean | undefined> {
+    this.probing = new AbortController();
+    const { signal } = this.probing;
+    const ready = await isReady(this.wiring.healthUrl, signal);
+    return signal.aborted ? undefined : ready;
   }
 
   private hear(frame: FromHub): void {
@@ -142,6 +176,7 @@ export class Connection {
   }
 
   private leave(): void {
+    this.probing?.abort();
     clearTimeout(this.opening);
     clearTimeout(this.proving);
     this.proving = undefined;
@@ -157,19 +192,27 @@ export class Connection {
   private closed(socket: WebSocket | undefined, code: number, reason = ""): void {
     if (this.socket !== socket) return;
     clearTimeout(this.opening);
+    this.probing?.abort();
     this.socket = undefined;
+    const wasSettled = this.state.value.open && performance.now() - this.openedMs >= SETTLED_MS;
     const ended = endOf(this.gone, code);
     this.set({ open: false, ended, heardAt: this.heardAt, ...(reason === "delegate_suspended" && { suspended: true }) });
     this.lookIn(LOOK_MS);
     this.wiring.lost();
-    if (ended === undefined) this.wait(this.gone === "busy");
+    if (ended !== undefined) return;
+    const busy = this.gone === "busy";
+    if (wasSettled && !busy && !HUB_AWAY.has(code)) this.retryIn(0, () => this.connect());
+    else this.wait(busy);
   }
 
   private wait(busy: boolean): void {
-    const attempt = this.state.value.attempt + 1;
-    this.set({ attempt });
+    this.retryIn(pause(this.state.value.attempt + 1, Math.random(), busy), () => void this.tryAgain());
+  }
+
+  private retryIn(ms: number, retry: () => void): void {
+    this.set({ attempt: this.state.value.attempt + 1 });
     clearTimeout(this.retry);
-    this.retry = setTimeout(() => void this.tryAgain(), pause(attempt, Math.random(), busy));
+    this.retry = setTimeout(retry, ms);
   }
 
   /**
@@ -182,10 +225,8 @@ export class Connection {
       this.directAttempts -= 1;
       return this.connect();
     }
-    this.probing = new AbortController();
-    const { signal } = this.probing;
-    const ready = await isReady(this.wiring.healthUrl, signal);
-    if (signal.aborted) return;
+    const ready = await this.probe();
+    if (ready === undefined) return;
     if (this.socket !== undefined || this.retry !== undefined || this.state.value.ended !== undefined) return;
     if (ready) this.connect();
     else this.wait(false);
@@ -214,9 +255,7 @@ export class Connection {
   /** Opens a new socket at once: asking over HTTP first could be asking through a connection that is as dead. */
   private replace(socket: WebSocket): void {
     this.abandon(socket);
-    clearTimeout(this.retry);
-    this.retry = undefined;
-    this.connect();
+    if (this.state.value.ended === undefined) this.connect();
   }
 
   /** Every message puts the next look off, so a good link wakes no timer. */

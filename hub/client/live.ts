@@ -105,6 +105,7 @@ export function startLive(options: Options = pageOptions()): Live {
 
   const connection = new (past === undefined ? Connection : PastConnection)({
     url: `${addressOf(options, location)}&compress=deflate`,
+    have: store.digests,
     healthUrl: "/healthz",
     hubNow: clock.hubNow,
     heard: (frame) => heard(frame),

@@ -4384,11 +4384,16 @@ export interface Welcome {
   readonly session?: number;
 }
 
-/** Everything these eyes may see after event `number`; replaces whatever the screen held. */
+/**
+ * Everything these eyes may see after event `number`; replaces whatever the screen held.
+ *
+ * Only the parts named in `kept` stay as they are: the screen gave their digests in `have`.
+ */
 export interface Snapshot {
   readonly say: "snapshot";
   readonly number: number;
   readonly parts: Partial<Parts>;
+  readonly kept?: readonly string[];
 }
 
 /**

@@ -1,6 +1,7 @@
 /** What this screen has been shown, part by part; a part with nothing to show is undefined. */
 
 import { type ReadonlySignal, batch, signal } from "@preact/signals";
+import { digest } from "./digests.ts";
 import { type Json, isObject, merge } from "./merge.ts";
 import { toldApart } from "./names.ts";
 import type { PartName, Parts, Patch, PeoplePart, Presence, Snapshot } from "./protocol.ts";
@@ -10,6 +11,8 @@ import { PART_NAMES } from "./protocol.ts";
 export interface Held {
   readonly number: number;
   readonly part: Json;
+  /** Computed only when the screen reconnects. */
+  digest?: string;
 }
 
 export type Fit = "apply" | "ignore" | "gap";
@@ -32,6 +35,8 @@ export interface Store {
   readonly connectionsUnknown: ReadonlySignal<boolean>;
   /** The number a part stands at: the snapshot's, or its last patch's. */
   numberOf(part: PartName): number;
+  /** The digests of the shared parts, for the parameter `have`. The own part has none: it could be guessed. */
+  digests(): string;
   takeSnapshot(frame: Snapshot): void;
   takePatch(frame: Patch): Fit;
   takePresence(frame: Presence): void;
@@ -56,13 +61,21 @@ export function createStore(): Store {
     lost,
     connectionsUnknown,
     numberOf: (name) => at(name).number,
+    digests: () =>
+      [...held]
+        .filter(([name, { part }]) => name !== "own" && Object.keys(part).length > 0)
+        .map(([name, one]) => (one.digest ??= digest(name, one.part)))
+        .join("."),
     takeSnapshot(frame) {
+      const before = held;
       number = frame.number;
       held = new Map();
       batch(() => {
         for (const name of PART_NAMES) {
           const part = frame.parts[name];
-          if (isObject(part)) held.set(name, { number, part });
+          const kept = frame.kept?.includes(name) ? before.get(name) : undefined;
+          if (kept) held.set(name, { ...kept, number });
+          else if (isObject(part)) held.set(name, { number, part });
           const target = signals.get(name);
           if (target) target.value = shown(name, at(name).part);
         }

@@ -29,6 +29,10 @@ QUERY: Json = {
             "enum": ["desk", "tablet", "hall", "public"],
             "description": "Decides whose eyes; `public` at an edge hub only, without signing in.",
         },
+        "have": {
+            "type": "string",
+            "description": "The digests of the parts that you hold, joined by dots.",
+        },
     },
 }
 

@@ -14,8 +14,6 @@ from typing import TYPE_CHECKING, Any
 import msgspec
 
 from hub import wire
-from hub.compression import compressed_snapshot
-from hub.fanout import OWN_PART
 from hub.meeting.merge import diff, merge
 from hub.meeting.views import parts_for
 from hub.screens import Screen, ScreenSet
@@ -49,8 +47,7 @@ class Mirror(ScreenSet):
         self._numbers: dict[str, int] = {}
         self._term, self._count = 0, -1
         self._kept: deque[FeedMessage] = deque(maxlen=MOST_KEPT)  # told after what is missing
-        self._snapshot: bytes | None = None
-        self._compressed: list[bytes] | None = None
+        self._texts: dict[str, msgspec.Raw] = {}  # encoded once: many may come at once
 
     def part(self, name: str) -> dict[str, Any]:
         """Return a part as it is now."""
@@ -128,7 +125,7 @@ class Mirror(ScreenSet):
             feed_message.count,
             feed_message.number,
         )
-        self._snapshot = self._compressed = None
+        self._texts = {}
 
     def _show_anew(self) -> None:
         """Send everybody a snapshot: what is known now does not go on from what they hold."""
@@ -168,14 +165,11 @@ class Mirror(ScreenSet):
             return  # lost meanwhile
         screen.live, screen.missed = True, False
         self.invalidate()
-        if screen.compresses:
-            self._compressed = self._compressed or compressed_snapshot(self.number, self._parts, {})
-            screen.write_each([*self._compressed, self._greeting(self.number)])
-            return
-        if self._snapshot is None:  # the same for everybody: many may come at once
-            parts = {**self._parts, OWN_PART: {}}
-            self._snapshot = frame(wire.encode_snapshot(self.number, parts))
-        screen.connection.pipe.write(self._snapshot + self._greeting(self.number))
+        if not self._texts:
+            self._texts = {name: wire.encode_part(part) for name, part in self._parts.items()}
+        screen.send_snapshot(self.number, self._texts)
+        if greeting := self._greeting(self.number):
+            screen.connection.pipe.write(greeting)
 
 
 def texts_in(frames: bytes) -> Iterator[bytes]:

@@ -27,7 +27,7 @@ class Newcomer(Glass):
     def write(self, data):
         if data.startswith(b"\x82"):
             self.pieces += (data,)
-            if data != b"\x82\x00":
+            if [*texts_in(data)][-1]:
                 return
             data, self.pieces = wire.frame(inflated(self.pieces)), ()
         assert self.parts or json.loads(next(texts_in(data)))["say"] == "snapshot"

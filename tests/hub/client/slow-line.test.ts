@@ -26,35 +26,48 @@ function scriptedTime(t: TestContext): (ms: number) => Promise<void> {
   };
 }
 
-function connected(t: TestContext) {
+function connected(t: TestContext, probeMs = 0) {
   const sockets: Socket[] = [];
   class Socket {
+    static readonly CONNECTING = 0;
+    onopen: (() => void) | null = null;
     onmessage: ((message: { data: unknown }) => void) | null = null;
+    onclose: ((event: { code: number }) => void) | null = null;
+    readyState = 0;
     closed = false;
-    constructor() {
+    url: string;
+    constructor(url: string) {
+      this.url = url;
       sockets.push(this);
     }
     close() {
       this.closed = true;
     }
   }
+  const probes: RequestInit["signal"][] = [];
   const nothing = () => undefined;
   stubGlobals(t, {
     WebSocket: Socket,
     document: new EventTarget(),
     addEventListener: nothing,
     removeEventListener: nothing,
-    fetch: async () => new Response(""),
+    fetch: (_: string, { signal }: RequestInit) =>
+      new Promise((resolve, reject) => {
+        probes.push(signal);
+        setTimeout(() => resolve(new Response("")), probeMs);
+        signal?.addEventListener("abort", reject);
+      }),
   });
   const frames: unknown[] = [];
   const connection = new Connection({
-    url: "",
+    url: "/live?screen=tablet",
+    have: () => (sockets.length > 0 ? "abc.def" : ""),
     healthUrl: "",
     hubNow: () => 0,
     lost: nothing,
     heard: (frame) => frames.push(frame),
   });
-  return { connection, sockets, frames };
+  return { connection, sockets, frames, probes };
 }
 
 test("a snapshot that keeps coming is waited for, however long it takes", async (t) => {
@@ -80,6 +93,42 @@ test("an attempt that stalls is given up, and the next is given longer", async (
   );
   connection.stop();
 });
+
+test("a socket that is only slow to open is kept", async (t) => {
+  const pass = scriptedTime(t);
+  const { connection, sockets, probes } = connected(t, 9000);
+  await pass(9000);
+  sockets[0]?.onopen?.();
+  await pass(6000);
+  assert.deepEqual(
+    sockets.map(({ closed }) => closed),
+    [false],
+  );
+  assert.deepEqual(
+    probes.map((probe) => probe?.aborted),
+    [true, true, true],
+  );
+  connection.stop();
+});
+
+for (const [name, openMs, code, atOnce] of [
+  ["a lost link is opened again at once, with what the screen holds", 3000, 1006, true],
+  ["a hub that drops a new link is not asked again at once", 100, 1006, false],
+  ["a hub that stops is not asked again at once", 3000, 1012, false],
+  ["a screen that is signed out stays away", 3000, 4401, false],
+] as const) {
+  test(name, async (t) => {
+    const pass = scriptedTime(t);
+    const { connection, sockets, probes } = connected(t);
+    connection.opened();
+    await pass(openMs);
+    sockets[0]?.onclose?.({ code });
+    await pass(100);
+    connection.stop();
+    const again = atOnce ? ["/live?screen=tablet&have=abc.def"] : [];
+    assert.deepEqual([sockets.map(({ url }) => url), probes], [["/live?screen=tablet", ...again], []]);
+  });
+}
 
 for (const [name, delays, within] of [
   ["slow", [9000], 9200],
