@@ -34,6 +34,7 @@ BENCHES = {
         "speech",
         "suggestions",
         "memory",
+        "memory_sitting",
         "tablet",
         "hall",
         "pauses",

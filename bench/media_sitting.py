@@ -84,7 +84,7 @@ def limit(step: Figures) -> str:
 
 
 @cache
-def _reels() -> Reels:
+def reels() -> Reels:
     """Return frames of the pages' sizes; each ends with its tick, which tells when it was due."""
 
     def frame(track: Track, tick: int) -> bytes:
@@ -113,7 +113,7 @@ async def _try(folder: Path, step: Figures, seconds: float) -> None:
         cores = Cores(servers)
         try:
             async with asyncio.timeout(STEP_SECONDS):
-                crowd = await gather(stack, hall, far, lambda _: _reels())
+                crowd = await gather(stack, hall, far, lambda _: reels())
                 step["sitting_handover_ms"] = await _handovers(desk, crowd)
                 step |= await _speech(crowd, servers, seconds)
         except (OSError, MediaRejected, Unanswered, WebSocketException) as failure:

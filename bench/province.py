@@ -11,8 +11,6 @@ import itertools
 import os
 import sys
 import time
-from contextlib import contextmanager
-from io import BytesIO
 from statistics import median
 from typing import TYPE_CHECKING
 
@@ -20,24 +18,19 @@ import httpx
 from sqlalchemy import func, select
 
 from bench.ballots import council, delegates, opening, presses
-from bench.documents_made import scan_pdf
 from bench.load import Screens, compiled
 from bench.machine import places
 from bench.memory import megabytes
+from bench.memory_sitting import reading_scan
 from bench.product import doors
 from bench.rounds import Unable
 from bench.starting import starting
 from bench.tally import COUNTED
-from db.engine import write
 from db.journal import event
 from hub.auth.service import Door
 from hub.clock import machine_time
 from hub.meeting.kinds import Choice
 from hub.meeting.votes.vote_start import OpenVote
-from office.documents.pipeline import start_rendition
-from office.documents.tables import pages
-from office.kit.database.engine import open_office
-from office.kit.files.content import save_file
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import a_hub
 from tests.nghitruong.province.served import a_province
@@ -45,7 +38,7 @@ from tests.pace import PATIENCE
 from tests.servers import wait_until
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Sequence
+    from collections.abc import Callable, Sequence
     from pathlib import Path
 
     from nghitruong.province.council import Council
@@ -57,7 +50,6 @@ QUICK_COUNCILS, QUICK_VOTING = 13, 4
 ROUNDS, QUICK_ROUNDS, WARM = 20, 7, 2
 WAKES, QUICK_WAKES = 5, 3
 SETTLE_SECONDS = 300
-SCAN_PAGES = 30
 MEDIA_PORT = 41_000
 BARS = {"memory_mb": 8192, "lost": 0, "tally_x_alone": 3.0, "wake_x_cold": 2.0, "page_x_cold": 2.0}
 
@@ -154,7 +146,8 @@ def _voting(
 
     memory: list[dict[str, int]] = []
     before, together, after = tallies(1), tallies(len(voters)), tallies(1)
-    with _importing(list(voters)[-1]):
+    with reading_scan(list(voters)[-1].load_settings()) as pages_read:
+        wait_until(lambda: pages_read() > 0, SETTLE_SECONDS)
         beside_import = median(tallies(1))
     alone = median(before + after)
     sent = (len(voters) + 3) * (WARM + rounds) * TABLETS
@@ -169,27 +162,6 @@ def _voting(
         "memory_mb": max(sample["Pss"] for sample in memory),
         "resident_mb": max(sample["Rss"] for sample in memory),
     }
-
-
-@contextmanager
-def _importing(one: Council) -> Iterator[None]:
-    """Keep a council's worker busy with the OCR of a scan."""
-    office = open_office(one.data)
-    try:
-        scan = save_file(office, one.load_settings(), BytesIO(scan_pdf(SCAN_PAGES)), machine_time())
-        with write(office) as connection:
-            start_rendition(connection, scan, "bao-cao.pdf", None)
-
-        def pages_read() -> int:
-            with office.connect() as connection:
-                return connection.execute(select(func.count()).select_from(pages)).scalar_one()
-
-        wait_until(lambda: pages_read() > 0, SETTLE_SECONDS)
-        yield
-        if pages_read() == SCAN_PAGES:
-            raise Unable("the import ended before the vote")
-    finally:
-        office.dispose()
 
 
 async def _open_vote(province: ServedProvince, one: Council, record: Hub) -> str:
