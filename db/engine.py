@@ -9,15 +9,19 @@ the transaction reads is still true at its commit. Never hash a password inside 
 
 import os
 import sqlite3
+import time
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import closing, contextmanager
+from contextlib import AbstractContextManager, closing, contextmanager
 from pathlib import Path
 from typing import TypeVar
 
-from sqlalchemy import URL, Connection, Engine, NullPool, create_engine, event
+from sqlalchemy import URL, Connection, Engine, NullPool, RootTransaction, create_engine, event
+from sqlalchemy.exc import OperationalError
 
 from db import postgres
+from db.faults import is_busy
 from db.locks import folder_lock
+from db.waiting import in_turn, should_retry
 from db.wal import WalConnection, clear_wal
 
 LIVE_FILE = "live.sqlite3"
@@ -42,14 +46,14 @@ def live_engine(data_dir: Path, database: str = "") -> Engine:
     """Return the live tables' engine: PostgreSQL if `database` is set, else SQLite."""
     if not database:
         _enable_wal(data_dir / LIVE_FILE)
-        return _sqlite_engine(data_dir / LIVE_FILE)
+        return _sqlite_engine(data_dir / LIVE_FILE, _begin)
     return postgres.create_pooled_engine(_connector(data_dir, database))
 
 
 def office_engine(data_dir: Path, database: str = "") -> Engine:
     """Return the office's engine, with its own file, or its own pool and lock. It is lazy."""
     if not database:
-        engine = _sqlite_engine(data_dir / OFFICE_FILE)
+        engine = _sqlite_engine(data_dir / OFFICE_FILE, _begin_in_turn)
         event.listen(engine, "do_connect", lambda *_: _enable_wal(data_dir / OFFICE_FILE))
         busy_timeout = f"PRAGMA busy_timeout = {postgres.OFFICE_WAIT_MS}"
         event.listen(engine, "connect", lambda connection, _: connection.execute(busy_timeout))
@@ -106,10 +110,34 @@ def locked(connection: Connection, lock: int = DEFAULT_LOCK) -> Iterator[None]:
     never delays a vote. The office's engine always takes its own lock.
     """
     connection.execution_options(begin="BEGIN IMMEDIATE")
-    with connection.begin():
+    with _take_lock(connection, lock):
+        yield
+
+
+def _take_lock(connection: Connection, lock: int) -> RootTransaction:
+    started = time.monotonic()
+    while True:
+        try:
+            return _begin_locked(connection, lock)
+        except OperationalError as error:
+            if not (is_busy(error) and should_retry(time.monotonic() - started)):
+                raise
+
+
+def _begin_locked(connection: Connection, lock: int) -> RootTransaction:
+    transaction = connection.begin()
+    try:
         if connection.dialect.name == "postgresql":
             postgres.lock(connection, lock)
-        yield
+    except BaseException:
+        transaction.rollback()
+        raise
+    return transaction
+
+
+def write_rows(engine: Engine) -> AbstractContextManager[Connection]:
+    """Open a transaction that needs only its rows' locks. SQLite has none, so it takes its turn."""
+    return write(engine) if engine.dialect.name == "sqlite" else engine.begin()
 
 
 def truncate_wal(engine: Engine, seconds: float = READER_SECONDS) -> bool:
@@ -124,7 +152,7 @@ def chunked(values: Iterable[T]) -> Iterator[list[T]]:
         yield items[start : start + CHUNK_SIZE]
 
 
-def _sqlite_engine(file: Path) -> Engine:
+def _sqlite_engine(file: Path, begin: Callable[[Connection], None]) -> Engine:
     engine = create_engine(
         URL.create("sqlite+pysqlite", database=str(file)),
         pool_size=4,
@@ -135,7 +163,7 @@ def _sqlite_engine(file: Path) -> Engine:
         connect_args={"cached_statements": CACHED_STATEMENTS, "factory": WalConnection},
     )
     event.listen(engine, "connect", _prepare)
-    event.listen(engine, "begin", _begin)
+    event.listen(engine, "begin", begin)
     return engine
 
 
@@ -174,3 +202,11 @@ def _begin(connection: Connection) -> None:
         connection.connection.execute(statement)
     else:
         connection.exec_driver_sql(statement)
+
+
+def _begin_in_turn(connection: Connection) -> None:
+    if connection.get_execution_options().get("begin", "BEGIN") == "BEGIN":
+        _begin(connection)
+        return
+    with in_turn(str(connection.engine.url.database)):
+        _begin(connection)

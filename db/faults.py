@@ -32,6 +32,8 @@ _BY_SQLITE = {
     ),
 }
 _BY_POSTGRES = {"53100": StorageFault.FULL, "58030": StorageFault.UNWRITABLE}
+_SQLITE_BUSY = (sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED, sqlite3.SQLITE_PROTOCOL)
+_LOCK_NOT_AVAILABLE = "55P03"
 _PRIMARY_CODE = 0xFF  # SQLite's primary result code is the lowest byte
 
 
@@ -44,6 +46,13 @@ def classify_error(error: BaseException) -> StorageFault:
         code = getattr(cause, "sqlite_errorcode", 0)  # errors of the driver itself have none
         return _BY_SQLITE.get(code & _PRIMARY_CODE, StorageFault.AWAY)
     return _BY_POSTGRES.get(getattr(cause, "sqlstate", None) or "", StorageFault.AWAY)
+
+
+def is_busy(error: BaseException) -> bool:
+    """Return whether an error only says that another writer held a lock for too long."""
+    cause = getattr(error, "orig", None) or error
+    code = getattr(cause, "sqlite_errorcode", 0) & _PRIMARY_CODE
+    return code in _SQLITE_BUSY or getattr(cause, "sqlstate", None) == _LOCK_NOT_AVAILABLE
 
 
 def disk_fault(file: int, *, again: bool) -> StorageFault | None:

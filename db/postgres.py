@@ -153,8 +153,9 @@ def lock(connection: Connection, number: int, idle_timeout: str = IDLE_TIMEOUT) 
     if connection.get_execution_options().get("office"):
         number = OFFICE_LOCK
         idle_timeout = OFFICE_IDLE_TIMEOUT
-        for limit in ("lock_timeout", "statement_timeout"):
-            connection.exec_driver_sql(f"SET LOCAL {limit} = {OFFICE_WAIT_MS}")
+        connection.exec_driver_sql(f"SET LOCAL lock_timeout = {OFFICE_WAIT_MS}")
+        # A little longer, so that the error names the lock.
+        connection.exec_driver_sql(f"SET LOCAL statement_timeout = {OFFICE_WAIT_MS + 1000}")
     connection.exec_driver_sql(_LOCK, (idle_timeout, LOCK_NAMESPACE, number))
 
 

@@ -13,6 +13,8 @@ import time
 from contextlib import closing, suppress
 from typing import Any
 
+from db.waiting import in_turn
+
 WAL_BYTES = 4 * 1024 * 1024  # about SQLite's own limit of 1,000 pages
 WAL_HEADERS = 32 + 24  # of the file, and of one frame
 ROWS_PER_LOOK = 32
@@ -24,7 +26,7 @@ class WalConnection(sqlite3.Connection):
 
     def __init__(self, database: str, *args: Any, **kwargs: Any) -> None:
         super().__init__(database, *args, **kwargs)
-        self._file, self._next_look = database, 0
+        self.file, self._next_look = database, 0
         self.isolation_level = None  # the driver must not open transactions by itself
         self.execute("PRAGMA wal_autocheckpoint = 0")
         # A restart cuts the file back to this, so its size says whether a checkpoint is due.
@@ -43,13 +45,13 @@ class WalConnection(sqlite3.Connection):
 
     def wal_size(self) -> int:
         try:
-            return os.stat(f"{self._file}-wal").st_size
+            return os.stat(f"{self.file}-wal").st_size
         except OSError:
             return 0
 
     def checkpoint(self, seconds: float) -> bool:
         """Copy the WAL into the database. Return False if a reader still needs part of it."""
-        with closing(sqlite3.connect(self._file, timeout=seconds, isolation_level=None)) as holder:
+        with closing(sqlite3.connect(self.file, timeout=seconds, isolation_level=None)) as holder:
             holder.execute("BEGIN IMMEDIATE")
             busy, frames, copied = self.execute("PRAGMA wal_checkpoint(PASSIVE)").fetchone()
         return not busy and frames == copied
@@ -73,10 +75,12 @@ def clear_wal(file: str, seconds: float) -> bool:
 
 def _try_clearing(connection: WalConnection, seconds: float) -> bool:
     one_frame = WAL_HEADERS + connection.execute("PRAGMA page_size").fetchone()[0]
-    if not connection.checkpoint(seconds):
-        return False
+    with in_turn(connection.file):
+        if not connection.checkpoint(seconds):
+            return False
     if connection.wal_size() > one_frame:
         # The first write after a whole checkpoint restarts the WAL, and cuts off its old frames.
         (version,) = connection.execute("PRAGMA user_version").fetchone()
-        connection.execute(f"PRAGMA user_version = {version}")
+        with in_turn(connection.file):
+            connection.execute(f"PRAGMA user_version = {version}")
     return bool(connection.wal_size() <= one_frame)

@@ -14,6 +14,7 @@ from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from db.waiting import wait_longer
 from hub.catalogue import text
 from hub.systemd import STOPPED, exit_status
 from nghitruong.cli import CommandError, TemporaryError, terminal_language
@@ -72,6 +73,8 @@ LONG_COMMANDS = (
     "province",
 )
 RECORD_COMMANDS = ("verify", "export", "copy", "backup", "restore", "recordings", "questions")
+# These answer people, who would rather be told that the database is busy than wait for minutes.
+SERVERS = ("demo", "serve", "work", "portal", "rehearse", "province")
 
 # Imported objects stay, and most of a request's are freed without the collector. With Python's
 # default, it would run hundreds of times during a start and several times during one vote.
@@ -148,7 +151,7 @@ def run(args: Sequence[str], parsed: list[Namespace]) -> int:
             suggest_command(root, first)
         arguments = root.parse_args(args)
         parsed.append(arguments)
-        with progress_display(arguments):
+        with progress_display(arguments), lock_waiting(arguments):
             exit_status: int = arguments.run(arguments)
         return exit_status
     finally:
@@ -162,6 +165,21 @@ def progress_display(arguments: Namespace) -> AbstractContextManager[None]:
 
     as_json = getattr(arguments, "json", False)
     return show_progress(terminal_only=as_json and arguments.command in RECORD_COMMANDS)
+
+
+def lock_waiting(arguments: Namespace) -> AbstractContextManager[None]:
+    """Make a command wait for a locked database, and say so unless a script reads its errors."""
+    if arguments.command in SERVERS:
+        return nullcontext()
+    is_quiet = getattr(arguments, "json", False) and arguments.command in RECORD_COMMANDS
+    return wait_longer(lambda: None if is_quiet else print_waiting())
+
+
+def print_waiting() -> None:
+    from hub import progress
+
+    with progress.paused():
+        print(text(terminal_language(), "cli.record_waiting"), file=sys.stderr, flush=True)
 
 
 def flush_output() -> None:

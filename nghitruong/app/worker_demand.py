@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import func, inspect, select
 
 from db.audit import audit
-from db.engine import LIVE_FILE, OFFICE_FILE
+from db.engine import LIVE_FILE, OFFICE_FILE, write_rows
 from db.journal import newest_events
 from hub.meeting.base import SECOND
 from hub.meeting.registry import EVENTS
@@ -102,7 +102,7 @@ class WorkerDemand:
     def _schedule(self) -> bool:
         exists = self._settings.database_url or (self._settings.data_dir / OFFICE_FILE).exists()
         if exists and inspect(self._office).has_table(jobs.name):
-            with self._office.begin() as connection:
+            with write_rows(self._office) as connection:
                 queue.schedule(connection, job_kinds().values(), queue.queue_time(connection))
             self._scheduled = True
         return self._scheduled

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy.exc import DBAPIError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 
-from db.faults import StorageFault, classify_error
+from db.faults import StorageFault, classify_error, is_busy
 from db.integrity import CorruptDatabase
 from db.migrate import NewerTables
 from db.postgres import MIN_VERSION, ServerTooOld, UnsuitableServer
@@ -25,8 +25,6 @@ from office.kit.files.store import BucketUnavailable
 
 if TYPE_CHECKING:
     from pathlib import Path
-
-BUSY = (sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED, sqlite3.SQLITE_PROTOCOL)
 
 
 def explain_error(failure: BaseException, data: Path) -> CommandError | None:
@@ -77,9 +75,9 @@ def _by_record(failure: BaseException, data: Path) -> CommandError:
     code = getattr(failure, "sqlite_errorcode", 0) & 0xFF
     if isinstance(failure, CorruptDatabase) or code == sqlite3.SQLITE_CORRUPT:
         return CommandError("cli.file_damaged", data=data)
+    if is_busy(failure):
+        return TemporaryError("cli.record_busy", data=data)
     if isinstance(failure, sqlite3.Error):
-        if code in BUSY:
-            return TemporaryError("cli.record_busy", data=data)
         if classify_error(failure) is StorageFault.FULL:
             return TemporaryError("cli.refused_place", place=data, reason=OSError(errno.ENOSPC, ""))
         return folder_problem(data) or CommandError("cli.record_unreadable", data=data)

@@ -11,7 +11,8 @@ from typing import TYPE_CHECKING
 from msgspec import to_builtins
 from sqlalchemy.exc import SQLAlchemyError
 
-from db.engine import write
+from db.engine import write, write_rows
+from db.faults import is_busy
 from hub.meeting.base import SECOND, UserError
 from office.kit.council.profile import call_with_profile
 from office.kit.council.store import load_profile
@@ -79,8 +80,7 @@ class Attempt:
         except UserError as error:
             self._end(State.REFUSED, Outcome(error.reason, error.values))
         except Exception as fault:
-            log.exception("job %d (%s) failed", self._row.id, self._kind.name)
-            self.fail(_error_outcome(fault))
+            self._handle_fault(fault)
         else:
             self._end(State.DONE, outcome)
 
@@ -89,7 +89,7 @@ class Attempt:
 
     def renew(self, **values: object) -> bool:
         """Extend the lease; False if it is lost."""
-        with self._office.begin() as connection:
+        with write_rows(self._office) as connection:
             now = queue.queue_time(connection)
             return queue.update_leased(connection, self._row, now, **self._progress, **values)
 
@@ -107,6 +107,13 @@ class Attempt:
         with self._office.connect() as connection:
             due_at = queue.queue_time(connection) + delay
         self.renew(state=State.WAITING, lease=None, due_at=due_at, outcome=to_builtins(reason))
+
+    def _handle_fault(self, fault: Exception) -> None:
+        if is_busy(fault):
+            log.warning("job %d (%s) found the database locked", self._row.id, self._kind.name)
+        else:
+            log.error("job %d (%s) failed", self._row.id, self._kind.name, exc_info=fault)
+        self.fail(_error_outcome(fault))
 
     def _run_job(self) -> Outcome | None:
         return call_in_workspace(self._row.workspace, self._kind.run, self._job())

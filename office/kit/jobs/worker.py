@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import func, select
 from sqlalchemy.exc import SQLAlchemyError
 
-from db.engine import write
+from db.engine import write, write_rows
 from office.kit.database.tables import changes
 from office.kit.jobs import queue, wake
 from office.kit.jobs.attempt import Attempt
@@ -235,7 +235,7 @@ class Worker:
         if not self._is_due(kinds):
             return None
         settings = current_settings(self._office, self._settings)
-        with self._office.begin() as connection:
+        with write_rows(self._office) as connection:
             now = queue.queue_time(connection)
             queue.postpone_after_clock_jump(connection, self._kinds.values(), now)
             row = queue.claim(connection, kinds, now)

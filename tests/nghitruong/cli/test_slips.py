@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from db import journal
+from db import journal, waiting
 from hub.systemd import RESTART_SECONDS, STOPPED
 from tests.hub.forked import run_command
 from tests.hub.served import closed_port
@@ -199,11 +199,16 @@ def test_an_empty_argument_is_no_place(words: tuple[str, ...]) -> None:
 
 
 @pytest.mark.slow
-def test_a_record_that_somebody_holds_locked_is_told(data: Path, tmp_path: Path) -> None:
+def test_a_record_that_somebody_holds_locked_is_told(
+    data: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(waiting, "COMMAND_SECONDS", 9)
     with closing(sqlite3.connect(data / "live.sqlite3")) as other:
         other.execute("BEGIN IMMEDIATE")
         said = stopped(asked("export", "--data", data, "--output", tmp_path / "out"))
-    assert "is locked by another process" in said
+    first, last = said.splitlines()
+    assert "Waiting for it" in first
+    assert "is locked by another process" in last
 
 
 def test_nothing_typed_and_something_unknown_say_what_to_do() -> None:
