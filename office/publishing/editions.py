@@ -6,7 +6,7 @@ found = one(connection, "promises", "3-120", now, Promise)  # `found.content` is
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
 from enum import StrEnum, auto
 from hashlib import sha256
@@ -172,23 +172,80 @@ def _shows(table: FromClause, now: int | ColumnElement[int]) -> ColumnElement[bo
 
 def publish(tx: Change, kind: str, key: str, draft: Draft, shows_at: int = 0) -> int:
     """Make a draft public, now or from an hour on, and return its version."""
-    return release(tx, prepare(tx.connection, kind, key, draft), shows_at)
+    return publish_all(tx, kind, {key: draft}, shows_at)[key]
+
+
+def publish_all(
+    tx: Change, kind: str, drafts: Mapping[str, Draft], shows_at: int = 0
+) -> dict[str, int]:
+    """Publish drafts by key, in a few statements for each 500, and return their versions.
+
+    Each replaces a version that is prepared or waits for its hour. The same content as is public
+    already makes no new version.
+    """
+    numbers = {}
+    public = {"state": State.PUBLISHED, "shows_at": max(shows_at, tx.now)}
+    for keys in chunked(drafts):
+        theirs = (editions.c.kind == kind) & editions.c.key.in_(keys)
+        latest, new = {head.key: head for head in _drop_unseen(tx, theirs)}, []
+        for key in keys:
+            row = _values(kind, key, drafts[key])
+            last = latest.get(key)
+            numbers[key] = last.version if last else 0
+            if not (last and last.state == State.PUBLISHED and last.digest == row["digest"]):
+                numbers[key] += 1
+                new.append(row | public | {"version": numbers[key]})
+        _log(tx, _insert(tx.connection, new, drafts))
+    return numbers
+
+
+def _drop_unseen(tx: Change, which: ColumnElement[bool]) -> Sequence[Row[Any]]:
+    """Drop the editions that are prepared or wait for their hour; return the rest, oldest first."""
+    query = HEADS.where(which).order_by(editions.c.version)
+    heads = tx.connection.execute(query).all()
+    if all(head.state != State.PREPARED and head.shows_at <= tx.now for head in heads):
+        return heads
+    remove(tx.connection, which & (editions.c.state == State.PREPARED))
+    _call_off(tx, which)
+    return tx.connection.execute(query).all()
 
 
 def prepare(connection: Connection, kind: str, key: str, draft: Draft) -> Row[Any]:
     """Keep a draft that nobody outside sees, in place of an earlier one; return its head."""
     remove(connection, prepared(kind, key))
-    new = editions.insert().values(
-        kind=kind, key=key, version=0, state=State.PREPARED, shows_at=0,
-        title=draft.title.replace("\0", ""), day=draft.day, digest=draft.digest,
-        items=list(draft.items), renditions=list(draft.renditions),
-        content=msgspec.json.encode(draft.content).decode(),
-    )  # fmt: skip
-    head = connection.execute(new.returning(*HEADS.selected_columns)).one()
-    if draft.files:
-        kept = [{"edition": head.id, "file": file} for file in sorted(set(draft.files))]
+    row = _values(kind, key, draft) | {"version": 0, "state": State.PREPARED, "shows_at": 0}
+    return _insert(connection, [row], {key: draft})[0]
+
+
+def _values(kind: str, key: str, draft: Draft) -> dict[str, object]:
+    return {
+        "kind": kind,
+        "key": key,
+        "title": draft.title.replace("\0", ""),
+        "day": draft.day,
+        "digest": draft.digest,
+        "items": list(draft.items),
+        "renditions": list(draft.renditions),
+        "content": msgspec.json.encode(draft.content).decode(),
+    }
+
+
+def _insert(
+    connection: Connection, rows: list[dict[str, object]], drafts: Mapping[str, Draft]
+) -> list[Row[Any]]:
+    """Store editions with their drafts' files, and return their heads."""
+    if not rows:
+        return []
+    inserted = connection.execute(editions.insert().returning(*HEADS.selected_columns), rows)
+    heads = sorted(inserted, key=lambda head: head.id)
+    kept = [
+        {"edition": head.id, "file": file}
+        for head in heads
+        for file in sorted(set(drafts[head.key].files))
+    ]
+    if kept:
         connection.execute(edition_files.insert(), kept)
-    return head
+    return heads
 
 
 def release(tx: Change, head: Row[Any], shows_at: int = 0) -> int:
@@ -210,9 +267,13 @@ def release(tx: Change, head: Row[Any], shows_at: int = 0) -> int:
 
 def call_off(tx: Change, kind: str, key: str) -> None:
     """Drop a version that waits for its hour. Nobody has seen it, so its number is free again."""
-    waiting = edition_condition(kind, key) & (editions.c.shows_at > tx.now)
-    dropped = mark(tx, waiting & (editions.c.state == State.PUBLISHED), State.WITHDRAWN)
-    remove(tx.connection, editions.c.id.in_(dropped))
+    _call_off(tx, edition_condition(kind, key))
+
+
+def _call_off(tx: Change, which: ColumnElement[bool]) -> None:
+    waiting = which & (editions.c.shows_at > tx.now) & (editions.c.state == State.PUBLISHED)
+    if dropped := mark(tx, waiting, State.WITHDRAWN):
+        remove(tx.connection, editions.c.id.in_(dropped))
 
 
 def withdraw(tx: Change, kind: str, key: str) -> None:
@@ -233,10 +294,18 @@ def mark(tx: Change, which: ColumnElement[bool], state: State, **values: object)
     """Give editions a state, log who did, and return their ids."""
     changed = editions.update().where(which).values(state=state, **values)
     rows = tx.connection.execute(changed.returning(*HEADS.selected_columns)).all()
-    for row in rows:
-        what = {"kind": row.kind, "key": row.key, "version": row.version, "digest": row.digest}
-        tx.insert(acts, **what, state=state.value, actor=tx.by.actor, at=tx.now)
+    _log(tx, rows)
     return [row.id for row in rows]
+
+
+def _log(tx: Change, heads: Sequence[Row[Any]]) -> None:
+    """Log who gave editions their present state."""
+    by = {"actor": tx.by.actor, "at": tx.now}
+    rows = [
+        {"kind": kind, "key": key, "version": version, "state": state, "digest": digest, **by}
+        for _, kind, key, version, state, *_, digest in heads
+    ]
+    tx.insert_all(acts, rows)
 
 
 def remove(connection: Connection, which: ColumnElement[bool]) -> None:

@@ -38,10 +38,11 @@ def erased(tx: Change) -> None:
     _erase(tx, [id for id, own in rows if not secret.isdisjoint(own)])
 
 
-def refuse_secrets(connection: Connection, draft: Draft) -> None:
-    """Refuse a draft that was made just before something in it became a secret."""
+def refuse_secrets(connection: Connection, *drafts: Draft) -> None:
+    """Refuse drafts that were made just before something in them became a secret."""
     marks = map(tuple, connection.execute(select(*paper_items.c["session", "item"])))
-    if {*marks, *connection.scalars(_ERASED)} & {*draft.items, *draft.renditions}:
+    sources = (source for draft in drafts for source in (*draft.items, *draft.renditions))
+    if not {*marks, *connection.scalars(_ERASED)}.isdisjoint(sources):
         raise UserError("publishing.secret_meanwhile")
 
 

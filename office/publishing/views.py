@@ -15,7 +15,7 @@ from office.kit.tables.words import normalize_text
 from office.privacy.detection import confirmation_token
 from office.publishing import editions
 from office.publishing.kinds import kinds
-from office.publishing.outcomes.public_texts import withdraw_corrected
+from office.publishing.outcomes.public_texts import Corrections
 from office.publishing.panel import ONE, PATH, about, base_context, hour_of
 from office.publishing.resolutions import bulk
 from office.publishing.resolutions.shapes import RESOLUTIONS
@@ -171,13 +171,18 @@ def _publish(
         raise UserError("publishing.edits_outdated")
     if any(key not in confirmed and offer.flagged for key, offer in by_key.items()):
         raise UserError("privacy.unconfirmed")
+    drafts = {}
+    for key, digest in seen.items():
+        if key not in by_key or (draft := by_key[key].draft) is None or draft.digest != digest:
+            raise UserError("publishing.changed_meanwhile")
+        drafts[key] = draft
+    corrections = Corrections(kind.name, by_key.values(), request.now)
+    with request.site.office.connect() as connection:
+        corrections.look(connection)
     with change(request.site.office, request.acting_user, request.now) as tx:
-        for key, digest in seen.items():
-            if key not in by_key or (draft := by_key[key].draft) is None or draft.digest != digest:
-                raise UserError("publishing.changed_meanwhile")
-            refuse_secrets(tx.connection, draft)
-            withdraw_corrected(tx, kind.name, by_key[key])
-            editions.publish(tx, kind.name, key, draft, at)
+        refuse_secrets(tx.connection, *drafts.values())
+        corrections.withdraw(tx)
+        editions.publish_all(tx, kind.name, drafts, at)
 
 
 def _load_statuses(request: PageRequest, kind: Kind) -> list[PublicationStatus]:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec.structs import replace
 from sqlalchemy import select
 
+from db.engine import chunked
 from office.kit.fingerprints import fingerprint_of
 from office.privacy.detection import flagged_kinds
 from office.publishing import editions, tables
@@ -21,7 +22,7 @@ from office.publishing.resolutions.shapes import Resolution
 from office.publishing.weeks.public import Line, Week
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
+    from collections.abc import Iterable, Iterator, Mapping
 
     from sqlalchemy import Connection
 
@@ -96,15 +97,38 @@ def save_edits(connection: Connection, path: str, edits: Mapping[str, str]) -> N
         connection.execute(public_texts.insert().values(path=path, source=source, text=text))
 
 
-def withdraw_corrected(tx: Change, kind: str, offer: Offer) -> None:
-    """Withdraw the earlier versions that would still show what has been taken out."""
-    if type(offer.source) not in _FIELDS:
-        return
-    query = editions.HEADS.where(editions.edition_condition(kind, offer.key))
-    heads = tx.connection.execute(query.filter_by(state=editions.State.PUBLISHED)).all()
-    for head, old in zip(
-        heads, editions.opened(tx.connection, heads, type(offer.source)), strict=True
-    ):
-        removed = free_texts(old.content).keys() - offer.texts.keys()
-        if head.shows_at <= tx.now and removed and (offer.edits or flagged_kinds(removed)):
-            editions.mark(tx, tables.editions.c.id == head.id, editions.State.WITHDRAWN)
+class Corrections:
+    """Finds the earlier versions that would still show what some offers have taken out.
+
+    Comparing texts is slow. Call `look` before the change, and `withdraw` compares only the
+    versions that were published since.
+    """
+
+    def __init__(self, kind: str, offers: Iterable[Offer], now: int) -> None:
+        self._kind, self._now = kind, now
+        self._offers = {offer.key: offer for offer in offers if type(offer.source) in _FIELDS}
+        self._is_corrected: dict[int, bool] = {}  # by edition
+
+    def look(self, connection: Connection) -> None:
+        """Compare the public versions that have not been compared yet."""
+        columns = tables.editions.c
+        public = editions.HEADS.filter_by(kind=self._kind, state=editions.State.PUBLISHED)
+        for keys in chunked(self._offers):
+            query = public.where(columns.key.in_(keys), columns.shows_at <= self._now)
+            heads = [
+                head for head in connection.execute(query) if head.id not in self._is_corrected
+            ]
+            shape = type(self._offers[keys[0]].source)
+            for head, old in zip(heads, editions.opened(connection, heads, shape), strict=True):
+                offer = self._offers[head.key]
+                removed = free_texts(old.content).keys() - offer.texts.keys()
+                self._is_corrected[head.id] = bool(
+                    removed and (offer.edits or flagged_kinds(removed))
+                )
+
+    def withdraw(self, tx: Change) -> None:
+        self.look(tx.connection)
+        columns = tables.editions.c
+        for ids in chunked(id for id, is_corrected in self._is_corrected.items() if is_corrected):
+            public = columns.id.in_(ids) & (columns.state == editions.State.PUBLISHED)
+            editions.mark(tx, public, editions.State.WITHDRAWN)

@@ -123,10 +123,13 @@ def _publish(job: Job[ActsArgs]) -> Outcome:
         with change(job.office, _acting_user(job), job.now) as tx:
             job.require_lease(tx.connection)
             skipped = set(tx.connection.scalars(decided.where(acts.c.key.in_(keys))))
-            ready = [key for key in clean if clean[key].digest == seen[key] and key not in skipped]
-            for key in ready:
-                refuse_secrets(tx.connection, clean[key])
-                editions.publish(tx, RESOLUTIONS, key, clean[key])
+            ready = {
+                key: draft
+                for key, draft in clean.items()
+                if draft.digest == seen[key] and key not in skipped
+            }
+            refuse_secrets(tx.connection, *ready.values())
+            editions.publish_all(tx, RESOLUTIONS, ready)
     with job.office.connect() as connection:
         left = len(seen.keys() - set(connection.scalars(decided)))
     message = "publishing.acts_left" if left else "publishing.acts_published"

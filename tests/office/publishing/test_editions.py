@@ -3,6 +3,8 @@
 from datetime import date
 
 import pytest
+from msgspec.structs import replace
+from sqlalchemy import event, select
 
 from hub.meeting.base import UserError
 from office.documents.tables import paper_items
@@ -41,6 +43,27 @@ def test_a_version_shows_from_its_hour_and_earlier_ones_stay(office_db) -> None:
     with office_db.connect() as connection:
         listed = [editions.every(connection, "notes", now, str) for now in (49, 50)]
     assert [[one.version for one in found] for found in listed] == [[1], [2]]
+
+
+def test_a_thousand_are_published_in_a_few_statements_and_all_or_none(office_db) -> None:
+    publish(office_db, 10, "một")
+    publish(office_db, 11, "chờ", 50)
+    drafts = {str(number): draft(f"số {number}") for number in range(999)} | {"a": draft("hai")}
+    with pytest.raises(TypeError), change(office_db, THE_HUB, 20) as tx:
+        editions.publish_all(tx, "notes", drafts | {"last": replace(draft(""), content=object())})
+    assert [read(office_db, 20, key=key) for key in ("0", "a")] == [None, "một"]
+
+    statements = []
+    with change(office_db, THE_HUB, 20) as tx:
+        event.listen(tx.connection, "before_execute", lambda *args: statements.append(args[1]))
+        numbers = editions.publish_all(tx, "notes", drafts)
+        assert len(statements) <= 20
+    assert numbers == dict.fromkeys(drafts, 1) | {"a": 2}
+    assert [read(office_db, 60, key=key) for key in ("0", "998", "a")] == ["số 0", "số 998", "hai"]
+    with change(office_db, THE_HUB, 30) as tx:
+        assert editions.publish_all(tx, "notes", drafts) == numbers
+        states = tx.connection.scalars(select(tables.acts.c.state).filter_by(at=20)).all()
+    assert (tx.id, states.count("published"), states.count("withdrawn")) == (0, 1000, 1)
 
 
 def test_what_is_withdrawn_never_comes_back(office_db) -> None:
