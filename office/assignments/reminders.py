@@ -1,6 +1,7 @@
 """Reminds bodies before and after their deadlines, once for each step, and escalates the last.
 
 The job first runs soon after midnight, so that the day's reminders join the morning's mail.
+Those that it records after that mail leave at once.
 """
 
 from __future__ import annotations
@@ -20,7 +21,8 @@ from office.deadlines.reminder_days import step_due
 from office.kit.jobs import Job, JobKind
 from office.kit.jobs.queue import run_now
 from office.kit.notices import notify
-from office.kit.notices.rules import DIGEST_HOUR
+from office.kit.notices.rules import late_reminder_day
+from office.kit.pieces import pieces
 from office.kit.tables.cells import format_value
 from office.kit.text import gist
 
@@ -30,7 +32,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import ColumnElement, Connection, Row, RowMapping, Select
 
-BATCH_SIZE = 50  # subjects in one transaction, for which every other writer waits
+BATCH_SIZE = 5  # subjects that share their queries
 
 
 def remind(
@@ -61,10 +63,10 @@ def send_reminder(
     first = items[0]
     today = localtime(now).date()
     if step is None:
-        at_once = is_pressing(first["due"], today)
+        due = today if is_pressing(first["due"], today) else None
     else:
-        at_once = first["due"] == today and localtime(now).hour >= DIGEST_HOUR
-    due = today if at_once else None
+        due = late_reminder_day(localtime(now))
+    at_once = due is not None
     people = kind.recipients(connection, first, now)
     path = kind.path if len(items) > 1 else f"{kind.path}/{first['id']}"
     for person in people:
@@ -152,6 +154,7 @@ def _escalate(
             "assignments.notice_escalated",
             now,
             link=f"{paths[person]}/{first['id']}",
+            due=late_reminder_day(localtime(now)),
             body=first["body"],
             codes=gist(", ".join(item["code"] for item in items)),
             day=format_value(first["due"]),
@@ -163,12 +166,19 @@ def _run(job: Job) -> None:
         with job.office.connect() as connection:
             pending = _pending(connection, kind, localtime(job.now).date())
         subjects = list(dict.fromkeys(item["subject"] for item, _ in pending))
-        for start in range(0, len(subjects), BATCH_SIZE):
-            job.progress(start, len(subjects))
-            batch = kind.items.selected_columns.subject.in_(subjects[start : start + BATCH_SIZE])
-            with write(job.office) as connection:
-                remind(connection, kind, job.now, batch)
+        _remind_in_pieces(job, kind, subjects)
     mail.send_digests(job)
+
+
+def _remind_in_pieces(job: Job, kind: Reminders, subjects: list[Any]) -> None:
+    done = 0
+    for piece in pieces(range(0, len(subjects), BATCH_SIZE)):
+        job.progress(done, len(subjects))
+        with write(job.office) as connection:
+            for start in piece:
+                batch = subjects[start : start + BATCH_SIZE]
+                remind(connection, kind, job.now, kind.items.selected_columns.subject.in_(batch))
+                done += len(batch)
 
 
 REMIND = JobKind(mail.JOB_NAME, _run, every=timedelta(minutes=15), next_run=mail.next_digest)

@@ -17,6 +17,7 @@ from office.delegate_messages.tables import messages, reminders, steps
 from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind
 from office.kit.notices import notify
+from office.kit.notices.rules import late_reminder_day
 from office.publishing.sessions.public import delegate_key
 from office.submissions.tables import submissions
 
@@ -46,7 +47,8 @@ def send_notices(job: Job) -> None:
         counts = Counter((people[row.delegate], row.day is None) for row in rows)
         for (person, is_new), count in counts.items():
             key = "delegate_messages.arrived" if is_new else "delegate_messages.reminder"
-            notify(connection, person, key, job.now, link=OWN_PATH, count=count)
+            due = None if is_new else late_reminder_day(localtime(job.now))
+            notify(connection, person, key, job.now, link=OWN_PATH, due=due, count=count)
         for row in rows:
             connection.execute(reminders.delete().filter_by(id=row.id))
             connection.execute(reminders.insert().values(id=row.id, day=today))

@@ -13,6 +13,11 @@ def mail_time(now: datetime, due: date | None) -> datetime:
     return digest if now < digest else digest + timedelta(days=1)
 
 
+def late_reminder_day(now: datetime) -> date | None:
+    """Return today if its digest has left, as the `due` that sends a day's reminder at once."""
+    return now.date() if now.hour >= DIGEST_HOUR else None
+
+
 def topic_of(key: str) -> str:
     """Return the topic by which a person mutes a notice: the first part of its key."""
     return key.partition(".")[0]

@@ -143,6 +143,28 @@ def test_an_account_gets_one_mail_for_all_kinds(council, smtp):
         assert path in message.get_content()
 
 
+def test_a_reminder_recorded_after_the_mornings_mail_leaves_that_day(council, smtp):
+    council.petition(6, POWER)
+    council.task(4, POWER)
+    council.feedback(3, POWER)
+    council.run(1, 7, smtp=smtp)
+    assert [message["Subject"] for message in smtp.mails] == ["Nhắc hạn 3 việc cần làm"]
+
+
+@pytest.mark.parametrize("hour", [7, 23])
+def test_late_reminders_and_escalations_to_accounts_leave_at_once(council, hour):
+    council.task(12)
+    with council.change() as tx:
+        for person in (SON, CLERK):
+            tx.insert(mailbox, person=person, address=ADDRESS, language="vi", muted="")
+    council.run(27, hour)
+    rows = council.house.rows(notice, "key", "at", "mail_at")
+    assert [(key, mail_at - at) for key, at, mail_at in rows if mail_at] == [
+        ("reminders.notice_late", 0),
+        ("assignments.notice_escalated", 0),
+    ]
+
+
 def test_the_last_reminder_escalates_to_the_head_and_the_assigner(council):
     council.petition(20)
     council.task(12)

@@ -1,0 +1,27 @@
+"""Long work is split by count and by time, and loses no item."""
+
+from itertools import count
+
+import pytest
+
+from office.kit import pieces as module
+from office.kit.pieces import pieces
+
+
+def test_a_piece_ends_after_a_hundred_items(monkeypatch):
+    monkeypatch.setattr(module, "monotonic", lambda: 0)
+    assert [len(list(piece)) for piece in pieces(range(250))] == [100, 100, 50]
+    assert list(pieces([])) == []
+
+
+@pytest.mark.parametrize(
+    ("seconds", "expected"), [(0.1, ["abc", "def", "g"]), (5, list("abcdefg"))]
+)
+def test_slow_items_make_shorter_pieces(monkeypatch, seconds, expected):
+    monkeypatch.setattr(module, "monotonic", count(0, seconds).__next__)
+    assert ["".join(piece) for piece in pieces("abcdefg")] == expected
+
+
+def test_an_unread_piece_is_an_error_and_no_endless_loop():
+    with pytest.raises(RuntimeError, match="not read"):
+        list(pieces("ab"))
