@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import sys
-import time
 from contextlib import ExitStack
 from typing import TYPE_CHECKING, Any
 
@@ -89,17 +88,16 @@ def _store(office: Engine, draft: Draft) -> int:
     from hub.auth.audit import ActingUser
     from hub.clock import machine_time
     from hub.meeting.base import HUB_ACTOR
-    from office.kit.acts.bulk import BATCH_SIZE, PAUSE_SECONDS
+    from office.kit.acts.bulk import JOB_BATCH_SIZE
     from office.kit.changes import change
     from office.petitions.importing.operations import store
 
     lines, added = [record.values for record in draft.records.values()], 0
     with progress.step("progress.rows", len(lines)) as step:
-        for at in range(0, len(lines), BATCH_SIZE):
-            time.sleep(PAUSE_SECONDS if at else 0)
+        for at in range(0, len(lines), JOB_BATCH_SIZE):
             with change(office, ActingUser(HUB_ACTOR, ""), machine_time()) as tx:
-                added += store(tx, lines[at : at + BATCH_SIZE])
-            step.advance(BATCH_SIZE)
+                added += store(tx, lines[at : at + JOB_BATCH_SIZE])
+            step.advance(JOB_BATCH_SIZE)
     return added
 
 

@@ -12,6 +12,7 @@ from office.citizen_inbox.trail import follow_submission
 from office.delegate_messages.rules import State as MessageState
 from office.delegate_messages.tables import messages
 from office.kit.jobs import Job, JobKind
+from office.kit.pieces import pieces
 from office.submissions import store
 from office.submissions.mail import tell_sender
 from office.submissions.tables import submissions
@@ -32,13 +33,17 @@ def close_ended(job: Job) -> None:
     has_copy = items.c.reply.is_not(None) | items.c.reporter_key.is_not(None)
     with write(job.office) as connection:
         share_copied_reports(connection, job.settings)
-        for submission in resumed:
-            store.reopen(connection, submission)
-        for submission in ended:
-            store.close(connection, submission, job.now)
-            tell_sender(connection, job.settings, submission, job.now)
         copies = items.update().where(has_copy, erased)
         connection.execute(copies.values(reply=None, reporter_key=None))
+    for piece in pieces(resumed):
+        with write(job.office) as connection:
+            for submission in piece:
+                store.reopen(connection, submission)
+    for piece in pieces(ended):
+        with write(job.office) as connection:
+            for submission in piece:
+                store.close(connection, submission, job.now)
+                tell_sender(connection, job.settings, submission, job.now)
 
 
 CLOSE_ENDED = JobKind("citizen_inbox.closing", close_ended, every=timedelta(hours=1))

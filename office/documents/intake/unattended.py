@@ -17,7 +17,7 @@ from hub.clock import machine_time
 from hub.meeting.base import UserError
 from office.documents.intake.agenda import stored_agenda
 from office.documents.intake.archives import Piece, is_junk, size_refusal
-from office.documents.intake.auto_file import enqueue_sorting
+from office.documents.intake.auto_file import enqueue_sorting, needs_sorting
 from office.documents.intake.names import decode_name
 from office.documents.intake.operations import Delivery, take
 from office.documents.intake.proposals import (
@@ -36,6 +36,7 @@ from office.documents.redaction.remarks import hidden_content
 from office.documents.rules import State
 from office.documents.tables import renditions, versions
 from office.kit.changes import change
+from office.kit.pieces import pieces
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
@@ -109,10 +110,14 @@ class UnattendedImport:
 
     def progress(self) -> tuple[int, int]:
         """Return how many files have been read, and how many there are."""
-        with write(self._office) as connection:
-            enqueue_sorting(connection)
+        with self._office.connect() as connection:
+            is_stalled = needs_sorting(connection)
             total = connection.execute(select(func.count()).where(self._own)).scalar_one()
-            return total - len(self._in(connection, Stage.READING)), total
+            read = total - len(self._in(connection, Stage.READING))
+        if is_stalled:
+            with write(self._office) as connection:
+                enqueue_sorting(connection)
+        return read, total
 
     def page_progress(self) -> tuple[int, int]:
         """Return how many pages have been read, and how many the files opened so far have."""
@@ -145,12 +150,14 @@ class UnattendedImport:
         """Issue what is filed: of several versions of a document, the newest."""
         condition = versions.c.rendition.in_(select(arrivals.c.rendition).where(self._own))
         query = active_versions(self._delivery.session).order_by(versions.c.number)
-        with change(self._office, self._by, machine_time()) as tx:
-            ours = {row.id for row in tx.connection.execute(query.where(condition))}
-            newest = {row.document: row for row in tx.connection.execute(query)}
-            for version in newest.values():
-                if version.id in ours and version.state != State.ISSUED:
-                    issue(tx, version.id)
+        with self._office.connect() as connection:
+            ours = [row.id for row in connection.execute(query.where(condition))]
+        for piece in pieces(ours):
+            with change(self._office, self._by, machine_time()) as tx:
+                newest = {row.document: row for row in tx.connection.execute(query)}
+                due = {row.id for row in newest.values() if row.state != State.ISSUED}
+                for version in filter(due.__contains__, piece):
+                    issue(tx, version)
 
     def results(self, language: str) -> Iterator[Result]:
         with self._office.connect() as connection:

@@ -6,9 +6,9 @@ import logging
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, to_builtins
-from sqlalchemy import select
+from sqlalchemy import bindparam, select
 
-from db.engine import chunked, write
+from db.engine import write
 from hub.auth.audit import ActingUser
 from hub.auth.service import MINUTE
 from hub.clock import machine_time
@@ -27,6 +27,7 @@ from office.kit.files.store import open_store, store_errors
 from office.kit.files.tables import files
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.tables import jobs
+from office.kit.pieces import pieces
 from office.kit.registry import secrecy_slices
 from office.kit.search.index import index
 
@@ -87,11 +88,12 @@ def _run_erased_hooks(tx: Change) -> None:
 def discard(office: Engine, settings: Settings, digests: Collection[str]) -> None:
     """Delete at once those of some files that nothing refers to."""
     store = open_store(settings)
-    for some in chunked(digests):
-        unused = files.delete().where(files.c.digest.in_(some), ~is_used())
+    unused = files.delete().where(files.c.digest == bindparam("file"), ~is_used())
+    for piece in pieces(digests):
         with write(office) as connection, store_errors():  # nobody saves the same in between
-            for digest in connection.scalars(unused.returning(files.c.digest)).all():
-                store.delete(storage_key(digest))
+            for digest in piece:
+                if connection.execute(unused, {"file": digest}).rowcount:
+                    store.delete(storage_key(digest))
 
 
 def _whole_files(connection: Connection, row: Row[Any]) -> set[str]:

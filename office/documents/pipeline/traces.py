@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import select, text
+from sqlalchemy import func, select, text
 
 from db.engine import truncate_wal, write
 from db.postgres import OFFICE_WAIT_MS
@@ -20,6 +20,8 @@ if TYPE_CHECKING:
     from sqlalchemy import Column, Connection, Engine
 
 NO_NAME = "…"
+MERGE_PAGES = 250  # of a full-text index in one transaction: 1 MB
+MERGE_TRIES = 5
 _FULL_TEXT = text(
     "SELECT name FROM sqlite_master WHERE sql LIKE 'CREATE VIRTUAL TABLE%USING fts5%'"
 )
@@ -65,8 +67,43 @@ def overwrite_deleted(office: Engine) -> None:
     """
     if office.dialect.name != "sqlite":
         return
-    with write(office) as connection:
-        for table in connection.scalars(_FULL_TEXT).all():
-            connection.execute(text(f'INSERT INTO "{table}"("{table}") VALUES (\'optimize\')'))
+    with office.connect() as connection:
+        tables = connection.scalars(_FULL_TEXT).all()
+    for table in tables:
+        _rewrite_index(office, table)
     if not truncate_wal(office, OFFICE_WAIT_MS / 1000):  # a long reader still needs the log
         raise Retry("pipeline.erasing_goes_on")
+
+
+def _rewrite_index(office: Engine, table: str) -> None:
+    """Merge a full-text index's segments into one, as its `optimize` does, but in short steps."""
+    if not any(_merge_segments(office, table) for _ in range(MERGE_TRIES)):
+        raise Retry("pipeline.erasing_goes_on")
+
+
+def _merge_segments(office: Engine, table: str) -> bool:
+    """Merge the segments that exist now. Return False if other writers' new ones stall that.
+
+    A merge drops all its inputs at its end, so it is enough to watch the largest. That one's id
+    may be reused at once, but by a shorter segment.
+    """
+    largest = text(f'SELECT segid, pgno FROM "{table}_idx" ORDER BY pgno DESC LIMIT 1')
+    remains = text(f'SELECT 1 FROM "{table}_idx" WHERE segid = :segid AND pgno = :pgno')
+    with write(office) as connection:
+        watched = connection.execute(largest).mappings().first()
+        if watched is None or not _merge(connection, table, -MERGE_PAGES):
+            return True
+    while True:
+        with write(office) as connection:
+            if not connection.scalar(remains, dict(watched)):
+                return True
+            if not _merge(connection, table, MERGE_PAGES):
+                return False
+
+
+def _merge(connection: Connection, table: str, pages: int) -> bool:
+    """Continue a merge, or begin one of all segments if `pages` is negative. False if idle."""
+    before = connection.scalar(select(func.total_changes()))
+    command = f"""INSERT INTO "{table}"("{table}", rank) VALUES ('merge', :pages)"""
+    connection.execute(text(command), {"pages": pages})
+    return bool(connection.scalar(select(func.total_changes())) - before > 1)

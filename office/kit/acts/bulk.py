@@ -6,7 +6,6 @@ it resumes at the first uncommitted batch.
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
@@ -26,9 +25,8 @@ from office.kit.rights import Actor, actor_of
 if TYPE_CHECKING:
     from hub.web.requests import PageRequest
 
-BATCH_SIZE = 100
-# SQLite does not queue for its lock. Waiting writers poll every 100 ms and must find it free.
-PAUSE_SECONDS = 0.15
+BATCH_SIZE = 100  # items that the request itself handles
+JOB_BATCH_SIZE = 25
 Step = Callable[[Change, Actor, list[Any]], None]
 
 
@@ -60,9 +58,11 @@ class Bulk:
         items: Sequence[object],
         size: int = BATCH_SIZE,
     ) -> None:
-        """Run a step on all items in batches of `size`. The items are passed as JSON."""
+        """Run a step on all items, passed as JSON. More than `size` are left to a job."""
         if not items or is_resubmission(tx.connection, request):
             return
+        if len(items) > size:
+            size = min(size, JOB_BATCH_SIZE)
         batches = [
             msgspec.json.encode(items[offset : offset + size])
             for offset in range(0, len(items), size)
@@ -91,8 +91,6 @@ class Bulk:
         message_key = "parts.bulk_done"
         for number in range(job.args.portions):
             job.progress(number, job.args.portions)
-            if number:
-                time.sleep(PAUSE_SECONDS)
             try:
                 with change(job.office, acting_user, job.now) as tx:
                     tx.settings = job.settings

@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from datetime import timedelta
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import Text, cast, exists, func, or_, select
 
-from db.engine import write
+from db.engine import chunked, write
 from hub.auth.audit import ActingUser
 from hub.auth.service import DAY
 from hub.meeting.base import SECOND, UserError
-from office.kit.changes import Change, change, history
+from office.kit.changes import change, history
 from office.kit.database import rows
 from office.kit.database.migrate import load_metadata
 from office.kit.files.content import is_intact, storage_key
@@ -19,9 +19,10 @@ from office.kit.files.store import PARTS, open_store, store_errors
 from office.kit.files.tables import attachments, files, uploads
 from office.kit.files.uploads import part_key
 from office.kit.jobs import Job, JobKind, Outcome
+from office.kit.pieces import pieces
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Table
+    from sqlalchemy import ColumnElement, Connection, Row, Table
 
 UPLOAD_RETENTION = 3 * DAY  # over a weekend
 UNUSED_RETENTION = 30 * DAY  # how long a removed file can be restored
@@ -39,8 +40,7 @@ def is_needed() -> ColumnElement[bool]:
 
 
 def clean_up(job: Job) -> Outcome:
-    with write(job.office) as connection:  # first, so a file outlives its last attachment
-        connection.execute(files.update().where(is_used()).values(used_at=job.now))
+    _mark_used(job)  # first, so a file outlives its last attachment
     with store_errors():
         _remove_uploads(job)
         _remove_attachments(job)
@@ -66,6 +66,18 @@ def check(job: Job) -> Outcome:
     return Outcome("files.all_intact", {"count": len(used)})
 
 
+def _mark_used(job: Job) -> None:
+    with job.office.connect() as connection:
+        used = connection.scalars(select(files.c.digest).where(is_used()).order_by(files.c.digest))
+        chunks = list(chunked(used))
+    for done, digests in enumerate(chunks):
+        job.progress(done, len(chunks))
+        with write(job.office) as connection:
+            connection.execute(
+                files.update().where(files.c.digest.in_(digests)), {"used_at": job.now}
+            )
+
+
 def _remove_uploads(job: Job) -> None:
     store = open_store(job.settings)
     with write(job.office) as connection:
@@ -82,26 +94,31 @@ def _remove_uploads(job: Job) -> None:
 
 def _remove_attachments(job: Job) -> None:
     """Delete attachments that were removed, or whose record was deleted, long enough ago."""
-    with change(job.office, ActingUser("hub", ""), job.now) as tx:
-        removed = select(attachments.c.id).where(
-            attachments.c.removed_at < job.now - UNUSED_RETENTION
-        )
-        for id in tx.connection.scalars(removed).all():
-            tx.delete(attachments, id)
-        names = set(tx.connection.scalars(select(attachments.c.table_name).distinct()))
-        for table in (
-            load_metadata().tables[name] for name in names & load_metadata().tables.keys()
-        ):
-            _remove_orphans(tx, table)
+    before, tables = job.now - UNUSED_RETENTION, load_metadata().tables
+    with job.office.connect() as connection:
+        names = set(connection.scalars(select(attachments.c.table_name).distinct()))
+        orphaned = (_is_orphan(tables[name]) for name in names & tables.keys())
+        unused = select(attachments).where(or_(attachments.c.removed_at < before, *orphaned))
+        ids = connection.scalars(unused.with_only_columns(attachments.c.id)).all()
+    for piece in pieces(ids):
+        job.progress(0, 0)
+        with change(job.office, ActingUser("hub", ""), job.now) as tx:
+            for id in piece:
+                row = tx.connection.execute(unused.where(attachments.c.id == id)).first()
+                if row and _is_expired(tx.connection, row, before):
+                    tx.delete(attachments, id)
 
 
-def _remove_orphans(tx: Change, table: Table) -> None:
-    is_orphan = attachments.c.row_id.not_in(select(cast(rows.primary_key_of(table), Text)))
-    orphans = select(attachments).filter_by(table_name=table.name).where(is_orphan)
-    for orphan in tx.connection.execute(orphans).all():
-        revisions = history(tx.connection, table, orphan.row_id)
-        if all(revision.at < tx.now - UNUSED_RETENTION for revision in revisions):
-            tx.delete(attachments, orphan.id)
+def _is_orphan(table: Table) -> ColumnElement[bool]:
+    ids = select(cast(rows.primary_key_of(table), Text))
+    return (attachments.c.table_name == table.name) & attachments.c.row_id.not_in(ids)
+
+
+def _is_expired(connection: Connection, attachment: Row[Any], before: int) -> bool:
+    if attachment.removed_at is not None and attachment.removed_at < before:
+        return True
+    table = load_metadata().tables[attachment.table_name]
+    return all(revision.at < before for revision in history(connection, table, attachment.row_id))
 
 
 def _remove_unused(job: Job) -> int:

@@ -13,6 +13,7 @@ from hub.clock import localtime
 from office.kit.changes import change
 from office.kit.hooks import Choice, ConfirmationNeeded
 from office.kit.jobs import Job, JobKind
+from office.kit.pieces import pieces
 from office.kit.registry import slices
 from office.outgoing.tables import outgoing
 from office.record.resolutions.store import HUB
@@ -89,9 +90,11 @@ def _sweep(job: Job) -> None:
     unchecked = tasks.c.source.not_in(ROWS) | (tasks.c.source_seen == "")
     with job.office.connect() as connection:
         found = list(outdated(connection, unchecked, today))
-    for ids in chunked(found):
+    for piece in pieces(found):
+        job.progress(0, 0)
         with change(job.office, HUB, job.now) as tx:
-            _save(tx, outdated(tx.connection, tasks.c.id.in_(ids), today))
+            for id in piece:
+                _save(tx, outdated(tx.connection, tasks.c.id == id, today))
 
 
 SWEEP = JobKind("review.sweeping", _sweep, every=timedelta(minutes=2))
