@@ -38,6 +38,7 @@ BENCHES = {
         "tablet",
         "hall",
         "pauses",
+        "locks",
         "ocr",
         "search_pg",
         "province",
@@ -58,7 +59,8 @@ def main(arguments: list[str]) -> int:
     parser.add_argument("peers", nargs="*", metavar="PEER", help=" ".join(PEERS))
     parser.add_argument("--quick", action="store_true", help="fewer rounds, coarser figures")
     parser.add_argument(
-        "--python", help="for memory, hall and pauses: the interpreter of another installation"
+        "--python",
+        help="for memory, hall, pauses and locks: the interpreter of another installation",
     )
     speech = parser.add_argument_group("speech FOLDER", argument_default=argparse.SUPPRESS)
     speech.add_argument("--model", type=Path, help="a data folder with a model, or a model's own")

@@ -22,8 +22,8 @@ Figures = dict[str, Any]
 CHECKOUTS = ROOT / "artefacts" / "baselines"
 INSTALL_SECONDS = 1800
 RUN_SECONDS = 4 * 3600
-# These use only the product's commands and pages, so they can measure a commit that lacks them.
-EXTERNAL = {"memory", "hall", "pauses"}
+# These use only what earlier commits have too, so they can measure a commit that lacks them.
+EXTERNAL = {"memory", "hall", "pauses", "locks"}
 # For these an earlier commit fills its own data, but our crawler finds and times the pages.
 CRAWLED = {"petitions", "tasks", "centre"}
 CRAWLER = "bench/pages.py"

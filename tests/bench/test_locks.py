@@ -1,0 +1,13 @@
+"""The bench of write transactions, in small."""
+
+import pytest
+
+from bench import locks
+
+pytestmark = [pytest.mark.long, pytest.mark.timeout(900), pytest.mark.no_cover]
+
+
+def test_the_longest_hold_is_the_longest_of_all_kinds(tmp_path):
+    figures = locks.measure(tmp_path, quick=True)
+    holds = [figures[name] for name in ("publishing_ms", "erasing_ms", "reminding_ms")]
+    assert 0 < min(holds) <= max(holds) <= figures["longest_hold_ms"]
