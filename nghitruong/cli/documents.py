@@ -142,7 +142,9 @@ def _working(office: Engine, settings: Settings) -> Iterator[Event]:
     from office.documents.intake.auto_file import SORT
     from office.documents.pipeline.slice import SLICE
     from office.kit.jobs.worker import Worker
+    from office.kit.registry import secrecy_slices
 
+    secrecy_slices()  # or indexing the first page would import them under the write lock
     worker = Worker(office, settings, [*SLICE.jobs, SORT])
     serving = Thread(target=worker.serve)
     serving.start()

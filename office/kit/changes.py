@@ -25,7 +25,7 @@ from office.kit.database.rows import Values, change_digest, decode, encode, prim
 from office.kit.database.tables import changed_rows, changes
 from office.kit.doubles import check_new_row
 from office.kit.edit_conflicts import check_overwrite, choice_name, editing
-from office.kit.registry import slices
+from office.kit.registry import secrecy_slices, slices
 from office.kit.search.index import index, index_new
 
 if TYPE_CHECKING:
@@ -229,6 +229,7 @@ class Change:
 @contextmanager
 def change(engine: Engine, acting_user: ActingUser, now: int) -> Iterator[Change]:
     """Open a change under the office's write lock. Commit on exit, or roll back on error."""
+    secrecy_slices()  # importing them takes seconds, and would otherwise happen under the lock
     with write(engine) as connection:
         with change_within(connection, acting_user, now) as tx:
             yield tx
