@@ -91,7 +91,6 @@ def _sweep(job: Job) -> None:
     with job.office.connect() as connection:
         found = list(outdated(connection, unchecked, today))
     for piece in pieces(found):
-        job.progress(0, 0)
         with change(job.office, HUB, job.now) as tx:
             for id in piece:
                 _save(tx, outdated(tx.connection, tasks.c.id == id, today))

@@ -10,8 +10,7 @@ from db.engine import write
 from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
 from office.assignments.reminders import REMIND, remind
-from office.kit.jobs import Job, enqueue
-from office.kit.jobs.worker import Worker
+from office.kit.jobs import Job
 from office.kit.notices.tables import mailbox, notice
 from office.kit.rights.bodies import Body
 from office.kit.rights.tables import post
@@ -98,11 +97,10 @@ def test_the_days_reminders_wait_for_one_mail(shop: Workshop) -> None:
     with shop.change() as tx:
         tx.insert(mailbox, person=SON, address="son@example.test", language="vi", muted="")
     with write(shop.house.office) as connection:
-        enqueue(connection, REMIND)
-    Worker(shop.house.office, shop.house.doors.settings, [REMIND]).run_due()
+        remind(connection, REMINDERS, moment(shop, 0))
     waiting = [at for key, at in shop.house.rows(notice, "key", "mail_at") if "reminders" in key]
     assert len(waiting) == 3
-    assert set(waiting) in ({moment(shop, day, 7) - 300 * SECOND} for day in (0, 1, 2))
+    assert set(waiting) == {moment(shop, 0, 7) - 300 * SECOND}
 
 
 @pytest.mark.slow
