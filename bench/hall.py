@@ -12,7 +12,8 @@ import random
 import sys
 from asyncio.subprocess import PIPE
 from collections import Counter, defaultdict
-from contextlib import asynccontextmanager, closing, suppress
+from contextlib import AsyncExitStack, asynccontextmanager, closing, contextmanager, suppress
+from functools import partial
 from pathlib import Path
 from time import monotonic
 from typing import TYPE_CHECKING, Any
@@ -27,8 +28,11 @@ from hub.app.operations import create_session, enrol
 from hub.auth.certificates import authority_file
 from hub.auth.service import Door
 from hub.clock import localtime
+from hub.meeting.base import CommandContext
 from hub.meeting.kinds import AttendanceKind
+from hub.meeting.people import Person, Role
 from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.membership import AddPerson
 from nghitruong.demo.story import Story, demonstration_plan, shift_dates
 from nghitruong.rehearsal.figures import share
 from office.kit.database.engine import open_office
@@ -36,8 +40,9 @@ from tests.hub.served import a_hub
 from tests.office.documents.papers import Papers
 
 if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
+    from collections.abc import AsyncIterator, Iterator
 
+    from hub.app.operations import SubmitCommand
     from nghitruong.demo.screen import SocketScreen
     from tests.hub.served import Hub
 
@@ -46,30 +51,50 @@ CROWDED = Line(10_000_000, 0.1, loss=0.02)
 NARROW, FAR = Line(64_000, 0.3), Line(1_000_000, 3.0)
 AWAY_SECONDS, DOWNLOAD_SECONDS, GIVE_UP = 10, 8, 30.0
 PAGES, PAGE_BYTES = 160, 125_000
+HOST, LARGE_HALL = "hub.test", 200
 BARS = {
-    "back_p95_s": 5, "back_last_s": 10, "lost": 0, "doubled": 0,
-    "confirmed_p95_s": 1, "narrow_s": 6, "far_drops": 0,
+    "back_p95_s": 2, "back_last_s": 10, "back_200_p95_s": 4, "lost": 0, "doubled": 0,
+    "confirmed_p95_s": 1, "narrow_s": 6, "narrow_back_s": 1.5, "far_s": 15, "far_drops": 0,
 }  # fmt: skip
 
 
 def measure(folder: Path, *, quick: bool, python: str = sys.executable) -> dict[str, object]:
-    launch = launcher(python, "--host", "0.0.0.0")
-    with (
-        closing(AccessPoint(GOOD)) as wifi,
-        a_hub(folder / "data", launch, NGHITRUONG_TLS="true") as hub,
-    ):
-        origins = [hub.url, *(f"https://{NETWORK}.{host}:{hub.port}" for host in range(2, 200))]
-        hub.environment["NGHITRUONG_ORIGINS"] = ",".join(origins)
+    with closing(AccessPoint(GOOD)) as wifi:
+        with open_hall(folder / "usual", wifi, python) as hall:
+            figures = asyncio.run(hall.measure(15 if quick else 120))
+        print(f"A hall of {LARGE_HALL}", file=sys.stderr)
+        with open_hall(folder / "large", wifi, python, LARGE_HALL) as hall:
+            large = asyncio.run(hall.measure_outage())
+    figures |= {f"back_{LARGE_HALL}_{name}": large[f"back_{name}"] for name in ("p95_s", "mb")}
+    figures |= {name: figures[name] + large[name] for name in ("lost", "doubled")}
+    return {**figures, "bars": BARS}
+
+
+def play(submit: SubmitCommand, now: int, delegates: int) -> None:
+    """Play the demonstration's session, then add present delegates until there are so many."""
+    plan = shift_dates(demonstration_plan(), localtime(now))
+    Story(plan, now).tell(submit)
+    clerk = CommandContext(CLERK, now)
+    for number in range(sum(person.mandate for person in plan.people), delegates):
+        name = f"Đại biểu {number + 1}"
+        person = Person(id=f"X{number}", name=name, roles=(Role.DELEGATE,), mandate=True)
+        submit(clerk, AddPerson(person=person, reason="Bầu cử bổ sung"))
+        kind = AttendanceKind.PRESENT
+        submit(clerk, RecordAttendance(sitting="B5", people=(person.id,), kind=kind))
+
+
+@contextmanager
+def open_hall(data: Path, wifi: AccessPoint, python: str, delegates: int = 0) -> Iterator[Hall]:
+    with a_hub(data, launcher(python, "--host", "0.0.0.0"), NGHITRUONG_TLS="true") as hub:
+        hub.environment["NGHITRUONG_ORIGINS"] = f"{hub.url},https://{HOST}:{hub.port}"
         now = hub.clock.now()
-        story = Story(shift_dates(demonstration_plan(), localtime(now)), now)
-        meeting = create_session(hub.engine, story.tell).meeting
+        meeting = create_session(hub.engine, partial(play, now=now, delegates=delegates)).meeting
         enrol(hub.doors, meeting, now)
         people = [person.id for person in meeting.people.values() if person.mandate]
         papers = LargePapers(open_office(hub.data), hub.doors.settings)
         paper = papers.add([f"Trang {number}" for number in range(PAGES)])
         papers.office.dispose()
-        hall = Hall(hub.start(), wifi, Path(python).parents[2])
-        return {**asyncio.run(hall.measure(people, paper, 15 if quick else 120)), "bars": BARS}
+        yield Hall(hub.start(), wifi, Path(python).parents[2], people, paper)
 
 
 class LargePapers(Papers):
@@ -119,42 +144,72 @@ class Tablets:
 
 
 class Hall:
-    def __init__(self, hub: Hub, wifi: AccessPoint, checkout: Path) -> None:
+    def __init__(
+        self, hub: Hub, wifi: AccessPoint, checkout: Path, people: list[str], paper: int
+    ) -> None:
         self._hub = hub
         self._wifi = wifi
         self._checkout = checkout
+        self._people = people
+        self._paper = paper
         self._counts = Counter(lost=0, doubled=0)
 
-    async def measure(self, people: list[str], paper: int, stay: float) -> dict[str, float]:
+    async def measure(self, stay: float) -> dict[str, float]:
+        people = self._people
+        async with desk_of(self._hub, CHAIR) as chair:
+            async with self._full_hall() as tablets:
+                figures = await self._outage(chair, tablets, people)
+                figures |= await self._download(chair, tablets, people, self._paper)
+            figures |= await self._narrow_line(chair, people[1])
+            async with open_vote(chair) as vote:
+                figures |= await self._far_line(vote, people[2], stay)
+        return {**figures, **self._counts}
+
+    async def measure_outage(self) -> dict[str, float]:
+        async with desk_of(self._hub, CHAIR) as chair, self._full_hall() as tablets:
+            return {**await self._outage(chair, tablets, self._people), **self._counts}
+
+    @asynccontextmanager
+    async def _full_hall(self) -> AsyncIterator[Tablets]:
         async with desk_of(self._hub, CLERK) as clerk:
             marks = clerk.parts["attendance"]["people"]
-            absent = tuple(one for one in people if marks[one]["kind"].startswith("absent"))
+            absent = tuple(one for one in self._people if marks[one]["kind"].startswith("absent"))
             await clerk.ask(
                 RecordAttendance(sitting="B5", people=absent, kind=AttendanceKind.PRESENT)
             )
-        async with desk_of(self._hub, CHAIR) as chair:
-            async with self._tablets(people, GOOD) as tablets:
-                if GIVE_UP in await asyncio.gather(
-                    *(tablets.seconds_until(one, fresh=True) for one in people)
-                ):
-                    raise Unable("The tablets did not connect on a good line.")
-                self._wifi.line = CROWDED
-                figures = await self._outage(chair, tablets, people)
-                figures |= await self._download(chair, tablets, people, paper)
-            async with open_vote(chair) as vote:
-                figures |= await self._weak_lines(vote, people[1], people[2], stay)
-        return {**figures, **self._counts}
+        async with self._tablets(self._people, GOOD) as tablets:
+            if GIVE_UP in await asyncio.gather(
+                *(tablets.seconds_until(one, fresh=True) for one in self._people)
+            ):
+                raise Unable("The tablets did not connect on a good line.")
+            self._wifi.line = CROWDED
+            yield tablets
 
-    async def _weak_lines(self, vote: str, one: str, other: str, stay: float) -> dict[str, float]:
-        print("One tablet on a narrow line, and one far away", file=sys.stderr)
-        async with self._tablets([one], NARROW) as tablets:
-            narrow, _ = await tablets.vote(one, vote)
-        async with self._tablets([other], FAR) as tablets:
-            far, _ = await tablets.vote(other, vote)
+    async def _narrow_line(self, chair: SocketScreen, person: str) -> dict[str, float]:
+        """A tablet joins with nothing. Later it loses its socket, and misses a vote's start."""
+        print("One tablet on a narrow line", file=sys.stderr)
+        async with AsyncExitStack() as stack:
+            async with open_vote(chair) as vote:
+                tablets = await stack.enter_async_context(self._tablets([person], NARROW))
+                first, _ = await tablets.vote(person, vote)
+            await asyncio.sleep(3)  # the result arrives
+            tablets.order("cut", person=person)
+            await asyncio.sleep(1)  # the socket closes
+            async with open_vote(chair) as vote:
+                before = self._wifi.carried_bytes
+                tablets.order("notice", person=person)
+                back = await tablets.seconds_until(person, fresh=True, vote=vote)
+                carried = self._wifi.carried_bytes - before
+        return {"narrow_s": first, "narrow_back_s": back, "narrow_back_kb": carried / 1000}
+
+    async def _far_line(self, vote: str, person: str, stay: float) -> dict[str, float]:
+        print("One tablet far away", file=sys.stderr)
+        async with self._tablets([person], FAR) as tablets:
+            far, _ = await tablets.vote(person, vote)
             if far == GIVE_UP:
-                return {"narrow_s": narrow, "far_s": far}
+                return {"far_s": far}
             await asyncio.sleep(stay)
-            return {"narrow_s": narrow, "far_s": far, "far_drops": tablets.drops}
+            return {"far_s": far, "far_drops": tablets.drops}
 
     async def _outage(
         self, chair: SocketScreen, tablets: Tablets, people: list[str]
@@ -220,11 +275,8 @@ class Hall:
             self._wifi.line = line
             for host, person in enumerate(people, 2):
                 cookie = "=".join(cookies_of(hub, person, Door.SEAT).popitem())
-                pages, socket = (f"{NETWORK}.{it}:{hub.port}" for it in (host, host + 100))
-                tablets.order(
-                    "join",
-                    seat={"person": person, "cookie": cookie, "pages": pages, "socket": socket},
-                )
+                place = {"host": f"{HOST}:{hub.port}", "address": f"{NETWORK}.{host}"}
+                tablets.order("join", seat={"person": person, "cookie": cookie, **place})
             yield tablets
         finally:
             self._wifi.line = GOOD

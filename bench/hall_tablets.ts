@@ -5,6 +5,7 @@
 
 import { createRequire } from "node:module";
 import { createInterface } from "node:readline";
+import { type TLSSocket, connect } from "node:tls";
 import { compileFunction } from "node:vm";
 import type { computed, effect, signal } from "@preact/signals";
 import { buildSync } from "esbuild";
@@ -20,43 +21,86 @@ interface Client {
   fetchMissing: typeof fetchMissing;
   startLive: typeof startLive;
 }
-/** Two hosts, because Node would open the socket on an idle HTTP connection, which no browser does. */
+/** Each tablet reaches `host` at an `address` of its own, by which the hub tells them apart. */
 interface Seat {
   person: string;
   cookie: string;
-  pages: string;
-  socket: string;
+  host: string;
+  address: string;
 }
-type Order = { do: "join"; seat: Seat } | { do: "press"; person: string } | { do: "fetch"; version: ShelvedVersion };
+type Order =
+  | { do: "join"; seat: Seat }
+  | { do: "press" | "cut" | "notice"; person: string }
+  | { do: "fetch"; version: ShelvedVersion };
+type Connect = (
+  target: { hostname: string; port: string },
+  done: (error: Error | null, line?: TLSSocket) => void,
+) => void;
 
 const contents = `
   export { computed, effect, signal } from "@preact/signals";
   export { fetchMissing } from "./delegate_ui/src/documents/offline/fetching.ts";
   export { startLive } from "./hub/client/live.ts";`;
-// All share one thread, so they share the decompressor, which has no state, and compile it once.
+// All share one thread, so they share the decompressor and the hash, which have no state, and compile them once.
 const stdin = { contents, resolveDir: process.argv[2] ?? "." };
 const [bundle] = buildSync({
   stdin,
-  external: ["fflate"],
+  external: ["fflate", "@noble/hashes"],
   bundle: true,
   write: false,
   globalName: "client",
 }).outputFiles;
 const tablets = new Map<string, { client: Client; live: Live }>();
+const sockets = new Map<string, WebSocket>();
+const notices = new Map<string, () => void>();
 
-function loadClient({ cookie, pages, socket }: Seat): Client {
+// Node exports its HTTP client's pool only through the default one, which the first use of WebSocket creates.
+void WebSocket;
+const Agent = (Reflect.get(globalThis, Symbol.for("undici.globalDispatcher.1")) as object)
+  .constructor as new (options: { connect: Connect }) => object;
+
+/** Returns what makes a tablet's pools. As in a browser, they resume its TLS session, and `stop` ends a handshake. */
+function createPools(address: string): (stop?: AbortSignal) => object {
+  let session: Buffer | undefined;
+  return (stop) =>
+    new Agent({
+      connect({ hostname, port }, done) {
+        const line = connect({ host: address, port: Number(port), servername: hostname, session }).setNoDelay();
+        const cancel = (): void => void line.destroy(new Error("cancelled"));
+        stop?.addEventListener("abort", cancel);
+        line.on("session", (ticket) => (session = ticket));
+        line.once("error", done).once("secureConnect", () => {
+          stop?.removeEventListener("abort", cancel);
+          done(null, line.off("error", done));
+        });
+      },
+    });
+}
+
+function loadClient({ person, cookie, host, address }: Seat): Client {
   const page = new EventTarget();
+  const createPool = createPools(address);
+  const pages = { headers: { cookie }, dispatcher: createPool() } as RequestInit;
   const browser = {
     require: createRequire(import.meta.url),
     document: page,
     addEventListener: page.addEventListener.bind(page),
-    location: { protocol: "https:", host: socket },
+    location: { protocol: "https:", host },
     localStorage: undefined,
     sessionStorage: undefined,
-    fetch: (path: string, init: RequestInit) => fetch(`https://${pages}${path}`, { ...init, headers: { cookie } }),
+    fetch: (path: string, init: RequestInit) => fetch(`https://${host}${path}`, { ...init, ...pages }),
     WebSocket: class extends WebSocket {
+      private readonly closing: AbortController;
       constructor(url: string) {
-        super(url, { headers: { cookie } } as never);
+        const closing = new AbortController();
+        // A pool of its own, because no browser opens a socket on an idle HTTP connection.
+        super(url, { headers: { cookie }, dispatcher: createPool(closing.signal) } as never);
+        this.closing = closing;
+        sockets.set(person, this);
+      }
+      override close(): void {
+        super.close();
+        this.closing.abort();
       }
     },
   };
@@ -92,10 +136,22 @@ function download(client: Client, live: Live, version: ShelvedVersion): void {
   client.effect(() => (calm.value ? client.fetchMissing(vault, [version]) : undefined));
 }
 
+/** Closes a tablet's socket, and keeps that from its client until the order `notice`. */
+function cut(person: string): void {
+  const socket = sockets.get(person);
+  if (socket === undefined) return;
+  const { onclose } = socket;
+  notices.set(person, () => void onclose?.call(socket, new CloseEvent("close", { code: 1006 })));
+  socket.onmessage = socket.onclose = null;
+  socket.close();
+}
+
 for await (const line of createInterface(process.stdin)) {
   const order = JSON.parse(line) as Order;
   if (order.do === "join") join(order.seat);
   else if (order.do === "press") tablets.get(order.person)?.live.press("for");
-  else for (const { client, live } of tablets.values()) download(client, live, order.version);
+  else if (order.do === "fetch") for (const { client, live } of tablets.values()) download(client, live, order.version);
+  else if (order.do === "cut") cut(order.person);
+  else notices.get(order.person)?.();
 }
 process.exit();
