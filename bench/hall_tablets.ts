@@ -65,6 +65,7 @@ function createPools(address: string): (stop?: AbortSignal) => object {
   return (stop) =>
     new Agent({
       connect({ hostname, port }, done) {
+        if (stop?.aborted) return done(new Error("cancelled")); // Node would connect again for a closed socket
         const line = connect({ host: address, port: Number(port), servername: hostname, session }).setNoDelay();
         const cancel = (): void => void line.destroy(new Error("cancelled"));
         stop?.addEventListener("abort", cancel);
