@@ -52,7 +52,8 @@ def former_choice(request: PageRequest, paper: Paper) -> Choice:
     """Return the choice of the paper's last edition or the one it corrects, or else the usual."""
     choices = {key: one.signer for key, one in signers_of(request, paper.draft).items()}
     edition = paper.edition or paper.replaces
-    former = next(reversed(edition_signers(request, edition.id if edition else None).values()), None)
+    signers = edition_signers(request, edition.id if edition else None)
+    former = next(reversed(signers.values()), None)
     if not choices:
         former = former or unnamed_head(request, paper.draft)
         return Choice(former.name, "", _post_of(former))
