@@ -28,11 +28,13 @@ EXTERNAL = {"memory", "hall", "pauses", "locks"}
 CRAWLED = {"petitions", "tasks", "centre"}
 CRAWLER = "bench/pages.py"
 # For these our load client, floors and peers drive the earlier hub, whose own may lack TLS.
-DRIVEN = {"fanout", "ballots", "peers"}
+# They run in its tree even if they are external, because it cannot open data that we wrote.
+DRIVEN = {"fanout", "ballots", "peers", "hall", "pauses"}
 DRIVERS = (
     "bench/*.[ch]",
     "bench/ballots*.py",
     "bench/fanout.py",
+    "bench/hall*",
     "bench/load.py",
     "bench/product.py",
     "bench/tls.py",
@@ -54,7 +56,7 @@ def repeat(name: str, options: list[str], runs: int, commit: str | None) -> Figu
             _copy_into(tree, *DRIVERS)
         python = str(tree / ".venv" / "bin" / "python")
         external = ([*ours, "--python", python], ROOT)
-        sides.append(external if name in EXTERNAL else ([python, *ours[1:]], tree))
+        sides.append(external if name in EXTERNAL - DRIVEN else ([python, *ours[1:]], tree))
     results: list[list[Figures]] = [[] for _ in sides]
     with tempfile.TemporaryDirectory(prefix="bench-data-") as kept:
         for run, side in _turns(runs, len(sides)):
