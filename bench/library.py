@@ -210,7 +210,9 @@ def _add_random_vectors(office: Engine, settings: Settings) -> int:
         ids = connection.scalars(select(passages.c.id)).all()
         rows = [{"passage": id, "vector": random.randbytes(width)} for id in ids]
         connection.execute(vectors.insert().values(model=model_key(model)), rows)
-    install_real_model(settings.data_dir, "similarity")
+    Vectorizer(
+        install_real_model(settings.data_dir, "similarity")
+    ).store_topics()  # as encoding does
     return len(ids)
 
 

@@ -36,7 +36,7 @@ def pack(folder: Path) -> Iterator[bytes]:
     """Yield a ZIP file of an installed model. Weights hardly compress, so they are stored."""
     output = _Chunks()
     with ZipFile(output, "w") as archive:
-        for file in sorted(folder.iterdir()):
+        for file in sorted(folder.glob("[!.]*")):  # a hidden file was derived from the others
             info = ZipInfo.from_file(file, file.name, strict_timestamps=False)
             yield from (output.take() for _ in _add(archive, info, file))
     yield output.take()

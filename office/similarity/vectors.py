@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import os
+from contextlib import suppress
 from functools import lru_cache
 from hashlib import sha256
 from typing import TYPE_CHECKING, Any
@@ -10,7 +12,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from office.ml_models.encoder import Encoder
-from office.similarity.topics import TOPICS, topics_of
+from office.similarity.topics import TOPICS, TOPICS_DIGEST, topics_of
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -31,7 +33,8 @@ class Vectorizer:
     def __init__(self, model: Path) -> None:
         self._encoder = Encoder(model)
         self._cache: dict[bytes, Vectors] = {}
-        self._topic_meanings: dict[int, Vectors] = {}
+        self._topics_file = model / f".topics-{TOPICS_DIGEST}-{TYPICAL_PHRASES}"
+        self._topic_meanings = self._read_topics()
         self.width = self._encoder.dimensions + len(TOPICS)
 
     def encode(self, texts: Sequence[str]) -> Vectors:
@@ -47,13 +50,33 @@ class Vectorizer:
     def unpack(self, packed: Sequence[bytes]) -> Vectors:
         return np.frombuffer(b"".join(packed), "<f2").astype(np.float32).reshape(-1, self.width)
 
+    def store_topics(self) -> None:
+        """Keep the topics' meanings beside the model. Each costs as much as a whole question."""
+        if self._read_topics():
+            return
+        meanings = np.array([self._topic_meaning(number) for number in range(len(TOPICS))], "<f4")
+        unfinished = self._topics_file.with_suffix(f".{os.getpid()}")
+        with suppress(OSError):  # in a read-only folder, each is encoded when it is needed
+            unfinished.write_bytes(meanings.tobytes())
+            unfinished.replace(self._topics_file)
+
+    def _read_topics(self) -> dict[int, Vectors]:
+        try:
+            stored = np.frombuffer(self._topics_file.read_bytes(), "<f4")
+            return dict(enumerate(stored.reshape(len(TOPICS), self._encoder.dimensions)))
+        except (OSError, ValueError):
+            return {}
+
+    def _topic_meaning(self, number: int) -> Vectors:
+        if number not in self._topic_meanings:
+            phrases = ", ".join(list(TOPICS.values())[number][:TYPICAL_PHRASES])
+            self._topic_meanings[number] = self._encoder.encode([phrases])[0]
+        return self._topic_meanings[number]
+
     def _with_topics(self, meaning: Vectors, topics: Vectors) -> Vectors:
         """Move a meaning towards its topics, where a text with none of their words can find it."""
         for number in np.flatnonzero(topics).tolist():
-            if number not in self._topic_meanings:
-                phrases = ", ".join(list(TOPICS.values())[number][:TYPICAL_PHRASES])
-                self._topic_meanings[number] = self._encoder.encode([phrases])[0]
-            meaning = meaning + TOPIC_PULL * topics[number] * self._topic_meanings[number]
+            meaning = meaning + TOPIC_PULL * topics[number] * self._topic_meaning(number)
         return np.concatenate([meaning / np.linalg.norm(meaning), topics])
 
 

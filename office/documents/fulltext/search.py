@@ -23,6 +23,7 @@ from office.kit.search.index import (
     select_matches,
     store_terms,
 )
+from office.kit.search.question import KEYWORDS
 from office.kit.search.rules import terms_of
 from office.kit.search.scoring import TAIL
 from office.kit.search.sources import joined
@@ -162,6 +163,10 @@ def _span(connection: Connection, filters: Filters) -> tuple[int, int]:
 
 
 def _by_facts(connection: Connection, query: Query, current: ColumnElement[bool]) -> list[Place]:
+    if len(query.words) > KEYWORDS:  # hardly any title has all of them, so one look saves four
+        any_row = select_matches(connection, query, query.words, ROW_INDEX).limit(1)
+        if connection.scalar(any_row.add_columns(search_terms.c.id)) is None:
+            return []
     own = (search_terms.c.row_id == documents.c.id) & (search_terms.c.table_name == documents.name)
     result: dict[int, Row[Any]] = {}
     for wanted in query.tiers():
@@ -200,6 +205,8 @@ def _by_question(
 ) -> list[Place]:
     """Rank the pages that have some of a sentence's words."""
     ids, scorer = find_candidates(connection, question, among, partial(_shelved, current))
+    if not ids:
+        return []
     query = _shelved(current, select(page_terms.c.id, page_terms.c.terms, *_FACTS))
     ranked = []
     for row in connection.execute(query.where(page_terms.c.id.in_(ids))):

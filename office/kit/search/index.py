@@ -168,6 +168,15 @@ def join_as_written(connection: Connection) -> None:
         connection.exec_driver_sql(_AS_WRITTEN)
 
 
+def join_by_key(connection: Connection) -> None:
+    """Have PostgreSQL look up each joined row, until the transaction ends.
+
+    For little more than a hundred ids, it would rather read and hash a whole table of long texts.
+    """
+    if connection.dialect.name == "postgresql":
+        connection.exec_driver_sql("SET LOCAL enable_hashjoin = off")
+
+
 def _matches(
     connection: Connection, query: Query, terms: list[str], term_index: TermIndex
 ) -> _Matches:

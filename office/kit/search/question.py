@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import cached_property
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
@@ -39,7 +40,7 @@ _ASKING = re.compile(rf"\b(?:{_PHRASES}|kh[oô]ng(?=\W*$)|mấy|tôi|thì|muốn
 _QUOTED = re.compile(r'["“]([^"“”]+)["”]')
 
 
-class Question(Struct, frozen=True):
+class Question(Struct, frozen=True, dict=True):
     """Terms are as in the index: folded words, pairs of them, and words with their diacritics."""
 
     text: str
@@ -50,7 +51,7 @@ class Question(Struct, frozen=True):
     spellings: dict[str, set[str]]  # of each folded word that was typed with diacritics
     too_long: bool = False  # so `text` is only its beginning
 
-    @property
+    @cached_property
     def is_sentence(self) -> bool:
         return len(self.text.split()) > KEYWORDS or self.words != folded_words(self.text)
 
@@ -59,7 +60,7 @@ class Question(Struct, frozen=True):
         """Whether nothing but quoted phrases and numbers was typed."""
         return set(self.words) <= set(" ".join(self.exact).split())
 
-    @property
+    @cached_property
     def weights(self) -> dict[str, float]:
         return self.related | dict.fromkeys(self.terms, 1.0)
 

@@ -151,7 +151,7 @@ def _spans(query: Query, text: str) -> list[tuple[int, int]]:
 
 
 def folded_words(text: str) -> list[str]:
-    return [_fold_word(word) for word in _WORD.findall(text)]
+    return [*map(_fold_word, _WORD.findall(text))]
 
 
 def _accented(words: list[str]) -> list[str]:

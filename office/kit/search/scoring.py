@@ -42,6 +42,8 @@ class Scorer:
             for term, weight in self.weights.items()
         ]
         self._pairs = {_phrase(term) for term in self.weights if JOINT in term}
+        self._words = {word for term in self.weights for word in term.split(JOINT)}
+        self._words.update(*question.spellings.values())
 
     @classmethod
     def among(cls, question: Question, texts: Sequence[str]) -> Scorer:
@@ -52,20 +54,25 @@ class Scorer:
 
     def score(self, terms: str) -> float:
         title, text, rest = terms.split(GAP, 2)
-        counts = Counter(text.split())
-        present = {*counts, *title.split(), *rest.partition(JOINT)[0].split()}  # pairs come last
+        words, is_asked = text.split(), self._words.__contains__
+        counts = Counter(filter(is_asked, words))
+        in_title = self._words.intersection(title.split())
+        accented = rest.partition(JOINT)[0].split()  # pairs come last
+        present = in_title.union(counts, filter(is_asked, accented))
         spellings = self.question.spellings
-        others = {word for word in spellings if present.isdisjoint(spellings[word])}
-        length = 1 - B + B * counts.total() / self._mean_length
+        others = {
+            word for word in present & spellings.keys() if present.isdisjoint(spellings[word])
+        }
+        length = 1 - B + B * len(words) / self._mean_length
         score = 0.0
         for first, last, phrase, weight in self._terms:
             if first not in present or last not in present:
                 continue
             if phrase in self._pairs:
-                count = text.count(phrase)
+                count = text.count(phrase) if first in counts and last in counts else 0
             else:
                 count = counts.get(first, not first.isascii())  # diacritics are indexed once
-            frequency = count / length + (phrase in title)
+            frequency = count / length + (first in in_title and phrase in title)
             doubt = OTHER_DIACRITICS if first in others or last in others else 1
             score += doubt * weight * frequency * (K1 + 1) / (frequency + K1)
         return score
@@ -88,13 +95,12 @@ class Scorer:
         question = self.question
         if question.exact or score < GOOD_SCORE:
             return self.exact_matches(terms) > 0
-        others = {
-            word
-            for word, spellings in question.spellings.items()
-            if not any(f" {spelling} " in terms for spelling in spellings)
-        }
+
+        def is_as_typed(word: str) -> bool:
+            return any(f" {it} " in terms for it in question.spellings.get(word, [word]))
+
         words = self._pairs or map(_phrase, question.words)
-        if any(word in terms and others.isdisjoint(word.split()) for word in words):
+        if any(word in terms and all(map(is_as_typed, word.split())) for word in words):
             return True
         return any(word in ABBREVIATIONS and f" {word} " in terms for word in self.weights)
 

@@ -7,10 +7,10 @@ from collections import Counter
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import literal_column, select
 
 from office.kit.search.candidates import MAX_CANDIDATES, find_candidates, first_visible
-from office.kit.search.index import TermIndex, has_id, select_matches
+from office.kit.search.index import TermIndex, has_id, join_by_key, select_matches
 from office.kit.search.rules import GAP, TITLE, Query
 from office.kit.search.scoring import TAIL, Scorer
 from office.library.search.meaning import Similarities
@@ -21,7 +21,7 @@ from office.library.texts import number_terms
 if TYPE_CHECKING:
     from collections.abc import Container
 
-    from sqlalchemy import ColumnElement, Connection, Row, Select
+    from sqlalchemy import ColumnElement, Connection, Select
 
     from hub.settings import Settings
     from office.kit.search.question import Question
@@ -57,12 +57,22 @@ class Passage(Struct, frozen=True):
     id: int = 0  # of its row; 0 if the text is not the library's
 
 
+class _Candidate(NamedTuple):
+    id: int
+    act: str
+    section: int
+    annex: int
+    article: str
+    text: str
+    terms: str
+    words: float  # its score by words alone
+
+
 class _Match(NamedTuple):
     exact: int
     score: float
-    words: float
     meaning: float
-    row: Row[Any]
+    row: _Candidate
 
 
 def search_passages(
@@ -81,7 +91,8 @@ def search_passages(
     """
 
     def restrict(query: Select[Any]) -> Select[Any]:
-        same = passages.c.id == passage_terms.c.id
+        # `+ 0` keeps the planner from beginning with all passages.
+        same = passages.c.id == passage_terms.c.id + literal_column("0")
         return query.join_from(passage_terms, passages, same).where(visible)
 
     if not question.words:
@@ -89,6 +100,7 @@ def search_passages(
     meaning = Similarities(
         connection, None if question.is_exact else settings, question.text, patient=patient
     )
+    join_by_key(connection)
     ids, scorer = find_candidates(connection, question, INDEX, restrict)
     numbers = _named_numbers(question)
     # Keywords occur in more passages than can be scored. Those of the titles must be among them.
@@ -97,14 +109,18 @@ def search_passages(
         query = select_matches(connection, Query([], [], []), terms, INDEX)
         ids += connection.scalars(restrict(query).add_columns(passages.c.id).limit(MAX_CANDIDATES))
 
+    def score_words(ids: list[int]) -> list[_Candidate]:
+        query = restrict(select(passages, passage_terms.c.terms))
+        rows = connection.execute(query.where(has_id(connection, passage_terms.c.id, ids))).all()
+        return [_Candidate._make((*row, scorer.score(row.terms))) for row in rows]
+
+    candidates = score_words(ids)  # while the model works
     similar = meaning.result(also=ids)
     nearest = sorted(similar, key=lambda id: (-similar[id], id))
-    ids += first_visible(connection, select(passages.c.id).where(visible), nearest, MAX_SIMILAR)
-
-    query = restrict(select(passages, passage_terms.c.terms))
-    query = query.where(has_id(connection, passage_terms.c.id, ids))
-    rows = connection.execute(query.order_by(passages.c.id)).all()
-    matches = _score(scorer, list(rows), numbers, similar)
+    nearest = first_visible(connection, select(passages.c.id).where(visible), nearest, MAX_SIMILAR)
+    if others := set(nearest).difference(ids):
+        candidates += score_words(list(others))
+    matches = _score(scorer, sorted(candidates), numbers, similar)
     return [_passage(scorer, match) for match in _diversify(matches)[:limit]]
 
 
@@ -123,40 +139,39 @@ def _named_numbers(question: Question) -> list[str]:
 
 
 def _score(
-    scorer: Scorer, rows: list[Row[Any]], numbers: list[str], similar: dict[int, float]
+    scorer: Scorer, rows: list[_Candidate], numbers: list[str], similar: dict[int, float]
 ) -> list[_Match]:
-    question = scorer.question
-    articles = _ARTICLE.findall(" ".join(question.words))
-    scores = [scorer.score(row.terms) for row in rows]
+    asked = set(scorer.question.words)
+    articles = _ARTICLE.findall(" ".join(scorer.question.words))
     # Where a text has the question's own words, they are better evidence than a small model.
-    weight = max(MIN_MEANING, MAX_MEANING * (1 - max(scores, default=0)))
+    weight = max(MIN_MEANING, MAX_MEANING * (1 - max((row.words for row in rows), default=0)))
     # A passage that is not encoded yet should neither win nor lose by that.
     known = sorted(similar[row.id] for row in rows if row.id in similar)
     usual = known[len(known) * 3 // 4] if known else 0
     matches = []
-    for row, words in zip(rows, scores, strict=True):
+    for row in rows:
         is_named = any(f" {number} " in row.terms for number in numbers)
         exact = scorer.exact_matches(row.terms) + is_named
-        total = words + similar.get(row.id, 0)
-        fits = total >= MIN_TOTAL if row.id in similar else scorer.fits(row.terms, words)
+        total = row.words + similar.get(row.id, 0)
+        fits = total >= MIN_TOTAL if row.id in similar else scorer.fits(row.terms, row.words)
         if not (exact or fits):
             continue
-        score = words * (1 + HEADING * _heading_share(question, row) ** 2)
+        score = row.words * (1 + HEADING * _heading_share(asked, row) ** 2)
         score += weight * similar.get(row.id, usual)
         if row.article in articles:
             score *= NAMED_ARTICLE
             exact += is_named
         elif row.text and not (row.article or row.annex):
             score *= OUTSIDE_ARTICLES
-        matches.append(_Match(exact, score, words, similar.get(row.id, 0), row))
+        matches.append(_Match(exact, score, similar.get(row.id, 0), row))
     floor = TAIL * max((match.score for match in matches), default=0)
     return [match for match in matches if match.exact or match.score >= floor]
 
 
-def _heading_share(question: Question, row: Row[Any]) -> float:
+def _heading_share(asked: set[str], row: _Candidate) -> float:
     """Return how much of its article's heading the question has. A short one may be chance."""
     heading = row.terms.partition(GAP)[0].partition(f" dieu {row.article} ")[2].split()
-    return sum(word in question.words for word in heading) / (len(heading) + 1)
+    return sum(map(asked.__contains__, heading)) / (len(heading) + 1)
 
 
 def _diversify(matches: list[_Match]) -> list[_Match]:
@@ -186,7 +201,7 @@ def _passage(scorer: Scorer, match: _Match) -> Passage:
         quote=" ".join(paragraphs[start:]),
         score=match.score,
         exact=match.exact > 0,
-        close=match.exact > 0 or is_similar or scorer.is_close(row.terms, match.words),
+        close=match.exact > 0 or is_similar or scorer.is_close(row.terms, row.words),
         paragraph=start,
         id=row.id,
     )

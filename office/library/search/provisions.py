@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import cached_property
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
@@ -26,7 +27,7 @@ if TYPE_CHECKING:
     from office.record.resolutions.effect import Relation
 
 
-class Provision(Struct, frozen=True):
+class Provision(Struct, frozen=True, dict=True):
     """A passage's article, or its quoted clause or point where these differ in status."""
 
     act: Act
@@ -34,7 +35,7 @@ class Provision(Struct, frozen=True):
     place: Place
     quote: str  # ends with the place, so that the status is true of all of it
 
-    @property
+    @cached_property
     def force(self) -> Force:
         return self.act.force(self.place, self.passage.annex)
 

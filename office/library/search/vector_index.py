@@ -34,7 +34,9 @@ _FORMULAS = re.compile(
 
 def encode_passages(model: Path, texts: list[tuple[str, str]]) -> list[bytes]:
     """Return a vector for each title and passage. A passage seldom repeats its act's subject."""
-    encode = load_vectorizer(model).encode
+    vectorizer = load_vectorizer(model)
+    vectorizer.store_topics()
+    encode = vectorizer.encode
     titles = encode([_FORMULAS.sub("", standardize(title or text)) for title, text in texts])
     bodies = encode([standardize(text or title) for title, text in texts])
     return [row.tobytes() for row in np.rint((titles + bodies) / 2 * SCALE).astype(np.int8)]
@@ -49,7 +51,9 @@ class VectorIndex:
         self._key = key
         self._last = 0
         self._ids = np.empty(0, np.int64)
-        self._matrix = np.empty((0, self._vectorizer.width), np.int8)
+        # Each lies in memory as it is read: all of the meanings by passage, a few topics by topic.
+        empty = np.empty((0, self._vectorizer.width), np.int8)
+        self._meanings, self._topics = empty[:, MEANING], empty[:, TOPIC].T
 
     def compare(self, question: str, newest: int) -> tuple[list[int], bytes]:
         """Return a `Comparison`. `newest`, the last stored vector's id, saves a connection."""
@@ -65,12 +69,10 @@ class VectorIndex:
             self._office.dispose()  # an idle process keeps no hold on the database
         vector = self._vectorizer.encode([standardize(question)])[0] / SCALE
         vector[TOPIC] *= TOPIC_WEIGHT
-        blocks = (
-            self._matrix[row : row + BLOCK, MEANING] for row in range(0, len(self._ids), BLOCK)
-        )
+        blocks = (self._meanings[row : row + BLOCK] for row in range(0, len(self._ids), BLOCK))
         scores = np.concatenate([block.astype(np.float32) @ vector[MEANING] for block in blocks])
         for topic in np.flatnonzero(vector[TOPIC]):  # a question has few
-            scores += self._matrix[:, TOPIC][:, topic] * vector[TOPIC][topic]
+            scores += self._topics[topic] * vector[TOPIC][topic]
         nearest = np.argpartition(-scores, min(NEAREST, len(scores) - 1))[:NEAREST]
         by_id = np.full(self._ids.max() + 1, np.nan, np.float32)
         by_id[self._ids] = scores
@@ -85,9 +87,11 @@ class VectorIndex:
         rows = connection.execute(query.where(vectors.c.id.between(since + 1, last))).all()
         ids = np.array([row.passage for row in rows], np.int64)
         matrix = np.frombuffer(b"".join(row.vector for row in rows), np.int8)
+        matrix = matrix.reshape(-1, self._vectorizer.width)
         kept = ~np.isin(self._ids, ids) & (since > 0)
         self._ids = np.concatenate([self._ids[kept], ids])
-        self._matrix = np.vstack([self._matrix[kept], matrix.reshape(-1, self._vectorizer.width)])
+        self._meanings = np.vstack([self._meanings[kept], matrix[:, MEANING]])
+        self._topics = np.ascontiguousarray(np.hstack([self._topics[:, kept], matrix[:, TOPIC].T]))
         self._last = last
 
     @cached_property

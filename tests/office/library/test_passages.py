@@ -1,18 +1,21 @@
 """Storing an act's text, and ranking its passages against a question."""
 
 import unicodedata
+from datetime import date
 
 import pytest
-from sqlalchemy import func, select
+from sqlalchemy import event, func, select
 
 from db.engine import write
 from hub.auth.audit import ActingUser
 from hub.meeting.sitting.names import fold
 from hub.settings import Settings
 from office.kit.changes import change
+from office.kit.search.candidates import MAX_CANDIDATES
 from office.library.indexing import LISTED, index_missing
 from office.library.search.meaning import count_unencoded, encode_batch
 from office.library.search.passages import prefer_in_force, search_passages
+from office.library.search.provisions import rank_provisions
 from office.library.sections import Section
 from office.library.tables import passage_terms, passages, vectors
 from office.library.texts import load_text, store_text
@@ -114,6 +117,41 @@ def test_hidden_passages_take_no_place_from_visible_ones(office_db, monkeypatch)
     add(office_db, "", "", *["Hỗ trợ xây nhà cho hộ nghèo."] * 12)
     question = "hỗ trợ xây nhà cho hộ nghèo"
     assert places(office_db, question, passages.c.act == visible) == [(visible, "1")]
+
+
+@pytest.mark.both_databases
+def test_a_question_costs_no_more_statements_for_more_results(office_db):
+    def count_results_and_statements():
+        statements = []
+        with office_db.connect() as connection:
+            event.listen(connection, "before_cursor_execute", lambda *_: statements.append(1))
+            found = search_passages(connection, read_question("Ai được hỗ trợ xây nhà?"), LISTED)
+            return len(rank_provisions(connection, found, date(2025, 1, 1))), len(statements)
+
+    counts = []
+    for numbers in range(1, 3), range(3, 16):
+        for number in numbers:
+            add(office_db, f"{number:02}/2024/NQ-HĐND", "", "Hộ nghèo được hỗ trợ xây nhà.")
+        counts.append(count_results_and_statements())
+    (few, first), (many, second) = counts
+    assert (few, many) == (2, 15)
+    assert first == second <= 14
+
+
+@pytest.mark.both_databases
+def test_postgres_reads_only_the_candidates_of_a_question(office_db):
+    if office_db.dialect.name != "postgresql":
+        pytest.skip("SQLite always looks rows up by their key")
+    add(office_db, "", "", *["Hỗ trợ xây nhà.", *["Mức thu phí."] * 9] * 120)
+    with write(office_db) as connection:
+        connection.exec_driver_sql("ANALYZE library_passage, library_passage_terms")
+    rows_read = """SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables
+        WHERE relid = 'library_passage'::regclass"""
+    with office_db.connect() as connection:
+        before = connection.exec_driver_sql(rows_read).scalar_one()
+        assert search_passages(connection, read_question("Ai được hỗ trợ xây nhà?"), LISTED)
+        read = connection.exec_driver_sql(rows_read).scalar_one() - before
+    assert 0 < read <= 3 * MAX_CANDIDATES
 
 
 def test_a_long_article_is_stored_whole_and_found_once(office_db):
