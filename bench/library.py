@@ -58,7 +58,7 @@ IMPORTED, COPIES = 1000, 9
 COMMAND_SECONDS = 3600
 BALLOT_PAUSE = 0.2
 KEYWORDS = ("học phí", "ngân sách", "quy định", "ma tuy", '"bảo vệ môi trường"')
-BARS = {"search_p95_ms": 300, "import_s": 600, "import_mb": 1000}
+BARS = {"search_with_model_p95_ms": 150, "search_p95_ms": 300, "import_s": 600, "import_mb": 1000}
 
 
 def measure(folder: Path, *, quick: bool, source: Path = SOURCE) -> dict[str, object]:

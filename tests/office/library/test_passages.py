@@ -142,14 +142,18 @@ def test_a_question_costs_no_more_statements_for_more_results(office_db):
 def test_postgres_reads_only_the_candidates_of_a_question(office_db):
     if office_db.dialect.name != "postgresql":
         pytest.skip("SQLite always looks rows up by their key")
-    add(office_db, "", "", *["Hỗ trợ xây nhà.", *["Mức thu phí."] * 9] * 120)
+    add(office_db, "", "", *["Hộ nghèo được hỗ trợ xây nhà."] * 120)
     with write(office_db) as connection:
+        connection.exec_driver_sql(
+            """INSERT INTO library_passage (act, section, annex, article, text)
+            SELECT 'n2', section, 0, '', '' FROM generate_series(1, 20000) section"""
+        )
         connection.exec_driver_sql("ANALYZE library_passage, library_passage_terms")
     rows_read = """SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables
         WHERE relid = 'library_passage'::regclass"""
     with office_db.connect() as connection:
         before = connection.exec_driver_sql(rows_read).scalar_one()
-        assert search_passages(connection, read_question("Ai được hỗ trợ xây nhà?"), LISTED)
+        assert search_passages(connection, read_question("hộ nghèo được hỗ trợ xây nhà"), LISTED)
         read = connection.exec_driver_sql(rows_read).scalar_one() - before
     assert 0 < read <= 3 * MAX_CANDIDATES
 
