@@ -11,6 +11,7 @@ import random
 import sys
 from concurrent.futures import ProcessPoolExecutor
 from contextlib import suppress
+from functools import partial
 from multiprocessing import get_context
 from pathlib import Path
 from time import perf_counter, thread_time
@@ -113,9 +114,12 @@ def run_job(office: Engine, chosen: settings.Settings, kind: JobKind, now: int) 
 def main(folder: Path, share: int) -> None:
     gc.set_threshold(GC_THRESHOLD)
     chosen = settings.load(folder, {"NGHITRUONG_TLS": "false"})
-    for fill, *counts in ((petitions.fill, PETITIONS, LETTERS), (tasks.fill, TASKS)):
+    for fill in (
+        partial(petitions.fill, chosen, PETITIONS // share, LETTERS // share),
+        partial(tasks.fill, chosen, TASKS // share),
+    ):
         with ProcessPoolExecutor(1, get_context("fork")) as apart:  # each locks the folder for good
-            apart.submit(fill, chosen, *(count // share for count in counts)).result()
+            apart.submit(fill).result()
     office = open_office(folder)
     add_pages(office, PAGES // share)
     holds = Holds(office)

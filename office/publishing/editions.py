@@ -302,8 +302,9 @@ def _log(tx: Change, heads: Sequence[Row[Any]]) -> None:
     """Log who gave editions their present state."""
     by = {"actor": tx.by.actor, "at": tx.now}
     rows = [
-        {"kind": kind, "key": key, "version": version, "state": state, "digest": digest, **by}
-        for _, kind, key, version, state, *_, digest in heads
+        {"kind": it.kind, "key": it.key, "version": it.version, "digest": it.digest}
+        | {"state": it.state, **by}
+        for it in heads
     ]
     tx.insert_all(acts, rows)
 

@@ -91,9 +91,9 @@ def discard(office: Engine, settings: Settings, digests: Collection[str]) -> Non
     unused = files.delete().where(files.c.digest == bindparam("file"), ~is_used())
     for piece in pieces(digests):
         with write(office) as connection, store_errors():  # nobody saves the same in between
-            for digest in piece:
-                if connection.execute(unused, {"file": digest}).rowcount:
-                    store.delete(storage_key(digest))
+            deleted = (it for it in piece if connection.execute(unused, {"file": it}).rowcount)
+            for digest in deleted:
+                store.delete(storage_key(digest))
 
 
 def _whole_files(connection: Connection, row: Row[Any]) -> set[str]:

@@ -103,7 +103,8 @@ def _merge_segments(office: Engine, table: str) -> bool:
 
 def _merge(connection: Connection, table: str, pages: int) -> bool:
     """Continue a merge, or begin one of all segments if `pages` is negative. False if idle."""
-    before = connection.scalar(select(func.total_changes()))
+    written = select(func.total_changes())
+    before: int = connection.execute(written).scalar_one()
     command = f"""INSERT INTO "{table}"("{table}", rank) VALUES ('merge', :pages)"""
     connection.execute(text(command), {"pages": pages})
-    return bool(connection.scalar(select(func.total_changes())) - before > 1)
+    return bool(connection.execute(written).scalar_one() - before > 1)

@@ -11,7 +11,7 @@ from db.engine import chunked, write
 from hub.auth.audit import ActingUser
 from hub.auth.service import DAY
 from hub.meeting.base import SECOND, UserError
-from office.kit.changes import change, history
+from office.kit.changes import Change, change, history
 from office.kit.database import rows
 from office.kit.database.migrate import load_metadata
 from office.kit.files.content import is_intact, storage_key
@@ -22,7 +22,7 @@ from office.kit.jobs import Job, JobKind, Outcome
 from office.kit.pieces import pieces
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, Row, Table
+    from sqlalchemy import ColumnElement, Select, Table
 
 UPLOAD_RETENTION = 3 * DAY  # over a weekend
 UNUSED_RETENTION = 30 * DAY  # how long a removed file can be restored
@@ -104,9 +104,7 @@ def _remove_attachments(job: Job) -> None:
         job.progress(0, 0)
         with change(job.office, ActingUser("hub", ""), job.now) as tx:
             for id in piece:
-                row = tx.connection.execute(unused.where(attachments.c.id == id)).first()
-                if row and _is_expired(tx.connection, row, before):
-                    tx.delete(attachments, id)
+                _delete_expired(tx, unused.where(attachments.c.id == id))
 
 
 def _is_orphan(table: Table) -> ColumnElement[bool]:
@@ -114,11 +112,17 @@ def _is_orphan(table: Table) -> ColumnElement[bool]:
     return (attachments.c.table_name == table.name) & attachments.c.row_id.not_in(ids)
 
 
-def _is_expired(connection: Connection, attachment: Row[Any], before: int) -> bool:
-    if attachment.removed_at is not None and attachment.removed_at < before:
-        return True
-    table = load_metadata().tables[attachment.table_name]
-    return all(revision.at < before for revision in history(connection, table, attachment.row_id))
+def _delete_expired(tx: Change, unused: Select[Any]) -> None:
+    """Read them again under the lock, because one may have been restored meanwhile."""
+    before = tx.now - UNUSED_RETENTION
+    for row in tx.connection.execute(unused).all():
+        was_removed = row.removed_at is not None and row.removed_at < before
+        table = load_metadata().tables.get(row.table_name)
+        revisions = (
+            [] if was_removed or table is None else history(tx.connection, table, row.row_id)
+        )
+        if all(revision.at < before for revision in revisions):
+            tx.delete(attachments, row.id)
 
 
 def _remove_unused(job: Job) -> int:
