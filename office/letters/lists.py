@@ -36,11 +36,13 @@ if TYPE_CHECKING:
     from office.kit.jobs import Job
     from office.kit.lists.listing import Selection
 
-FLAGS = ("late", "crowd", "ineligible", "duplicate", "repeat", "originals", "backlog")
+COUNTED_FLAGS = ("late", "crowd", "ineligible", "duplicate", "repeat", "originals")
+FLAGS = (*COUNTED_FLAGS, "backlog", "not_backlog")
 FLAG = ListColumn("flag", "letters.flag", {flag: f"letters.flag_{flag}" for flag in FLAGS})
 
 
 def flag_condition(flag: str, today: date) -> ColumnElement[bool]:
+    backlog = letters.c.backlog & letters.c.due.is_not(None) & (letters.c.due < today)
     return {
         "late": letters.c.due < today,
         "crowd": letters.c.crowd == "yes",
@@ -48,7 +50,8 @@ def flag_condition(flag: str, today: date) -> ColumnElement[bool]:
         "duplicate": letters.c.relation == Relation.DUPLICATE,
         "repeat": letters.c.relation == Relation.REPEAT,
         "originals": letters.c.originals == Originals.HELD,
-        "backlog": letters.c.backlog & (letters.c.due < today),
+        "backlog": backlog,
+        "not_backlog": ~backlog,
     }.get(flag, true())
 
 
@@ -137,7 +140,7 @@ def every(request: PageRequest) -> Response:
         values["done"] = get_action_summary(connection, request, letters)
         values |= {"importer": IMPORTER, "drafts": IMPORTER.waiting(connection, request)}
     if request.query.get("show") == "figures":  # they read a whole year, so only on request
-        flags = {flag: flag_condition(flag, request.today) for flag in FLAGS if flag != "backlog"}
+        flags = {flag: flag_condition(flag, request.today) for flag in COUNTED_FLAGS}
         values |= count_letters(request, flags)
     return render(request, "letters/list.html", 200, list=page, labels=labels, **values)
 

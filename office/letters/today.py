@@ -61,10 +61,16 @@ def waiting(request: PageRequest) -> int:
 def today(request: PageRequest) -> Iterator[Todo]:
     t = partial(text, request.user.language)
     yield from IMPORTER.today(request)
-    for state, count, due in _chores(request):
-        late = "&flag=late" if state == State.MONITORING else ""
+    chores = _chores(request)
+    has_backlog = any(state == BACKLOG for state, _, _ in chores)
+    for state, count, due in chores:
         is_backlog = state == BACKLOG
-        path = f"{PATH}?{'flag' if is_backlog else 'state'}={state}{late}&sort=due"
+        flags = ["late"] if state == State.MONITORING else []
+        if has_backlog:
+            flags.append(BACKLOG if is_backlog else "not_backlog")
+        filters = [] if is_backlog else [f"state={state}"]
+        filters += [f"flag.{index}={flag}" for index, flag in enumerate(flags)]
+        path = f"{PATH}?{'&'.join(filters)}&sort=due"
         title = t(f"letters.todo_{state}", count=count)
         yield Todo(title=title, path=path, act=t("letters.open_list"), due=due, backlog=is_backlog)
     if ids := _without_summary(request):

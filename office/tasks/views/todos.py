@@ -33,7 +33,7 @@ _LISTS = {
     "extension": list_link(whose="followed", waiting="extension"),
     "referred": list_link(waiting="referred"),
     "source": list_link(whose="followed", waiting="source"),
-    "overdue": list_link(whose="followed", status="overdue"),
+    "overdue": list_link(whose="followed", status="overdue", backlog="no"),
     "backlog": list_link(whose="followed", backlog="yes"),
 }
 
