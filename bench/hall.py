@@ -186,7 +186,7 @@ class Hall:
             yield tablets
 
     async def _narrow_line(self, chair: SocketScreen, person: str) -> dict[str, float]:
-        """A tablet joins with nothing. Later it loses its socket, and misses a vote's start."""
+        """Time a tablet's first join, and its return after it missed a vote's start."""
         print("One tablet on a narrow line", file=sys.stderr)
         async with AsyncExitStack() as stack:
             async with open_vote(chair) as vote:

@@ -120,7 +120,7 @@ class _Splitter:
         return bool(self._last) and self._articles.get(self._next_start(position)) == "1"
 
     def _begins_regulation(self, position: int) -> bool:
-        """A new Điều 1 that nothing explains stays in its part, which makes the act doubtful."""
+        """Say whether a new Điều 1 follows the act's end or an attachment's announcement."""
         announced = self._announced and self._last != "1"
         return (self._ended or announced) and self._restarts(position)
 
@@ -136,7 +136,7 @@ class _Splitter:
         return text.startswith("PHỤ LỤC") or (self._annex > 0 and text.startswith("Phụ lục"))
 
     def _is_division(self, position: int) -> bool:
-        """A long article may have parts of its own. The act's parts are followed by articles."""
+        """Say whether a heading divides the act itself, and not one long article."""
         if not _DIVISION.match(text := self._lines[position]):
             return False
         start = self._next_start(position)

@@ -90,7 +90,7 @@ class _Headings:
         return [other for other in self._named[entry.name][:20] if other is not entry]
 
     def _returns(self, entry: _Entry, *, by_number: bool) -> bool:
-        """An attachment has the act's numbers too, so their first words must also agree."""
+        """Say whether an entry recurs. Its first words tell it from an attachment's article."""
         start = [] if by_number else entry.words.split()[:2]
         return any(other.words.split()[: len(start)] == start for other in self._others(entry))
 

@@ -301,7 +301,7 @@ class _Inquiry:
         key, annex = relation.meant[0], int(relation.in_annex) if relation.places else None
 
         def is_overruled(other: Relation) -> bool:
-            """An act may remove what it rewords, or put back a part that was removed before it."""
+            """Say whether a change is the amending act's own, or an earlier repeal of a part."""
             was_removed = other.part and other.kind in REPEALS and other.since < relation.since
             return bool(was_removed) or other.source == relation.source
 
