@@ -51,7 +51,7 @@ ROUNDS, QUICK_ROUNDS, WARM = 20, 7, 2
 WAKES, QUICK_WAKES = 5, 3
 SETTLE_SECONDS = 300
 MEDIA_PORT = 41_000
-BARS = {"memory_mb": 8192, "lost": 0, "tally_x_alone": 3.0, "wake_x_cold": 2.0, "page_x_cold": 2.0}
+BARS = {"memory_mb": 3584, "lost": 0, "tally_x_alone": 3.0, "wake_x_cold": 2.0, "page_x_cold": 2.0}
 
 
 def measure(folder: Path, *, quick: bool) -> dict[str, object]:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeGuard
 
 from sqlalchemy import func, inspect, select
 
@@ -17,7 +17,7 @@ from db.journal import newest_events
 from hub.meeting.base import SECOND
 from hub.meeting.registry import EVENTS
 from office.kit.database.tables import changes
-from office.kit.jobs import queue
+from office.kit.jobs import queue, wake
 from office.kit.jobs.tables import State, jobs
 from office.kit.registry import job_kinds
 
@@ -27,6 +27,7 @@ if TYPE_CHECKING:
     from hub.settings import Settings
 
 IDLE_AFTER = 60 * SECOND
+PAUSE_AFTER_TURN = 60 * SECOND  # a start takes seconds, too many to spend on each change
 LONGEST_DELAY = timedelta(minutes=5)
 _NEWEST = select(*(select(func.max(table.c.id)).scalar_subquery() for table in (changes, jobs)))
 _NEWEST_AUDITED = select(func.max(audit.c.number))
@@ -44,7 +45,8 @@ class WorkerDemand:
         self._settings = settings
         self._scheduled = False
         self._last_state: object = None
-        self._used_at = 0
+        self._used_at = self._started_at = 0
+        self._gave_way_at: int | None = None
         self._leases: set[str] = set()
 
     def should_start(self) -> bool:
@@ -52,13 +54,17 @@ class WorkerDemand:
             return False
         with self._office.connect() as connection:
             now = queue.queue_time(connection)
-            in_use = self._is_in_use(connection, now)
-            return queue.is_due(connection, job_kinds(), now) and (
-                in_use or not _all_can_wait(connection, now)
+            has_changes = self._has_changes(connection, now)
+            starts = queue.is_due(connection, job_kinds(), now) and (
+                has_changes or not _all_can_wait(connection, now)
             )
+        if starts and self._settings.on_province_server:
+            self._begin_turn(now)
+        return starts
 
-    def may_stop(self) -> bool:
-        if self._never_idle():
+    def may_stop(self, *, gives_way: bool = False) -> bool:
+        """A worker that `gives_way` to another council's stops as soon as no job is due."""
+        if self.never_idle():
             return False
         with self._office.connect() as connection:
             now = queue.queue_time(connection)
@@ -67,9 +73,11 @@ class WorkerDemand:
                 self._used_at = now
             # Looking ahead keeps the stop from interrupting a job that is about to begin.
             due = queue.is_due(connection, job_kinds(), now + SECOND)
-            return not (self._is_in_use(connection, now) or self._leases or due)
+            in_use = self._is_in_use(connection, now)
+        self._gave_way_at = now if gives_way else None
+        return not (self._leases or due or (in_use and not gives_way))
 
-    def _never_idle(self) -> bool:
+    def never_idle(self) -> bool:
         """Other hubs' work can't be seen from here. Incoming documents can, only in a province."""
         settings = self._settings
         has_local_tray = settings.on_province_server and bool(settings.exchange_folder)
@@ -91,8 +99,23 @@ class WorkerDemand:
         with self._live.connect() as connection:
             return connection.scalar(_NEWEST_AUDITED), newest_events(connection, _BALLOTS)
 
+    def _begin_turn(self, now: int) -> None:
+        """Make all frequent jobs due, so that even a short turn follows every change so far."""
+        kinds = {name: kind for name, kind in job_kinds().items() if _can_wait(kind.every)}
+        with write_rows(self._office) as connection:
+            wake.bring_forward(connection, kinds, now)
+        self._started_at = now
+
+    def _has_changes(self, connection: Connection, now: int) -> bool:
+        """Return whether the frequent jobs should run. After a turn, changes wait for a pause."""
+        in_use = self._is_in_use(connection, now)
+        if self._gave_way_at is None:
+            return in_use
+        has_paused = abs(now - self._gave_way_at) >= PAUSE_AFTER_TURN
+        return has_paused and (in_use or self._used_at > self._started_at)
+
     def _is_in_use(self, connection: Connection, now: int) -> bool:
-        if self._never_idle() or self._has_post():
+        if self.never_idle() or self._has_post():
             return True
         state = (self._record_state(), *connection.execute(_NEWEST).one())
         if state != self._last_state:
@@ -108,13 +131,17 @@ class WorkerDemand:
         return self._scheduled
 
 
+def _can_wait(every: timedelta | None) -> TypeGuard[timedelta]:
+    return every is not None and every < LONGEST_DELAY
+
+
 def _all_can_wait(connection: Connection, now: int) -> bool:
     """Only the regular turn of a frequent job can: not a retry, nor a run that was asked for."""
     kinds = job_kinds()
     due = (jobs.c.due_at <= now) | (jobs.c.updated_at > now + queue.LEASE)  # the clock went back
     for job in connection.execute(_UNFINISHED.where(due, jobs.c.kind.in_(list(kinds)))).all():
         every = kinds[job.kind].every
-        if not (job.periodic and every and every < LONGEST_DELAY):
+        if not (job.periodic and _can_wait(every)):
             return False
         regular = job.due_at == job.updated_at + queue.microseconds(every)
         if not regular or not 0 <= now - job.due_at < queue.microseconds(LONGEST_DELAY):

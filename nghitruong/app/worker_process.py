@@ -6,7 +6,7 @@ import asyncio
 import logging
 import pickle
 import sys
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from time import monotonic
 from typing import TYPE_CHECKING
 
@@ -15,6 +15,7 @@ from sqlalchemy.exc import SQLAlchemyError
 from db.engine import office_engine
 from hub.app.media_process import stop_process
 from nghitruong.app.worker_demand import WorkerDemand
+from nghitruong.app.worker_place import take_place
 from office.kit.stored_settings.store import snapshot
 
 if TYPE_CHECKING:
@@ -56,19 +57,26 @@ class WorkerProcess:
             began = monotonic()
             try:
                 needed = await asyncio.to_thread(demand.should_start)
-                failed = needed and not await self._work_until_idle(demand)
+                failed = needed and not await self._work_in_turn(demand)
             except Exception as error:
                 log.warning("no worker for now: %s", type(error).__name__)
                 failed = True
             steady = not failed or monotonic() - began > LONGEST_PAUSE_SECONDS
             pause = POLL_SECONDS if steady else min(2 * pause, LONGEST_PAUSE_SECONDS)
 
-    async def _work_until_idle(self, demand: WorkerDemand) -> bool:
+    async def _work_in_turn(self, demand: WorkerDemand) -> bool:
+        """Take turns with a province's other councils, unless the worker could never stop."""
+        takes_turns = self._settings.on_province_server and not demand.never_idle()
+        place = take_place(self._settings) if takes_turns else nullcontext(asyncio.Event())
+        async with place as wanted:
+            return await self._work_until_idle(demand, wanted)
+
+    async def _work_until_idle(self, demand: WorkerDemand, wanted: asyncio.Event) -> bool:
         """Return False if the worker ended by itself."""
         worker = asyncio.create_task(run_watched("work", self._settings))
         try:
             while not (await asyncio.wait([worker], timeout=POLL_SECONDS))[0]:
-                if await _may_stop(demand):
+                if await _may_stop(demand, gives_way=wanted.is_set()):
                     break
             else:
                 log.warning("the worker has ended with status %d", worker.result())
@@ -80,9 +88,9 @@ class WorkerProcess:
         return True
 
 
-async def _may_stop(demand: WorkerDemand) -> bool:
+async def _may_stop(demand: WorkerDemand, *, gives_way: bool) -> bool:
     with suppress(SQLAlchemyError, OSError):  # a busy database must not end a job
-        return await asyncio.to_thread(demand.may_stop)
+        return await asyncio.to_thread(demand.may_stop, gives_way=gives_way)
     return False
 
 

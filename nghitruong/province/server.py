@@ -122,11 +122,13 @@ async def _serve_sockets(
             for path, mode, application in applications
         }
         workers = stack.enter_context(listen(settings.workers_socket, OWNER_ONLY))
+        places = stack.enter_context(listen(settings.places_socket, OWNER_ONLY))
         async with asyncio.TaskGroup() as tasks:
             for server, sock in servers.items():
                 tasks.create_task(server.serve([sock]))
             background = [
                 tasks.create_task(share_workers(workers, settings.workers)),
+                tasks.create_task(share_workers(places, settings.max_awake_workers)),
                 tasks.create_task(province.follow_releases()),
                 tasks.create_task(keep_records_saved(province)),
                 tasks.create_task(mail_failures(province)),

@@ -14,6 +14,7 @@ from hub.auth.keys import write_private
 from hub.meeting.base import UserError
 from hub.settings import Host, Port, PositiveInt, SecurityLevel
 from hub.settings_file import format_settings, read_settings_file
+from nghitruong.app.worker_place import SOCKET_SUFFIX
 
 FILE = "province.toml"
 PAGE_HOST = "quan-tri"
@@ -45,6 +46,7 @@ class ProvinceSettings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     quota_mb: PositiveInt = 5120
     sleep_seconds: PositiveInt = 600
     max_awake: PositiveInt = 40
+    max_awake_workers: PositiveInt = os.cpu_count() or 1
     workers: PositiveInt = max(1, (os.cpu_count() or 1) // 2)
     media_port: Annotated[int, Meta(ge=0, le=64_000)] = 30_000  # 0: no audio and video
     exchange: bool = True
@@ -72,12 +74,16 @@ class ProvinceSettings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=
 
     @property
     def control_socket(self) -> Path:
-        """For the command. No host name leads to it, or to the workers' socket."""
+        """For the command. No host name leads to it, or to the workers' sockets."""
         return self.sockets_dir / "_control"
 
     @property
     def workers_socket(self) -> Path:
         return self.sockets_dir / "_workers"
+
+    @property
+    def places_socket(self) -> Path:
+        return self.workers_socket.with_suffix(SOCKET_SUFFIX)
 
     @property
     def keys_dir(self) -> Path:

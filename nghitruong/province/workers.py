@@ -1,4 +1,8 @@
-"""Share a few slots for heavy jobs among all councils. The client is `office.kit.jobs.slots`."""
+"""Share a few slots among all councils.
+
+Heavy jobs ask through `office.kit.jobs.slots`. Hubs ask another instance, through
+`nghitruong.app.worker_place`, before they start a worker.
+"""
 
 from __future__ import annotations
 

@@ -127,10 +127,50 @@ def test_in_a_province_the_worker_runs_while_a_package_is_in_the_tray(idle, tmp_
     assert idle.demand.may_stop()
 
 
+@in_a_province
+def test_a_worker_gives_way_once_no_job_is_due_and_later_changes_wait_a_minute(idle):
+    idle.record(1, 2, "VoteClosed")
+    assert idle.starts_at(1100)
+    assert not idle.demand.may_stop(gives_way=True)
+    idle.work_at(1102)
+    assert not idle.demand.may_stop()
+    assert idle.demand.may_stop(gives_way=True)
+    idle.record(1, 3, "ResultDeclared")
+    assert [idle.starts_at(at) for at in (1103, 1161, 1163)] == [False, False, True]
+
+
+@in_a_province
+def test_after_giving_way_only_a_change_or_a_queued_job_starts_the_worker_early(idle):
+    idle.record(1, 2, "VoteClosed")
+    assert idle.starts_at(1100)
+    idle.work_at(1102)
+    assert idle.demand.may_stop(gives_way=True)
+    assert not idle.starts_at(1200)
+    assert idle.starts_at(1412)  # the frequent job is five minutes late
+    idle.work_at(1414)
+    assert idle.demand.may_stop(gives_way=True)
+    with idle.office.begin() as connection:
+        queue.enqueue(connection, ONCE)
+    assert idle.starts_at(1415)
+    assert not idle.demand.may_stop(gives_way=True)
+
+
+@in_a_province
+def test_a_turn_runs_the_frequent_jobs_before_their_time_but_no_others(idle):
+    idle.work_at(1100)
+    with idle.office.begin() as connection:
+        queue.enqueue(connection, ONCE)
+    assert idle.starts_at(1101)
+    with idle.office.connect() as connection:
+        due = [name for name in KINDS if queue.is_due(connection, [name], 1101 * SECOND)]
+    assert due == ["watch", "once"]
+
+
 def test_a_running_job_is_not_stopped(idle):
     with idle.office.begin() as connection:
         assert queue.claim(connection, KINDS, queue.queue_time(connection))
     assert not idle.demand.may_stop()
+    assert not idle.demand.may_stop(gives_way=True)
 
 
 def test_the_worker_stays_where_documents_may_come_in(idle, monkeypatch):
@@ -149,7 +189,7 @@ async def test_an_idle_worker_is_stopped_and_started_again(tmp_path, monkeypatch
         finally:
             steps.put_nowait("stopped")
 
-    demand = SimpleNamespace(should_start=lambda: True, may_stop=lambda: True)
+    demand = SimpleNamespace(should_start=lambda: True, may_stop=lambda **_: True)
     monkeypatch.setattr(worker_process, "POLL_SECONDS", 0.001)
     monkeypatch.setattr(worker_process, "run_watched", work)
     monkeypatch.setattr(worker_process, "WorkerDemand", lambda *_: demand)

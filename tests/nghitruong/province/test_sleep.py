@@ -16,9 +16,10 @@ from hub.meeting.base import SECOND
 from hub.meeting.kinds import Choice
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_start import OpenVote
+from nghitruong.app.worker_demand import IDLE_AFTER
 from tests.hub.meeting.sentences import CHAIR
 from tests.pace import PATIENCE
-from tests.servers import wait_until
+from tests.servers import children, wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(300)]
 
@@ -73,6 +74,24 @@ def test_a_sleeping_council_runs_its_jobs_at_the_time_it_named_and_is_backed_up(
         assert min(reminded) >= due
         assert not (commune.data / "serving.lock").exists()  # no hub was needed
         assert province.status(own.record.name).backed_up_at == 0
+
+
+def test_awake_councils_take_turns_with_one_worker_in_memory(provinces):
+    with provinces(max_awake_workers=1) as province:
+        _, first, second = province.prepare(["Tân Phú", "Lộc Khê"])
+        province.start()
+
+        def workers(one):
+            [hub] = province.processes(one.record.name, "serve")
+            return children(hub)
+
+        assert province.http("hop-tan-phu").get("/sign-in").status_code == 200
+        wait_until(lambda: workers(first), PATIENCE)
+        assert province.http("hop-loc-khe").get("/sign-in").status_code == 200
+        wait_until(lambda: workers(second) and not workers(first), IDLE_AFTER / SECOND - 10)
+        with closing(sqlite3.connect(first.data / OFFICE_FILE)) as office:
+            query = "SELECT state FROM job WHERE periodic = 'resolutions.watching'"
+            assert office.execute(query).fetchall() == [("done",)]
 
 
 def test_a_council_that_cannot_start_says_so_and_leaves_the_others_alone(provinces):

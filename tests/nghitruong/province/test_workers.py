@@ -2,7 +2,7 @@
 
 import asyncio
 import socket
-from contextlib import suppress
+from contextlib import AsyncExitStack, suppress
 from datetime import timedelta
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -12,6 +12,7 @@ from sqlalchemy import select
 
 from db.engine import write
 from hub.settings import Settings
+from nghitruong.app import worker_place
 from nghitruong.province import workers
 from office.kit.jobs import JobKind, enqueue, slots, worker
 from office.kit.jobs.queue import give_way
@@ -43,7 +44,7 @@ async def answer(reader):
 async def server(request):
     # A socket's path must be short.
     with TemporaryDirectory() as folder, socket.socket(socket.AF_UNIX) as sock:
-        made = Server(str(Path(folder) / "workers"))
+        made = Server(str(Path(folder) / f"workers{worker_place.SOCKET_SUFFIX}"))
         sock.bind(made.path)
         sock.listen()
         task = asyncio.create_task(workers.share_workers(sock, getattr(request, "param", 1)))
@@ -98,6 +99,41 @@ async def test_the_queue_and_the_time_in_a_slot_are_limited(server, monkeypatch)
     monkeypatch.setattr(workers, "CONNECTION_SECONDS", 0.01)
     assert await answer((await server.ask("d"))[0]) == b""
     writer.close()
+
+
+def a_place(path):
+    slots_socket = path.removesuffix(worker_place.SOCKET_SUFFIX)
+    return worker_place.take_place(Settings(hub_name="ours", province_socket=slots_socket))
+
+
+async def test_a_hub_waits_for_a_place_and_hears_when_it_is_wanted(server):
+    other, held = await server.hold("other")
+    async with asyncio.timeout(PATIENCE), AsyncExitStack() as stack:
+        taking = asyncio.create_task(stack.enter_async_context(a_place(server.path)))
+        assert (await answer(other), taking.done()) == (slots.WANTED, False)
+        held.close()
+        wanted = await taking
+        assert not wanted.is_set()
+        waiting, _ = await server.ask("other")
+        await wanted.wait()
+    assert await answer(waiting) == slots.GRANTED
+
+
+async def test_a_busy_worker_leaves_its_place_after_a_turn(server, monkeypatch):
+    monkeypatch.setattr(worker_place, "LONGEST_TURN_SECONDS", 0)
+    async with a_place(server.path) as wanted:
+        await server.hold("other")
+        assert wanted.is_set()
+
+
+async def test_a_worker_that_gets_no_place_starts_all_the_same(server, monkeypatch):
+    monkeypatch.setattr(worker_place, "WAIT_SECONDS", 0.01)
+    await server.hold("other")
+    async with asyncio.timeout(PATIENCE):
+        async with a_place(server.path) as wanted:
+            assert wanted.is_set()
+        async with a_place(f"{server.path}-of-an-earlier-server") as wanted:
+            assert not wanted.is_set()
 
 
 @pytest.mark.both_databases
