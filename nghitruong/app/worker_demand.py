@@ -27,11 +27,13 @@ if TYPE_CHECKING:
     from hub.settings import Settings
 
 IDLE_AFTER = 60 * SECOND
+LONGEST_TURN = 30 * SECOND  # a long conversion must not hold up other councils' reminders
 PAUSE_AFTER_TURN = 60 * SECOND  # a start takes seconds, too many to spend on each change
 LONGEST_DELAY = timedelta(minutes=5)
 _NEWEST = select(*(select(func.max(table.c.id)).scalar_subquery() for table in (changes, jobs)))
 _NEWEST_AUDITED = select(func.max(audit.c.number))
 _BALLOTS = [kind.__name__ for kind in EVENTS if kind.paced]  # and what else comes in bursts
+_LAST_RUN = select(func.max(jobs.c.updated_at)).where(jobs.c.periodic.is_not(None))
 _UNFINISHED = select(*jobs.c["kind", "periodic", "due_at", "updated_at"]).where(jobs.c.due_at >= 0)
 _RUNNING = select(jobs.c.lease).where(jobs.c.due_at >= 0, jobs.c.state == State.RUNNING)
 
@@ -47,6 +49,8 @@ class WorkerDemand:
         self._last_state: object = None
         self._used_at = self._started_at = 0
         self._gave_way_at: int | None = None
+        self._first_job_at: int | None = None
+        self._polled_at = 0
         self._leases: set[str] = set()
 
     def should_start(self) -> bool:
@@ -74,8 +78,14 @@ class WorkerDemand:
             # Looking ahead keeps the stop from interrupting a job that is about to begin.
             due = queue.is_due(connection, job_kinds(), now + SECOND)
             in_use = self._is_in_use(connection, now)
+            self._time_turn(connection, now)
         self._gave_way_at = now if gives_way else None
         return not (self._leases or due or (in_use and not gives_way))
+
+    def is_turn_over(self) -> bool:
+        """Count from the first job: a server too busy to start one worker needs no second one."""
+        first = self._first_job_at
+        return first is not None and abs(self._polled_at - first) >= LONGEST_TURN
 
     def never_idle(self) -> bool:
         """Other hubs' work can't be seen from here. Incoming documents can, only in a province."""
@@ -104,7 +114,12 @@ class WorkerDemand:
         kinds = {name: kind for name, kind in job_kinds().items() if _can_wait(kind.every)}
         with write_rows(self._office) as connection:
             wake.bring_forward(connection, kinds, now)
-        self._started_at = now
+        self._started_at, self._first_job_at = now, None
+
+    def _time_turn(self, connection: Connection, now: int) -> None:
+        self._polled_at = now
+        if self._first_job_at is None and (connection.scalar(_LAST_RUN) or 0) > self._started_at:
+            self._first_job_at = now
 
     def _has_changes(self, connection: Connection, now: int) -> bool:
         """Return whether the frequent jobs should run. After a turn, changes wait for a pause."""

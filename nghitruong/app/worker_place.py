@@ -8,24 +8,25 @@ from __future__ import annotations
 
 import asyncio
 from contextlib import asynccontextmanager, closing, suppress
-from time import monotonic
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
+    from collections.abc import AsyncIterator, Callable
 
     from hub.settings import Settings
 
 SOCKET_SUFFIX = ".places"  # after the name of the slots' socket
-WAIT_SECONDS = 120.0
-LONGEST_TURN_SECONDS = 30.0  # a long conversion must not hold up other councils' reminders
+WAIT_SECONDS = 600.0
+POLL_SECONDS = 0.5
 
 
 @asynccontextmanager
-async def take_place(settings: Settings) -> AsyncIterator[asyncio.Event]:
+async def take_place(
+    settings: Settings, is_turn_over: Callable[[], bool]
+) -> AsyncIterator[asyncio.Event]:
     """Wait for a place, and give an event that is set once another council wants it."""
     may_start, wanted = asyncio.Event(), asyncio.Event()
-    holding = asyncio.create_task(_hold(settings, may_start, wanted))
+    holding = asyncio.create_task(_hold(settings, may_start, wanted, is_turn_over))
     holding.add_done_callback(lambda _: may_start.set())
     try:
         await may_start.wait()
@@ -35,7 +36,12 @@ async def take_place(settings: Settings) -> AsyncIterator[asyncio.Event]:
         await asyncio.wait([holding])
 
 
-async def _hold(settings: Settings, granted: asyncio.Event, wanted: asyncio.Event) -> None:
+async def _hold(
+    settings: Settings,
+    granted: asyncio.Event,
+    wanted: asyncio.Event,
+    is_turn_over: Callable[[], bool],
+) -> None:
     """Keep the place until it is wanted and the turn is over."""
     try:
         reader, writer = await asyncio.open_unix_connection(
@@ -47,8 +53,8 @@ async def _hold(settings: Settings, granted: asyncio.Event, wanted: asyncio.Even
         writer.write(f"{settings.hub_name}\n".encode())
         await asyncio.wait_for(reader.read(1), WAIT_SECONDS)
         granted.set()
-        turn_ends_at = monotonic() + LONGEST_TURN_SECONDS
         await reader.read(1)
         wanted.set()
-        await asyncio.sleep(turn_ends_at - monotonic())
+        while not is_turn_over():  # noqa: ASYNC110
+            await asyncio.sleep(POLL_SECONDS)
     wanted.set()

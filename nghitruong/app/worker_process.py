@@ -6,7 +6,7 @@ import asyncio
 import logging
 import pickle
 import sys
-from contextlib import nullcontext, suppress
+from contextlib import suppress
 from time import monotonic
 from typing import TYPE_CHECKING
 
@@ -66,9 +66,9 @@ class WorkerProcess:
 
     async def _work_in_turn(self, demand: WorkerDemand) -> bool:
         """Take turns with a province's other councils, unless the worker could never stop."""
-        takes_turns = self._settings.on_province_server and not demand.never_idle()
-        place = take_place(self._settings) if takes_turns else nullcontext(asyncio.Event())
-        async with place as wanted:
+        if not self._settings.on_province_server or demand.never_idle():
+            return await self._work_until_idle(demand, wanted=asyncio.Event())
+        async with take_place(self._settings, demand.is_turn_over) as wanted:
             return await self._work_until_idle(demand, wanted)
 
     async def _work_until_idle(self, demand: WorkerDemand, wanted: asyncio.Event) -> bool:

@@ -20,7 +20,6 @@ from hub.meeting.base import SECOND, UserError
 from hub.record.installations import may_write
 from hub.settings import Settings, load
 from nghitruong.app import sleep
-from nghitruong.app.worker_place import LONGEST_TURN_SECONDS
 from nghitruong.province import commands, records
 from nghitruong.province.activation import Program, Service, ServicePool
 from nghitruong.province.commands import CommandFailed
@@ -36,6 +35,7 @@ if TYPE_CHECKING:
 log = logging.getLogger(__name__)
 
 POLL_SECONDS = 2.0
+LONGEST_TURN_SECONDS = 30.0  # a long conversion must not hold up other councils' reminders
 RETRY = 15 * 60 * SECOND
 BACKUP_INTERVAL = 3600 * SECOND
 SET_UP_INTERVAL = 30 * SECOND

@@ -2,6 +2,7 @@
 
 import asyncio
 import os
+from contextlib import nullcontext
 from datetime import timedelta
 from types import SimpleNamespace
 
@@ -166,6 +167,20 @@ def test_a_turn_runs_the_frequent_jobs_before_their_time_but_no_others(idle):
     assert due == ["watch", "once"]
 
 
+@in_a_province
+def test_a_turn_lasts_half_a_minute_from_the_first_job(idle):
+    def is_over_at(seconds):
+        idle.seconds = seconds
+        idle.demand.may_stop()
+        return idle.demand.is_turn_over()
+
+    idle.record(1, 2, "VoteClosed")
+    assert idle.starts_at(1100)
+    assert [is_over_at(at) for at in (1101, 1200)] == [False, False]
+    idle.work_at(1201)
+    assert [is_over_at(at) for at in (1202, 1231, 1232)] == [False, False, True]
+
+
 def test_a_running_job_is_not_stopped(idle):
     with idle.office.begin() as connection:
         assert queue.claim(connection, KINDS, queue.queue_time(connection))
@@ -179,8 +194,10 @@ def test_the_worker_stays_where_documents_may_come_in(idle, monkeypatch):
     assert not idle.demand.may_stop()
 
 
-async def test_an_idle_worker_is_stopped_and_started_again(tmp_path, monkeypatch):
-    steps = asyncio.Queue()
+@pytest.mark.parametrize("hosted", [False, True])
+async def test_a_worker_that_is_idle_or_gives_way_starts_again(tmp_path, monkeypatch, hosted):
+    steps, wanted = asyncio.Queue(), asyncio.Event()
+    wanted.set()
 
     async def work(*_):
         steps.put_nowait("started")
@@ -189,13 +206,18 @@ async def test_an_idle_worker_is_stopped_and_started_again(tmp_path, monkeypatch
         finally:
             steps.put_nowait("stopped")
 
-    demand = SimpleNamespace(should_start=lambda: True, may_stop=lambda **_: True)
+    demand = SimpleNamespace(
+        should_start=lambda: True,
+        may_stop=lambda gives_way: gives_way == hosted,
+        never_idle=lambda: False,
+        is_turn_over=lambda: False,
+    )
+    settings = Settings(data_dir=tmp_path, province_socket="slots" if hosted else "")
+    monkeypatch.setattr(worker_process, "take_place", lambda *_: nullcontext(wanted))
     monkeypatch.setattr(worker_process, "POLL_SECONDS", 0.001)
     monkeypatch.setattr(worker_process, "run_watched", work)
     monkeypatch.setattr(worker_process, "WorkerDemand", lambda *_: demand)
     async with asyncio.timeout(PATIENCE), asyncio.TaskGroup() as tasks:
-        running = tasks.create_task(
-            worker_process.WorkerProcess(Settings(data_dir=tmp_path), None).run()
-        )
+        running = tasks.create_task(worker_process.WorkerProcess(settings, None).run())
         assert [await steps.get() for _ in range(3)] == ["started", "stopped", "started"]
         running.cancel()

@@ -2,6 +2,7 @@
 
 import os
 import signal
+import socket
 import sqlite3
 from contextlib import closing
 
@@ -16,7 +17,7 @@ from hub.meeting.base import SECOND
 from hub.meeting.kinds import Choice
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_start import OpenVote
-from nghitruong.app.worker_demand import IDLE_AFTER
+from office.kit.jobs.slots import GRANTED, WANTED
 from tests.hub.meeting.sentences import CHAIR
 from tests.pace import PATIENCE
 from tests.servers import children, wait_until
@@ -76,22 +77,19 @@ def test_a_sleeping_council_runs_its_jobs_at_the_time_it_named_and_is_backed_up(
         assert province.status(own.record.name).backed_up_at == 0
 
 
-def test_awake_councils_take_turns_with_one_worker_in_memory(provinces):
-    with provinces(max_awake_workers=1) as province:
-        _, first, second = province.prepare(["Tân Phú", "Lộc Khê"])
+def test_a_hub_starts_its_worker_only_in_one_of_the_servers_places(provinces):
+    with provinces(max_awake_workers=1) as province, socket.socket(socket.AF_UNIX) as other:
+        province.prepare(["Tân Phú"])
         province.start()
-
-        def workers(one):
-            [hub] = province.processes(one.record.name, "serve")
-            return children(hub)
-
+        other.settimeout(PATIENCE)
+        other.connect(str(province.settings.places_socket))
+        other.sendall(b"loc-khe\n")
+        assert other.recv(1) == GRANTED
         assert province.http("hop-tan-phu").get("/sign-in").status_code == 200
-        wait_until(lambda: workers(first), PATIENCE)
-        assert province.http("hop-loc-khe").get("/sign-in").status_code == 200
-        wait_until(lambda: workers(second) and not workers(first), IDLE_AFTER / SECOND - 10)
-        with closing(sqlite3.connect(first.data / OFFICE_FILE)) as office:
-            query = "SELECT state FROM job WHERE periodic = 'resolutions.watching'"
-            assert office.execute(query).fetchall() == [("done",)]
+        [hub] = province.processes("tan-phu", "serve")
+        assert (other.recv(1), children(hub)) == (WANTED, [])
+        other.close()
+        wait_until(lambda: children(hub), PATIENCE)
 
 
 def test_a_council_that_cannot_start_says_so_and_leaves_the_others_alone(provinces):

@@ -101,9 +101,10 @@ async def test_the_queue_and_the_time_in_a_slot_are_limited(server, monkeypatch)
     writer.close()
 
 
-def a_place(path):
+def a_place(path, is_turn_over=lambda: False):
     slots_socket = path.removesuffix(worker_place.SOCKET_SUFFIX)
-    return worker_place.take_place(Settings(hub_name="ours", province_socket=slots_socket))
+    settings = Settings(hub_name="ours", province_socket=slots_socket)
+    return worker_place.take_place(settings, is_turn_over)
 
 
 async def test_a_hub_waits_for_a_place_and_hears_when_it_is_wanted(server):
@@ -119,9 +120,8 @@ async def test_a_hub_waits_for_a_place_and_hears_when_it_is_wanted(server):
     assert await answer(waiting) == slots.GRANTED
 
 
-async def test_a_busy_worker_leaves_its_place_after_a_turn(server, monkeypatch):
-    monkeypatch.setattr(worker_place, "LONGEST_TURN_SECONDS", 0)
-    async with a_place(server.path) as wanted:
+async def test_a_busy_worker_leaves_its_place_after_a_turn(server):
+    async with a_place(server.path, is_turn_over=lambda: True) as wanted:
         await server.hold("other")
         assert wanted.is_set()
 
