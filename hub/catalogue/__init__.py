@@ -2,34 +2,27 @@
 
 from __future__ import annotations
 
-import json
 import os
 import re
 import tomllib
 from contextvars import ContextVar
 from functools import cache
 from pathlib import Path
-from types import MappingProxyType
 from typing import TYPE_CHECKING, Any
+
+from hub.catalogue.areas import Catalogue
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
 LANGUAGES = ("vi", "en")
-ROOT = Path(__file__).parents[2]
-# Office slices and portal parts keep their texts in their own folders.
-WORD_FILES = (
-    "hub/catalogue/{}/*.json",
-    "office/*/words/{}.json",
-    "office/*/*/words/{}.json",
-    "portal/*/words/{}.json",
-)
 # As in "{count} {count:item|items}". hub/client/catalogue.ts reads the same syntax.
 PLURAL_FORMS = re.compile(r"\{(?P<name>\w+):(?P<one>[^{}|]*)\|(?P<other>[^{}|]*)\}")
 # Set for each page and job. It selects the texts in `levels.toml`.
 council_level = ContextVar("council_level", default="")
 # Set while the office works for the National Assembly delegation, which words some texts itself.
 delegation_wording = ContextVar("delegation_wording", default=False)
+DELEGATIONS_OWN = "delegation.as_"  # followed by the key of the text that it replaces
 # Set on the pages of a body's meeting. Those that it shares with the council's sessions, whose keys
 # start as below, then say "meeting".
 meeting_wording = ContextVar("meeting_wording", default=False)
@@ -46,16 +39,20 @@ MEETING_WORDS = {
 SESSION_WORD = re.compile(rf"(?<![{{\w])({'|'.join(MEETING_WORDS)})(?! HĐND)")
 
 
-def catalogue(language: str) -> Mapping[str, str]:
+def catalogue(language: str) -> Catalogue:
     """Return all unfilled texts of a language by key, worded for the council's level."""
     read = _delegation_catalogue if delegation_wording.get() else _catalogue
     return read(language, council_level.get())
 
 
 @cache
-def _delegation_catalogue(language: str, level: str) -> Mapping[str, str]:
-    texts = _catalogue(language, level)
-    return MappingProxyType({key: texts.get(f"delegation.as_{key}", texts[key]) for key in texts})
+def _delegation_catalogue(language: str, level: str) -> Catalogue:
+    own = {
+        key.removeprefix(DELEGATIONS_OWN): words
+        for key, words in _catalogue(language, level).area("delegation").items()
+        if key.startswith(DELEGATIONS_OWN)
+    }
+    return Catalogue(language, {**level_texts(level, language), **own})
 
 
 def for_level(name: str) -> str:
@@ -95,16 +92,10 @@ def _levels() -> dict[str, Any]:
 
 
 @cache
-def _catalogue(language: str, level: str) -> Mapping[str, str]:
-    if level:
-        return MappingProxyType({**_catalogue(language, ""), **level_texts(level, language)})
+def _catalogue(language: str, level: str) -> Catalogue:
     if language not in LANGUAGES:
         raise LookupError(f"no catalogue in the language {language!r}")
-    texts: dict[str, str] = {}
-    for pattern in WORD_FILES:
-        for file in ROOT.glob(pattern.format(language)):
-            texts |= json.loads(file.read_text(encoding="utf-8"))
-    return MappingProxyType(texts)
+    return Catalogue(language, level_texts(level, language))
 
 
 def text(language: str, key: str, **values: object) -> str:

@@ -6,7 +6,8 @@ import re
 
 import pytest
 
-from hub.catalogue import LANGUAGES, ROOT, catalogue, fill, text
+from hub.catalogue import LANGUAGES, catalogue, fill, text
+from hub.catalogue.areas import ROOT
 
 
 def test_a_text_is_found_in_both_languages_and_filled() -> None:

@@ -32,7 +32,7 @@ from tests.migrated import migrated_files, replay_migrations
 for family in ("sans", "serif"):
     supported_characters(family)
 for language in LANGUAGES:
-    catalogue(language)
+    dict(catalogue(language))
 page_table()
 office_routes()
 environments = shared_templates()

@@ -57,7 +57,8 @@ class Wording(Struct, frozen=True):
     changed: Mapping[str, str] = {}
 
     def originals(self) -> dict[str, str]:
-        result = ((BLOCK.fullmatch(key), words) for key, words in catalogue(self.language).items())
+        texts = catalogue(self.language).area("record")
+        result = ((BLOCK.fullmatch(key), words) for key, words in texts.items())
         return {key[1]: choose_plurals(words, {}) for key, words in result if key}
 
     def block(self, block: str, /, **values: object) -> str:
