@@ -1,6 +1,7 @@
 """Renew the server's certificate when its addresses change or it expires.
 
-An installed certificate is served for its own hosts while it is valid.
+An installed certificate is served for its own hosts while it is valid. A server without
+certificates of its own, such as one behind a proxy, never imports `cryptography`.
 """
 
 from __future__ import annotations
@@ -13,8 +14,6 @@ from urllib.parse import urlsplit
 
 from hub.addresses import is_address
 from hub.app.listener import peek_server_name
-from hub.auth import certificates
-from hub.auth.installed_certificate import FILE, InstalledCertificate, load_installed
 from hub.clock import localtime
 
 if TYPE_CHECKING:
@@ -24,6 +23,7 @@ if TYPE_CHECKING:
     from ssl import SSLContext
 
     from hub.auth.certificates import CertificateFiles
+    from hub.auth.installed_certificate import InstalledCertificate
     from hub.settings import Settings
 
 POLL_SECONDS = 1.0
@@ -88,6 +88,8 @@ class AddressMonitor:
         return installed.context if host in installed.hosts else own
 
     def _refresh_installed(self) -> None:
+        from hub.auth.installed_certificate import FILE, load_installed
+
         version = _version(self._folder / FILE)
         if version == self._installed_version:
             return
@@ -113,6 +115,8 @@ class AddressMonitor:
         return self._certified == self._origins.names and begins <= datetime.now(UTC) < ends
 
     def _issue(self) -> CertificateFiles:
+        from hub.auth import certificates
+
         now = datetime.now(UTC)
         names = self._origins.names
         # Extending the authority for these would make devices install it again for nothing.

@@ -3,7 +3,6 @@
 from starlette.responses import Response
 from starlette.routing import Route
 
-from hub.auth import certificates
 from hub.meeting.base import UserError
 from hub.web.download import download
 from hub.web.requests import PageRequest, get_endpoint
@@ -13,6 +12,8 @@ FILE = "nghi-truong.crt"
 
 def instructions(request: PageRequest) -> Response:
     """Show the fingerprint to compare, and how a tablet is made to trust the hub."""
+    from hub.auth import certificates  # loads cryptography
+
     settings = request.site.auth.settings
     file = certificates.authority_file(settings.keys_dir)
     # Behind a proxy the file is a leftover, and trusting it would have no effect.
@@ -24,6 +25,8 @@ def instructions(request: PageRequest) -> Response:
 
 def download_authority(request: PageRequest) -> Response:
     """Send the authority's certificate; there is nothing secret in it."""
+    from hub.auth import certificates
+
     file = certificates.authority_file(request.site.auth.settings.keys_dir)
     if not file.exists():
         raise UserError("doors.no_certificate")

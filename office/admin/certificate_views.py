@@ -1,4 +1,7 @@
-"""The server's certificate: see it, renew it, install another, and go back."""
+"""The server's certificate: see it, renew it, install another, and go back.
+
+Each handler imports what needs `cryptography`, which the worker and a hub behind a proxy can spare.
+"""
 
 from datetime import UTC, datetime
 from pathlib import Path
@@ -7,10 +10,7 @@ from urllib.parse import urlsplit
 
 from starlette.responses import Response
 
-from hub.auth import certificates
-from hub.auth.installed_certificate import FILE, load_installed
 from hub.auth.keys import BadKey, write_private
-from hub.auth.name_constraints import beyond_local, subtrees_of
 from hub.catalogue.errors import describe_os_error
 from hub.meeting.base import UserError
 from hub.web.links import qr_data_uri
@@ -26,6 +26,9 @@ MAX_HOST_LENGTH = 253
 
 
 def show(request: PageRequest, error: UserError | None = None) -> Response:
+    from hub.auth import certificates
+    from hub.auth.installed_certificate import FILE, load_installed
+    from hub.auth.name_constraints import beyond_local, subtrees_of
     from office.admin.server_certificate import summarize
 
     refuse_on_province_server(request, "admin.province_certificate")
@@ -72,6 +75,8 @@ def change(request: PageRequest) -> Response:
 
 
 def _renew(request: PageRequest) -> None:
+    from hub.auth import certificates
+
     settings = request.site.auth.settings
     try:
         pair = certificates.renew(
@@ -84,6 +89,7 @@ def _renew(request: PageRequest) -> None:
 
 
 def _install(request: PageRequest) -> None:
+    from hub.auth.installed_certificate import FILE, load_installed
     from office.admin.server_certificate import Addresses, build_file, summarize
 
     _refuse_during_sitting(request)
@@ -117,6 +123,8 @@ def _refuse_during_sitting(request: PageRequest) -> None:
 
 
 def _remove(request: PageRequest) -> None:
+    from hub.auth.installed_certificate import FILE
+
     file = request.site.auth.settings.keys_dir / FILE
     if file.exists():
         file.unlink()

@@ -17,7 +17,6 @@ from office.outgoing.tables import outgoing
 from office.signing.access import json_refusal, json_step, page_with_token, signing_of
 from office.signing.child_tasks import Occasion
 from office.signing.connections import recording_use
-from office.signing.keys.file import FileKey, trial_key
 from office.signing.keys.remote import RemoteKey
 from office.signing.mobile.operations import phone_way, start_batch
 from office.signing.mobile.views import phone_status
@@ -156,6 +155,8 @@ def _numbers(request: PageRequest, waiting: list[Paper]) -> dict[str, str]:
 
 
 def _key(request: PageRequest, occasion: Occasion, signatures: int) -> Key:
+    from office.signing.keys.file import FileKey, trial_key  # loads cryptography
+
     way, url = request.form.get("way"), occasion.settings.signing_remote_url
     if way == "trial":  # refused later, as any test certificate, unless the session is made up
         return apart(FileKey, trial_key, occasion.holder.name)

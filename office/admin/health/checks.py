@@ -7,7 +7,6 @@ import shlex
 import sqlite3
 from time import monotonic
 from typing import TYPE_CHECKING, Any
-from urllib.parse import urlsplit
 
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.exc import SQLAlchemyError
@@ -18,11 +17,11 @@ from db.integrity import check_pages
 from db.postgres import MIN_VERSION, ServerTooOld, check_server_version
 from db.shares import network_share_type
 from hub.addresses import is_missing_address
-from hub.auth import certificates, installed_certificate, keys
+from hub.auth import keys
 from hub.auth.audit import AuditAction
 from hub.auth.service import MINUTE
 from hub.catalogue import text
-from hub.clock import localtime, machine_time
+from hub.clock import machine_time
 from hub.meeting.base import UserError
 from hub.meeting.sitting.clock_checks import AGREE
 from hub.meeting.sitting.hours import FIRST_DAY
@@ -66,14 +65,12 @@ if TYPE_CHECKING:
     from hub.settings import Settings
     from office.admin.health.installation import Installation
 
-CERTIFICATE_PATH = "/office/admin/certificate"
 JOB_FAULTS = ("jobs.fault", "jobs.too_slow")
 HOUR = 60 * MINUTE
 MAX_BACKUP_AGE = 26 * HOUR  # a daily backup passes too
 MAX_PROVINCE_BACKUP_AGE = 50 * HOUR  # an idle council is backed up only about daily
 MARGIN_MB = 256  # so that the alert comes before uploads and recordings stop
 QUOTA_WARNING_PERCENT = 90
-EXPIRY_NOTICE = certificates.RENEW_BEFORE / 2
 MAX_OUTAGE = 15 * MINUTE  # of a connection; a shorter one is only a warning
 TRIAL = Finding(Status.UNUSED, "trial")
 PROVINCE = Finding(Status.UNUSED, "province")
@@ -452,42 +449,13 @@ def check_certificate(installation: Installation) -> Iterator[Finding]:
     elif settings.on_province_server:
         yield PROVINCE
     elif settings.own_certificate:
-        yield _own_certificate(installation)
-        if (settings.keys_dir / installed_certificate.FILE).exists():
-            yield _uploaded_certificate(installation)
+        from office.admin.health.certificate import check_own_certificates  # loads cryptography
+
+        yield from check_own_certificates(installation)
     elif settings.private or settings.behind_proxy:
         yield Finding(Status.UNUSED, "certificate_unused")
     else:
         yield warning("certificate_off")
-
-
-def _own_certificate(installation: Installation) -> Finding:
-    folder = installation.settings.keys_dir
-    if not certificates.authority_file(folder).exists():
-        if certificates.valid_period(folder, certificates.SERVER):
-            return problem("certificate_authority", place=str(folder))
-        return Finding(Status.UNUSED, "at_first_start")
-    if not certificates.valid_period(folder, certificates.AUTHORITY):
-        return problem("certificate_authority", place=str(folder))
-    period = certificates.valid_period(folder, certificates.SERVER)
-    now = localtime(installation.now)
-    if period and period[0] <= now < period[1] - EXPIRY_NOTICE:
-        host = urlsplit(installation.settings.public_origins[0]).hostname or ""  # of all links
-        if certificates.uncovered(folder, [host], now):
-            return warning("certificate_uncovered", CERTIFICATE_PATH, host=host)
-        return ok("certificate_ok", day=f"{period[1]:%d/%m/%Y}")
-    return (problem if installation.running else warning)("certificate_stale", CERTIFICATE_PATH)
-
-
-def _uploaded_certificate(installation: Installation) -> Finding:
-    installed = installed_certificate.load_installed(installation.settings.keys_dir)
-    now = localtime(installation.now)
-    if installed is None or not installed.is_valid(now):
-        return problem("certificate_invalid", CERTIFICATE_PATH)
-    day = f"{installed.chain[0].not_valid_after_utc:%d/%m/%Y}"
-    if not installed.is_valid(now + EXPIRY_NOTICE):
-        return problem("certificate_expiring", CERTIFICATE_PATH, day=day)
-    return ok("certificate_uploaded", day=day)
 
 
 def check_ports(installation: Installation) -> Iterator[Finding]:
