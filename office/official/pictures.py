@@ -1,4 +1,4 @@
-"""Pictures in a paper: how large they stand, and the one form in which a paper takes them."""
+"""Pictures in a paper: the one form in which a paper takes them."""
 
 from __future__ import annotations
 
@@ -9,21 +9,11 @@ from PIL import ExifTags, Image, ImageChops, ImageOps
 
 from office.kit.images import UNREADABLE, open_image
 
-TALLEST = 190.0  # millimetres, so that a heading fits on the same page
 PIXELS_LIMIT = 25_000_000
 KEPT = (1600, 1600)
 SMALL = 500_000  # bytes; a larger PNG is a photograph
 PALE = 200  # of 255, in each colour: paper, also as a scanner sees it
 NOISE = 24  # of 255: what JPEG and scanners add to an even margin
-JPEG = b"\xff\xd8"
-
-
-def fit_size(png: bytes, line: float) -> tuple[float, float]:
-    """Return width and height on the page."""
-    with Image.open(io.BytesIO(png)) as picture:
-        wide, high = picture.size
-    scale = min(line / wide, TALLEST / high)
-    return wide * scale, high * scale
 
 
 def compact(content: bytes) -> bytes | None:

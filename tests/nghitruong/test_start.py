@@ -40,7 +40,7 @@ def test_each_step_of_a_start_loads_only_its_own_part(modules, unwanted):
 
 
 OFFICE = "from office.kit.registry import job_kinds; job_kinds()"
-HEAVY = SLOW | {"av", "numpy", "onnxruntime", "docx", "lxml", "redis", "holidays"}
+HEAVY = SLOW | {"av", "numpy", "onnxruntime", "docx", "lxml", "redis", "holidays", "cryptography"}
 
 
 @pytest.mark.no_cover
@@ -58,3 +58,12 @@ def test_an_idle_process_has_loaded_no_heavy_library(script):
     command = (sys.executable, "-c", f"{script}; import sys; print(*sys.modules)")
     loaded = subprocess.check_output(command, cwd=ROOT, text=True)
     assert HEAVY.intersection(loaded.split()) == set()
+
+
+@pytest.mark.no_cover
+def test_typesetting_text_loads_no_decoder_for_photos():
+    script = "import sys, office.official.pdf.paper, office.official.word.writer"
+    command = (sys.executable, "-c", f"{script}; print(*sys.modules)")
+    loaded = subprocess.check_output(command, cwd=ROOT, text=True).split()
+    assert "fpdf" in loaded
+    assert "pillow_heif" not in loaded

@@ -20,7 +20,7 @@ from office.official.pdf.strips import (
     beside,
     keep_together,
 )
-from office.official.pictures import fit_size
+from office.official.picture_size import fit_size
 from office.official.texts import is_figure, shares
 
 if TYPE_CHECKING:

@@ -20,7 +20,6 @@ from office.official.pdf.ballots import MARGIN, lay_out_ballot
 from office.official.pdf.form import strips_of
 from office.official.pdf.line_breaks import FAMILY, Frame, Setter
 from office.official.pdf.strips import HEIGHT, LEFT, TOP, Face, paginate
-from office.official.pictures import JPEG, opaque
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -28,6 +27,8 @@ if TYPE_CHECKING:
     from office.official.document import Official
     from office.official.pdf.ballots import BallotLayout
     from office.official.pdf.strips import Strip, Word
+
+JPEG = b"\xff\xd8"
 
 
 def as_pdf(official: Official, shorter: Iterable[Official] = ()) -> bytes:
@@ -122,6 +123,8 @@ class _Pages(Paper):
             placed = box._replace(x=left + box.x, y=top + box.y)
             add_field(self, name, placed, blank.text if blank else "")
         if strip.picture:
+            from office.official.pictures import opaque  # its decoders take 6 MB
+
             picture, (x, y, width, height) = strip.picture
             png = io.BytesIO(picture.png if picture.png[:2] == JPEG else opaque(picture.png) or b"")
             self.image(png, left + x, top + y, width, height, alt_text=picture.description)

@@ -19,7 +19,7 @@ from office.official import texts
 from office.official.addressees import SALUTATION, addressees_in, list_lines, recipient_lines
 from office.official.document import Paragraph, Printout, Table
 from office.official.inline_styles import PlacedCell, cells_of, display_block, runs_of
-from office.official.pictures import fit_size
+from office.official.picture_size import fit_size
 from office.official.placeholders import BRACKETS
 from office.official.word import keys, styles
 from office.official.word import markup as xml
