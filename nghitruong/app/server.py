@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import gc
 import logging
 import os
 import sys
@@ -18,6 +17,7 @@ from uvicorn.config import STARTUP_FAILURE
 from hub.app.address_monitor import AddressMonitor
 from hub.app.connection_limits import MAX_PER_ADDRESS, ConnectionLimiter
 from hub.app.listener import Listener
+from hub.memory import freeze_loaded
 from hub.settings import raise_descriptor_limit
 from hub.socket import MAX_FRAME_BYTES, LiveProtocol
 from nghitruong.app.paced_bodies import PacedBodies
@@ -102,7 +102,7 @@ class Server(uvicorn.Server):
         if self.started:
             if self.load_pages:
                 await self.load_pages()
-                gc.freeze()  # the office's modules stay, so no collection need visit them
+                freeze_loaded()
             monitor = self._reachable.run(self.config.ssl, self._moved)
             self._tasks = [asyncio.create_task(monitor, name="reachable")]
             self._tasks += [asyncio.create_task(work()) for work in self.background_tasks]

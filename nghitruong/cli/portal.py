@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import gc
 import pickle
 import socket
 import sys
@@ -12,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from hub import logs
 from hub.catalogue import text
-from hub.memory import share_one_heap
+from hub.memory import freeze_loaded, share_one_heap
 from hub.systemd import take_sockets
 from nghitruong.app import portal_lease
 from nghitruong.cli import (
@@ -90,7 +89,7 @@ def _serve(settings: Settings, held: list[socket.socket], watch: HubWatcher | No
     from portal.application import application
 
     def ready() -> None:
-        gc.freeze()
+        freeze_loaded()
         print(text(terminal_language(), "cli.serving", url=settings.portal_url), flush=True)
 
     portal = _portal(settings)

@@ -12,7 +12,7 @@ from threading import Thread
 from typing import TYPE_CHECKING
 
 from hub import logs
-from hub.memory import share_one_heap
+from hub.memory import GrowthCollector, freeze_loaded, share_one_heap
 from nghitruong.cli import CommandError, command_parser, has_record, load_settings
 from nghitruong.demo.office import install_demo_hooks
 from office.kit.priority import lower_priority
@@ -57,11 +57,11 @@ def _serve(settings: Settings, until_idle: bool, watched: bool) -> int:
 
     install_demo_hooks()
     kinds = job_kinds().values()
-    gc.freeze()
+    freeze_loaded()
     gc.enable()
     office = open_office(settings.data_dir, settings.database_url)
     refresh_closed_accounts(office, settings)  # also reports at once a database that can't be used
-    worker = Worker(office, settings, kinds)
+    worker = Worker(office, settings, kinds, GrowthCollector().collect_if_grown)
     for stop in (signal.SIGTERM, signal.SIGINT):
         signal.signal(stop, lambda *_: worker.stopping.set())
     if watched:

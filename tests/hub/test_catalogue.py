@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import re
+from unittest.mock import Mock
 
 import pytest
 
-from hub.catalogue import LANGUAGES, catalogue, fill, text
+from hub.catalogue import LANGUAGES, areas, catalogue, fill, text
 from hub.catalogue.areas import ROOT
 
 
@@ -20,6 +21,16 @@ def test_the_areas_come_together_and_nobody_can_change_them(language: str) -> No
     texts = catalogue(language)
     assert {"words.product", "cli.about"} <= texts.keys()
     assert not hasattr(texts, "__setitem__")
+
+
+def test_a_text_reads_only_the_file_of_its_area(monkeypatch) -> None:
+    read = Mock(wraps=areas._read_area)
+    monkeypatch.setattr(areas, "_read_area", read)
+    texts = areas.Catalogue("en", {"desk.open": "Begin"})
+    assert texts["desk.open"] == "Begin"
+    assert texts.get("nowhere.thing") is None
+    assert "cli.about" in texts
+    read.assert_called_once_with("en", "cli")
 
 
 def test_what_is_not_there_is_a_bug_and_says_so() -> None:

@@ -48,7 +48,13 @@ class Worker:
     claims one, so waiting costs a job no attempt and holds up no light job.
     """
 
-    def __init__(self, office: Engine, settings: Settings, kinds: Iterable[JobKind]) -> None:
+    def __init__(
+        self,
+        office: Engine,
+        settings: Settings,
+        kinds: Iterable[JobKind],
+        after_job: Callable[[], None] = lambda: None,
+    ) -> None:
         self._office = office
         self._settings = settings
         self._kinds = {kind.name: kind for kind in kinds}
@@ -57,6 +63,7 @@ class Worker:
         self._claiming = Lock()  # so that shutdown also releases a job being claimed
         self._resting = Event()  # a thread has run out of work
         self._no_slots_since: float | None = None
+        self._after_job = after_job
         self.stopping = Event()
 
     def run_due(self) -> int:
@@ -229,6 +236,7 @@ class Worker:
             attempt.run()
         finally:
             self._running.discard(attempt)
+        self._after_job()
         return True
 
     def _claim(self, kinds: Collection[str]) -> tuple[Settings, JobRow] | None:
