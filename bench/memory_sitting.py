@@ -3,13 +3,18 @@
 Thirty delegates at home send and receive video, which is recorded. Meanwhile the worker reads a
 scan with OCR, and the portal serves a visitor. Shared pages count once for each process, so the
 sum is an upper bound. The delegates' devices are not counted.
+
+Where the system allows it, the kernel holds the hub and its descendants to the target.
 """
 
 from __future__ import annotations
 
 import asyncio
+import subprocess
+import sys
 import time
 from contextlib import AsyncExitStack, contextmanager
+from functools import partial
 from io import BytesIO
 from typing import TYPE_CHECKING
 
@@ -21,6 +26,7 @@ from bench.documents_made import scan_pdf
 from bench.hybrid_crowd import all_follow, convene, far_places, gather
 from bench.media_sitting import HOMES, reels
 from bench.memory import WAIT_SECONDS, megabytes
+from bench.memory_limit import MemoryLimit, memory_limit
 from bench.rounds import Unable
 from db.engine import write
 from hub.clock import machine_time
@@ -45,20 +51,39 @@ SCAN_PAGES = 30
 WATCHED_PAGES, QUICK_WATCHED_PAGES = 10, 2
 SCAN_SECONDS = 300
 SAMPLE_SECONDS = 0.2
-BARS = {"peak_mb": 2048}
+LIMIT_MB = 2048
+BARS = {"peak_mb": LIMIT_MB, "killed": 0}
 
 
 def measure(folder: Path, *, quick: bool) -> dict[str, object]:
-    peak = uvloop.run(_hold_sitting(folder, QUICK_WATCHED_PAGES if quick else WATCHED_PAGES))
-    return {"peak_mb": sum(peak.values()), "processes_mb": peak, "homes": HOMES, "bars": BARS}
+    with memory_limit(LIMIT_MB) as limit:
+        watched = QUICK_WATCHED_PAGES if quick else WATCHED_PAGES
+        peak = uvloop.run(_hold_sitting(folder, watched, limit))
+        return {
+            "peak_mb": sum(peak.values()),
+            "limit_enforced": limit is not None,
+            "killed": limit.killed() if limit else None,
+            "processes_mb": peak,
+            "homes": HOMES,
+            "bars": BARS,
+        }
 
 
-async def _hold_sitting(folder: Path, watched_pages: int) -> dict[str, int]:
+def _launch_within(
+    limit: MemoryLimit, arguments: list[str], environment: dict[str, str]
+) -> subprocess.Popen[bytes]:
+    command = limit.command(sys.executable, "-m", "nghitruong", *arguments)
+    return subprocess.Popen(command, env=environment, stdout=subprocess.DEVNULL)
+
+
+async def _hold_sitting(
+    folder: Path, watched_pages: int, limit: MemoryLimit | None
+) -> dict[str, int]:
     """Return each process's memory at the moment when their sum was largest."""
     far, portal = far_places(HOMES, 0), free_port()
     settings = {"NGHITRUONG_PORTAL": "serve", "NGHITRUONG_PORTAL_PORT": str(portal)}
     async with a_hall(folder, **settings) as hall, AsyncExitStack() as stack:
-        hall.hub.launch = by_command
+        hall.hub.launch = partial(_launch_within, limit) if limit else by_command
         await convene(hall, far)
         assert hall.hub.process is not None
         desk = await hall.screen(CHAIR, "desk")
