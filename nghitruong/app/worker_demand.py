@@ -10,9 +10,10 @@ from pathlib import Path
 from typing import TYPE_CHECKING, TypeGuard
 
 from sqlalchemy import func, inspect, select
+from sqlalchemy.exc import SQLAlchemyError
 
 from db.audit import audit
-from db.engine import LIVE_FILE, OFFICE_FILE, write_rows
+from db.engine import OFFICE_FILE, write_rows
 from db.journal import newest_events
 from hub.meeting.base import SECOND
 from hub.meeting.registry import EVENTS
@@ -98,16 +99,12 @@ class WorkerDemand:
         return self._settings.exchanges and any(tray.glob("*.*[xX][mM][lL]"))
 
     def _record_state(self) -> object:
-        """Return a value that changes when the live record is used.
-
-        Its log gets every event, and each minute in which somebody opens a page. A province's
-        server has no room for a worker beside each reader and voter, so there those do not count.
-        """
-        if not self._settings.on_province_server:
-            log = self._settings.data_dir / f"{LIVE_FILE}-wal"
-            return log.exists() and log.stat().st_mtime_ns
-        with self._live.connect() as connection:
-            return connection.scalar(_NEWEST_AUDITED), newest_events(connection, _BALLOTS)
+        """Return a value that changes with the live record, but not with a page or a ballot."""
+        try:
+            with self._live.connect() as connection:
+                return connection.scalar(_NEWEST_AUDITED), newest_events(connection, _BALLOTS)
+        except SQLAlchemyError:  # jobs must still run, such as the one that mails the alert
+            return None
 
     def _begin_turn(self, now: int) -> None:
         """Make all frequent jobs due, so that even a short turn follows every change so far."""

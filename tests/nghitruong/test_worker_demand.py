@@ -1,7 +1,6 @@
 """The worker rests while the installation is idle, and no job is forgotten."""
 
 import asyncio
-import os
 from contextlib import nullcontext
 from datetime import timedelta
 from types import SimpleNamespace
@@ -92,14 +91,20 @@ def test_a_run_that_was_asked_for_does_not_wait(idle):
     assert idle.starts_at(1100)
 
 
-def test_a_write_to_the_record_wakes_the_worker(idle, tmp_path):
-    os.utime(tmp_path / "live.sqlite3-wal", (1, 1))
+def test_a_write_that_is_neither_an_event_nor_audited_wakes_no_worker(idle):
+    with write(idle.live) as connection:  # as when somebody opens a page
+        connection.exec_driver_sql("CREATE TABLE last_seen (at INTEGER)")
+    assert not idle.starts_at(1100)
+
+
+def test_jobs_run_although_the_record_cannot_be_read(idle):
+    with write(idle.live) as connection:
+        audit.drop(connection)
     assert idle.starts_at(1100)
 
 
-@in_a_province
 @pytest.mark.parametrize("meeting", [1, 2])
-def test_in_a_province_a_votes_end_wakes_the_worker_but_no_ballot_does(idle, meeting):
+def test_a_votes_end_wakes_the_worker_but_no_ballot_does(idle, meeting):
     idle.record(meeting, 2, "BallotCast")
     assert not idle.starts_at(1100)
     idle.record(meeting, 3, "VoteClosed")
@@ -107,8 +112,7 @@ def test_in_a_province_a_votes_end_wakes_the_worker_but_no_ballot_does(idle, mee
     assert idle.starts_at(1101)
 
 
-@in_a_province
-def test_in_a_province_an_audit_entry_wakes_the_worker(idle):
+def test_an_audit_entry_wakes_the_worker(idle):
     with write(idle.live) as connection:
         texts = dict.fromkeys(("actor", "act", "subject", "address", "detail"), "")
         connection.execute(audit.insert().values(at=0, **texts))
