@@ -7,7 +7,7 @@ from urllib.parse import urlencode
 
 from starlette.responses import Response
 
-from hub.meeting.base import NotFound, UserError
+from hub.meeting.base import UserError
 from hub.web.requests import PageRequest
 from office.calendars import rules, store
 from office.calendars.calendar_entries import link_to
@@ -16,6 +16,7 @@ from office.calendars.permissions import COUNCIL_STAFF, PARTICIPANTS, STAFF, WEE
 from office.kit.calendar_entries import Audience, CalendarEntry
 from office.kit.formats import format_weekday
 from office.kit.forms.fields import YEARS
+from office.kit.notices.mail import OWN_PATH as OWN_NOTICES
 from office.kit.rendering import render
 from office.kit.roles import DELEGATES
 from office.meetings.permissions import known_meetings
@@ -73,9 +74,10 @@ def redirect_to_all(request: PageRequest) -> Response:
 
 
 def redirect_invitations(request: PageRequest) -> Response:
-    """The list of invitations named a body by its key, and the calendar does by its name."""
-    if not (request.user.may(PARTICIPANTS) or request.user.may(STAFF)):  # never invited
-        raise NotFound
+    """Lead from the list of invitations, which named a body by its key, to the calendar."""
+    if not (request.user.may(PARTICIPANTS) or request.user.may(STAFF)):
+        # A guest whose only meeting was cancelled has no calendar, but a notice that says so.
+        return request.redirect(OWN_NOTICES)
     hosts = (outline.host for outline in known_meetings(request).values() if outline.host)
     names = {body.key: body.name for host in hosts for body in host.bodies}
     query = {

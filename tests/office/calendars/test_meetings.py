@@ -156,3 +156,13 @@ def test_an_invitation_shows_its_reply_and_its_cancellation(office: Secretariat)
     assert "meeting-2" not in member.open(f"{OWN}/feed/ics").text
     send(head, "/office/meetings/2/cancel", reason="Bão số 5")
     assert "Bão số 5" in member.open(upcoming).text
+
+
+def test_a_guest_whose_only_meeting_was_cancelled_is_led_to_the_notice(office: Secretariat) -> None:
+    head = start(office)
+    send(head, NEW, **USUAL | {"day": day_ahead(40)}, guests=["X4"])
+    guest = office.visitor("X4", Door.SEAT)
+    assert guest.open("/my/invitations").headers["location"].startswith(OWN)
+    send(head, "/office/meetings/2/cancel", reason="Bão số 5")
+    assert guest.follow(guest.open("/my/invitations")) == "/my/notices"
+    assert "hủy" in guest.open("/my/notices").text.lower()
