@@ -178,7 +178,8 @@ def nominated(crowd: Crowd, meeting: Meeting, _chosen: dict[str, Any]) -> dict[s
     election = crowd.chance.choice(list(meeting.elections.values()) or [None])
     if election is None:
         return {}
-    by = crowd.chance.choice([one.id for one in meeting.people.values() if one.mandate])
+    delegates = [one.id for one in meeting.people.values() if one.mandate]
+    by = crowd.chance.choice(delegates or list(meeting.people))
     post, how = crowd.chance.choice(election.posts).id, Nomination.DELEGATE
     born = crowd.chance.choice(("", "1970-01-01"))
     told = {"person": None, "how": how, "by": by, "born": born}
