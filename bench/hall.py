@@ -48,10 +48,11 @@ if TYPE_CHECKING:
 
 GOOD = Line(100_000_000, 0.002)
 CROWDED = Line(10_000_000, 0.1, loss=0.02)
+ARRIVING = GOOD._replace(round_trip=CROWDED.round_trip)  # tablets and TCP learn the true round trip
 NARROW, FAR = Line(64_000, 0.3), Line(1_000_000, 3.0)
 AWAY_SECONDS, DOWNLOAD_SECONDS, GIVE_UP = 10, 8, 30.0
 PAGES, PAGE_BYTES = 160, 125_000
-HOST, LARGE_HALL = "hub.test", 200
+HOST, LARGE_HALL, ARRIVE_AT_ONCE = "hub.test", 200, 10
 BARS = {
     "back_p95_s": 2, "back_last_s": 10, "back_200_p95_s": 4, "lost": 0, "doubled": 0,
     "confirmed_p95_s": 1, "narrow_s": 6, "narrow_back_s": 1.5, "far_s": 15, "far_drops": 0,
@@ -64,10 +65,9 @@ def measure(folder: Path, *, quick: bool, python: str = sys.executable) -> dict[
             figures = asyncio.run(hall.measure(15 if quick else 120))
         print(f"A hall of {LARGE_HALL}", file=sys.stderr)
         with open_hall(folder / "large", wifi, python, LARGE_HALL) as hall:
-            large = asyncio.run(hall.measure_outage())
-    figures |= {f"back_{LARGE_HALL}_{name}": large[f"back_{name}"] for name in ("p95_s", "mb")}
-    figures |= {name: figures[name] + large[name] for name in ("lost", "doubled")}
-    return {**figures, "bars": BARS}
+            large = asyncio.run(hall.measure_large())
+    counts = {name: figures[name] + large[name] for name in ("lost", "doubled")}
+    return {**figures, **large, **counts, "bars": BARS}
 
 
 def play(submit: SubmitCommand, now: int, delegates: int) -> None:
@@ -165,23 +165,32 @@ class Hall:
                 figures |= await self._far_line(vote, people[2], stay)
         return {**figures, **self._counts}
 
-    async def measure_outage(self) -> dict[str, float]:
-        async with desk_of(self._hub, CHAIR) as chair, self._full_hall() as tablets:
-            return {**await self._outage(chair, tablets, self._people), **self._counts}
+    async def measure_large(self) -> dict[str, float]:
+        """Measure only the outage. It counts as given up if the hub cannot serve so many."""
+        figures = {"back_200_p95_s": GIVE_UP}
+        try:
+            async with desk_of(self._hub, CHAIR) as chair, self._full_hall() as tablets:
+                outage = await self._outage(chair, tablets, self._people)
+                figures = {"back_200_p95_s": outage["back_p95_s"], "back_200_mb": outage["back_mb"]}
+        except (Unable, TimeoutError) as error:
+            print(f"Given up: {error!r}", file=sys.stderr)
+        return {**figures, **self._counts}
 
     @asynccontextmanager
     async def _full_hall(self) -> AsyncIterator[Tablets]:
         async with desk_of(self._hub, CLERK) as clerk:
             marks = clerk.parts["attendance"]["people"]
             absent = tuple(one for one in self._people if marks[one]["kind"].startswith("absent"))
-            await clerk.ask(
-                RecordAttendance(sitting="B5", people=absent, kind=AttendanceKind.PRESENT)
-            )
-        async with self._tablets(self._people, GOOD) as tablets:
-            if GIVE_UP in await asyncio.gather(
-                *(tablets.seconds_until(one, fresh=True) for one in self._people)
-            ):
-                raise Unable("The tablets did not connect on a good line.")
+            if absent:
+                kind = AttendanceKind.PRESENT
+                await clerk.ask(RecordAttendance(sitting="B5", people=absent, kind=kind))
+        async with self._tablets(ARRIVING) as tablets:
+            # In groups, or the tablets would take the queue in their one thread for a slow line.
+            for first in range(0, len(self._people), ARRIVE_AT_ONCE):
+                group = self._people[first : first + ARRIVE_AT_ONCE]
+                self._join(tablets, *group)
+                if GIVE_UP in [await tablets.seconds_until(one, fresh=True) for one in group]:
+                    raise Unable("The tablets did not connect on a good line.")
             self._wifi.line = CROWDED
             yield tablets
 
@@ -190,7 +199,8 @@ class Hall:
         print("One tablet on a narrow line", file=sys.stderr)
         async with AsyncExitStack() as stack:
             async with open_vote(chair) as vote:
-                tablets = await stack.enter_async_context(self._tablets([person], NARROW))
+                tablets = await stack.enter_async_context(self._tablets(NARROW))
+                self._join(tablets, person)
                 first, _ = await tablets.vote(person, vote)
             await asyncio.sleep(3)  # the result arrives
             tablets.order("cut", person=person)
@@ -204,7 +214,8 @@ class Hall:
 
     async def _far_line(self, vote: str, person: str, stay: float) -> dict[str, float]:
         print("One tablet far away", file=sys.stderr)
-        async with self._tablets([person], FAR) as tablets:
+        async with self._tablets(FAR) as tablets:
+            self._join(tablets, person)
             far, _ = await tablets.vote(person, vote)
             if far == GIVE_UP:
                 return {"far_s": far}
@@ -260,8 +271,15 @@ class Hall:
         self._counts["lost"] += len(set(people) - set(voters))
         self._counts["doubled"] += len(voters) - len(set(voters))
 
+    def _join(self, tablets: Tablets, *people: str) -> None:
+        for person in people:
+            cookie = "=".join(cookies_of(self._hub, person, Door.SEAT).popitem())
+            address = f"{NETWORK}.{self._people.index(person) + 2}"
+            place = {"host": f"{HOST}:{self._hub.port}", "address": address}
+            tablets.order("join", seat={"person": person, "cookie": cookie, **place})
+
     @asynccontextmanager
-    async def _tablets(self, people: list[str], line: Line) -> AsyncIterator[Tablets]:
+    async def _tablets(self, line: Line) -> AsyncIterator[Tablets]:
         hub, self._wifi.line = self._hub, GOOD
         trust = {"NODE_EXTRA_CA_CERTS": str(authority_file(hub.data / "keys"))}
         command = (ROOT / "scripts/node", ROOT / "bench/hall_tablets.ts", self._checkout)
@@ -273,10 +291,6 @@ class Hall:
         try:
             await asyncio.sleep(3)  # what was still under way to earlier tablets leaves the line
             self._wifi.line = line
-            for host, person in enumerate(people, 2):
-                cookie = "=".join(cookies_of(hub, person, Door.SEAT).popitem())
-                place = {"host": f"{HOST}:{hub.port}", "address": f"{NETWORK}.{host}"}
-                tablets.order("join", seat={"person": person, "cookie": cookie, **place})
             yield tablets
         finally:
             self._wifi.line = GOOD

@@ -5,7 +5,7 @@
 
 import { createRequire } from "node:module";
 import { createInterface } from "node:readline";
-import { type TLSSocket, connect } from "node:tls";
+import { type TLSSocket, connect, createSecureContext } from "node:tls";
 import { compileFunction } from "node:vm";
 import type { computed, effect, signal } from "@preact/signals";
 import { buildSync } from "esbuild";
@@ -37,11 +37,15 @@ type Connect = (
   done: (error: Error | null, line?: TLSSocket) => void,
 ) => void;
 
+/** What Chromium offers. Node would follow the machine's OpenSSL settings, and P-384 costs both sides far more. */
+const BROWSER_KEY_SHARES = "*X25519MLKEM768:*X25519:P-256:P-384";
+
 const contents = `
   export { computed, effect, signal } from "@preact/signals";
   export { fetchMissing } from "./delegate_ui/src/documents/offline/fetching.ts";
   export { startLive } from "./hub/client/live.ts";`;
-// All share one thread, so they share the decompressor and the hash, which have no state, and compile them once.
+// Real tablets work side by side. These share one thread, so they also share what has no state: the compiled code,
+// the decompressor, the hash and the trusted certificates.
 const stdin = { contents, resolveDir: process.argv[2] ?? "." };
 const [bundle] = buildSync({
   stdin,
@@ -50,6 +54,8 @@ const [bundle] = buildSync({
   write: false,
   globalName: "client",
 }).outputFiles;
+const secureContext = createSecureContext({ ecdhCurve: BROWSER_KEY_SHARES });
+let startClient: ReturnType<typeof compileFunction> | undefined;
 const tablets = new Map<string, { client: Client; live: Live }>();
 const sockets = new Map<string, WebSocket>();
 const notices = new Map<string, () => void>();
@@ -66,7 +72,8 @@ function createPools(address: string): (stop?: AbortSignal) => object {
     new Agent({
       connect({ hostname, port }, done) {
         if (stop?.aborted) return done(new Error("cancelled")); // Node would connect again for a closed socket
-        const line = connect({ host: address, port: Number(port), servername: hostname, session }).setNoDelay();
+        const target = { host: address, port: Number(port), servername: hostname };
+        const line = connect({ ...target, session, secureContext }).setNoDelay();
         const cancel = (): void => void line.destroy(new Error("cancelled"));
         stop?.addEventListener("abort", cancel);
         line.on("session", (ticket) => (session = ticket));
@@ -78,6 +85,15 @@ function createPools(address: string): (stop?: AbortSignal) => object {
     });
 }
 
+function createStorage(): Pick<Storage, "getItem" | "setItem" | "removeItem"> {
+  const items = new Map<string, string>();
+  return {
+    getItem: (key) => items.get(key) ?? null,
+    setItem: (key, value) => void items.set(key, value),
+    removeItem: (key) => void items.delete(key),
+  };
+}
+
 function loadClient({ person, cookie, host, address }: Seat): Client {
   const page = new EventTarget();
   const createPool = createPools(address);
@@ -87,8 +103,8 @@ function loadClient({ person, cookie, host, address }: Seat): Client {
     document: page,
     addEventListener: page.addEventListener.bind(page),
     location: { protocol: "https:", host },
-    localStorage: undefined,
-    sessionStorage: undefined,
+    localStorage: createStorage(),
+    sessionStorage: createStorage(),
     fetch: (path: string, init: RequestInit) => fetch(`https://${host}${path}`, { ...init, ...pages }),
     WebSocket: class extends WebSocket {
       private readonly closing: AbortController;
@@ -105,10 +121,8 @@ function loadClient({ person, cookie, host, address }: Seat): Client {
       }
     },
   };
-  return compileFunction(
-    `${bundle?.text ?? ""}; return client`,
-    Object.keys(browser),
-  )(...Object.values(browser)) as Client;
+  startClient ??= compileFunction(`${bundle?.text ?? ""}; return client`, Object.keys(browser));
+  return startClient(...Object.values(browser)) as Client;
 }
 
 function join(seat: Seat): void {
