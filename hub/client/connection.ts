@@ -3,7 +3,7 @@
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { createDecoder, encodeFrame } from "./frames.ts";
 import { LATE_MS, type Link, STALE_MS, endOf, levelOf, pause } from "./link.ts";
-import { fetchPatiently, noteTrip, pageTrip, patience } from "./patience.ts";
+import { fetchPatiently, isSurprising, noteTrip, pageTrip, patience } from "./patience.ts";
 import type { Beat, FromHub, FromScreen } from "./protocol.ts";
 
 export interface Wiring {
@@ -25,6 +25,8 @@ const LOOK_MS = 250;
 const SLEPT_MS = 1500;
 /** Long enough for a lost SYN to be sent twice again, short enough to be back in three seconds. */
 const OPENING_MS = 4000;
+/** TCP repeats a lost SYN at whole seconds. An attempt that ended between two would cut off the handshake just begun. */
+const SYN_STEP_MS = 1000;
 /** TCP, TLS and the request. */
 const OPENING_TRIPS = 3;
 /** TCP repeats a lost SYN ever more rarely, so fresh probes are sent beside the one that may only be slow. */
@@ -124,7 +126,7 @@ export class Connection {
 
   /** An attempt is given up only when it stalls, and one after a probe is then given longer. */
   private awaitProgress(socket: WebSocket): void {
-    const ms = patience(OPENING_MS);
+    const ms = Math.ceil(patience(OPENING_MS) / SYN_STEP_MS) * SYN_STEP_MS;
     clearTimeout(this.opening);
     this.opening = setTimeout(() => {
       if (this.directAttempts > 0) {
@@ -157,11 +159,18 @@ export class Connection {
 
   private hear(frame: FromHub): void {
     if (!this.state.value.unreachable) this.heardAt = this.wiring.hubNow();
-    if (frame.say === "pong") noteTrip(this.heardMs - frame.sent);
+    if (frame.say === "pong") this.measureTrip(this.heardMs - frame.sent);
     if (frame.say === "gone") this.gone = frame.reason;
     this.wiring.heard(frame);
     if (frame.say === "beat") this.beat(frame);
     this.set({ level: "live", silence: 0 });
+  }
+
+  /** Asks again after a surprise, or one pong held up by a short outage would delay the return from the next. */
+  private measureTrip(ms: number): void {
+    const isDoubtful = isSurprising(ms);
+    noteTrip(ms);
+    if (isDoubtful) this.send({ say: "ping", sent: performance.now() });
   }
 
   private beat({ unreachable = false, copy_missing: copyMissing = false, trouble = "" }: Beat): void {

@@ -1,6 +1,7 @@
 /** Waits that grow with the line's round trip, so that a slow line makes a screen slower and never locks it out. */
 
 const LONGEST_TRIP_MS = 10_000;
+const JITTER_MS = 250;
 const STALLED_MS = 20_000;
 
 let tripMs = 0;
@@ -8,6 +9,11 @@ let tripMs = 0;
 /** A slower line is believed at once, and a faster one by halves. */
 export function noteTrip(ms: number): void {
   tripMs = Math.min(LONGEST_TRIP_MS, Math.max(ms, (tripMs + ms) / 2));
+}
+
+/** Whether a round trip is far from the one believed, either way. */
+export function isSurprising(ms: number): boolean {
+  return Math.max(ms, tripMs) > 2 * Math.min(ms, tripMs) + JITTER_MS;
 }
 
 /** How long the hub took to answer for this page: all that is known of the line at first. */

@@ -8,13 +8,15 @@ import pytest
 
 from hub.auth import sessions
 from hub.auth.audit import ActingUser
+from hub.auth.service import Door
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Choice
 from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, present
-from tests.delegate_ui.sitting import CHAIR, HA, INVITEE, RESOLUTION, SITTING
+from tests.delegate_ui.sitting import CHAIR, HA, INVITEE, RESOLUTION, RESOLUTION_TITLE, SITTING
 
 if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall, Tablet
@@ -50,6 +52,28 @@ async def test_an_offline_press_is_never_shown_as_recorded_and_is_sent_on_reconn
     await tablet.page.locator("[role=alert]", has_text="CHƯA").wait_for(state="attached")
     hall.wire.mend()
     await tablet.mine("Đã ghi nhận lúc")
+    await recorded(hall, vote, Choice.FOR)
+
+
+async def test_a_tablet_and_the_chairs_console_resume_during_a_vote(hall: Hall) -> None:
+    await hall.open(*VOTING)
+    vote = await hall.vote(seconds=300)
+    tablet = await hall.tablet()
+    console = await (await hall.context(CHAIR, door=Door.DESK)).new_page()
+    await console.goto(f"{hall.wire.url}/desk")
+    await console.get_by_text(RESOLUTION_TITLE).first.wait_for()
+    addresses: list[str] = []
+    for page in (tablet.page, console):
+        page.on("websocket", lambda socket: addresses.append(socket.url))
+    await cut(hall, tablet)
+    await tablet.choice("for").click()
+    async with hall.hub.screen(OTHERS[5]) as other:
+        await other.ask(CastBallot(vote=vote, choice=Choice.AGAINST))
+    hall.wire.mend()
+    await tablet.mine("Đã ghi nhận lúc")
+    await console.get_by_role("button", name="Còn 81 đại biểu").wait_for()
+    for screen in ("tablet", "desk"):
+        assert any(f"screen={screen}" in url and "&have=" in url for url in addresses)
     await recorded(hall, vote, Choice.FOR)
 
 

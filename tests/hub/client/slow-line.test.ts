@@ -30,6 +30,8 @@ function connected(t: TestContext, probeMs = 0) {
   const sockets: Socket[] = [];
   class Socket {
     static readonly CONNECTING = 0;
+    static readonly OPEN = 1;
+    sent: { sent: number }[] = [];
     onopen: (() => void) | null = null;
     onmessage: ((message: { data: unknown }) => void) | null = null;
     onclose: ((event: { code: number }) => void) | null = null;
@@ -39,6 +41,9 @@ function connected(t: TestContext, probeMs = 0) {
     constructor(url: string) {
       this.url = url;
       sockets.push(this);
+    }
+    send(text: string) {
+      this.sent.push(JSON.parse(text));
     }
     close() {
       this.closed = true;
@@ -108,6 +113,38 @@ test("a socket that is only slow to open is kept", async (t) => {
     probes.map((probe) => probe?.aborted),
     [true, true, true],
   );
+  connection.stop();
+});
+
+test("a handshake that began with the last repeated SYN gets its second", async (t) => {
+  const pass = scriptedTime(t);
+  const { connection, sockets } = connected(t);
+  noteTrip(100);
+  connection.opened();
+  while (sockets.length < 2) await pass(100);
+  await pass(4800);
+  assert.equal(sockets.length, 2);
+  await pass(300);
+  assert.equal(sockets.length, 3);
+  connection.stop();
+});
+
+test("one pong that was held up does not delay the return from the next outage", async (t) => {
+  const pass = scriptedTime(t);
+  const { connection, sockets } = connected(t);
+  const [socket] = sockets;
+  assert.ok(socket);
+  socket.readyState = 1;
+  connection.opened();
+  const answer = (sent: number) => socket.onmessage?.({ data: JSON.stringify({ say: "pong", sent, now: 0 }) });
+  answer(performance.now() - 7000);
+  for (const { sent } of socket.sent) {
+    await pass(100);
+    answer(sent);
+  }
+  assert.equal(socket.sent.length, 6);
+  await pass(6500);
+  assert.equal(sockets.length, 2);
   connection.stop();
 });
 
