@@ -8,7 +8,9 @@ and gets one snapshot when it reads again.
 from __future__ import annotations
 
 import asyncio
+from collections import deque
 from functools import partial
+from time import monotonic
 from typing import TYPE_CHECKING
 
 from hub import wire
@@ -24,12 +26,13 @@ if TYPE_CHECKING:
 
     from hub.connection import Tap
     from hub.meeting.base import Event
-    from hub.meeting.shape import Shape
     from hub.meeting.state.meeting import Meeting
     from hub.meeting.viewers import ViewerKind
     from hub.screens import Screen
 
 PACE_SECONDS = 0.05  # a burst of presses causes at most 20 updates a second
+RETURN_SECONDS = 1.0  # for so long, each screen that returns slows the pace
+MAX_SLOWDOWN = 6
 YIELD_SECONDS = 0.005
 MAX_YIELDS = 30  # so that a steady stream of commands cannot keep the screens waiting
 
@@ -54,6 +57,7 @@ class Fanout:
         self._screens: dict[str, Screen] = {}
         self._stale_people: dict[str, None] = {}  # people whose own part may have changed
         self._timer: asyncio.TimerHandle | None = None
+        self._returns = deque[float](maxlen=MAX_SLOWDOWN)  # when the last screens returned
 
     def __len__(self) -> int:
         return len(self._screens)
@@ -64,12 +68,19 @@ class Fanout:
         return self._screens.values()
 
     def register(self, screen: Screen) -> None:
-        """Add a screen and send it a snapshot of the committed state, without yielding."""
-        self._flush()  # to the others: this screen must get no patch before its snapshot
+        """Add a screen and send it a snapshot of the committed state, without yielding.
+
+        A returning screen gets the state of the last update, and the rest with the next. Otherwise
+        each return of a hall would cost an update to all.
+        """
+        if screen.digests:
+            self._returns.append(monotonic())
+        else:
+            self._flush()  # to the others: this screen must get no patch before its snapshot
         screen.connection.on_lost = partial(self.unregister, screen)
         self._screens[screen.key] = screen
         self._group_of(screen).screens[screen.key] = screen
-        self.refresh(screen)
+        self._send_snapshot(screen)
 
     def unregister(self, screen: Screen) -> None:
         """Remove a screen, and its group if that is now empty."""
@@ -111,13 +122,16 @@ class Fanout:
         if screen.key not in self._screens:
             return  # disconnected meanwhile
         self._flush()  # bring the group's cached parts up to date
+        self._send_snapshot(screen)
+
+    def _send_snapshot(self, screen: Screen) -> None:
         screen.live = True
         screen.missed = False
         group = self._group_of(screen)
         group.invalidate()
-        screen.own = self._own_part(screen)
-        screen.own_number = self._meeting.number
-        screen.send_snapshot(self._meeting.number, group.texts())
+        screen.own = own_part(group.meeting, screen.person, screen.room, screen.viewer)
+        screen.own_number = group.meeting.number
+        screen.send_snapshot(group.meeting.number, group.texts())
 
     def publish(self, meeting: Meeting, events: Sequence[Event], committed_at: float = 0.0) -> None:
         """Send the changes caused by `events`. Paced events wait for the next update."""
@@ -137,7 +151,12 @@ class Fanout:
             self._flush()
         elif self._timer is None:  # deferred, so that fan-out delays no acknowledgement
             loop = asyncio.get_running_loop()
-            self._timer = loop.call_later(PACE_SECONDS, self._flush_paced, MAX_YIELDS)
+            self._timer = loop.call_later(self._pace(), self._flush_paced, MAX_YIELDS)
+
+    def _pace(self) -> float:
+        """Return the wait for the next update. While a hall returns, it needs the Wi-Fi more."""
+        since = monotonic() - RETURN_SECONDS
+        return PACE_SECONDS * max(1, sum(at > since for at in self._returns))
 
     def _flush_paced(self, yields: int) -> None:
         if yields and self._is_committing():
@@ -215,11 +234,8 @@ class Fanout:
         if not group.screens and group.tap is None:
             del self._groups[key]
 
-    def _own_part(self, screen: Screen) -> Shape:
-        return own_part(self._meeting, screen.person, screen.room, screen.viewer)
-
     def _own_patch(self, screen: Screen) -> bytes:
-        part = self._own_part(screen)
+        part = own_part(self._meeting, screen.person, screen.room, screen.viewer)
         patch = diff(screen.own, part)
         if not patch:
             return b""

@@ -194,16 +194,16 @@ class ScreenGroup(ScreenSet):
 
     def reset(self, context: views.ViewContext, cache: PartCache) -> None:
         """Recompute every part."""
-        self._meeting = context.meeting
+        self.meeting = context.meeting  # the state that the parts show
         for name in self.names:
             self._inputs[name] = views.reads(name, context)
             self._parts[name] = cache.part(name, context)
 
     def changes(self, context: views.ViewContext, cache: PartCache) -> bytes:
         """Return patch frames for the parts that changed, and remember those as sent."""
-        if context.meeting is self._meeting:  # as for each screen of a hall that reconnects
+        if context.meeting is self.meeting:  # as for each screen of a hall that connects
             return b""
-        self._meeting = context.meeting
+        self.meeting = context.meeting
         return b"".join(self._patch(name, context, cache) for name in self.names)
 
     def _patch(self, name: str, context: views.ViewContext, cache: PartCache) -> bytes:

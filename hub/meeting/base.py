@@ -133,7 +133,7 @@ class Command(
 class Event(Struct, frozen=True, kw_only=True, tag=True, tag_field="is"):
     """A recorded fact. Events are stored for ever, so only add fields, and give them defaults.
 
-    `paced` events come in bursts, as when 85 people vote at once. Their patches may wait 50 ms, so
+    `paced` events come in bursts, as when 85 people vote at once. Their patches wait a moment, so
     that a burst becomes one update.
     """
 

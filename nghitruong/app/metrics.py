@@ -74,8 +74,8 @@ MEASURES = {
             "fanout_seconds",
             "histogram",
             "From commit until an event's last frame is handed to the kernel; network and "
-            "rendering are extra. Updates by the way picture are batched for up to 50 ms on "
-            "purpose.",
+            "rendering are extra. Updates by the way picture are batched on purpose: for 50 ms, "
+            "or up to 300 ms while many screens reconnect.",
             ("way",),
         ),
         Measure("loop_lag_seconds", "histogram", "Event loop lag, sampled four times a second."),

@@ -7,11 +7,13 @@ from collections import Counter
 
 from hub import wire
 from hub.compression import PIECE_BYTES, compressed_snapshot
-from hub.screens import Screen
+from hub.screens import NO_DIGESTS, Screen
 from nghitruong.edge.mirror import texts_in
 from tests.hub.meeting.anybody import Crowd
 from tests.hub.test_everything import LOOKERS, Glass, live_through
 from tests.nghitruong.edge.test_any_sitting import EdgeHouse
+
+OUTDATED = frozenset({"axke-WAQDmms"})  # the screen returns, and holds nothing of use
 
 
 def inflated(frames):
@@ -54,6 +56,7 @@ class BusyDoor(EdgeHouse):
     def replace(self, old, publisher):
         new = Screen(f"{old.key}+", old.person, old.kind, old.viewer, old.room, Newcomer(), 0)
         new.compresses = self.chance.random() < 0.5
+        new.digests = self.chance.choice((NO_DIGESTS, OUTDATED))
         publisher.register(new)
         publisher.unregister(old)
         return new

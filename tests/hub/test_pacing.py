@@ -1,4 +1,4 @@
-"""A paced update waits for the acknowledgements of a burst, but not for ever."""
+"""A paced update waits for a burst's acknowledgements and a returning hall, but not for ever."""
 
 import asyncio
 from itertools import count
@@ -7,9 +7,15 @@ import pytest
 
 from hub import fanout
 from hub.fanout import Fanout
+from hub.meeting.base import HALL
 from hub.meeting.kinds import Choice
 from hub.meeting.state.meeting import Meeting
+from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes.ballots import BallotCast
+from hub.screens import Screen
+from tests.hub.meeting.voting import PRESENT_80, Voting
+from tests.hub.test_everything import Glass
+from tests.hub.test_joining import OUTDATED
 from tests.pace import PATIENCE
 
 
@@ -21,3 +27,40 @@ async def test_the_update_follows_the_last_commit_or_its_limit(monkeypatch, busy
     screens.publish(Meeting(), [BallotCast(vote="V1", person="A1", choice=Choice.FOR)])
     await asyncio.wait_for(flushed.wait(), PATIENCE)
     assert next(asked) == asked_times
+
+
+def join(screens, person, digests=frozenset()):
+    screen = Screen(person, person, "tablet", ViewerKind.FLOOR, HALL, Glass(), 0)
+    screen.digests = digests
+    screens.register(screen)
+    return screen.connection
+
+
+async def test_a_returning_screen_costs_the_others_no_update_and_misses_none():
+    world = Voting().here(PRESENT_80).opened()
+    screens = Fanout(world.meeting)
+    stayed = join(screens, "A4")
+    world.pressed(["A5"])
+    screens.publish(world.meeting, [BallotCast(vote=world.vote_id, person="A5", choice=Choice.FOR)])
+    returned = join(screens, "A5", OUTDATED)
+    assert [glass.parts["vote"]["pressed"] for glass in (stayed, returned)] == [0, 0]
+    assert "ballot" not in returned.parts["own"]
+    new = join(screens, "A6")
+    assert [glass.parts["vote"]["pressed"] for glass in (stayed, returned, new)] == [1, 1, 1]
+    assert returned.parts["own"]["ballot"]["choice"] == "for"
+
+
+@pytest.mark.parametrize(
+    ("returns", "seconds_ago", "wait"), [(1, 0, 0.05), (3, 0, 0.15), (40, 0, 0.3), (40, 2, 0.05)]
+)
+async def test_updates_are_rarer_only_while_screens_return(monkeypatch, returns, seconds_ago, wait):
+    meeting, waits = Voting().meeting, []
+    screens = Fanout(meeting)
+    monkeypatch.setattr(fanout, "monotonic", lambda: 0)
+    for number in range(returns):
+        join(screens, f"A{number + 1}", OUTDATED)
+    monkeypatch.setattr(fanout, "monotonic", lambda: seconds_ago)
+    with monkeypatch.context() as patch:
+        patch.setattr(asyncio.get_running_loop(), "call_later", lambda it, *_: waits.append(it))
+        screens.publish(meeting, [])
+    assert waits == [pytest.approx(wait)]

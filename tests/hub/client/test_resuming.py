@@ -100,8 +100,13 @@ class RestlessHouse(EdgeHouse):
             looker = (hub.place.eyes, "", hub.place.room)
         have = parse_digests(self.stores.ask(name, "digests"))
         resumed = self.join(hub, name, looker, have)
-        hub.unregister(self.join(hub, "fresh", looker, frozenset()))
-        assert self.stores.ask(name, "shown") == self.stores.ask("fresh", "shown"), way
+        came_at = self.stores.ask(name, "shown")["own"][0]
+        hub.unregister(self.join(hub, "fresh", looker, frozenset()))  # sends any waiting update
+        fresh = self.stores.ask("fresh", "shown")
+        for key, (number, part) in self.stores.ask(name, "shown").items():
+            assert part == fresh[key][1], (way, key)
+            assert number in {came_at, fresh[key][0]}, (way, key)
+        self.seen["before an update"] += came_at < fresh["own"][0]
         if hub is self.audience:
             self.connected[name] = resumed
         else:
@@ -133,7 +138,7 @@ async def test_a_resumed_screen_equals_a_fresh_one(stores):
         live_through(RestlessHouse(chance, stores, seen), Crowd(chance, Counter()), chance)
         if seed and min(seen.values()) > 5:
             break
-    assert len(seen) == 7
+    assert len(seen) == 8
     assert min(seen.values()) > 5, seen
 
 
