@@ -21,6 +21,7 @@ from sqlalchemy.exc import OperationalError
 from db import postgres
 from db.faults import is_busy
 from db.locks import folder_lock
+from db.long_writes import warn_if_long
 from db.waiting import in_turn, should_retry
 from db.wal import WalConnection, clear_wal
 
@@ -99,7 +100,9 @@ def read_only_engine(
 def write(engine: Engine) -> Iterator[Connection]:
     """Hold the write lock for one transaction: committed at the end, rolled back on any error."""
     with engine.connect() as connection, locked(connection):
+        began = time.monotonic()
         yield connection
+    warn_if_long(began)
 
 
 @contextmanager
