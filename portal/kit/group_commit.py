@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from db.engine import write
 from hub.meeting.base import UserError
+from office.kit.registry import secrecy_slices
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
@@ -69,6 +70,7 @@ class GroupWriter:
         works = dict.fromkeys(pending.work for pending in waiting)
         groups = [[pending for pending in waiting if pending.work == work] for work in works]
         try:
+            secrecy_slices()  # indexing the first row would import them under the lock
             with write(self._office) as connection:
                 outcomes = [
                     outcome for group in groups for outcome in _write_group(connection, group)

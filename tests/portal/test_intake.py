@@ -15,6 +15,7 @@ from office.feedback.tables import cases, looks, photos, reporters
 from office.kit.changes import history
 from office.kit.files.content import read_stored_file
 from office.kit.files.tables import files
+from office.kit.registry import secrecy_slices
 from office.kit.search.tables import search_terms
 from portal.kit.app import PortalApp
 from portal.kit.group_commit import GroupWriter
@@ -115,6 +116,14 @@ def test_those_who_wait_share_a_commit_and_one_failure_harms_no_other(street):
         bad.result()
     assert sorted(street.house.rows(looks, "person")) == [("a",), ("b",), ("c",)]
     assert (len(commits), last.result()) == (2, "C")
+
+
+def test_the_slices_are_imported_before_the_lock_is_taken(office_db):
+    def work(connection, items):
+        return [secrecy_slices.cache_info().currsize]
+
+    secrecy_slices.cache_clear()
+    assert GroupWriter(office_db).write(work, None) == 1
 
 
 def test_a_group_of_reports_makes_each_case_once_and_each_can_be_found(street):
