@@ -8,7 +8,6 @@ from sqlalchemy import case, select
 
 from office.kit.changes import history
 from office.library.acts import cited_reference
-from office.library.reading.origins import find_origins
 from office.record.life.rules import OWN_DATES, LinkState, encode_origins, encode_places
 from office.record.life.tables import link_passages, links
 
@@ -53,7 +52,7 @@ def propose_relations(tx: Change, key: str, parsed: ParsedAct) -> None:
         to = cited_reference(relation.citation)
         names = {(relation.kind, to.notation, to.year, part) for part in (None, relation.part)}
         if not known & names:
-            _insert(tx, key, parsed, relation)
+            _insert(tx, key, relation)
 
 
 def propose_missed(tx: Change, key: str, parsed: ParsedAct) -> None:
@@ -61,7 +60,7 @@ def propose_missed(tx: Change, key: str, parsed: ParsedAct) -> None:
     stored = list(_load_stored(tx.connection, key))
     for relation in parsed.relations:
         if not any(it.settles(relation) for it in stored):
-            _insert(tx, key, parsed, relation)
+            _insert(tx, key, relation)
 
 
 def _load_stored(connection: Connection, key: str) -> Iterator[_Stored]:
@@ -76,7 +75,7 @@ def _load_stored(connection: Connection, key: str) -> Iterator[_Stored]:
         yield from (_Stored._make([*it, is_overruled]) for it in (read, values))
 
 
-def _insert(tx: Change, key: str, parsed: ParsedAct, relation: ProposedRelation) -> None:
+def _insert(tx: Change, key: str, relation: ProposedRelation) -> None:
     to = cited_reference(relation.citation)
     id = tx.insert(
         links,
@@ -89,7 +88,7 @@ def _insert(tx: Change, key: str, parsed: ParsedAct, relation: ProposedRelation)
         title=to.title,
         part=relation.part,
         places=encode_places(relation.places),
-        origins=encode_origins(find_origins(parsed.sections, to.notation, relation.places)),
+        origins=encode_origins(relation.origins),
         day=relation.day,
         until=relation.until,
         state=LinkState.PROPOSED,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 from datetime import date
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import select
 
@@ -18,15 +18,17 @@ from office.library.own_dates import store_part_dates
 from office.library.proposals import propose_missed
 from office.library.reading.acts import ParsedAct, read_act
 from office.library.reading.numbering import NUMBERING_DOUBTS
-from office.library.reading.origins import find_origins
-from office.library.sections import split_sections
+from office.library.reading.origins import Origins
+from office.library.sections import Section, split_sections
 from office.library.tables import to_reread
 from office.library.texts import load_paragraphs, load_text, store_text
 from office.record.life.rules import OWN_DATES, Stage, encode_origins
 from office.record.life.tables import entered, links, stages
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection
+    from collections.abc import Mapping, Sequence
+
+    from sqlalchemy import Connection, Row
 
     from office.kit.changes import Change
     from office.kit.jobs import Job
@@ -38,6 +40,8 @@ ACTS_A_RUN = 200  # so that other jobs get their turn
 class _Reading(NamedTuple):
     paragraphs: list[str]
     parsed: ParsedAct | None  # None if the reader failed
+    sections: Sequence[Section] = ()
+    origins: Mapping[tuple[str, str], str] = {}  # by a relation's number and places
 
 
 def reread_stored(job: Job) -> None:
@@ -62,10 +66,12 @@ def _read(connection: Connection, key: str) -> _Reading:
     query = select(*entered.c["file_name", "day"]).filter_by(id=int(key.removeprefix("n")))
     name, day = connection.execute(query).first() or ("", None)
     try:
-        return _Reading(paragraphs, read_act(paragraphs, name, adopted=day))
+        parsed = read_act(paragraphs, name, adopted=day)
     except Exception:  # one text must not hold up all the others
         log.exception("act %s could not be read again", key)
         return _Reading(paragraphs, None)
+    origins = _find_origins(connection, key, parsed)
+    return _Reading(paragraphs, parsed, split_sections(paragraphs), origins)
 
 
 def _store(tx: Change, key: str, reading: _Reading) -> None:
@@ -75,27 +81,33 @@ def _store(tx: Change, key: str, reading: _Reading) -> None:
     if parsed is None:
         add_doubts(tx, id, ["force_unclear"])
         return
-    sections = split_sections(reading.paragraphs)
-    if sections != load_text(tx.connection, key):
-        store_text(tx.connection, key, sections)
+    if reading.sections != load_text(tx.connection, key):
+        store_text(tx.connection, key, reading.sections)
         tx.touch(entered, id)  # cached pages follow
     store_part_dates(tx, key, parsed.part_dates)
     store_unclear(tx, key, parsed.unclear)
-    _store_origins(tx, key, parsed)
+    for id, number, places in _without_origins(tx.connection, key):
+        if origins := reading.origins.get((number, places)):
+            tx.update(links, id, origins=origins)
     propose_missed(tx, key, parsed)
     codes = [code for code in parsed.doubts if code in NUMBERING_DOUBTS]
     add_doubts(tx, id, codes + ["other_dates"] * _has_other_dates(tx.connection, key, parsed))
 
 
-def _store_origins(tx: Change, key: str, parsed: ParsedAct) -> None:
-    """Note which of the act's provisions make each relation, since those may start later."""
+def _without_origins(connection: Connection, key: str) -> Sequence[Row[Any]]:
     query = select(*links.c["id", "notation", "places"]).filter_by(resolution=key, origins="")
-    for id, number, places in tx.connection.execute(
-        query.where(~links.c.kind.in_(OWN_DATES))
-    ).all():
+    return connection.execute(query.where(~links.c.kind.in_(OWN_DATES))).all()
+
+
+def _find_origins(
+    connection: Connection, key: str, parsed: ParsedAct
+) -> dict[tuple[str, str], str]:
+    """Find which of the act's provisions make each relation, since those may start later."""
+    origins, found = Origins(parsed.sections), {}
+    for _, number, places in _without_origins(connection, key):
         changed = [Place(*place.split("/")) for place in places.split()]
-        if origins := encode_origins(find_origins(parsed.sections, number, changed)):
-            tx.update(links, id, origins=origins)
+        found[number, places] = encode_origins(origins.find(number, changed))
+    return found
 
 
 def _has_other_dates(connection: Connection, key: str, parsed: ParsedAct) -> bool:

@@ -8,6 +8,7 @@ from office.kit.slice import MY, Area, Entry, Page, Slice
 from office.library.indexing import CATCH_UP, index_entered, index_resolution, store_issued_dates
 from office.library.search import act_views, views
 from office.library.search.results import find_hits
+from office.library.texts import INDEX_REST
 from office.record.life.tables import entered
 from office.record.resolutions.tables import texts
 
@@ -24,7 +25,7 @@ SLICE = Slice(
     ],
     entries=[Entry(Area.DOCUMENTS, "fulltext.title", SEARCH, order=4)],
     manual="documents",
-    jobs=[CATCH_UP],
+    jobs=[CATCH_UP, INDEX_REST],
     issued=store_issued_dates,
     search=[
         OwnSearch(

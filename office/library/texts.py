@@ -4,10 +4,13 @@ from __future__ import annotations
 
 from itertools import groupby
 from textwrap import wrap
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
+from msgspec import Struct
 from sqlalchemy import select
 
+from db.engine import write
+from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.search.rules import JOINT, folded_words, terms_with_pairs
 from office.library.sections import Section
 from office.library.tables import other_texts, passage_terms, passages, unclear_sentences, vectors
@@ -17,11 +20,22 @@ from office.record.resolutions.tables import texts
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
-    from sqlalchemy import Connection
+    from sqlalchemy import Connection, Engine
 
 PASSAGE_LENGTH = 1200  # characters; one article often holds a whole resolution
 MAX_PARAGRAPH_LENGTH = 6000  # a file without line breaks is cut, so that scoring stays quick
 HEADING_LENGTH = 150
+BATCH_LENGTH = 80_000  # characters, which take about a fifth of a second to index
+
+
+class ActArgs(Struct, frozen=True):
+    act: str
+
+
+class _Passage(NamedTuple):
+    id: int
+    heading: str  # of its article
+    text: str
 
 
 def store_text(connection: Connection, act: str, sections: Sequence[Section]) -> None:
@@ -73,25 +87,82 @@ def delete_text(connection: Connection, act: str) -> None:
 
 
 def index_text(connection: Connection, act: str) -> None:
-    """Index an act's passages under its present number and title, unless they already are."""
-    rows = connection.execute(select(passages).filter_by(act=act).order_by(passages.c.id)).all()
+    """Index an act's passages under its present number and title, unless they already are.
+
+    Of a long act this indexes the beginning, and queues a job for the rest.
+    """
+    rows = _load_passages(connection, act)
     if not rows:
         store_text(connection, act, [])
         return
-    number, title = load_title(connection, act)
-    own_number = "".join(f"{term} " for term in number_terms(number))
-    stored = connection.scalar(select(passage_terms.c.terms).filter_by(id=rows[0].id))
-    values: list[dict[str, object]] = []
+    first, *rest = _batches(rows)
+    name = load_title(connection, act)
+    stored = connection.scalar(select(passage_terms.c.terms).filter_by(id=first[0].id))
+    if stored and stored in _terms(name, first[:1]).values():
+        return
+    _store_terms(connection, _terms(name, first))
+    own = select(passages.c.id).filter_by(act=act)
+    connection.execute(vectors.delete().where(vectors.c.passage.in_(own)))
+    if rest:
+        enqueue(connection, INDEX_REST, ActArgs(act))
+
+
+def index_rest(office: Engine, act: str) -> None:
+    """Index what `index_text` has left of an act, in short transactions."""
+    with office.connect() as connection:
+        name, rows = load_title(connection, act), _load_passages(connection, act)
+    for batch in _batches(rows)[1:]:
+        terms = _terms(name, batch)
+        query = select(passages.c.text).filter_by(act=act).where(passages.c.id.in_(terms))
+        with write(office) as connection:
+            present = connection.scalars(query.order_by(passages.c.id)).all()
+            if load_title(connection, act) != name or present != [it.text for it in batch]:
+                return  # it is erased, or its change has queued another job
+            _store_terms(connection, terms)
+
+
+def _load_passages(connection: Connection, act: str) -> list[_Passage]:
+    query = select(*passages.c["id", "section", "article", "text"]).filter_by(act=act)
+    result = []
     headings: dict[int, str] = {}
+    for id, section, article, text in connection.execute(query.order_by(passages.c.id)):
+        first_line = text[:HEADING_LENGTH].partition("\n")[0] if article else ""
+        result.append(_Passage(id, headings.setdefault(section, first_line), text))
+    return result
+
+
+def _batches(rows: Sequence[_Passage]) -> list[list[_Passage]]:
+    """Split passages into what one transaction may index."""
+    batches: list[list[_Passage]] = []
+    length = BATCH_LENGTH
     for row in rows:
-        first_line = row.text.partition("\n")[0][:HEADING_LENGTH] if row.article else ""
-        heading = headings.setdefault(row.section, first_line)
-        terms = terms_with_pairs(f"{number} {title} {heading}", row.text) + own_number
-        if terms == stored and not values:
-            return
-        values.append({"id": row.id, "terms": terms})
-    _delete_index(connection, act)
-    connection.execute(passage_terms.insert(), values)
+        if length >= BATCH_LENGTH:
+            batches.append([])
+            length = 0
+        batches[-1].append(row)
+        length += max(len(row.text), HEADING_LENGTH)  # each has the title's terms too
+    return batches
+
+
+def _terms(name: tuple[str, str], batch: Sequence[_Passage]) -> dict[int, str]:
+    number, title = name
+    own_number = "".join(f"{term} " for term in number_terms(number))
+    return {
+        row.id: terms_with_pairs(f"{number} {title} {row.heading}", row.text) + own_number
+        for row in batch
+    }
+
+
+def _store_terms(connection: Connection, terms: dict[int, str]) -> None:
+    """Replace the terms of some passages, unless they have these already."""
+    which = passage_terms.c.id.in_(terms)
+    stored = dict(connection.execute(select(passage_terms).where(which)).all())
+    if stored == terms:
+        return
+    if stored:
+        connection.execute(passage_terms.delete().where(which))
+    rows = [{"id": id, "terms": new} for id, new in terms.items()]
+    connection.execute(passage_terms.insert(), rows)
 
 
 def load_title(connection: Connection, act: str) -> tuple[str, str]:
@@ -126,3 +197,10 @@ def _split_passages(paragraphs: Sequence[str]) -> Iterator[str]:
             lines.append(line.replace("\0", ""))
             length += len(line)
     yield "\n".join(lines)
+
+
+def _index_later(job: Job[ActArgs]) -> None:
+    index_rest(job.office, job.args.act)
+
+
+INDEX_REST = JobKind("library.indexing_rest", _index_later, args=ActArgs)

@@ -18,6 +18,7 @@ from office.kit.files.store import require_disk_space
 from office.library.act_import.extraction import Extracted, extract
 from office.library.adding import Added, Outcome, add_act, find_stored
 from office.library.reading.acts import ParsedAct, read_act
+from office.library.texts import index_rest
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -50,7 +51,9 @@ def import_file(
     digest = save_file(office, settings, file, machine_time())
     with change(office, user, machine_time()) as tx:
         added = add_act(tx, parsed, name, digest)
-    if added.outcome != Outcome.IMPORTED:
+    if added.outcome == Outcome.IMPORTED:
+        index_rest(office, added.key)  # a command has no worker to leave it to
+    else:
         discard(office, settings, [digest])  # unless it waits as another text
     return added
 

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from datetime import date
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from office.library.reading import dates
 from office.library.reading.citations import (
@@ -20,6 +21,7 @@ from office.library.reading.guesses import guess_relations
 from office.library.reading.heading import read_act_heading
 from office.library.reading.issuers import issuer_at, issuer_of_number
 from office.library.reading.numbering import NUMBERING_DOUBTS, numbering_faults
+from office.library.reading.origins import Origins
 from office.library.reading.paragraphs import standard_heading
 from office.library.reading.part_dates import PartDate
 from office.library.reading.relations import ProposedRelation, merge_relations
@@ -123,11 +125,18 @@ def read_act(paragraphs: Sequence[str], file_name: str, adopted: date | None = N
         period_end=dates.period_end(title),
         title=title or stem,
         sections=stored,
-        relations=relations,
+        relations=_with_origins(relations, stored),
         doubts=[code for code in DOUBTS if doubts[code]],
         part_dates=force.part_dates,
         unclear=unclear,
     )
+
+
+def _with_origins(
+    relations: Sequence[ProposedRelation], sections: Sequence[Section]
+) -> list[ProposedRelation]:
+    origins = Origins(sections)
+    return [replace(it, origins=origins.find(it.citation.number, it.places)) for it in relations]
 
 
 def _annex_label(sections: Sequence[Section], body: Sequence[str], day: date | None) -> Citation:

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 from office.documents.compare.clauses import Place
 from office.documents.compare.quotations import blank_quotations, quoted_positions
@@ -16,42 +17,65 @@ _HEADING = re.compile(r"^Điều \w+\W*")
 _CHANGES = re.compile(r"sửa|bổ sung|điều chỉnh|thay|bỏ|hiệu lực|ng[ưừ]ng|đình chỉ|chấm dứt", re.I)
 
 
-def find_origins(
-    sections: Sequence[Section], number: str, places: Sequence[Place]
-) -> list[tuple[Place, Place]]:
-    """Return each acting provision with the one of `places` that it changes in the act `number`.
-
-    Without `places`, they are the provisions that name the act.
-    """
-    found = [
-        (own, changed)
-        for section in sections
-        if number and section.article and not section.annex
-        for own, words, names_it in _paragraphs_about(section, number)
-        for changed in (places_in(words) if places else [WHOLE] * names_it)
-        if not places or changed in places
-    ]
-    # A heading lists the places that the clauses below it change.
-    return [
-        (own, changed)
-        for own, changed in dict.fromkeys(found)
-        if not any(other != own and to == changed and contains(own, other) for other, to in found)
-    ]
+class _Paragraph(NamedTuple):
+    place: Place
+    words: str  # without its heading and quotations
+    cited: set[str]  # acts' numbers
 
 
-def _paragraphs_about(section: Section, number: str) -> Iterator[tuple[Place, str, bool]]:
-    """Yield the paragraphs that name the act, and those below them that name no other."""
-    lines, serial = section.paragraphs, number.partition("/")[0].lstrip("0")
-    text = "\n".join(lines)
-    if serial not in text or not _CHANGES.search(text):
-        return
-    quoted, is_about = quoted_positions(lines), False
+class Origins:
+    """Finds origins in one text. It reads an article once, however many acts that names."""
+
+    def __init__(self, sections: Sequence[Section]) -> None:
+        articles = (section for section in sections if section.article and not section.annex)
+        self._articles = [(section, "\n".join(section.paragraphs)) for section in articles]
+        self._read: dict[int, list[_Paragraph]] = {}
+
+    def find(self, number: str, places: Sequence[Place]) -> list[tuple[Place, Place]]:
+        """Return each acting provision with the one of `places` that it changes in that act.
+
+        Without `places`, they are the provisions that name the act.
+        """
+        found = [
+            (own, changed)
+            for own, words, cited in self._paragraphs_about(number)
+            for changed in (places_in(words) if places else [WHOLE] * bool(cited))
+            if not places or changed in places
+        ]
+        # A heading lists the places that the clauses below it change.
+        return [
+            (own, changed)
+            for own, changed in dict.fromkeys(found)
+            if not any(
+                other != own and to == changed and contains(own, other) for other, to in found
+            )
+        ]
+
+    def _paragraphs_about(self, number: str) -> Iterator[_Paragraph]:
+        serial = number.partition("/")[0].lstrip("0")
+        for at, (section, text) in enumerate(self._articles if number else ()):
+            if serial not in text:
+                continue
+            if at not in self._read:
+                self._read[at] = list(_read_article(section)) if _CHANGES.search(text) else []
+            yield from _about(self._read[at], number)
+
+
+def _read_article(section: Section) -> Iterator[_Paragraph]:
+    lines = section.paragraphs
+    quoted = quoted_positions(lines)
     units = units_of([Piece(str(at), Paragraph(line)) for at, line in enumerate(lines)])
     for at, unit in enumerate(units.values()):
-        if at in quoted:
-            continue
-        words = blank_quotations(_HEADING.sub("", lines[at]))
-        cited = {citation.number for citation in find_citations(words)} - {""}
-        is_about = number in cited if cited else is_about
-        if is_about and (cited or " này" not in words):
-            yield Place(section.article, *unit.place[1:]), words, bool(cited)
+        if at not in quoted:
+            words = blank_quotations(_HEADING.sub("", lines[at]))
+            cited = {citation.number for citation in find_citations(words)} - {""}
+            yield _Paragraph(Place(section.article, *unit.place[1:]), words, cited)
+
+
+def _about(paragraphs: Sequence[_Paragraph], number: str) -> Iterator[_Paragraph]:
+    """Yield the paragraphs that name the act, and those below them that name no other."""
+    is_about = False
+    for paragraph in paragraphs:
+        is_about = number in paragraph.cited if paragraph.cited else is_about
+        if is_about and (paragraph.cited or " này" not in paragraph.words):
+            yield paragraph

@@ -68,6 +68,7 @@ class ProposedRelation(Struct, frozen=True):
     day: date | None = None  # if the text names one; else the day its own act takes effect
     until: date | None = None  # the last day of a suspension
     is_vague: bool = False  # its words may name more places, or fewer, than were read
+    origins: list[tuple[Place, Place]] = []  # each acting provision, and the one that it changes
 
 
 def relations_by_sentence(sections: Sequence[Section]) -> dict[str, list[ProposedRelation]]:

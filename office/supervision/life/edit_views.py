@@ -15,7 +15,7 @@ from office.kit.forms.views import render_form
 from office.kit.jobs import Retry
 from office.kit.shortcuts import or_404
 from office.library import review
-from office.library.reading.origins import find_origins
+from office.library.reading.origins import Origins
 from office.library.reading.places import places_in
 from office.library.texts import load_text
 from office.record.life import operations
@@ -118,7 +118,7 @@ def relation(request: PageRequest) -> Response:
             return life.key
         typed |= {"notation": form.other[0], "year": form.other[1]}
         sections, places = load_text(tx.connection, life.key), places_in(form.part.data)
-        typed["origins"] = encode_origins(find_origins(sections, form.other[0], places))
+        typed["origins"] = encode_origins(Origins(sections).find(form.other[0], places))
         operations.relate(tx, effects, life, typed, link)
         return life.key
 

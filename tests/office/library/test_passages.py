@@ -11,14 +11,16 @@ from hub.auth.audit import ActingUser
 from hub.meeting.sitting.names import fold
 from hub.settings import Settings
 from office.kit.changes import change
+from office.kit.jobs.queue import active_args
 from office.kit.search.candidates import MAX_CANDIDATES
+from office.library import texts
 from office.library.indexing import LISTED, index_missing
 from office.library.search.meaning import count_unencoded, encode_batch
 from office.library.search.passages import prefer_in_force, search_passages
 from office.library.search.provisions import rank_provisions
 from office.library.sections import Section
 from office.library.tables import passage_terms, passages, vectors
-from office.library.texts import load_text, store_text
+from office.library.texts import INDEX_REST, ActArgs, index_rest, load_text, store_text
 from office.record.life.tables import entered
 from office.similarity.process import MODEL_PROCESS
 from office.similarity.questions import read_question
@@ -200,3 +202,52 @@ def test_the_model_finds_other_words_and_respects_rights(library, office_url, tm
     with change(library, CLERK, 0) as tx:
         tx.delete(entered, 3)
         assert tx.connection.scalar(select(func.count()).select_from(vectors)) == 5
+
+
+@pytest.fixture
+def long_act(office_db, monkeypatch):
+    """An act of which one transaction indexes one article."""
+    monkeypatch.setattr(texts, "BATCH_LENGTH", 1)
+    return add(office_db, "91/2015/QH13", "Dân sự", "Giám hộ", "Thừa kế", "Cầm cố")
+
+
+def queued(office):
+    with office.connect() as connection:
+        return active_args(connection, INDEX_REST)
+
+
+@pytest.mark.both_databases
+def test_a_job_indexes_the_rest_of_a_long_act(office_db, long_act):
+    assert places(office_db, "giám hộ") == [(long_act, "1")]
+    assert places(office_db, "cầm cố") == []
+    assert queued(office_db) == [ActArgs(long_act)]
+    index_rest(office_db, long_act)
+    assert places(office_db, "cầm cố") == [(long_act, "3")]
+
+    with change(office_db, CLERK, 0) as tx:
+        tx.update(entered, int(long_act[1:]), title="Hàng hải")
+    assert places(office_db, "cầm cố") == [(long_act, "3")]
+    assert len(queued(office_db)) == 2
+    index_rest(office_db, long_act)
+    with office_db.connect() as connection:
+        terms = connection.scalars(select(passage_terms.c.terms)).all()
+    assert [("hang hai" in it, "dan su" in it) for it in terms] == [(True, False)] * 3
+
+
+def test_a_short_act_needs_no_job(library, office_db):
+    assert queued(office_db) == []
+
+
+@pytest.mark.both_databases
+def test_an_act_that_is_erased_while_it_is_indexed_leaves_no_terms(
+    office_db, long_act, monkeypatch
+):
+    def erase_first(office):
+        with write(office) as connection:
+            texts.erase_act(connection, long_act)
+        return write(office)
+
+    monkeypatch.setattr(texts, "write", erase_first)
+    index_rest(office_db, long_act)
+    with office_db.connect() as connection:
+        assert not connection.execute(select(passage_terms)).all()

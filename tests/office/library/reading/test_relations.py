@@ -156,3 +156,11 @@ def test_numbers_and_issuers_have_one_spelling():
     assert normalize_number("15/qd-ttg") == "15/QĐ-TTg"
     assert normalize_number("…/2026/NQ-HĐND") == normalize_number("12/2017") == ""
     assert issuer_key("HĐND TP. Huế khóa VIII") == issuer_key("Hội đồng nhân dân thành phố Huế")
+
+
+def test_each_act_of_a_list_is_repealed_by_its_own_clause():
+    found = relations(f"Bãi bỏ các nghị quyết sau:\n1. {A}.\n2. {B}.")
+    assert [[own for own, _ in relation.origins] for relation in found] == [
+        [Place("1", "1")],
+        [Place("1", "2")],
+    ]
