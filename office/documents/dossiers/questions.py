@@ -14,16 +14,15 @@ from office.documents.dossiers.dossier import get_version, show_dossier
 from office.documents.dossiers.tables import returns
 from office.documents.notes.tables import notes
 from office.documents.operations import address, move
-from office.documents.page_tiles import delete_tiles
 from office.documents.pipeline.erasure import discard
+from office.documents.pipeline.results import delete_pages
 from office.documents.redaction.tables import public_copies
 from office.documents.rules import State
-from office.documents.tables import documents, openings, pages, renditions, versions
+from office.documents.tables import documents, openings, renditions, versions
 from office.kit.acts import run_idempotent
 from office.kit.confirm import MAX_REASON_LENGTH, read_remark
 from office.kit.notices import notify
 from office.kit.rights.departures import owner_or_clerks
-from office.kit.search.index import index
 from office.session.access import get_session
 
 if TYPE_CHECKING:
@@ -118,17 +117,12 @@ def _empty_rendition(connection: Connection, row: Version) -> list[str]:
         raise UserError("dossiers.still_working")
     if connection.scalar(select(versions.c.id).filter_by(rendition=row.rendition)):
         return []
-    own = pages.delete().filter_by(rendition=row.rendition)
-    gone = connection.execute(own.returning(*pages.c["id", "picture", "thumbnail"])).all()
-    for page in gone:
-        index(connection, pages, page.id)
+    pictures = delete_pages(connection, row.rendition)
     empty: dict[str, object] = {"source": None, "pdf": None, "pages": 0, "outline": []}
     connection.execute(renditions.update().filter_by(id=row.rendition).values(empty))
-    pictures = (digest for page in gone for digest in (page.picture, page.thumbnail))
-    tiles = delete_tiles(connection, row.rendition)
     own_copy = public_copies.delete().filter_by(rendition=row.rendition)
     copies = connection.scalar(own_copy.returning(public_copies.c.made)) or ()
-    return sorted(filter(None, {*copies, row.source, row.pdf, *pictures, *tiles}))
+    return sorted(filter(None, {*copies, row.source, row.pdf, *pictures}))
 
 
 RETURN = Question("return", (State.SUBMITTED, State.APPROVED), _return)

@@ -15,11 +15,11 @@ from hub.clock import machine_time
 from office.documents.content import Remark
 from office.documents.dossiers.bundle.storage import drop_bundles
 from office.documents.notes.tables import notes
-from office.documents.page_tiles import delete_tiles
+from office.documents.pipeline.results import delete_pages
 from office.documents.pipeline.tables import erasures, unfinished
 from office.documents.pipeline.traces import forget_name, overwrite_deleted
 from office.documents.redaction.tables import public_copies
-from office.documents.tables import pages, renditions, versions
+from office.documents.tables import renditions, versions
 from office.kit.changes import Change, change
 from office.kit.files.content import storage_key
 from office.kit.files.maintenance import is_used
@@ -29,7 +29,6 @@ from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.tables import jobs
 from office.kit.pieces import pieces
 from office.kit.registry import secrecy_slices
-from office.kit.search.index import index
 
 if TYPE_CHECKING:
     from collections.abc import Collection
@@ -104,10 +103,7 @@ def _whole_files(connection: Connection, row: Row[Any]) -> set[str]:
 
 def _erase_rows(tx: Change, row: Row[Any], page: int | None) -> set[str]:
     """Empty a rendition and end its job; return the pictures that it had."""
-    own = pages.delete().filter_by(rendition=row.id)
-    gone = tx.connection.execute(own.returning(*pages.c["id", "picture", "thumbnail"])).all()
-    for entry in gone:
-        index(tx.connection, pages, entry.id)
+    pictures = delete_pages(tx.connection, row.id)
     showing = select(versions.c.id).filter_by(rendition=row.id)
     tx.connection.execute(notes.delete().where(notes.c.version.in_(showing)))  # they quote it
     work = unfinished.delete().filter_by(rendition=row.id).returning(unfinished.c.job)
@@ -119,10 +115,7 @@ def _erase_rows(tx: Change, row: Row[Any], page: int | None) -> set[str]:
     erased = renditions.update().filter_by(id=row.id).values(state="erased", **empty)
     tx.connection.execute(erased.values(remarks=to_builtins([reason])))
     tx.insert(erasures, rendition=row.id, page=page)
-    tiles = delete_tiles(tx.connection, row.id)
-    return {digest for element in gone for digest in (element.picture, element.thumbnail)}.union(
-        tiles
-    )
+    return pictures
 
 
 def _finish(office: Engine, settings: Settings, job: int, left: ErasedFiles) -> None:

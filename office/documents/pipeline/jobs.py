@@ -120,13 +120,14 @@ class Making:
         with job.office.connect() as connection:
             query = select(*unfinished.c["hiding", "trimming"]).filter_by(rendition=self._id)
             hiding, trimming = connection.execute(query).first() or ((), ())  # it may be erased
+            bookmarks = [] if hiding else survey.bookmarks  # one may repeat a hidden heading
+            outline = results.read_outline(connection, self._id, bookmarks)
         has_copy, remarks = sanitizer.clean(
             job, self._bench.child, self._id, hiding or (), trimming or ()
         )
         cleaned = [self._save(self._bench.made)] if has_copy else []
-        bookmarks = [] if hiding else survey.bookmarks  # one may repeat a hidden heading
         with self._keeping(*cleaned) as connection:
-            earlier = results.finish(connection, self._id, bookmarks, remarks, *cleaned)
+            earlier = results.finish(connection, self._id, outline, remarks, *cleaned)
         discard(job.office, job.settings, earlier)
 
     def _open_again(self) -> Survey:

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from itertools import pairwise
+from itertools import chain, pairwise
 from typing import TYPE_CHECKING
 
 from msgspec import to_builtins
 from sqlalchemy import func, select
 
 from office.documents.content import Remark, Word, page_list
+from office.documents.fulltext.tables import page_terms
+from office.documents.page_tiles import delete_tiles
 from office.documents.pipeline.contents import contents_of
 from office.documents.pipeline.tables import unfinished
 from office.documents.redaction.remarks import audit_findings
@@ -58,6 +60,15 @@ def add_page(
     return [*(earlier or ())]
 
 
+def delete_pages(connection: Connection, rendition: int) -> set[str]:
+    """Delete a rendition's pages with their tiles and search terms; return their pictures."""
+    # One statement, because SQLite writes a new part of the full-text index after each.
+    connection.execute(page_terms.delete().filter_by(rendition=rendition))
+    own = pages.delete().filter_by(rendition=rendition)
+    gone = connection.execute(own.returning(*pages.c["picture", "thumbnail"])).all()
+    return {*chain(*gone), *delete_tiles(connection, rendition)}
+
+
 def _text_of(words: list[Word]) -> str:
     """Join a paragraph's words; a number such as "12/TTr-UBND" may break at its hyphen."""
     text = words[0].text
@@ -67,10 +78,16 @@ def _text_of(words: list[Word]) -> str:
     return text
 
 
+def read_outline(connection: Connection, rendition: int, bookmarks: list[Heading]) -> list[Heading]:
+    """Return the table of contents. It may read every page, so call it without the write lock."""
+    # A single bookmark is a title, not a table of contents.
+    return bookmarks if len(bookmarks) > 1 else contents_of(_paragraphs(connection, rendition))
+
+
 def finish(
     connection: Connection,
     rendition: int,
-    bookmarks: list[Heading],
+    outline: list[Heading],
     told: list[Remark],
     cleaned: str = "",
 ) -> list[str]:
@@ -85,8 +102,6 @@ def finish(
     remarks += audit_findings(
         before.remarks
     )  # reading the scans leaves the other pages as they are
-    # A single bookmark is a title, not a table of contents.
-    outline = bookmarks if len(bookmarks) > 1 else contents_of(_paragraphs(connection, rendition))
     ready = {"state": "ready", "pdf": cleaned or work.pdf, "outline": outline, "remarks": remarks}
     connection.execute(renditions.update().filter_by(id=rendition).values(to_builtins(ready)))
     if scanned == read:  # else it is needed when OCR has been installed
@@ -108,5 +123,5 @@ def _paragraphs(connection: Connection, rendition: int) -> Iterator[tuple[int, l
     own = select(pages.c.number).filter_by(rendition=rendition).order_by(pages.c.number)
     for number in connection.scalars(own).all():
         query = select(pages.c.paragraphs).filter_by(rendition=rendition, number=number)
-        paragraphs = connection.execute(query).scalar_one()
+        paragraphs = connection.scalar(query) or []  # it may have been erased meanwhile
         yield number, [[Word(*word) for word in words] for words in paragraphs]

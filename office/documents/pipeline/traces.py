@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import json
 import re
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import func, select, text
+from sqlalchemy import Text, func, or_, select, text
 
 from db.engine import truncate_wal, write
 from db.postgres import OFFICE_WAIT_MS
@@ -42,7 +43,10 @@ def forget_name(connection: Connection, name: str, digest: str | None) -> None:
 
 def _blank(connection: Connection, column: Column[Any], names: set[str]) -> None:
     table = column.table
-    for id, value in connection.execute(select(table.c.id, column)).all():
+    # Only the rows that hold a name are decoded. JSON may escape its letters or not.
+    spellings = {json.dumps(name, ensure_ascii=it)[1:-1] for name in names for it in (True, False)}
+    has_name = or_(*(column.cast(Text).contains(it, autoescape=True) for it in spellings))
+    for id, value in connection.execute(select(table.c.id, column).where(has_name)).all():
         if (blanked := _without(names, value)) != value:
             connection.execute(table.update().filter_by(id=id).values({column: blanked}))
 

@@ -1,6 +1,7 @@
 """A state secret leaves nothing behind but the fact that it was erased."""
 
 import pytest
+from sqlalchemy import select
 
 from db.engine import write
 from hub.auth.audit import ActingUser
@@ -8,6 +9,7 @@ from office.documents.fulltext.tables import page_terms
 from office.documents.pipeline import erase
 from office.documents.pipeline import jobs as pipeline_jobs
 from office.documents.pipeline.tables import erasures, unfinished
+from office.documents.pipeline.traces import forget_name
 from office.documents.tables import pages
 from office.kit.changes import history
 from office.kit.files.content import storage_key
@@ -107,3 +109,14 @@ def test_a_page_that_was_in_the_making_is_erased_too(mill: Mill, monkeypatch):
     mill.work()
     assert (mill.row(rendition).state, mill.pages(rendition)) == ("erased", [])
     assert (_stored(mill), mill.traces(WORD)) == ([], [])
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("name", ["phòng thủ.pdf", 'a/b\\c "100%"_.pdf'])
+def test_a_name_is_forgotten_however_json_spells_it(office_db, name):
+    with write(office_db) as connection:
+        for title in (f"Nhận {name}", "Nhận tệp khác"):
+            notify(connection, "C1", "jobs.notice_done", 0, link="/", title=title)
+        forget_name(connection, name, None)
+        left = connection.scalars(select(notice.c.facts).order_by(notice.c.id)).all()
+    assert left == [{"title": "Nhận …"}, {"title": "Nhận tệp khác"}]
