@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 from datetime import date
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select
 
@@ -94,7 +94,7 @@ def _store(tx: Change, key: str, reading: _Reading) -> None:
     add_doubts(tx, id, codes + ["other_dates"] * _has_other_dates(tx.connection, key, parsed))
 
 
-def _without_origins(connection: Connection, key: str) -> Sequence[Row[Any]]:
+def _without_origins(connection: Connection, key: str) -> Sequence[Row[int, str, str]]:
     query = select(*links.c["id", "notation", "places"]).filter_by(resolution=key, origins="")
     return connection.execute(query.where(~links.c.kind.in_(OWN_DATES))).all()
 

@@ -156,7 +156,7 @@ def _terms(name: tuple[str, str], batch: Sequence[_Passage]) -> dict[int, str]:
 def _store_terms(connection: Connection, terms: dict[int, str]) -> None:
     """Replace the terms of some passages, unless they have these already."""
     which = passage_terms.c.id.in_(terms)
-    stored = dict(connection.execute(select(passage_terms).where(which)).all())
+    stored = {row.id: row.terms for row in connection.execute(select(passage_terms).where(which))}
     if stored == terms:
         return
     if stored:
