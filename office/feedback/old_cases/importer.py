@@ -63,4 +63,5 @@ IMPORTER = CaseImporter(
     write=SCREEN,
     also_takes=(".json", ".xml"),
     file_label="old_cases.choose_file",
+    rows_at_once=50,
 )

@@ -13,6 +13,7 @@ from db.engine import write
 from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import UserError
 from office.kit.acts import Bulk, is_resubmission, submission_key, undoable_changes
+from office.kit.acts.bulk import BATCH_SIZE
 from office.kit.changes import change
 from office.kit.council.workspace import (
     workspace_key,
@@ -90,6 +91,7 @@ class Importer:
     file_label: str = "parts.file"
     hint: str = ""  # the catalogue key of what the user should know before choosing a file
     key_of: Callable[[Settings], Key] | None = None  # seals the drafts, if rows are confidential
+    rows_at_once: int = BATCH_SIZE  # more go to a job; they must be stored within a second
 
     @property
     def pages(self) -> list[Page]:
@@ -242,7 +244,7 @@ class Importer:
             draft = drafts.load()
             if draft.mark != request.form.get("seen"):
                 return request.redirect(f"{request.user.path}?again")
-            self._bulk.start(tx, request, "add", self.to_store(request, draft))
+            self._bulk.start(tx, request, "add", self.to_store(request, draft), self.rows_at_once)
             remember_import(tx.connection, request, self._draft_key, draft.name)
             if draft.unfinished:
                 drafts.save(draft.without(draft.stored.union(draft.records)))

@@ -68,4 +68,5 @@ IMPORTER = LetterImporter(
     write=KEEP,
     hint="letters.import_about",
     key_of=key_of,
+    rows_at_once=25,  # each is sealed and masked
 )
