@@ -31,8 +31,8 @@ def close_ended(job: Job) -> None:
     resumed = [row.id for row in rows if row.id not in over and row.closed_at]
     erased = items.c.id.in_(select(submissions.c.id).filter_by(content=None))
     has_copy = items.c.reply.is_not(None) | items.c.reporter_key.is_not(None)
+    share_copied_reports(job.office, job.settings)
     with write(job.office) as connection:
-        share_copied_reports(connection, job.settings)
         copies = items.update().where(has_copy, erased)
         connection.execute(copies.values(reply=None, reporter_key=None))
     for piece in pieces(resumed):

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
+from db.engine import write
 from office.citizen_inbox import evidence, matters, origins, queries
 from office.citizen_inbox.erasure import erase_again
 from office.citizen_inbox.mentions import Mask, mask_matter
@@ -16,6 +17,7 @@ from office.citizen_inbox.trail import follow_case, follow_submission
 from office.delegate_messages.tables import messages
 from office.feedback.screening.erasure import seal_report, sender_of_report, share_report
 from office.feedback.tables import reporters
+from office.kit.pieces import pieces
 from office.kit.shortcuts import or_404
 from office.letters import store as letters
 from office.letters.earlier_petitions import petitions_behind
@@ -27,7 +29,7 @@ from office.submissions.mail import tell_sender
 from office.submissions.tables import submissions
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection, Engine, Row, RowMapping
 
     from hub.settings import Settings
     from office.kit.changes import Change
@@ -98,17 +100,26 @@ def _letters_of(connection: Connection, sent: origins.Origins) -> list[RowMappin
     return [row for trail in trails for row in trail.own_letters]
 
 
-def share_copied_reports(connection: Connection, settings: Settings) -> None:
+def share_copied_reports(office: Engine, settings: Settings) -> None:
     """Earlier releases copied the contact of a submission into the report that it became."""
     copied = select(reporters.c.feedback).where(
         reporters.c.decides, reporters.c.contact.is_not(None)
     )
     unshared = queries.ITEMS.where(items.c.feedback.in_(copied), submissions.c.content.is_not(None))
-    identities, seal = Identities(connection, settings), store.key_of(settings)
-    for item in connection.execute(unshared.where(submissions.c.sender.is_(None))).all():
-        if seal.can_unseal(item.content):
-            own = origins.Origins([item.id], [item.feedback])
-            _share(connection, settings, own, identities.seal(Writer(), protected=False))
+    unshared = unshared.where(submissions.c.sender.is_(None))
+    with office.connect() as connection:
+        ids = [item.id for item in connection.execute(unshared)]
+    for piece in pieces(ids):
+        with write(office) as connection:
+            for id in piece:
+                item = connection.execute(unshared.where(items.c.id == id)).first()
+                _share_copy(connection, settings, item)
+
+
+def _share_copy(connection: Connection, settings: Settings, item: Row[Any] | None) -> None:
+    if item and store.key_of(settings).can_unseal(item.content):
+        writer = Identities(connection, settings).seal(Writer(), protected=False)
+        _share(connection, settings, origins.Origins([item.id], [item.feedback]), writer)
 
 
 def _shared_sender(connection: Connection, own: origins.Origins) -> int | None:

@@ -130,7 +130,7 @@ def test_a_sender_ends_with_the_last_register(citizen, house, street, copied_by_
         street.reported(said=SAID, contact=Contact(**SENDER))
         with write(house.office) as db:
             db.execute(items.update().values(state="entered", feedback=1))
-            share_copied_reports(db, settings)
+        share_copied_reports(house.office, settings)
     else:
         took(house.clerk, item, "report", kind="road", place="A")
     assert house.rows(reporters, "contact", "sender") == [(None, 1)]
