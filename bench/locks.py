@@ -1,4 +1,4 @@
-"""The longest time for which publishing, an erasure or a periodic job holds the office's database.
+"""The longest time for which publishing, an erasure, an import or a job holds the office's lock.
 
 The work runs in `locks_work.py`, under this or another installation's interpreter.
 """
@@ -15,7 +15,7 @@ from bench.rounds import Unable
 
 BARS = {"longest_hold_ms": 1000}
 RUN_SECONDS = 3600
-SHOWN = 10
+SHOWN = 15
 
 
 def measure(folder: Path, *, quick: bool, python: str = "") -> dict[str, object]:
@@ -39,6 +39,9 @@ def measure(folder: Path, *, quick: bool, python: str = "") -> dict[str, object]
         "publishing_ms": holds["publishing"][0],
         "erasing_ms": holds["erasing"][0],
         "reminding_ms": holds["assignments.reminding"][0],
+        "long_act_ms": holds["long_act"][0],
+        "repealing_act_ms": holds["repealing_act"][0],
+        "importing_ms": max(hold[0] for name, hold in holds.items() if name.endswith(".importing")),
         "bars": BARS,
         "each_ms_cpu_ms_and_statements": dict(longest[:SHOWN]),
     }
