@@ -3,10 +3,10 @@
 import logging
 import sys
 import traceback
+from inspect import CO_GENERATOR
 from time import monotonic
 
 LIMIT_SECONDS = 1.0
-_WRAPPERS = ("db.engine", __name__, "contextlib", "office.kit.changes")
 
 log = logging.getLogger(__name__)
 log.addHandler(logging.NullHandler())  # a command has no log, and must not print this instead
@@ -19,7 +19,9 @@ def warn_if_long(began: float) -> None:
 
 
 def _caller() -> str:
+    """Return the name of the nearest function that is no context manager."""
     for frame, _ in traceback.walk_stack(sys._getframe()):
-        if (module := frame.f_globals["__name__"]) not in _WRAPPERS:
-            return f"{module}.{frame.f_code.co_qualname}"
+        module, code = frame.f_globals.get("__name__"), frame.f_code
+        if module not in (__name__, "contextlib") and not code.co_flags & CO_GENERATOR:
+            return f"{module}.{code.co_qualname}"
     return "?"
