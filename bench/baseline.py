@@ -42,6 +42,8 @@ DRIVERS = (
     "bench/peers/servers/*.cjs",
     "tests/ports.py",
 )
+# This one times an earlier commit with our questions, on data that the commit itself imports.
+LIBRARY, LIBRARY_FILES = "library_search", "bench/library*.py"
 
 
 def repeat(name: str, options: list[str], runs: int, commit: str | None) -> Figures:
@@ -54,14 +56,17 @@ def repeat(name: str, options: list[str], runs: int, commit: str | None) -> Figu
             _copy_into(tree, CRAWLER)
         if name in DRIVEN:
             _copy_into(tree, *DRIVERS)
+        if name == LIBRARY:
+            _copy_into(tree, LIBRARY_FILES)
         python = str(tree / ".venv" / "bin" / "python")
         external = ([*ours, "--python", python], ROOT)
         sides.append(external if name in EXTERNAL - DRIVEN else ([python, *ours[1:]], tree))
     results: list[list[Figures]] = [[] for _ in sides]
-    with tempfile.TemporaryDirectory(prefix="bench-data-") as kept:
+    with tempfile.TemporaryDirectory(prefix="bench-data-") as temporary:
+        kept = os.path.abspath(os.environ.get("BENCH_KEPT_DATA") or temporary)
         for run, side in _turns(runs, len(sides)):
             print(f"Run {run + 1} of {runs}: {commit if side else 'this tree'}", file=sys.stderr)
-            results[side].append(_measure(*sides[side], f"{kept}/{side}"))
+            results[side].append(_measure(*sides[side], f"{kept}/{name}-{side}"))
     if commit and "each_ms" in results[0][0]:
         for pair in zip(*results, strict=True):
             add_common_pages(*pair)

@@ -58,23 +58,17 @@ IMPORTED, COPIES = 1000, 9
 COMMAND_SECONDS = 3600
 BALLOT_PAUSE = 0.2
 KEYWORDS = ("học phí", "ngân sách", "quy định", "ma tuy", '"bảo vệ môi trường"')
-BARS = {"search_with_model_p95_ms": 150, "search_p95_ms": 300, "import_s": 600, "import_mb": 1000}
+SEARCH_BARS = {"search_with_model_p95_ms": 150}
+BARS = SEARCH_BARS | {"search_p95_ms": 300, "import_s": 600, "import_mb": 1000}
 
 
 def measure(folder: Path, *, quick: bool, source: Path = SOURCE) -> dict[str, object]:
-    if not ((source / "alqac").is_dir() and (source / "resolutions").is_dir()):
-        raise Unable(f"{source} has no alqac/ and resolutions/; see docs/accuracy.md")
-    try:
-        cached_model("similarity")
-    except pytest.skip.Exception as error:
-        raise Unable(str(error)) from None
+    check_inputs(source)
     share = QUICK_SHARE if quick else 1
     laws = data.write_laws(source, folder / "laws")
     made_up = data.write_acts(source, folder / "acts", range(IMPORTED // share))
     real = sorted((source / "resolutions").glob("[0-9]*"))
     legal, everyday = data.alqac_questions(source), data.everyday_questions()
-    timed = [question.text for question in (*legal, *everyday["held_out"])]
-    timed += [*KEYWORDS, *(data.act_number(number) for number in range(0, 100, 20))]
     figures: dict[str, Any] = {"sqlite": {}, "postgres": {}}
     with running(Postgres(None, **DEBIAN_DEFAULTS)) as postgres:
 
@@ -93,15 +87,31 @@ def measure(folder: Path, *, quick: bool, source: Path = SOURCE) -> dict[str, ob
         for database, own in figures.items():
             settings = installation(database, "large")
             with a_hub(settings.data_dir, DATABASE_URL=settings.database_url) as hub:
-                own |= measure_speed(hub, settings, made_up, timed)
+                own |= measure_speed(hub, settings, made_up, timed_questions(source))
     return figures | {"bars": BARS}
+
+
+def check_inputs(source: Path) -> None:
+    """Raise `Unable` if the texts or the model are missing."""
+    if not ((source / "alqac").is_dir() and (source / "resolutions").is_dir()):
+        raise Unable(f"{source} has no alqac/ and resolutions/; see docs/accuracy.md")
+    try:
+        cached_model("similarity")
+    except pytest.skip.Exception as error:
+        raise Unable(str(error)) from None
+
+
+def timed_questions(source: Path) -> list[str]:
+    sentences = (*data.alqac_questions(source), *data.everyday_questions()["held_out"])
+    numbers = (data.act_number(number) for number in range(0, 100, 20))
+    return [*(question.text for question in sentences), *KEYWORDS, *numbers]
 
 
 def measure_answers(
     settings: Settings, paths: list[Path], sets: dict[str, list[data.Question]], *, with_model: bool
 ) -> dict[str, object]:
-    _run(settings, "import", *paths)
-    with _opened(settings) as office:
+    run_command(settings, "import", *paths)
+    with opened(settings) as office:
         searches = {"bm25": _plain_bm25(office), "words": _our_search(office, None)}
         if with_model:
             install_real_model(settings.data_dir, "similarity")
@@ -134,7 +144,7 @@ def measure_relations(settings: Settings) -> dict[str, int]:
     }
     proposed = {
         (act["file"], relation["kind"], relation["number"])
-        for act in _run(settings, "list")
+        for act in run_command(settings, "list")
         for relation in act["relations"]
     }
     return {"labelled": len(labelled), "proposed": len(proposed), "both": len(labelled & proposed)}
@@ -145,14 +155,15 @@ def measure_speed(
 ) -> dict[str, object]:
     hub.prepare(council(VOTERS), *opening(VOTERS))
     figures = _import_beside_a_vote(hub.start(), settings, files)
-    with _opened(settings) as office:
+    with opened(settings) as office:
         hub.stop()  # copying holds the write lock for minutes
-        data.copy_acts(office, COPIES)
+        with data.indexed_afterwards(office):
+            data.copy_acts(office, COPIES)
         hub.start()
         figures["acts"] = len(_file_names(office))
-        figures |= _time_searches("search", hub, questions)
-        figures["passages"] = _add_random_vectors(office, settings)
-        figures |= _time_searches("search_with_model", hub, questions)
+        figures |= time_searches("search", hub, questions)
+        figures["passages"] = add_random_vectors(office, settings)
+        figures |= time_searches("search_with_model", hub, questions)
         if not settings.database_url:
             figures |= _time_calls("bm25", _plain_bm25(office), questions[::5])
     return figures
@@ -181,7 +192,7 @@ def _import_beside_a_vote(hub: Hub, settings: Settings, files: Path) -> dict[str
     return {"import_s": round(seconds, 1), "import_mb": round(peak), "vote": vote}
 
 
-def _time_searches(name: str, hub: Hub, questions: list[str]) -> dict[str, float]:
+def time_searches(name: str, hub: Hub, questions: list[str]) -> dict[str, float]:
     with httpx.Client(base_url=hub.url, cookies=hub.cookies("A5"), timeout=60) as tablet:
 
         def ask(question: str) -> Any:
@@ -202,7 +213,7 @@ def _time_calls(name: str, ask: Callable[[str], object], questions: list[str]) -
     return times_of(name, times) | {f"{name}_first_ms": round(times[0])}
 
 
-def _add_random_vectors(office: Engine, settings: Settings) -> int:
+def add_random_vectors(office: Engine, settings: Settings) -> int:
     """Encoding so many passages takes hours, and comparing takes as long whatever the values."""
     model, random = cached_model("similarity"), Random(0)
     width = Vectorizer(model).width
@@ -210,9 +221,9 @@ def _add_random_vectors(office: Engine, settings: Settings) -> int:
         ids = connection.scalars(select(passages.c.id)).all()
         rows = [{"passage": id, "vector": random.randbytes(width)} for id in ids]
         connection.execute(vectors.insert().values(model=model_key(model)), rows)
-    Vectorizer(
-        install_real_model(settings.data_dir, "similarity")
-    ).store_topics()  # as encoding does
+    vectorizer = Vectorizer(install_real_model(settings.data_dir, "similarity"))
+    if hasattr(vectorizer, "store_topics"):  # a baseline may lack it
+        vectorizer.store_topics()  # as encoding does
     return len(ids)
 
 
@@ -244,7 +255,7 @@ def _file_names(office: Engine) -> dict[str, str]:
 
 
 @contextmanager
-def _opened(settings: Settings) -> Iterator[Engine]:
+def opened(settings: Settings) -> Iterator[Engine]:
     office = open_office(settings.data_dir, settings.database_url)
     try:
         yield office
@@ -266,7 +277,7 @@ def _start(
             process.kill()
 
 
-def _run(settings: Settings, *arguments: str | Path) -> Any:
+def run_command(settings: Settings, *arguments: str | Path) -> Any:
     with _start(settings, subprocess.PIPE, *arguments) as process:
         output, _ = process.communicate(timeout=COMMAND_SECONDS)
     if process.returncode:

@@ -7,6 +7,7 @@ import json
 import lzma
 import re
 import sqlite3
+from contextlib import contextmanager
 from itertools import product
 from pathlib import Path
 from random import Random
@@ -25,6 +26,7 @@ if TYPE_CHECKING:
 
 DATA = Path(__file__).with_name("data")
 ACT_LENGTHS = (2000, 3000, 4000, 5000, 8000, 20_000)  # characters, much as in the real resolutions
+_PATIENT = "SET LOCAL statement_timeout = '40min'"
 
 Place = tuple[str, str]  # a file's name without its extension, and an article
 
@@ -118,15 +120,28 @@ def write_acts(source: Path, folder: Path, numbers: range) -> Path:
     return folder
 
 
+@contextmanager
+def indexed_afterwards(office: Engine) -> Iterator[None]:
+    """Build PostgreSQL's full-text index after the block, which is quicker than row by row."""
+    if office.dialect.name != "postgresql":
+        yield
+        return
+    with write(office) as connection:
+        definition = func.pg_get_indexdef(func.to_regclass(PASSAGES_FULL_TEXT))
+        create_index = connection.execute(select(definition)).scalar_one()
+        connection.exec_driver_sql(f"DROP INDEX {PASSAGES_FULL_TEXT}")
+    yield
+    with write(office) as connection:
+        connection.exec_driver_sql(_PATIENT)
+        connection.exec_driver_sql(create_index)
+        connection.exec_driver_sql("ANALYZE")
+
+
 def copy_acts(office: Engine, copies: int) -> None:
     """Copy all acts to further provinces, which is much quicker than importing as many."""
-    on_postgres = office.dialect.name == "postgresql"
     with write(office) as connection:
-        if on_postgres:
-            connection.exec_driver_sql("SET LOCAL statement_timeout = '20min'")
-            definition = func.pg_get_indexdef(func.to_regclass(PASSAGES_FULL_TEXT))
-            create_index = connection.execute(select(definition)).scalar_one()
-            connection.exec_driver_sql(f"DROP INDEX {PASSAGES_FULL_TEXT}")
+        if office.dialect.name == "postgresql":
+            connection.exec_driver_sql(_PATIENT)
         last = {
             table: connection.execute(select(func.max(table.c.id))).scalar_one()
             for table in (entered, links, passages, passage_terms)
@@ -135,9 +150,6 @@ def copy_acts(office: Engine, copies: int) -> None:
             columns = [_copied(column, copy, last[table], last[entered]) for column in table.c]
             rows = select(*columns).where(table.c.id <= last[table])
             connection.execute(table.insert().from_select(list(table.c), rows))
-        if on_postgres:
-            connection.exec_driver_sql(create_index)
-            connection.exec_driver_sql("ANALYZE")
 
 
 def _copied(column: Column[Any], copy: int, last_id: int, last_act: int) -> ColumnElement[Any]:

@@ -1,5 +1,7 @@
 """Several runs of a benchmark, beside those of an earlier commit."""
 
+from pathlib import Path
+
 from bench import baseline
 from bench.__main__ import UNABLE, main
 
@@ -38,6 +40,20 @@ def test_both_sides_use_our_crawler_and_are_compared_on_the_same_pages(tmp_path,
         baseline.ROOT / "bench/pages.py"
     ).read_text()
     assert len(kept) == len({folder for _, folder in kept}) == 2
+
+
+def test_a_named_folder_keeps_the_data_of_each_side_for_a_later_series(tmp_path, monkeypatch):
+    def measure(_command, _tree, kept_data):
+        found = Path(kept_data).exists()
+        Path(kept_data).mkdir(parents=True, exist_ok=True)
+        return {"found": int(found)}
+
+    monkeypatch.setenv("BENCH_KEPT_DATA", str(tmp_path / "kept"))
+    monkeypatch.setattr(baseline, "check_out", lambda _: tmp_path)
+    monkeypatch.setattr(baseline, "_measure", measure)
+    series = [baseline.repeat("library_search", [], 1, "80af6fd7") for _ in range(2)]
+    assert [(it["found"], it["baseline"]["found"]) for it in series] == [(0, 0), (1, 1)]
+    assert (tmp_path / "bench/library_search.py").exists()
 
 
 def test_tables_are_summarized_entry_by_entry():
