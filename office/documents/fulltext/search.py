@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
-from functools import partial
+from functools import cache, partial
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
@@ -15,7 +15,7 @@ from office.documents.fulltext.rules import page_terms_of, page_tiers, passage
 from office.documents.fulltext.tables import PAGES_FULL_TEXT, page_terms
 from office.documents.rules import State
 from office.documents.tables import documents, pages, renditions, versions
-from office.kit.search.candidates import find_candidates
+from office.kit.search.candidates import VisibleRows, find_candidates
 from office.kit.search.index import (
     ROW_INDEX,
     TermIndex,
@@ -104,7 +104,7 @@ def find(
     current = allowed & filters.condition() & ~_replaced()
     named = _by_facts(connection, query, current)
     span = None if filters.sessions is None else _span(connection, filters)
-    inside = find_in_pages(connection, query, current, span)
+    inside = _in_pages(connection, query, current, span)
     firsts = {place.version for place in named}
     others = (place for place in inside.places if place.page > 1 or place.version not in firsts)
     return SearchResults([*named, *others], len(named) == MOST_TITLES or inside.capped)
@@ -120,6 +120,12 @@ def find_in_pages(
     if not query.words:
         return SearchResults([], capped=False)
     join_as_written(connection)
+    return _in_pages(connection, query, allowed, span)
+
+
+def _in_pages(
+    connection: Connection, query: Query, allowed: ColumnElement[bool], span: tuple[int, int] | None
+) -> SearchResults:
     among = TermIndex(page_terms, PAGES_FULL_TEXT, span)
     question = read_question(query.text)
     if question.is_sentence and not question.is_exact:
@@ -144,6 +150,7 @@ def index_page(connection: Connection, id: object) -> None:
         connection.execute(page_terms.insert(), {"id": id, **terms})
 
 
+@cache
 def _replaced() -> ColumnElement[bool]:
     later = versions.alias()
     newer = later.c.document == versions.c.document, later.c.number > versions.c.number
@@ -204,12 +211,13 @@ def _by_question(
     connection: Connection, question: Question, current: ColumnElement[bool], among: TermIndex
 ) -> list[Place]:
     """Rank the pages that have some of a sentence's words."""
-    ids, scorer = find_candidates(connection, question, among, partial(_shelved, current))
+    query = _shelved(current, select(page_terms.c.id, page_terms.c.terms, *_FACTS))
+    rows = VisibleRows(connection, query, among)
+    ids, scorer = find_candidates(connection, question, among, partial(_shelved, current), rows)
     if not ids:
         return []
-    query = _shelved(current, select(page_terms.c.id, page_terms.c.terms, *_FACTS))
     ranked = []
-    for row in connection.execute(query.where(page_terms.c.id.in_(ids))):
+    for row in rows.get(ids):
         score = scorer.score(row.terms)
         if scorer.fits(row.terms, score):
             ranked.append((scorer.exact_matches(row.terms), score, row.id, row.version, row))

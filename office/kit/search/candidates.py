@@ -16,14 +16,14 @@ from weakref import WeakKeyDictionary
 import sqlalchemy as sa
 from msgspec import Struct
 
-from office.kit.search.index import TermIndex, has_id, join_as_written, select_matches
+from office.kit.search.index import TermIndex, has_id, select_matches
 from office.kit.search.rules import Query, pairs_of
 from office.kit.search.scoring import Scorer, mean_length
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from sqlalchemy import Connection, Engine, Select
+    from sqlalchemy import Connection, Engine, Row, Select
 
     from office.kit.search.question import Question
 
@@ -55,6 +55,39 @@ class Statistics(Struct, frozen=True):
     counts: dict[str, float]
 
 
+class VisibleRows:
+    """Reads the rows that a query of an index's table selects, by their ids and each only once."""
+
+    def __init__(self, connection: Connection, query: Select[Any], index: TermIndex) -> None:
+        """The query's first column must be the id. Its joins may give an id several rows."""
+        self._connection, self._query, self._id = connection, query, index.table.c.id
+        self._rows: dict[int, list[Row[Any]]] = {}
+
+    def get(self, ids: list[int]) -> list[Row[Any]]:
+        self._read(ids)
+        return [row for id in dict.fromkeys(ids) for row in self._rows[id]]
+
+    def first(self, ranked: list[int], count: int) -> list[int]:
+        """Return the first `count` of the ranked ids that are visible, without reading all."""
+        found: list[int] = []
+        start, size = 0, count
+        while start < len(ranked) and len(found) < count:
+            batch = ranked[start : start + size]
+            self._read(batch)
+            found += [id for id in batch if self._rows[id]]
+            start += size
+            # Twice what should be enough if as many are hidden as so far.
+            size = min(3 * size, 2 * (count - len(found)) * start // max(len(found), 1))
+        return found[:count]
+
+    def _read(self, ids: list[int]) -> None:
+        if new := [id for id in ids if id not in self._rows]:
+            self._rows |= {id: [] for id in new}
+            query = self._query.where(has_id(self._connection, self._id, new))
+            for row in self._connection.execute(query).all():
+                self._rows[row[0]].append(row)
+
+
 _statistics: WeakKeyDictionary[Engine, dict[tuple[str, int, int], Statistics]] = WeakKeyDictionary()
 
 
@@ -63,13 +96,13 @@ def find_candidates(
     question: Question,
     index: TermIndex,
     visible: Callable[[Select[Any]], Select[Any]],
+    rows: VisibleRows,
 ) -> tuple[list[int], Scorer]:
     """Return the ids of the likeliest rows, and their scorer. The index must have pairs.
 
     `visible` restricts a query of the index's table to what the reader may see, so that hidden rows
-    take no place from others.
+    take no place from others. `rows` has the same restriction. Call `join_as_written` first.
     """
-    join_as_written(connection)
     id = index.table.c.id
     ends = (sa.select(end(id)).scalar_subquery() for end in (sa.func.min, sa.func.max))
     first, last = index.ids or connection.execute(sa.select(*ends)).one()
@@ -87,27 +120,13 @@ def find_candidates(
         for row_id in ids:
             scores[row_id] += weight
     ranked = sorted(scores, key=scores.__getitem__, reverse=True)
-    found = first_visible(connection, visible(sa.select(id)), ranked, MAX_CANDIDATES)
+    found = rows.first(ranked, MAX_CANDIDATES)
 
     for phrase in question.exact[:MAX_PHRASES]:
         terms = pairs_of(phrase.split()) or [phrase]
         matches = select_matches(connection, Query([], [phrase], []), terms, index)
         found += connection.scalars(visible(matches.add_columns(id)).limit(MAX_EXACT))
     return list(dict.fromkeys(found)), scorer
-
-
-def first_visible(
-    connection: Connection, visible_ids: Select[Any], ranked: list[int], count: int
-) -> list[int]:
-    """Return the first `count` of the ranked ids that a query selects, without testing all."""
-    id = visible_ids.selected_columns[0]
-    found: list[int] = []
-    size = count
-    while ranked and len(found) < count:
-        batch, ranked, size = ranked[:size], ranked[size:], size * 3
-        allowed = set(connection.scalars(visible_ids.where(has_id(connection, id, batch))))
-        found += [row_id for row_id in batch if row_id in allowed]
-    return found[:count]
 
 
 def _rarest(counts: dict[str, float]) -> list[str]:

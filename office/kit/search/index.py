@@ -29,6 +29,7 @@ _AS_WRITTEN = """
     set_config('join_collapse_limit', '1', true), set_config('jit', 'off', true),
     set_config('max_parallel_workers_per_gather', '0', true)
 """
+_BY_KEY = ", set_config('enable_hashjoin', 'off', true)"
 
 
 class TermIndex(Struct, frozen=True):
@@ -159,22 +160,15 @@ def has_id(connection: Connection, id: ColumnElement[Any], ids: list[int]) -> Co
     return id == sa.any_(sa.cast(array, sa.ARRAY(sa.Integer)))
 
 
-def join_as_written(connection: Connection) -> None:
+def join_as_written(connection: Connection, *, by_key: bool = False) -> None:
     """Have PostgreSQL join tables in the order written, until the transaction ends.
 
     Call it before `select_matches`. Weighing all orders takes longer than running most searches.
+    With `by_key` it looks up each joined row. For little more than a hundred ids, it would rather
+    read and hash a whole table of long texts.
     """
     if connection.dialect.name == "postgresql":
-        connection.exec_driver_sql(_AS_WRITTEN)
-
-
-def join_by_key(connection: Connection) -> None:
-    """Have PostgreSQL look up each joined row, until the transaction ends.
-
-    For little more than a hundred ids, it would rather read and hash a whole table of long texts.
-    """
-    if connection.dialect.name == "postgresql":
-        connection.exec_driver_sql("SET LOCAL enable_hashjoin = off")
+        connection.exec_driver_sql(_AS_WRITTEN + _BY_KEY if by_key else _AS_WRITTEN)
 
 
 def _matches(

@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from msgspec import Struct
 from sqlalchemy import literal_column, select
 
-from office.kit.search.candidates import MAX_CANDIDATES, find_candidates, first_visible
-from office.kit.search.index import TermIndex, has_id, join_by_key, select_matches
+from office.kit.search.candidates import MAX_CANDIDATES, VisibleRows, find_candidates
+from office.kit.search.index import TermIndex, join_as_written, select_matches
 from office.kit.search.rules import GAP, TITLE, Query
 from office.kit.search.scoring import TAIL, Scorer
 from office.library.search.meaning import Similarities
@@ -100,8 +100,9 @@ def search_passages(
     meaning = Similarities(
         connection, None if question.is_exact else settings, question.text, patient=patient
     )
-    join_by_key(connection)
-    ids, scorer = find_candidates(connection, question, INDEX, restrict)
+    join_as_written(connection, by_key=True)
+    rows = VisibleRows(connection, restrict(select(passages, passage_terms.c.terms)), INDEX)
+    ids, scorer = find_candidates(connection, question, INDEX, restrict, rows)
     numbers = _named_numbers(question)
     # Keywords occur in more passages than can be scored. Those of the titles must be among them.
     in_title = [] if question.is_sentence else [[TITLE + word for word in question.words]]
@@ -110,16 +111,13 @@ def search_passages(
         ids += connection.scalars(restrict(query).add_columns(passages.c.id).limit(MAX_CANDIDATES))
 
     def score_words(ids: list[int]) -> list[_Candidate]:
-        query = restrict(select(passages, passage_terms.c.terms))
-        rows = connection.execute(query.where(has_id(connection, passage_terms.c.id, ids))).all()
-        return [_Candidate._make((*row, scorer.score(row.terms))) for row in rows]
+        return [_Candidate._make((*row, scorer.score(row.terms))) for row in rows.get(ids)]
 
     candidates = score_words(ids)  # while the model works
     similar = meaning.result(also=ids)
     nearest = sorted(similar, key=lambda id: (-similar[id], id))
-    nearest = first_visible(connection, select(passages.c.id).where(visible), nearest, MAX_SIMILAR)
-    if others := set(nearest).difference(ids):
-        candidates += score_words(list(others))
+    nearest = rows.first(nearest, MAX_SIMILAR)
+    candidates += score_words(list(set(nearest).difference(ids)))
     matches = _score(scorer, sorted(candidates), numbers, similar)
     return [_passage(scorer, match) for match in _diversify(matches)[:limit]]
 

@@ -116,11 +116,14 @@ def _without_repeats(question: Question, found: Iterable[Provision]) -> Iterator
 
 
 def _duplicates(connection: Connection, keys: Iterable[str]) -> dict[str, tuple[str, ...]]:
+    ids = [int(key) for key in keys if key.isdecimal()]
+    if not ids:
+        return {}
     signed = (versions.c.document == resolutions.c.document) & (versions.c.number == 1)
     query = (
         select(resolutions.c.id, resolutions.c.paper, versions.c.id)
         .outerjoin_from(resolutions, versions, signed)
-        .where(resolutions.c.id.in_([int(key) for key in keys if key.isdecimal()]))
+        .where(resolutions.c.id.in_(ids))
     )
     return {
         str(id): (f"/office/outgoing/{paper}", f"{VERSIONS}/{version or 0}")
