@@ -24,6 +24,7 @@ from office.library.texts import INDEX_REST, ActArgs, index_rest, load_text, sto
 from office.record.life.tables import entered
 from office.similarity.process import MODEL_PROCESS
 from office.similarity.questions import read_question
+from tests.office.deadlines.test_upgrade import migrate_again
 from tests.real_models import install_real_model
 
 CLERK = ActingUser("C1", "")
@@ -137,7 +138,7 @@ def test_a_question_costs_no_more_statements_for_more_results(office_db):
         counts.append(count_results_and_statements())
     (few, first), (many, second) = counts
     assert (few, many) == (2, 15)
-    assert first == second <= 14
+    assert first == second <= 13
 
 
 @pytest.mark.both_databases
@@ -157,7 +158,25 @@ def test_postgres_reads_only_the_candidates_of_a_question(office_db):
         before = connection.exec_driver_sql(rows_read).scalar_one()
         assert search_passages(connection, read_question("hộ nghèo được hỗ trợ xây nhà"), LISTED)
         read = connection.exec_driver_sql(rows_read).scalar_one() - before
-    assert 0 < read <= 3 * MAX_CANDIDATES
+    assert 0 < read <= 2 * MAX_CANDIDATES
+
+
+@pytest.mark.both_databases
+def test_long_terms_leave_their_rows_at_an_upgrade_and_are_still_found(office_db):
+    if office_db.dialect.name != "postgresql":
+        pytest.skip("SQLite's index has the ids itself")
+    with write(office_db) as connection:
+        connection.exec_driver_sql("ALTER TABLE library_passage_terms RESET (toast_tuple_target)")
+    text = " ".join(f"Hỗ trợ trồng rừng ở thôn {number}." for number in range(40))
+    key = add(office_db, "", "", *[text] * 60)
+    size = select(func.pg_relation_size(passage_terms.name))
+    stored = select(passage_terms).order_by(passage_terms.c.id)
+    with write(office_db) as connection:
+        before, rows = connection.scalar(size), connection.execute(stored).all()
+        migrate_again(connection, "library/0004_store_long_terms_apart")
+        assert connection.scalar(size) < before / 3
+        assert connection.execute(stored).all() == rows
+    assert places(office_db, "trồng rừng")[0][0] == key
 
 
 def test_a_long_article_is_stored_whole_and_found_once(office_db):
