@@ -43,7 +43,7 @@ DRIVERS = (
     "tests/ports.py",
 )
 # This one times an earlier commit with our questions, on data that the commit itself imports.
-LIBRARY, LIBRARY_FILES = "library_search", "bench/library*.py"
+LIBRARY, LIBRARY_FILES = "library_search", ("bench/__main__.py", "bench/library*.py")
 
 
 def repeat(name: str, options: list[str], runs: int, commit: str | None) -> Figures:
@@ -57,7 +57,7 @@ def repeat(name: str, options: list[str], runs: int, commit: str | None) -> Figu
         if name in DRIVEN:
             _copy_into(tree, *DRIVERS)
         if name == LIBRARY:
-            _copy_into(tree, LIBRARY_FILES)
+            _copy_into(tree, *LIBRARY_FILES)
         python = str(tree / ".venv" / "bin" / "python")
         external = ([*ours, "--python", python], ROOT)
         sides.append(external if name in EXTERNAL - DRIVEN else ([python, *ours[1:]], tree))

@@ -54,6 +54,7 @@ def test_a_named_folder_keeps_the_data_of_each_side_for_a_later_series(tmp_path,
     series = [baseline.repeat("library_search", [], 1, "80af6fd7") for _ in range(2)]
     assert [(it["found"], it["baseline"]["found"]) for it in series] == [(0, 0), (1, 1)]
     assert (tmp_path / "bench/library_search.py").exists()
+    assert "library_search" in (tmp_path / "bench/__main__.py").read_text()
 
 
 def test_tables_are_summarized_entry_by_entry():
