@@ -22,7 +22,7 @@ PLURAL_FORMS = re.compile(r"\{(?P<name>\w+):(?P<one>[^{}|]*)\|(?P<other>[^{}|]*)
 council_level = ContextVar("council_level", default="")
 # Set while the office works for the National Assembly delegation, which words some texts itself.
 delegation_wording = ContextVar("delegation_wording", default=False)
-DELEGATIONS_OWN = "delegation.as_"  # followed by the key of the text that it replaces
+DELEGATIONS_OWN = re.compile(r"delegation\.as_(?P<replaced>.+)")
 # Set on the pages of a body's meeting. Those that it shares with the council's sessions, whose keys
 # start as below, then say "meeting".
 meeting_wording = ContextVar("meeting_wording", default=False)
@@ -48,9 +48,9 @@ def catalogue(language: str) -> Catalogue:
 @cache
 def _delegation_catalogue(language: str, level: str) -> Catalogue:
     own = {
-        key.removeprefix(DELEGATIONS_OWN): words
+        match["replaced"]: words
         for key, words in _catalogue(language, level).area("delegation").items()
-        if key.startswith(DELEGATIONS_OWN)
+        if (match := DELEGATIONS_OWN.fullmatch(key))
     }
     return Catalogue(language, {**level_texts(level, language), **own})
 
