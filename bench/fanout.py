@@ -7,6 +7,7 @@ Then the same with four thousand, and the thousand over TLS, where the loop call
 
 from __future__ import annotations
 
+import time
 from contextlib import contextmanager
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
@@ -29,6 +30,8 @@ if TYPE_CHECKING:
 SCREENS, MANY_SCREENS = 1000, 4000
 ROUNDS, QUICK_ROUNDS, WARM = 100, 30, 5
 MANY_ROUNDS, QUICK_MANY_ROUNDS = 40, 15
+STEADY_SECONDS = 5  # longer than the period of the hub's checks
+STEADY_KB, MAX_READINGS = 1024, 6
 TLS_BARS = {"cpu_x_floor": 1.25, "last_x_floor": 1.5}
 BARS = TLS_BARS | {"cpu_x_floor_4000": 1.9, "screen_kb": 32.0}
 
@@ -78,12 +81,23 @@ def sides(folder: Path, count: int, *, tls: bool) -> Iterator[Sides]:
         process = started(hub)
         halls = doors(hub, "hall", (f"W{n}" for n in range(count)))
         desk = doors(hub, "desk", (CHAIR,))
-        empty = memory_kb(process)
+        empty = _steady_memory_kb(process) if count >= SCREENS else memory_kb(process)
         with Screens(load, hub.port, desk + halls, tls=tls) as screens:
             screens.quiet()
             each = (memory_kb(process) - empty) / count
             with Screens(load, port, [("/", "-")] * (count + 1), tls=tls) as floor_screens:
                 yield Sides(show(screens, process), say(floor_screens, served.process), each)
+
+
+def _steady_memory_kb(process: int) -> int:
+    """Return the hub's memory once it is steady. Its first checks create the office's tables."""
+    size = memory_kb(process)
+    for _ in range(MAX_READINGS):
+        time.sleep(STEADY_SECONDS)
+        before, size = size, memory_kb(process)
+        if size - before < STEADY_KB:
+            break
+    return size
 
 
 def _ratio(product: list[Round], floor: list[Round]) -> float:
