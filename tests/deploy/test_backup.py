@@ -126,6 +126,7 @@ def test_what_is_cut_short_changes_nothing_and_is_called_damaged(
 ) -> None:
     dump = a_dump(postgres, tmp_path, "whole")
     dump.write_bytes(dump.read_bytes()[:-2000])
+    dump.with_suffix(".manifest").unlink()  # with it, a cut within one block is repaired
     empty = postgres.new_database("spared")
     told = asked("restore", dump, empty)
     assert (told.returncode, "damaged" in told.stderr) == (2, True)

@@ -13,6 +13,8 @@ from pathlib import Path
 from typing import NamedTuple
 from urllib.parse import unquote
 
+from sqlalchemy import Engine, inspect
+
 from tests.office.secretariat import read_pdf
 
 
@@ -72,6 +74,15 @@ def files_of(folder: Path) -> dict[str, bytes]:
     return written
 
 
+def rows_of(office: Engine) -> dict[str, bytes]:
+    """Return what each table holds, also where the database keeps its files elsewhere."""
+    with office.connect() as connection:
+        return {
+            f"table {name}": _joined(connection.exec_driver_sql(f'SELECT * FROM "{name}"'))
+            for name in inspect(connection).get_table_names()
+        }
+
+
 def _rows(file: Path) -> bytes:
     """A long row is cut between pages, and a full-text index shortens its words."""
     with closing(sqlite3.connect(f"{file.as_uri()}?mode=ro", uri=True)) as database:
@@ -85,6 +96,10 @@ def _rows(file: Path) -> bytes:
                 )
                 name = terms
             rows += database.execute(f'SELECT * FROM "{name}"').fetchall()
+    return _joined(rows)
+
+
+def _joined(rows) -> bytes:
     return b"|".join(
         it if isinstance(it, bytes) else str(it).encode() for row in rows for it in row
     )

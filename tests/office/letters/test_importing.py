@@ -14,7 +14,7 @@ from office.letters.importing.wording import kind_in, split_writer, state_in
 from office.letters.tables import letters, steps, writers
 from office.outgoing.tables import outgoing
 from tests.office.letters.counter import PATH, did, receive
-from tests.office.letters.searching import Somebody, files_of, found
+from tests.office.letters.searching import Somebody, files_of, found, rows_of
 from tests.office.petitions.importing.files import as_csv, as_xlsx
 from tests.office.registers.desk import fill
 
@@ -115,10 +115,11 @@ def test_no_writer_is_stored_in_clear_and_no_denouncer_is_shown(backoffice):
     clerk.open(preview)
     clerk.follow(clerk.fill_in(preview))
     assert backoffice.rows(letters, "id") == []  # the batches wait for the job
-    stored |= {f"waiting {where}": it for where, it in files_of(folder).items()}
+    waiting = files_of(folder) | rows_of(backoffice.office)
+    stored |= {f"waiting {where}": it for where, it in waiting.items()}
     backoffice.work()
     assert len(backoffice.rows(letters, "id")) == 107
-    stored |= files_of(folder)
+    stored |= files_of(folder) | rows_of(backoffice.office)
 
     assert found((DENOUNCER, UNCLEAR, WORDS), shown | stored) == set()
     assert found((ORDINARY,), stored) == set()

@@ -211,8 +211,10 @@ def test_the_office_names_the_signer_and_the_job_and_form_of_release_0_3_work(de
     clerk.browser.post(f"{PATH}/1?withdraw", data=form, headers={"origin": clerk.origin})
     submit_paper(desk.house, "petitions:1")
     assert desk.house.rows(outgoing, "state") == [("returned",), ("signing",)]
+    desk.submit(desk.add("Sửa cầu.", ROADS))
     assert desk.house.rows(signers, "name", "capacity") == [
         ("Lê Bình", "TL. CHỦ TỊCH"),
+        ("Lê Bình", "TL. CHỦ TỊCH"),  # a letter that is submitted again keeps its signer
         ("Lê An", "TL. CHỦ TỊCH"),
     ]
 
