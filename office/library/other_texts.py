@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date, timedelta
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, convert, to_builtins
@@ -22,6 +23,8 @@ from office.record.life.tables import entered, link_passages, links, stages
 from office.record.resolutions.effect import Effects
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from sqlalchemy import Connection
 
     from office.kit.changes import Change
@@ -78,6 +81,24 @@ def hold_if_known(tx: Change, id: int) -> bool:
     return True
 
 
+def prepare_choice(
+    connection: Connection, other: OtherText, choice: str
+) -> Callable[[Change, OtherText], None]:
+    """Read the texts that a choice needs, and return the function that carries it out.
+
+    Reading a long act takes seconds, so it must not hold the write lock.
+    """
+    if choice == "keep":
+        return keep_current
+    if choice == "both":
+        return partial(keep_both, parsed=other.read())
+    if other.act.isdecimal():
+        raise UserError("act_import.other_recorded")
+    query = select(entered.c.file_name).filter_by(id=int(other.act.removeprefix("n")))
+    current = read_act(load_paragraphs(connection, other.act), connection.scalars(query).one())
+    return partial(take_text, parsed=other.read(), current=current)
+
+
 def keep_current(tx: Change, other: OtherText) -> None:
     """Set the other text aside. If it had become an act of its own, that act is removed."""
     _update(tx, other, state=SET_ASIDE, separate="")
@@ -89,7 +110,7 @@ def keep_current(tx: Change, other: OtherText) -> None:
     remove_act(tx, id)
 
 
-def keep_both(tx: Change, other: OtherText) -> None:
+def keep_both(tx: Change, other: OtherText, parsed: ParsedAct) -> None:
     """Add the other text as an unchecked act. Confirmed relations stay with the first act."""
     if not other.file_name:
         raise UserError("act_import.other_has_no_text")
@@ -97,15 +118,11 @@ def keep_both(tx: Change, other: OtherText) -> None:
         if not (relation.recorded or relation.proposed or relation.target):
             tx.update(links, relation.id, target=other.act)
     source = Source(other.file_name, other.file, other.text_digest)
-    _update(
-        tx, other, state=SEPARATE, separate=other.separate or insert_act(tx, other.read(), source)
-    )
+    _update(tx, other, state=SEPARATE, separate=other.separate or insert_act(tx, parsed, source))
 
 
-def take_text(tx: Change, other: OtherText) -> None:
+def take_text(tx: Change, other: OtherText, parsed: ParsedAct, current: ParsedAct) -> None:
     """Exchange the two texts, so that taking the other text again brings the former one back."""
-    if other.act.isdecimal():
-        raise UserError("act_import.other_recorded")
     keep_current(tx, other)
     key, id = other.act, int(other.act.removeprefix("n"))
     row = tx.connection.execute(select(entered).filter_by(id=id)).one()
@@ -113,8 +130,7 @@ def take_text(tx: Change, other: OtherText) -> None:
     paragraphs, facts = load_paragraphs(tx.connection, key), _load_facts(tx.connection, key)
     _update(tx, other, **former, paragraphs=paragraphs, facts=to_builtins(facts))
 
-    parsed = other.read()
-    taken = other.facts or _revised(facts, read_act(paragraphs, row.file_name), parsed)
+    taken = other.facts or _revised(facts, current, parsed)
     columns = asdict(taken)
     _set_stage(tx, key, Stage.IN_FORCE, columns.pop("effective"))
     _set_stage(tx, key, Stage.EXPIRED, columns.pop("ends"))

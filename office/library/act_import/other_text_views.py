@@ -17,16 +17,10 @@ from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
 from office.kit.paging import Paginator
 from office.kit.rendering import render
-from office.kit.shortcuts import or_404
+from office.kit.shortcuts import or_404, truthy_or_404
 from office.library.act_import.queue_views import PATH
 from office.library.acts import load_acts
-from office.library.other_texts import (
-    OtherText,
-    keep_both,
-    keep_current,
-    load_other_text,
-    take_text,
-)
+from office.library.other_texts import OtherText, load_other_text, prepare_choice
 from office.library.permissions import KEEP
 from office.library.tables import WAITING, other_texts
 from office.library.texts import load_paragraphs
@@ -34,11 +28,12 @@ from office.library.texts import load_paragraphs
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
 
-CHOICES = {"keep": keep_current, "take": take_text, "both": keep_both}
+CHOICES = ("keep", "take", "both")
 
 
 def index(request: PageRequest) -> Response:
@@ -46,19 +41,18 @@ def index(request: PageRequest) -> Response:
 
 
 def choose(request: PageRequest) -> Response:
-    action = or_404(CHOICES.get(request.form.get("act", "")))
+    choice = request.form.get("act", "")
+    truthy_or_404(choice in CHOICES)
     try:
+        with request.site.office.connect() as connection:
+            action = prepare_choice(connection, _load_as_seen(connection, request), choice)
         with change(request.site.office, request.acting_user, request.now) as tx:
             tx.request = request
-            other = load_other_text(tx.connection, parse_id(request.path["id"]))
-            if request.form.get("seen") != _version(
-                other, load_paragraphs(tx.connection, other.act)
-            ):
-                raise UserError("act_import.other_changed")
+            other = _load_as_seen(tx.connection, request)
             action(tx, other)
     except UserError as error:
         return _render(request, error)
-    return request.redirect(f"{PATH}/texts/{other.id}?saved={request.form['act']}")
+    return request.redirect(f"{PATH}/texts/{other.id}?saved={choice}")
 
 
 def original(request: PageRequest) -> Response:
@@ -75,6 +69,14 @@ def section(request: PageRequest, subject: str) -> dict[str, object] | None:
     with request.site.office.connect() as connection:
         rows = [row for row in connection.execute(query) if may_keep or row.state == WAITING]
     return {"rows": rows, "path": PATH, "may_keep": may_keep} if rows else None
+
+
+def _load_as_seen(connection: Connection, request: PageRequest) -> OtherText:
+    """Return the other text, unless one of the two has changed since the page showed them."""
+    other = load_other_text(connection, parse_id(request.path["id"]))
+    if request.form.get("seen") != _version(other, load_paragraphs(connection, other.act)):
+        raise UserError("act_import.other_changed")
+    return other
 
 
 def _version(other: OtherText, current: Sequence[str]) -> str:

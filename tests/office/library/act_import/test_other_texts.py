@@ -1,11 +1,14 @@
 """Another text under a known number: it waits, is compared, and a clerk chooses."""
 
+from concurrent.futures import ThreadPoolExecutor
 from datetime import date
 
 import pytest
 
+from db.engine import write
 from nghitruong.demo.office.library import set_look_and_add_library
 from office.kit.council import store as profile
+from office.library import other_texts as choices
 from office.library import review
 from office.library.act_import.queue_views import PATH
 from office.library.tables import other_texts, passages
@@ -97,6 +100,25 @@ def test_a_page_that_is_out_of_date_exchanges_nothing(backoffice):
     backoffice.clerk.open(COMPARISON)
     assert "vừa thay đổi" in backoffice.clerk.fill_in(COMPARISON, act="take", seen="old").text
     assert "800.000" not in stored_text(backoffice)
+
+
+@pytest.mark.parametrize("choice", ["take", "both"])
+def test_others_may_write_while_the_texts_are_read(backoffice, monkeypatch, choice):
+    imported(backoffice, {"a.txt": FIRST, "b.txt": CORRECTED})
+    read_act = choices.read_act
+
+    def save():
+        with write(backoffice.office) as connection:
+            connection.execute(entered.update().values(checked=False))
+
+    def save_and_read(*arguments):
+        another_clerk.submit(save).result(timeout=20)
+        return read_act(*arguments)
+
+    monkeypatch.setattr(choices, "read_act", save_and_read)
+    with ThreadPoolExecutor() as another_clerk:
+        choose(backoffice.clerk, 1, choice)
+    assert "800.000" in stored_text(backoffice)
 
 
 def test_both_can_be_kept_and_one_removed_again(backoffice):
