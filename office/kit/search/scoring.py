@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 K1, B = 1.2, 0.75  # BM25's usual constants
 FEW_TEXTS = 20  # among fewer, a word that all have need not be a common one
 OTHER_DIACRITICS = 0.4  # usually another word, but it may be a typing or OCR error
+MAX_RELATED = 0.4  # of a related term's weight, however rare it is
 # A text that has each of the question's terms once scores about 1.
 MIN_SCORE, GOOD_SCORE = 0.13, 0.45
 TAIL = 0.4  # of the best score; what has less is not shown
@@ -37,6 +38,9 @@ class Scorer:
         }
         total = sum(rarity[term] for term in question.terms) or 1
         self.weights = {term: weight / total for term, weight in rarity.items()}
+        # Where nearly every text has the question's own words, a rare related one would hide them.
+        for term, weight in question.related.items():
+            self.weights[term] = min(self.weights[term], MAX_RELATED * weight)
         self._terms = [
             (term.partition(JOINT)[0], term.rpartition(JOINT)[2], _phrase(term), weight)
             for term, weight in self.weights.items()

@@ -106,6 +106,12 @@ def test_an_ended_act_follows_its_successor_unless_it_is_named(office_db):
         assert prefer_in_force(found, {it for it in found if it.act == old})[0].act == first
 
 
+def test_a_related_phrase_does_not_hide_words_that_nearly_every_passage_has(office_db):
+    code = add(office_db, "", "Quản lý vườn ươm", *["Chủ vườn ươm phải tưới nước."] * 200)
+    add(office_db, "", "Thiên tai", "Hỗ trợ giống cây trồng.")
+    assert ask(office_db, "vườn ươm")[0].act == code
+
+
 def test_diacritics_tell_words_apart(office_db):
     keys = [add(office_db, "", "", text) for text in ("Hỗ trợ dân quân.", "Hỗ trợ dân quận.")]
     assert [places(office_db, text)[0][0] for text in ("dân quân", "dân quận")] == keys
