@@ -64,6 +64,7 @@ if TYPE_CHECKING:
 
 MAX_ROWS = 10_000
 MAX_FORM_FIELDS = 4 * MAX_ROWS  # a question and a cell per row, each as shown and as submitted
+_READ_AGAIN = (("read", ""), ("tab", ""))  # the preview's two buttons of that name
 
 
 def _add_not_implemented(*_: object) -> None:
@@ -213,7 +214,8 @@ class Importer:
             stored, decisions=apply_form(stored.decisions, request.form, stored.review, labels)
         )
         try:
-            if draft != stored or stored.stale:
+            # Even without a correction, the list may have changed since the file was read.
+            if draft != stored or stored.stale or parse_action(request.form) in _READ_AGAIN:
                 draft = self._read_again(request, draft)
         except UserError as error:
             return self._render_preview(request, draft, error)

@@ -87,6 +87,26 @@ def test_a_row_added_since_the_preview_is_not_doubled_unless_the_clerk_says_so(b
     assert "Ngày dự: Tháng 11 có 30 ngày." in faulty[-1]
 
 
+@pytest.mark.slow
+@on_sqlite
+@pytest.mark.parametrize("day", ["31/11/2026", "30/11/2026"], ids=["a faulty row", "only doubles"])
+def test_reading_again_after_an_undo_offers_the_rows_that_were_doubles(backoffice, day):
+    clerk, file = backoffice.clerk, f"Họ và tên;Ngày dự\nLê Thị Hòa;\nTrần Văn Bình;{day}".encode()
+    done = clerk.follow(clerk.fill_in(hand_in(clerk, file)))
+    imported = backoffice.rows(guests, "name")
+    draft = hand_in(clerk, file)
+    assert f"{len(imported)} dòng trùng" in clerk.text()
+    clerk.open(done)
+    undo(clerk)
+    assert backoffice.rows(guests, "name") == []
+    clerk.open(draft)
+    press_again = re.search(r'value="([^"]*)"[^>]*>\s*Đọc lại', clerk.page)[1]
+    clerk.follow(clerk.fill_in(draft, do=press_again))
+    assert f"{len(imported)} khách mời sẵn sàng" in clerk.text()
+    clerk.fill_in(draft)
+    assert backoffice.rows(guests, "name") == imported
+
+
 SECTIONS = """STT;Họ tên;Đơn vị công tác;Điện thoại liên hệ;Ngày dự;Xác nhận;Biển số xe
 (1);(2);(3);(4);(5);(6);(7)
 I;Các sở, ban, ngành;;;;;
