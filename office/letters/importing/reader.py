@@ -82,6 +82,14 @@ class LetterReader(FormReader, frozen=True, dict=True):
             known[letter.received].append(letter)
         return known
 
+    @cached_property
+    def _by_reference(self) -> dict[str, list[KnownLetter]]:
+        known = defaultdict(list)
+        for letter in self.stored:
+            if reference := normalize_text(letter.reference):
+                known[reference].append(letter)
+        return known
+
     def _record(self, row: Row) -> Record | None:
         _split_cells(row)
         if _is_ordinary(row):
@@ -103,11 +111,13 @@ class LetterReader(FormReader, frozen=True, dict=True):
         if search_words(_NOBODY, values["name"]):
             values["name"] = ""
         writer = Writer(**{field: values.pop(field) for field in FIELDS})
-        named = f"{values['received']}|{normalize_text(writer.name)}|{wording(values['summary'])}"
-        identity = hmac.digest(self.secret, named.encode(), "sha256").hex()[:32]
+        identity = self._identity(values["received"], _content(writer, values["summary"]))
         old = OldLetter(writer=writer, identity=identity, **values)
         is_double = self._check_double(row, old)
         return None if row.why else Record(msgspec.json.encode(old).decode(), is_double)
+
+    def _identity(self, received: date, content: str) -> str:
+        return hmac.digest(self.secret, f"{received}|{content}".encode(), "sha256").hex()[:32]
 
     def _kind(self, row: Row, values: Values) -> str:
         """Return the class. A text about denouncing is protected unless the user objects."""
@@ -162,14 +172,32 @@ class LetterReader(FormReader, frozen=True, dict=True):
         if any(letter.identity == old.identity for letter in others):
             row.leave_out(DUPLICATE)
             return True
-        summary = wording(mask_writer(old.writer, old.summary))
-        for letter in (letter for letter in others if letter.code):
-            is_typed = not letter.identity and wording(letter.summary) == summary
-            if is_typed or (reference and letter.reference):
-                row.doubt("vague", SKIP, KEEP, other=letter.code)
-                break
+        if letter := self._likely_double(old, [*others, *self._by_reference.get(reference, ())]):
+            row.doubt("vague", SKIP, KEEP, other=letter.code)
         same_day.append(KnownLetter("", old.received, old.reference, old.identity, ""))
         return False
+
+    def _likely_double(self, old: OldLetter, candidates: list[KnownLetter]) -> KnownLetter | None:
+        """Return the first stored candidate with the same content, or the same day and number.
+
+        The number alone is not enough, since it may restart each year.
+        """
+        content = _content(old.writer, old.summary)
+        summary = wording(mask_writer(old.writer, old.summary))
+        has_number = bool(normalize_text(old.reference))
+        for letter in (letter for letter in candidates if letter.code):
+            if has_number and letter.reference and letter.received == old.received:
+                return letter
+            if letter.identity == self._identity(letter.received, content):
+                return letter
+            if not letter.identity and wording(letter.summary) == summary:  # it was typed
+                return letter
+        return None
+
+
+def _content(writer: Writer, summary: str) -> str:
+    """Return who wrote what, as a letter's identity spells it."""
+    return f"{normalize_text(writer.name)}|{wording(summary)}"
 
 
 def _sheet_name(grid: Grid, number: int, language: str) -> str:

@@ -1,5 +1,6 @@
 """The open letters of an earlier register. The hall's day is Monday 30 November 2026."""
 
+import re
 import zlib
 from contextlib import suppress
 from datetime import date
@@ -97,6 +98,25 @@ def test_a_second_import_adds_nothing_and_an_undo_forgets_the_writers(backoffice
     clerk.follow(clerk.send(f"{IMPORT}?undo"))
     assert backoffice.rows(letters, "id") == backoffice.rows(steps, "id") == []
     assert backoffice.rows(writers, "sealed") == [(b"",)] * 3
+
+
+@pytest.mark.parametrize("kind", ["Phản ánh", "Tố cáo"])
+def test_the_preview_asks_about_a_known_letter_with_a_corrected_day(backoffice, kind):
+    clerk, head = backoffice.clerk, ("Số đơn", "Ngày nhận", "Họ và tên", "Loại đơn", "Nội dung")
+    first = [(f"{at}/ĐT", "30/10/2026", "Lê Thị Thu", kind, f"Thửa đất {at}") for at in range(1, 5)]
+    clerk.follow(clerk.fill_in(_preview(clerk, as_csv([head, *first]))))
+    second = (
+        ("1/ĐT", "11/10/2026", "Lê Thị Thu", kind, "Thửa đất 1"),
+        ("2/ĐT", "11/10/2025", "Lê Thị Thu", kind, "Tiền điện"),  # another year's number
+        ("3/ĐT", "11/10/2025", "Ngô Bá Thiện", kind, "Thửa đất 3"),
+        ("9/ĐT", "11/11/2026", "Lê Thị Thu", kind, "Thửa đất 4"),  # she wrote again
+        ("4/ĐT", "30/10/2026", "Lê Thị Thu", kind, "Thửa đất 4 (đã sửa)"),
+    )
+    preview = _preview(clerk, as_csv([head, *second]))
+    assert re.findall("Danh sách đã có “(.+?)”", clerk.text()) == ["1/2026", "4/2026"]
+    assert ("Thửa đất 1" in clerk.text()) == (kind == "Phản ánh")
+    clerk.follow(clerk.fill_in(preview))
+    assert backoffice.rows(letters, "reference")[4:] == [("2/ĐT",), ("3/ĐT",), ("9/ĐT",)]
 
 
 def test_no_writer_is_stored_in_clear_and_no_denouncer_is_shown(backoffice):
