@@ -107,6 +107,16 @@ def test_reading_again_after_an_undo_offers_the_rows_that_were_doubles(backoffic
     assert backoffice.rows(guests, "name") == imported
 
 
+@on_sqlite
+def test_the_footer_counts_a_doubted_row_among_the_ready_ones(backoffice):
+    stock(backoffice, "Võ Thị Cúc")
+    clerk, rows = backoffice.clerk, "Lê Thị Hòa;\nVo Thi Cuc;\nTrần Văn Bình;31/11/2026"
+    draft = hand_in(clerk, f"Họ và tên;Ngày dự\n{rows}".encode())
+    clerk.follow(clerk.fill_in(draft, do="read:", **{"answer:1.A3": "keep"}))
+    assert "2 khách mời sẵn sàng. Trong đó có 1 dòng cần xem lại" in clerk.text()
+    assert "không mất. Trong đó" not in clerk.text()
+
+
 SECTIONS = """STT;Họ tên;Đơn vị công tác;Điện thoại liên hệ;Ngày dự;Xác nhận;Biển số xe
 (1);(2);(3);(4);(5);(6);(7)
 I;Các sở, ban, ngành;;;;;
