@@ -265,9 +265,11 @@ def _exclude_headings(rows: list[Row]) -> None:
     if len(single_cell_rows) == len(rows):
         return  # a list of bare names
     for row in single_cell_rows:
-        if row.why or row.corrected or not row.key or is_person(row.key):
+        title = row.key or row.texts[0]  # often in the first column, whatever that holds
+        if row.why or row.corrected or is_person(title):
             continue
-        if _SECTION.fullmatch(row.written("order") or split_marker(row.key)[0]):
+        markers = row.written("order"), split_marker(title)[0]
+        if any(map(_SECTION.fullmatch, markers)):
             row.leave_out("heading")
         elif row.key.isupper() or row.key.endswith(":"):
             row.doubt("subheading", SKIP, KEEP)

@@ -182,6 +182,14 @@ def test_ticked_classes_are_read_and_masked_cells_refused(backoffice):
     assert backoffice.rows(letters, "kind", "eligibility") == stored
 
 
+def test_a_section_heading_in_the_first_column_is_no_faulty_letter(backoffice):
+    clerk = backoffice.clerk
+    rows = [*REGISTER[:3], ("II. THÁNG 12",), REGISTER[3]]
+    clerk.follow(clerk.fill_in(_preview(clerk, as_csv(rows))))
+    assert backoffice.rows(letters, "reference") == [("1/ĐT",), ("2/ĐT",)]
+    assert backoffice.rows(drafts, "id") == []
+
+
 def test_an_earlier_transfer_is_typed_without_a_paper(backoffice):
     clerk = backoffice.clerk
     receive(clerk, received="01/10/2026", reference="88/ĐT")
