@@ -1,5 +1,6 @@
 """The open letters of an earlier register. The hall's day is Monday 30 November 2026."""
 
+import re
 import zlib
 from contextlib import suppress
 from datetime import date
@@ -99,6 +100,25 @@ def test_a_second_import_adds_nothing_and_an_undo_forgets_the_writers(backoffice
     assert backoffice.rows(writers, "sealed") == [(b"",)] * 3
 
 
+@pytest.mark.parametrize("kind", ["Phản ánh", "Tố cáo"])
+def test_the_preview_asks_about_a_known_letter_with_a_corrected_day(backoffice, kind):
+    clerk, head = backoffice.clerk, ("Số đơn", "Ngày nhận", "Họ và tên", "Loại đơn", "Nội dung")
+    first = [(f"{at}/ĐT", "30/10/2026", "Lê Thị Thu", kind, f"Thửa đất {at}") for at in range(1, 5)]
+    clerk.follow(clerk.fill_in(_preview(clerk, as_csv([head, *first]))))
+    second = (
+        ("1/ĐT", "11/10/2026", "Lê Thị Thu", kind, "Thửa đất 1"),
+        ("2/ĐT", "11/10/2025", "Lê Thị Thu", kind, "Tiền điện"),  # another year's number
+        ("3/ĐT", "11/10/2025", "Ngô Bá Thiện", kind, "Thửa đất 3"),
+        ("9/ĐT", "11/11/2026", "Lê Thị Thu", kind, "Thửa đất 4"),  # she wrote again
+        ("4/ĐT", "30/10/2026", "Lê Thị Thu", kind, "Thửa đất 4 (đã sửa)"),
+    )
+    preview = _preview(clerk, as_csv([head, *second]))
+    assert re.findall("Danh sách đã có “(.+?)”", clerk.text()) == ["1/2026", "4/2026"]
+    assert ("Thửa đất 1" in clerk.text()) == (kind == "Phản ánh")
+    clerk.follow(clerk.fill_in(preview))
+    assert backoffice.rows(letters, "reference")[4:] == [("2/ĐT",), ("3/ĐT",), ("9/ĐT",)]
+
+
 def test_no_writer_is_stored_in_clear_and_no_denouncer_is_shown(backoffice):
     clerk, folder = backoffice.clerk, backoffice.doors.settings.keys_dir.parent
     many = [_row(at, DENOUNCER, "TC", f"{WORDS.name} {at}") for at in range(6, 110)]
@@ -161,6 +181,14 @@ def test_ticked_classes_are_read_and_masked_cells_refused(backoffice):
     clerk.follow(clerk.fill_in(_preview(clerk, as_csv(rows))))
     stored = [("complaint", "eligible"), ("mixed", "anonymous")]
     assert backoffice.rows(letters, "kind", "eligibility") == stored
+
+
+def test_a_section_heading_in_the_first_column_is_no_faulty_letter(backoffice):
+    clerk = backoffice.clerk
+    rows = [*REGISTER[:3], ("II. THÁNG 12",), REGISTER[3]]
+    clerk.follow(clerk.fill_in(_preview(clerk, as_csv(rows))))
+    assert backoffice.rows(letters, "reference") == [("1/ĐT",), ("2/ĐT",)]
+    assert backoffice.rows(drafts, "id") == []
 
 
 def test_an_earlier_transfer_is_typed_without_a_paper(backoffice):
