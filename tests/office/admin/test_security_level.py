@@ -199,6 +199,7 @@ def test_a_clerk_enrols_a_device_by_its_mark(backoffice):
     assert devices.bound_to(backoffice.doors, "abcdef01") == HA
 
 
+@pytest.mark.parametrize("office_url", [""])  # the command opens the data folder's databases
 def test_administration_is_limited_to_networks_and_the_shell_undoes_it(backoffice, capsys):
     settings = backoffice.doors.settings
     admin = backoffice.signed_in(ADMIN, Door.DESK)
