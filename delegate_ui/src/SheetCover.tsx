@@ -21,7 +21,8 @@ import type { Tablet } from "./tablet.ts";
 import { ticking } from "./vote-clock.ts";
 import { VoteHead } from "./VotePanel.tsx";
 import { type CoverProps, Interrupted, MyEdge } from "./VoteCover.tsx";
-import { ballotFace, troubleOf } from "./voting-face.ts";
+import { ballotFace, missedHint, troubleOf } from "./voting-face.ts";
+import { say } from "./words.ts";
 
 const TITLE = "vote-title";
 
@@ -92,13 +93,14 @@ export function MarkingEdge({ tablet, vote, sheet, onReview }: SheetProps & { on
   const posts = sheet.parts !== undefined;
   const next = nextWanting(sheet, marks, -1);
   const whole = validityOf(sheet, marks) === "valid";
+  const missed = done === 0 ? missedHint(tablet.live.ballot.value) : undefined;
   return (
     <div class="mine">
       <DeskEdge
         stateFirst
         lead={<b class="disc big count" aria-hidden="true">{done}</b>}
-        small={whole ? sayBallot("ballots.all_marked") : vote.verifiable ? sayBox("booth.not_kept") : sayBallot("ballots.kept", { count: of - done })}
-        bold={sayBallot(posts ? "ballots.progress_posts" : "ballots.progress", { done, of })}
+        small={missed ? say(missed) : whole ? sayBallot("ballots.all_marked") : vote.verifiable ? sayBox("booth.not_kept") : sayBallot("ballots.kept", { count: of - done })}
+        bold={missed ? say("tablet.vote_again") : sayBallot(posts ? "ballots.progress_posts" : "ballots.progress", { done, of })}
         acts={!whole && (
           <>
             {next !== undefined && <Key look="tall" class="half" icon="down" onPress={() => goTo(next)}>{sayBallot(posts ? "ballots.next_post" : "ballots.next_unmarked")}</Key>}

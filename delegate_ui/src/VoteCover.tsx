@@ -24,7 +24,7 @@ import { MicrophoneTag } from "./Microphone.tsx";
 import type { Tablet } from "./tablet.ts";
 import { ticking } from "./vote-clock.ts";
 import { VoteHead } from "./VotePanel.tsx";
-import { ballotFace, hurry, type Trouble, troubleOf } from "./voting-face.ts";
+import { ballotFace, hurry, missedHint, type Trouble, troubleOf } from "./voting-face.ts";
 import { reasonText, say } from "./words.ts";
 
 const TITLE = "vote-title";
@@ -84,8 +84,13 @@ export function MyEdge({ tablet, vote, mine, face, trouble }: MyEdgeProps): JSX.
     <Key look="tall" onPress={tablet.live.dropPress}>{text("words.stop_sending")}</Key>
   );
   const reading = readableTexts(tablet, vote).length > 0 ? <ReadTextKey tablet={tablet} vote={vote} /> : !trouble && <PageKept tablet={tablet} />;
-  const state = trouble ? <TroubleLine trouble={trouble} mine={mine} why={asked ? why : undefined} /> : late ? <Hurry /> : <MyBallotLine ballot={face} />;
-  const alarm = trouble === undefined ? ballotAlarm(face) : trouble === "interrupted" ? undefined : asked && why ? ruleOf(why) : troubleText(trouble, mine).join(". ");
+  // On the edge and not in a strip: the press that takes it away must not move the choices.
+  const missed = late ? undefined : missedHint(mine);
+  const again = missed && { bold: say("tablet.vote_again"), hint: say(missed) };
+  const line = again ? <Sentence icon="danger" bad {...again} /> : <MyBallotLine ballot={face} />;
+  const lineAlarm = again ? `${again.bold}. ${again.hint}` : ballotAlarm(face);
+  const state = trouble ? <TroubleLine trouble={trouble} mine={mine} why={asked ? why : undefined} /> : late ? <Hurry /> : line;
+  const alarm = trouble === undefined ? lineAlarm : trouble === "interrupted" ? undefined : asked && why ? ruleOf(why) : troubleText(trouble, mine).join(". ");
   return (
     <div class={late ? "mine hurry" : "mine"}>
       <DeskEdge stateFirst state={state} alarm={alarm} acts={<>{stop}{whyKey}{!stop && !whyKey && reading}</>} />

@@ -28,6 +28,12 @@ export function troubleOf(mine: MyBallot, vote: VotePart, own?: OwnPart): Troubl
   return mine.refused !== undefined && mine.vote === vote.id ? "refused" : undefined;
 }
 
+/** What became of a ballot that still waited when this vote took over, until I vote again. */
+export function missedHint({ missed, phase }: MyBallot): TabletKey | undefined {
+  if (missed === undefined || phase !== "not_chosen") return undefined;
+  return missed.mayBeIn ? "tablet.vote_again_unanswered" : "tablet.vote_again_unsent";
+}
+
 /** The last seconds have come and nothing of mine is recorded. */
 export function hurry(mine: MyBallot, vote: VotePart, now: number): boolean {
   if (!takesBallots(vote) || vote.closes_at === undefined) return false;

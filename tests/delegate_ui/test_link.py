@@ -14,9 +14,10 @@ from hub.meeting.kinds import Choice
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
-from hub.meeting.votes.vote_results import DeclareResult
-from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, present
+from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
+from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, PHONE, RESTED, present
 from tests.delegate_ui.sitting import CHAIR, HA, INVITEE, RESOLUTION, RESOLUTION_TITLE, SITTING
+from tests.delegate_ui.test_look import looked_over
 
 if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall, Tablet
@@ -120,6 +121,27 @@ async def test_a_press_in_a_vote_that_is_gone_is_told_over_the_next_one(hall: Ha
     strip = tablet.page.locator(".strip.loss", has_text="không được tính")
     await strip.get_by_role("button").click()
     await strip.wait_for(state="detached")
+
+
+async def test_a_ballot_that_waited_for_an_annulled_vote_is_asked_for_again(hall: Hall) -> None:
+    await hall.open(*VOTING)
+    first = await hall.vote()
+    tablet = await hall.tablet(size=PHONE)
+    await cut(hall, tablet)
+    await tablet.choice("against").click()
+    await tablet.mine("CHƯA được ghi nhận")
+    await hall.ask(AnnulVote(vote=first, reason="Mất mạng"))
+    second = await hall.vote()
+    hall.wire.mend()
+    await tablet.mine("Biểu quyết mới, hãy chọn lại")
+    await tablet.mine("Phiếu chờ gửi ở lần trước không được tính.")
+    await tablet.page.get_by_role("alert").get_by_text("hãy chọn lại").wait_for(state="attached")
+    assert (await hall.desk()).parts["vote"]["pressed"] == 0
+    await looked_over(tablet, "vote-again")
+    await tablet.page.evaluate(RESTED)
+    await tablet.choice("against").click()
+    await tablet.mine("Đã ghi nhận lúc")
+    await recorded(hall, second, Choice.AGAINST)
 
 
 async def test_a_reload_keeps_the_unsent_ballot(hall: Hall) -> None:

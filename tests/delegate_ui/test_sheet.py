@@ -12,10 +12,11 @@ from hub.meeting.personnel.sheet_ballots import DropSheet
 from hub.meeting.personnel.sheet_setup import PrepareRating
 from hub.meeting.personnel.sheets import SheetLine
 from hub.meeting.votes.vote_end import CloseVote
-from hub.meeting.votes.vote_results import DeclareResult
+from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote
 from tests.delegate_ui.conftest import OPENED, OTHERS, RESTED, present
 from tests.delegate_ui.sitting import HA, RESOLUTION, SON, name_of
+from tests.delegate_ui.test_look import looked_over
 
 if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall, Tablet
@@ -157,3 +158,23 @@ async def test_without_the_link_the_ballot_waits_and_is_sent_once(hall: Hall) ->
     await tablet.page.get_by_text("Phiếu đã ở trong hòm phiếu").wait_for()
     desk = await hall.desk()
     await desk.until(lambda parts: parts["vote"]["pressed"] == 1)
+
+
+async def test_a_sheet_that_waited_for_an_annulled_vote_is_asked_for_again(hall: Hall) -> None:
+    first = await rated(hall, 1)
+    tablet = await hall.tablet()
+    await mark(tablet, 0, "Tín nhiệm cao")
+    await gold(tablet, "Xem lại phiếu")
+    hall.wire.cut()
+    await tablet.page.locator(".cover .away").wait_for()
+    await gold(tablet, "Gửi phiếu")
+    await tablet.mine("Phiếu này CHƯA được ghi nhận")
+    await hall.ask(AnnulVote(vote=first, reason="Mất mạng"))
+    again = PrepareRating(title=TITLE, persons=persons(1), form=Form.SECRET, item=RESOLUTION)
+    await hall.ask(OpenVote(vote=str((await hall.ask(again))["number"])))
+    hall.wire.mend()
+    await tablet.says("Biểu quyết mới, hãy chọn lại")
+    await tablet.says("Phiếu chờ gửi ở lần trước không được tính.")
+    await looked_over(tablet, "sheet-again")
+    await mark(tablet, 0, "Tín nhiệm cao")
+    await tablet.says("Đã đánh dấu 1/1 người")

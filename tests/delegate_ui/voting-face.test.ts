@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { covers, momentOf, pageOf, sittingAtHand } from "../../delegate_ui/src/page.ts";
-import { ballotFace, concernsMe, hurry, isOvertaken, showsResult, troubleOf, whyNot } from "../../delegate_ui/src/voting-face.ts";
+import { ballotFace, concernsMe, hurry, isOvertaken, missedHint, showsResult, troubleOf, whyNot } from "../../delegate_ui/src/voting-face.ts";
 import { pastOutcome } from "../../hub/client/results.ts";
 import { agenda, item } from "../chair_console/moments.ts";
 import { countsSeen } from "../../hub/client/figures.ts";
@@ -154,4 +154,14 @@ test("the next speaker overtakes an annulled vote as well as a declared one", ()
   const ends = [{}, { declared_at: OPENED }, { annulled_at: OPENED }, { declared_at: OPENED, annulled_at: OPENED + 90 * SECOND }];
   assert.deepEqual(ends.map((end) => isOvertaken({ ...VOTE, ...end }, speech)), [false, true, true, false]);
   assert.equal(isOvertaken({ ...VOTE, annulled_at: OPENED }, undefined), false);
+});
+
+test("a ballot that may have counted in the vote before is not called uncounted", () => {
+  const after = (mayBeIn: boolean): MyBallot => ({
+    ...MINE, missed: { vote: "89", choice: "for", mayBeIn },
+  });
+  assert.equal(missedHint(after(false)), "tablet.vote_again_unsent");
+  assert.equal(missedHint(after(true)), "tablet.vote_again_unanswered");
+  assert.equal(missedHint({ ...after(false), phase: "recorded", recorded: RECORDED }), undefined);
+  assert.equal(missedHint(MINE), undefined);
 });
