@@ -1,6 +1,6 @@
 /** What waits for a delegate on their home page. */
 
-import { effect, signal } from "@preact/signals";
+import { computed, effect, signal } from "@preact/signals";
 import { fetched } from "../../hub/client/documents/shelf.ts";
 import type { Tablet } from "./tablet.ts";
 
@@ -26,14 +26,19 @@ async function load(): Promise<void> {
 
 /** Keeps the list fresh, except during a vote, when ballots come first. Without the hub it stays as it is. */
 export function watchTodos(tablet: Tablet): void {
+  const { link, parts } = tablet.live;
+  const connected = computed(() => link.value.open && isDelegate(tablet));
+  const voting = computed(() => parts.vote.value?.stage === "open");
+  // Only a tablet that was away asks as soon as a vote closes, not the whole hall at once.
+  let behind = true;
   const refresh = (): void => {
-    if (tablet.live.parts.vote.peek()?.stage !== "open") load().catch(() => null);
+    if (!connected.peek() || voting.peek()) return;
+    behind = false;
+    load().catch(() => null);
   };
-  let started = false;
   effect(() => {
-    if (started || !isDelegate(tablet)) return;
-    started = true;
-    refresh();
-    setInterval(refresh, REFRESH_MS);
+    if (!connected.value) behind = true;
+    else if (!voting.value && behind) refresh();
   });
+  setInterval(refresh, REFRESH_MS);
 }

@@ -2,6 +2,7 @@
 
 import pytest
 
+from hub.meeting.votes.vote_end import CloseVote
 from tests.delegate_ui.test_look import VOTING, dressed
 
 pytestmark = pytest.mark.slow
@@ -15,3 +16,22 @@ async def test_the_link_counts_what_waits(hall) -> None:
     await tablet.page.reload()
     await tablet.page.get_by_role("link", name="Việc của tôi (2)").click()
     await tablet.page.get_by_role("heading", name="Đang chờ tôi").wait_for()
+
+
+async def test_the_count_is_fetched_again_after_an_outage_but_not_during_a_vote(hall) -> None:
+    await hall.open(*VOTING)
+    page = (await dressed(hall, "phone", "dark", "vi")).page
+    todos = [{"title": "Một", "path": "/my/messages"}]
+    await page.route("**/shelf/waiting*", lambda route: route.fulfill(json=todos))
+    hall.wire.cut()
+    await page.locator(".away").wait_for()
+    hall.wire.mend()
+    await page.get_by_role("link", name="Việc của tôi (1)").wait_for()
+    todos.append({"title": "Hai", "path": "/my/messages"})
+    hall.wire.cut()
+    vote = await hall.vote()
+    hall.wire.mend()
+    await page.locator(".cover").wait_for()
+    assert await page.get_by_text("Việc của tôi (2)").count() == 0
+    await hall.ask(CloseVote(vote=vote))
+    await page.get_by_role("link", name="Việc của tôi (2)").wait_for()
