@@ -29,6 +29,11 @@ export interface Matter {
 type Asked = VotePart | PastVoteShape;
 type Naming = (candidate: CandidateShape) => string;
 
+/** A title of more than so many letters ends after its last whole word among them. */
+export function shortened(title: string, letters: number): string {
+  return title.length <= letters ? title : `${title.slice(0, letters).replace(/ \S*$/u, "")}…`;
+}
+
 export function matterOf(known: Known, vote: Asked, nameOf: Naming = ({ name }) => name): Matter {
   const matter = subjectOf(known, vote, nameOf);
   return { ...matter, kind: [matter.kind, replacementNote(vote)].filter(Boolean).join(" · ") || undefined };

@@ -5,6 +5,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { text } from "../../../hub/client/catalogue.ts";
 import { say } from "../../../hub/client/documents/words.ts";
 import { moment } from "../../../hub/client/format.ts";
+import { shortened } from "../../../hub/client/matter.ts";
 import { type Ballot, ballotKind } from "../../../hub/client/parts/ballot.ts";
 import { GoldKey } from "../../../hub/client/parts/GoldKey.tsx";
 import { Key } from "../../../hub/client/parts/Key.tsx";
@@ -31,6 +32,8 @@ export interface WithDocuments {
 }
 
 const DUE: ReadonlySet<KeyName | undefined> = new Set(["check_in", "ready"]);
+/** In letters: a question takes no more of the edge than two lines on a phone. */
+const LONGEST_QUESTION = 70;
 /** The speech for which "Bắt đầu phát biểu" was pressed. */
 const begun = signal<string | undefined>(undefined);
 
@@ -72,8 +75,10 @@ function afterVote({ live }: Tablet, vote: VotePart): Pick<WithDocuments, "small
   const settled = vote.annulled_at ?? vote.declared_at ?? Infinity;
   if (isOvertaken(vote, floor.value?.speech) || (presentation.value?.shown_at ?? 0) > settled) return undefined;
   const outcome = outcomeOf(vote);
+  // Under the item's number, the outcome of any vote would be taken for that of the item.
+  const question = outcome && shortened(vote.title, LONGEST_QUESTION);
   return {
-    small: own.value && concernsMe(vote, own.value) ? ballotSentence(ballotFace(live.ballot.value, vote)) : undefined,
+    small: own.value && concernsMe(vote, own.value) ? ballotSentence(ballotFace(live.ballot.value, vote)) : question,
     bold: outcome && `${say("reader.outcome")} ${outcome}`,
   };
 }

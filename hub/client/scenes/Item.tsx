@@ -21,7 +21,7 @@ export function Item({ picture, now }: SceneProps): JSX.Element {
         <div class="w-about">
           <div class="w-kind"><span class="w-number-small">{number}</span>{say(`hall.kind.${item?.kind ?? "other"}`)}</div>
           <h1 class="w-title">{unbroken(item?.title ?? "")}</h1>
-          {scene?.annulled && <p class="w-by"><b class="w-gilt">{say("hall.annulled")}</b></p>}
+          {scene?.annulled && <Annulled question={picture.annulledTitle} under={item?.title} />}
           {standingNotes(agenda, scene?.standing).map((note) => <p key={note} class="w-by">{unbroken(note)}</p>)}
           {!scene?.annulled && item !== undefined && item.presenter !== "" && (
             <p class="w-by">{say("hall.presenter")} <b>{unbroken(item.presenter)}</b></p>
@@ -30,5 +30,19 @@ export function Item({ picture, now }: SceneProps): JSX.Element {
       </div>
       {next && <Next entry={next} />}
     </Wall>
+  );
+}
+
+interface AnnulledProps { question: string | undefined; under: string | undefined }
+
+/** Unless it names another question, the notice is read as being about the title above it. */
+function Annulled({ question, under }: AnnulledProps): JSX.Element {
+  if (question === undefined || question === under) {
+    return <p class="w-by"><b class="w-gilt">{say("hall.annulled")}</b></p>;
+  }
+  return (
+    <p class="w-by w-short-line w-annulled">
+      <b class="w-gilt">{say("hall.annulled_question")}</b> “{unbroken(question)}”
+    </p>
   );
 }

@@ -2,7 +2,7 @@
 
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { type Known, type MatterLine, matterOf } from "../matter.ts";
+import { type Known, type MatterLine, matterOf, shortened } from "../matter.ts";
 import { MatterLines } from "../parts/MatterLines.tsx";
 import type { VotePart } from "../protocol.ts";
 import { sayBallot } from "../sheet-words.ts";
@@ -19,7 +19,7 @@ const ONE_LINE = 50;
 export function wallMatter(known: Known, vote: VotePart): { kind: string | undefined; title: string; lines: readonly MatterLine[] } {
   const { kind, lines } = matterOf(known, vote);
   if (!vote.amendments?.length || vote.title.length <= LONGEST_TITLE) return { kind, lines, title: vote.title };
-  return { kind, lines: [{ lead: "", text: vote.title }, ...lines], title: `${vote.title.slice(0, ONE_LINE).replace(/ \S*$/u, "")}…` };
+  return { kind, lines: [{ lead: "", text: vote.title }, ...lines], title: shortened(vote.title, ONE_LINE) };
 }
 
 /** The browser breaks the lines into columns as wide as the wall; each is a page, counted from `since` (µs). */
