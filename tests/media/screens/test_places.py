@@ -254,4 +254,5 @@ async def test_the_operator_of_a_room_that_is_sent_out_reads_why(screens: Screen
     await tablet.get_by_text("Lý do: Tiếng vọng từ loa").wait_for()
     await tablet.reload()
     await tablet.get_by_text("Lý do: Tiếng vọng từ loa").wait_for()
+    await tablet.locator(".af-tile.own").get_by_text("Không có hình").wait_for(state="detached")
     await fits(tablet, "room-sent-out")
