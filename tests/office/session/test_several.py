@@ -27,7 +27,7 @@ from office.kit.changes import change
 from office.kit.database.engine import open_office
 from office.kit.jobs import Outcome
 from office.kit.jobs.tables import jobs
-from office.outgoing import operations
+from office.official.document import Signer
 from office.outgoing.slice import OUT
 from office.outgoing.submission import Submission, submit
 from office.publishing import editions
@@ -104,10 +104,7 @@ async def test_whoever_left_keeps_nothing_through_the_old_session(council) -> No
 
 def test_the_last_sessions_secretary_reaches_its_minutes_with_card_and_pin(council) -> None:
     with papers_in(council.hub.data) as papers:
-        pdf, signer = (
-            papers._keep(b"%PDF-1.4"),
-            operations.Signer("secretary", "THƯ KÝ", "A5", "A5"),
-        )
+        pdf, signer = papers._keep(b"%PDF-1.4"), Signer("secretary", "THƯ KÝ", "A5", "A5")
         facts = {"subject": "test:1", "series": "minutes", "place": "", "link": "", "session": 1}
         minutes = Submission(title="Biên bản cũ", pdf=pdf, signers=(signer,), **facts)
         with papers.change() as tx:
