@@ -268,6 +268,17 @@ class RedisServer(Server):
         return subprocess.Popen(command, stdout=quiet, stderr=quiet, start_new_session=True)
 
 
+def open_to_other_users(folder: Path) -> None:
+    """Let a server that runs as another user reach a test's folder.
+
+    It only adds permissions: one of the parents may be `/tmp`, which must stay writable for all.
+    """
+    for one in (folder, *folder.parents[:3]):
+        mode = one.stat().st_mode
+        if mode & 0o055 != 0o055:
+            one.chmod(mode | 0o055)
+
+
 def children(parent: int) -> list[int]:
     """Return the processes that a process has started."""
     found = []

@@ -17,7 +17,7 @@ from tests.browsing import ROOT
 from tests.machine import require
 from tests.pace import PATIENCE
 from tests.ports import free_port
-from tests.servers import children, wait_until
+from tests.servers import children, open_to_other_users, wait_until
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -59,9 +59,7 @@ class Started:
 
 @pytest.fixture
 def cluster(tmp_path: Path) -> Iterator[Started]:
-    tmp_path.chmod(0o755)  # PostgreSQL, started by root, runs as somebody else
-    for parent in tmp_path.parents[:3]:
-        parent.chmod(0o755)
+    open_to_other_users(tmp_path)  # PostgreSQL, started by root, runs as somebody else
     made = Started(tmp_path)
     try:
         wait_until(lambda: "hubs behind" in made.told(), START_SECONDS)

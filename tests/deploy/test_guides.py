@@ -32,7 +32,7 @@ from tests.machine import needs
 from tests.office.secretariat import Visitor
 from tests.office.session.importing.test_views import IMPORT, session_file
 from tests.places import at, places
-from tests.servers import wait_until
+from tests.servers import open_to_other_users, wait_until
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -182,8 +182,7 @@ def relay(folder: Path, place: Place) -> Iterator[None]:
     settings.write_text(files["/etc/turnserver.conf"], encoding="utf-8")
     added = files["/etc/systemd/system/coturn.service.d/nghitruong.conf"]
     (right,) = re.findall("^AmbientCapabilities=CAP_(.+)$", added, re.MULTILINE)
-    for one in (folder, *folder.parents[:3]):
-        one.chmod(0o755)
+    open_to_other_users(folder)
     who = ("--reuid", "turnserver", "--regid", "turnserver", "--init-groups")
     rights = [f"--{kind}-caps=-all,+{right.lower()}" for kind in ("inh", "ambient")]
     command = ("setpriv", *who, *rights, "turnserver", "-c", str(settings), "--pidfile=")
