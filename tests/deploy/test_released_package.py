@@ -84,6 +84,7 @@ SERVING = "nghitruong province sign-in >/dev/null"
 # Every table must stay equal but these, which a running council writes by itself.
 MAY_GROW = {"audit", "office_migration"}
 MAY_CHANGE = {
+    "live_version",  # names the last migration
     *("sqlite_sequence", "job", "connection_status", "exchange_link", "door_session"),
     *("centre_day", "kpi_session", "ledger_watched", "resolution_watched"),  # derived by jobs
 }
