@@ -32,7 +32,7 @@ async def run(meeting: str, sockets: list[str]) -> None:
         jobs += [_read_packets(compositor, reader), _renew_tap(compositor, meeting, writer)]
     tasks = [asyncio.create_task(job) for job in jobs]
     done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
-    done.pop().result()
+    await asyncio.gather(*done)  # a lost connection can end two at once
 
 
 async def _follow_hub(compositor: Compositor) -> None:
