@@ -63,6 +63,16 @@ class Source(NamedTuple):
     text_digest: str
 
 
+class Heading(NamedTuple):
+    """What tells an act from others without reading its text."""
+
+    number: str
+    issuer: str
+    day: date | None
+    title: str
+    doubts: list[str]
+
+
 def add_act(tx: Change, parsed: ParsedAct, file_name: str, digest: str | None) -> Added:
     """Store an act with its text and proposals, unless the register has its text or its number."""
     connection, paragraphs = tx.connection, paragraphs_in(parsed.sections)
@@ -72,7 +82,8 @@ def add_act(tx: Change, parsed: ParsedAct, file_name: str, digest: str | None) -
     if known := find_stored(connection, digest, text_digest):
         return known
     source = Source(file_name, digest, text_digest)
-    acts = find_same_number(connection, parsed)
+    heading = Heading(parsed.number, parsed.issuer, parsed.day, parsed.title, parsed.doubts)
+    acts = find_same_number(connection, heading)
     for act in acts:
         if act.kept and not load_text(connection, act.key):  # not yet indexed after an upgrade
             index_resolution(connection, act.id)
@@ -135,37 +146,37 @@ def _held(key: str, state: str) -> Added:
     return Added(key, Outcome.DIFFERS if state == WAITING else Outcome.DUPLICATE)
 
 
-def find_same_number(connection: Connection, parsed: ParsedAct) -> list[IssuedResolution]:
+def find_same_number(connection: Connection, heading: Heading) -> list[IssuedResolution]:
     """Return the acts of which this may be another text, the likeliest first."""
-    if not parsed.number:
+    if not heading.number:
         return []
-    year = year_of_number(parsed.number) or (parsed.day.year if parsed.day else 0)
-    reference = Reference(parsed.number, year)
-    council, title = read_profile(connection).name or COUNCIL, normalize_text(parsed.title)
+    year = year_of_number(heading.number) or (heading.day.year if heading.day else 0)
+    reference = Reference(heading.number, year)
+    council, title = read_profile(connection).name or COUNCIL, normalize_text(heading.title)
 
     def has_title(act: IssuedResolution) -> bool:
         return normalize_text(act.title) == title
 
     def is_same(act: IssuedResolution) -> bool:
-        if act.issuer is None or not parsed.issuer:
-            return has_title(act) or (act.day == parsed.day and not act.file_name)
-        if issuer_key(act.issuer or council) != issuer_key(parsed.issuer):
-            return has_title(act) and act in find_acts(connection, cited, parsed.issuer)
+        if act.issuer is None or not heading.issuer:
+            return has_title(act) or (act.day == heading.day and not act.file_name)
+        if issuer_key(act.issuer or council) != issuer_key(heading.issuer):
+            return has_title(act) and act in find_acts(connection, cited, heading.issuer)
         return has_title(act) or not (
-            across_merger(parsed.day, act.day) or _is_annex(connection, parsed, act)
+            across_merger(heading.day, act.day) or _is_annex(connection, heading, act)
         )
 
-    cited = Reference(parsed.number, year, parsed.issuer, parsed.day)
+    cited = Reference(heading.number, year, heading.issuer, heading.day)
     acts = filter(is_same, ActIndex.load(connection, [reference]).candidates(reference))
-    return sorted(acts, key=lambda act: (not has_title(act), act.day != parsed.day))
+    return sorted(acts, key=lambda act: (not has_title(act), act.day != heading.day))
 
 
-def _is_annex(connection: Connection, parsed: ParsedAct, act: IssuedResolution) -> bool:
+def _is_annex(connection: Connection, heading: Heading, act: IssuedResolution) -> bool:
     """Whether one of two files has its number only from an annex. It is a doubtful act itself."""
     if not act.file_name:
         return False
     doubts = connection.scalar(select(entered.c.doubts).filter_by(id=act.id)) or ""
-    return ("number_from_annex" in parsed.doubts) != ("number_from_annex" in doubts)
+    return ("number_from_annex" in heading.doubts) != ("number_from_annex" in doubts)
 
 
 def _find_repeated(

@@ -12,7 +12,7 @@ from sqlalchemy import select
 
 from hub.meeting.base import UserError
 from office.kit.shortcuts import or_404
-from office.library.adding import Source, find_same_number, insert_act, store_reading
+from office.library.adding import Heading, Source, find_same_number, insert_act, store_reading
 from office.library.reading.acts import ParsedAct, read_act
 from office.library.review import PROPOSED, remove_act
 from office.library.tables import SEPARATE, SET_ASIDE, WAITING, other_texts
@@ -68,16 +68,16 @@ def hold_if_known(tx: Change, id: int) -> bool:
     """Ask for a choice if a clerk's correction has given an imported act another act's number."""
     connection, key = tx.connection, entered_key(id)
     row = connection.execute(select(entered).filter_by(id=id)).one()
-    paragraphs, effects = load_paragraphs(connection, key), Effects(connection, [key])
-    corrected = {"number": row.notation, "issuer": effects.issuer_of(effects.known[key])}
-    parsed = replace(read_act(paragraphs, row.file_name), **corrected, day=row.day, title=row.title)
-    known = [act.key for act in find_same_number(connection, parsed) if act.key != key]
+    effects = Effects(connection, [key])
+    issuer = effects.issuer_of(effects.known[key])
+    heading = Heading(row.notation, issuer, row.day, row.title, row.doubts.split())
+    known = [act.key for act in find_same_number(connection, heading) if act.key != key]
     is_asked = (other_texts.c.act == key) | (other_texts.c.separate == key)
     if not known or connection.scalar(select(other_texts.c.id).where(is_asked)):
         return False
     values = {name: row._mapping[name] for name in (*Source._fields, "doubts")}
     waiting = other_texts.insert().values(act=known[0], state=WAITING, separate=key)
-    connection.execute(waiting.values(**values, paragraphs=paragraphs))
+    connection.execute(waiting.values(**values, paragraphs=load_paragraphs(connection, key)))
     return True
 
 
