@@ -258,13 +258,13 @@ def save(client, form, values, typed=()):
 
 
 def clerks_additions(council):
-    """Count the rows and journal entries that the clerk has added."""
-    added = changed_rows.join(changes)
+    """Count the clerk's new rows and journal entries. A row in place of another adds nothing."""
     by_form = (changes.c.actor == CLERK) & (changes.c.address != "")
     with council.house.site.office.connect() as office:
-        query = select(func.count()).select_from(added).where(by_form)
-        rows = office.scalar(query.where(changed_rows.c.before.is_(None)))
-    return rows + clerks_writes(council)[1]
+        query = select(func.count()).select_from(changed_rows.join(changes)).where(by_form)
+        inserted = office.scalar(query.where(changed_rows.c.before.is_(None)))
+        deleted = office.scalar(query.where(changed_rows.c.after.is_(None)))
+    return inserted - deleted + clerks_writes(council)[1]
 
 
 def type_again(council, clerk, form, counts):

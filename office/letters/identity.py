@@ -216,8 +216,11 @@ class Identities:
 
     def named(self, words: str) -> Select[Any]:
         """Select the ids of ordinary writers by a name or its end, a telephone or an ID number."""
+        terms = {words, *names_of(Writer(name=words))[:1]}  # names are marked without "ông"
         marked = (
-            writers.c.marks.contains(self._mark(words, key)) for key in self.key.with_fallbacks
+            writers.c.marks.contains(self._mark(term, key))
+            for term in terms
+            for key in self.key.with_fallbacks
         )
         return select(writers.c.id).where(or_(*marked))
 

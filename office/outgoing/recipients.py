@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.meeting.base import UserError
+from office.kit.doubles import wording
 from office.kit.formats import parse_list
 from office.kit.registry import corrected_papers, delivery_channel
 from office.kit.tables.cells import format_value, tidy
@@ -48,9 +49,11 @@ def comparable(name: str) -> str:
 
 
 def add_recipients(tx: Change, paper: int, names: Iterable[str]) -> None:
-    known = {row.name for row in deliveries_of(tx.connection, [paper])[paper]}
-    new = [name for name in names if name not in known]
-    if len(known) + len(new) > MOST_RECIPIENTS:
+    """Add the names that the paper does not have yet, whatever their case and placing of tones."""
+    rows = deliveries_of(tx.connection, [paper])[paper]
+    known = {wording(row.name) for row in rows}
+    new = [name for name in names if wording(name) not in known]
+    if len(rows) + len(new) > MOST_RECIPIENTS:
         raise UserError("outgoing.too_many_recipients", limit=MOST_RECIPIENTS)
     for name in new:
         tx.insert(deliveries, outgoing=paper, name=name, state=Delivery.UNSENT, remark="")

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any
 
+from office.kit.doubles import is_alike, wording
 from office.kit.forms import fields
 from office.kit.forms.fields import Field, Invalid
 from office.kit.tables.words import normalize_text
@@ -65,14 +66,16 @@ class MeetingForm(PlaceForm):
 
     def validate_hour(self, field: Field) -> None:
         """One commune may have two meetings at once, but not in one venue."""
-        day, place = self.fields["day"].data, self.place_columns()["place"]
-        same = meetings.c.day == day, meetings.c.hour == field.data, meetings.c.place == place
+        day, place = self.fields["day"].data, wording(self.place_columns()["place"])
+        same = meetings.c.day == day, meetings.c.hour == field.data
         others = store.where(self._connection, *same) if day and place else []
         venue = normalize_text(self.fields["venue"].data)
         taken = {
             other.id
             for other in others
-            if other.state != Stage.CANCELLED and normalize_text(other.venue) == venue
+            if other.state != Stage.CANCELLED
+            and is_alike(wording(other.place), place)
+            and normalize_text(other.venue) == venue
         }
         if taken and self._own not in taken:
             raise Invalid(field, "meetings.planned_twice")

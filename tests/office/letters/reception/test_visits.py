@@ -67,6 +67,14 @@ def hear(clerk: Visitor, visit: int, **typed: str) -> int:
     return fill(clerk, f"{VISITS}/{visit}/hearing", **typed)
 
 
+@pytest.mark.parametrize("name", ["Lê Thị Mận", "Bà Lê Thị Mận", "Lê Thị Mận (thôn 3)"])
+def test_a_visitor_who_is_waiting_gets_no_second_number_without_a_question(backoffice, clerk, name):
+    arrive(clerk, name=name)
+    arrive(clerk, name=name.replace("Thị", "thị"))
+    assert "Vẫn lưu" in clerk.text()
+    assert len(backoffice.rows(visits, "ticket")) == 1
+
+
 @pytest.mark.slow
 def test_numbers_are_called_and_each_visit_ends_in_the_register(backoffice, clerk):
     with change(backoffice.office, THE_HUB, backoffice.now) as tx:

@@ -131,6 +131,13 @@ def test_a_meeting_is_not_planned_twice_in_one_venue(backoffice, clerk):
     assert len(backoffice.rows(meetings, "state")) == 2
 
 
+def test_a_place_that_is_no_commune_is_recognised_in_another_spelling(backoffice, clerk):
+    plan(clerk, place="Khu công nghiệp Hòa Khánh")
+    assert "đã có một buổi" in plan(clerk, place="khu công nghiệp Hoà Khánh").text
+    plan(clerk, place="Khu công nghiệp Hòa Khanh")
+    assert len(backoffice.rows(meetings, "state")) == 2
+
+
 def test_the_end_that_the_clerk_gives_reaches_the_calendars(backoffice, clerk):
     assert plan(clerk, ends="13h").status_code == 400
     assert "Giờ kết thúc phải sau giờ bắt đầu" in clerk.text()
