@@ -37,6 +37,8 @@ def clerk(office):
     staff = tuple(one for one in people() if not one.mandate and Role.CLERK in one.roles)
     clerk = office.opens(plan(people=staff, presiding=None)).visitor(CLERK)
     import_list(clerk, FIRST)
+    # This session follows the roster a moment later, which would outdate an import's preview.
+    wait_until(lambda: voters(office.meeting(1)), PATIENCE)
     return clerk
 
 
