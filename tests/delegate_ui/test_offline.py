@@ -222,7 +222,8 @@ async def test_nothing_is_fetched_during_a_vote_and_the_offline_page_says_what_i
         await looked_over(watcher, "offline-outdated")
         await tablet.says("Mất kết nối từ")
         assert await tablet.page.locator(".cover, .ch").count() == 0
-        hall.wire.mend()
+        async with watcher.page.expect_event("domcontentloaded"):  # the live screen returns
+            hall.wire.mend()
         await tablet.choice("for").wait_for()
         await hall.ask(CloseVote(vote=vote))
         await stores(watcher, {1, 2, 3, 4})

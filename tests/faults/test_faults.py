@@ -25,6 +25,8 @@ pytestmark = [
     pytest.mark.slow,
     expects_error("nothing was recorded|the journal is not what it was", always=False),
     expects_error("Error closing cursor: OperationalError", always=False),
+    # The database ends the transaction of a hub that is paused or cut off.
+    expects_error("Error closing cursor: IdleInTransactionSessionTimeout", always=False),
     expects_error("another server has become the record", always=False),  # "two primaries"
     # The worker may run a job while the database is down, and tries it again later.
     expects_error(r"job \d+ \(\S+\) failed: OperationalError", always=False),

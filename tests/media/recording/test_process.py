@@ -32,6 +32,7 @@ __all__ = ["data"]
 GATES = frozenset(Gate(A82, track, HALL) for track in (Track.VOICE, Track.FULL))
 OPEN = Policy(GATES, frozenset(), Recorded("B1", (A82,)))
 DISK = 24 << 20
+TWO_SECONDS = 24_000  # bytes of a voice, at aiortc's 96 kbit/s
 
 
 async def speaking(hub: Hub) -> Device:
@@ -71,7 +72,7 @@ async def one_life(data: Path, hub: Hub, folder: Path, begun: frozenset[str]) ->
         device = await speaking(hub)
         hub.client.order(MEETING, 5, OPEN, clock())
         await until(lambda: (one := said(hub)) is not None and one.recorded == "B1")
-        await until(lambda: grown(folder, "voice-*", 12_000, begun))
+        await until(lambda: grown(folder, "voice-*", TWO_SECONDS, begun))
         await until(lambda: grown(folder, "stage-*", 20_000, begun))
         process.kill()
         await until(lambda: hub.away)
