@@ -22,6 +22,7 @@ def _no_automatic_collection():
 
 
 def test_a_large_cycle_is_collected_and_its_memory_returned():
+    memory.release_free_memory()  # or the document may fit into what earlier tests have freed
     collector = memory.GrowthCollector()
     size = 64 << 20
     document = weakref.ref(Document(size))
