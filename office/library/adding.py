@@ -63,7 +63,7 @@ class Source(NamedTuple):
     text_digest: str
 
 
-class Heading(NamedTuple):
+class ActFacts(NamedTuple):
     """What tells an act from others without reading its text."""
 
     number: str
@@ -82,8 +82,8 @@ def add_act(tx: Change, parsed: ParsedAct, file_name: str, digest: str | None) -
     if known := find_stored(connection, digest, text_digest):
         return known
     source = Source(file_name, digest, text_digest)
-    heading = Heading(parsed.number, parsed.issuer, parsed.day, parsed.title, parsed.doubts)
-    acts = find_same_number(connection, heading)
+    facts = ActFacts(parsed.number, parsed.issuer, parsed.day, parsed.title, parsed.doubts)
+    acts = find_same_number(connection, facts)
     for act in acts:
         if act.kept and not load_text(connection, act.key):  # not yet indexed after an upgrade
             index_resolution(connection, act.id)
@@ -146,37 +146,37 @@ def _held(key: str, state: str) -> Added:
     return Added(key, Outcome.DIFFERS if state == WAITING else Outcome.DUPLICATE)
 
 
-def find_same_number(connection: Connection, heading: Heading) -> list[IssuedResolution]:
+def find_same_number(connection: Connection, facts: ActFacts) -> list[IssuedResolution]:
     """Return the acts of which this may be another text, the likeliest first."""
-    if not heading.number:
+    if not facts.number:
         return []
-    year = year_of_number(heading.number) or (heading.day.year if heading.day else 0)
-    reference = Reference(heading.number, year)
-    council, title = read_profile(connection).name or COUNCIL, normalize_text(heading.title)
+    year = year_of_number(facts.number) or (facts.day.year if facts.day else 0)
+    reference = Reference(facts.number, year)
+    council, title = read_profile(connection).name or COUNCIL, normalize_text(facts.title)
 
     def has_title(act: IssuedResolution) -> bool:
         return normalize_text(act.title) == title
 
     def is_same(act: IssuedResolution) -> bool:
-        if act.issuer is None or not heading.issuer:
-            return has_title(act) or (act.day == heading.day and not act.file_name)
-        if issuer_key(act.issuer or council) != issuer_key(heading.issuer):
-            return has_title(act) and act in find_acts(connection, cited, heading.issuer)
+        if act.issuer is None or not facts.issuer:
+            return has_title(act) or (act.day == facts.day and not act.file_name)
+        if issuer_key(act.issuer or council) != issuer_key(facts.issuer):
+            return has_title(act) and act in find_acts(connection, cited, facts.issuer)
         return has_title(act) or not (
-            across_merger(heading.day, act.day) or _is_annex(connection, heading, act)
+            across_merger(facts.day, act.day) or _is_annex(connection, facts, act)
         )
 
-    cited = Reference(heading.number, year, heading.issuer, heading.day)
+    cited = Reference(facts.number, year, facts.issuer, facts.day)
     acts = filter(is_same, ActIndex.load(connection, [reference]).candidates(reference))
-    return sorted(acts, key=lambda act: (not has_title(act), act.day != heading.day))
+    return sorted(acts, key=lambda act: (not has_title(act), act.day != facts.day))
 
 
-def _is_annex(connection: Connection, heading: Heading, act: IssuedResolution) -> bool:
+def _is_annex(connection: Connection, facts: ActFacts, act: IssuedResolution) -> bool:
     """Whether one of two files has its number only from an annex. It is a doubtful act itself."""
     if not act.file_name:
         return False
     doubts = connection.scalar(select(entered.c.doubts).filter_by(id=act.id)) or ""
-    return ("number_from_annex" in heading.doubts) != ("number_from_annex" in doubts)
+    return ("number_from_annex" in facts.doubts) != ("number_from_annex" in doubts)
 
 
 def _find_repeated(

@@ -12,7 +12,7 @@ from sqlalchemy import select
 
 from hub.meeting.base import UserError
 from office.kit.shortcuts import or_404
-from office.library.adding import Heading, Source, find_same_number, insert_act, store_reading
+from office.library.adding import ActFacts, Source, find_same_number, insert_act, store_reading
 from office.library.reading.acts import ParsedAct, read_act
 from office.library.review import PROPOSED, remove_act
 from office.library.tables import SEPARATE, SET_ASIDE, WAITING, other_texts
@@ -70,8 +70,8 @@ def hold_if_known(tx: Change, id: int) -> bool:
     row = connection.execute(select(entered).filter_by(id=id)).one()
     effects = Effects(connection, [key])
     issuer = effects.issuer_of(effects.known[key])
-    heading = Heading(row.notation, issuer, row.day, row.title, row.doubts.split())
-    known = [act.key for act in find_same_number(connection, heading) if act.key != key]
+    facts = ActFacts(row.notation, issuer, row.day, row.title, row.doubts.split())
+    known = [act.key for act in find_same_number(connection, facts) if act.key != key]
     is_asked = (other_texts.c.act == key) | (other_texts.c.separate == key)
     if not known or connection.scalar(select(other_texts.c.id).where(is_asked)):
         return False
