@@ -52,7 +52,11 @@ def add_recipients(tx: Change, paper: int, names: Iterable[str]) -> None:
     """Add the names that the paper does not have yet, whatever their case and placing of tones."""
     rows = deliveries_of(tx.connection, [paper])[paper]
     known = {wording(row.name) for row in rows}
-    new = [name for name in names if wording(name) not in known]
+    new = []
+    for name in names:
+        if wording(name) not in known:
+            known.add(wording(name))
+            new.append(name)
     if len(rows) + len(new) > MOST_RECIPIENTS:
         raise UserError("outgoing.too_many_recipients", limit=MOST_RECIPIENTS)
     for name in new:

@@ -51,7 +51,7 @@ def test_a_paper_is_numbered_at_issue_and_followed_to_its_recipients(backoffice)
     do(clerk, first, "deliver", state="sent")
     do(clerk, first, "deliver", row="1", state="received")
     do(clerk, first, "deliver", row="2", state="refused", remark="thiếu phụ lục 2")
-    do(clerk, first, "address", name="Sở Y tế; Sở Nội vụ")
+    do(clerk, first, "address", name="Sở Y tế; Sở Nội vụ; SỞ NỘI VỤ")
     do(clerk, first, "address", name="sở nội  vụ.")
     assert backoffice.rows(deliveries, "state", "sent_on", "answered_on") == [
         *(("received", TODAY, TODAY), ("refused", TODAY, TODAY), ("unsent", None, None))
