@@ -41,8 +41,9 @@ from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, plan
 from tests.hub.record.boxed import RATING
 from tests.hub.served import a_hub
 from tests.hub.verifiable.council import PRESENT, Council
+from tests.nghitruong.cli.test_encrypted_backup import attach
 from tests.nghitruong.province.served import a_province
-from tests.releases.writing.papers import write_papers
+from tests.releases.writing.everyday import write_everyday
 
 CHOICES = (Choice.FOR,) * 4 + (Choice.AGAINST,) * 2 + (Choice.ABSTAIN,)
 STORED_FILE = re.compile(r"files/\w\w/[0-9a-f]{64}$")  # named after its content
@@ -131,14 +132,21 @@ def province(folder):
         log.unlink()
 
 
-def backup(data, folder):
-    """A council's own backup of `data`, with its keys and the code of its recovery sheet."""
-    council = shutil.copytree(data, folder.with_name("backed-up"))
-    code = recovery.create_code(council / "keys")
-    recovery.mark_printed(council / "keys")
-    command = ["backup", "--data", council, "--make-folder", folder / "disk"]
-    subprocess.run([sys.executable, "-m", "nghitruong", *command], check=True)
+def backup(source, folder):
+    """Two encrypted backups, with one file and with two. Return the council that made them.
+
+    They cannot be compressed, so `source` should be small.
+    """
+    data = shutil.copytree(source, folder / "data")
+    recovery.encrypt_once_printed(data / "keys")
+    code = recovery.create_code(data / "keys")
+    recovery.mark_printed(data / "keys")
+    for name in ("don-to-cao.txt", "tra-loi.txt"):
+        attach(data, name, f"Kính gửi Hội đồng nhân dân: {name}".encode())
+        command = ["backup", "--data", data, "--make-folder", folder / "disk"]
+        subprocess.run([sys.executable, "-m", "nghitruong", *command], check=True)
     (folder / "code.txt").write_text(f"{code}\n")
+    return data
 
 
 class Packer:
@@ -179,8 +187,8 @@ def write_all(root):
         data.mkdir()
         write(data)
     province(root / "province")
-    councils += write_papers(root / "demo", root / "papers")
-    backup(root / "papers/partly_signed", root / "backup")
+    councils.append(write_everyday(root / "demo", root / "everyday"))
+    councils.append(backup(root / "verifiable", root / "backup"))
     return councils
 
 
@@ -192,7 +200,7 @@ def pack(root, councils, target):
         packer = Packer(archive, root)
         for data in councils:
             packer.add_council(data)
-        for name in ("papers/manifest.json", "backup", "province"):
+        for name in ("everyday/kept", "backup/disk", "backup/code.txt", "province"):
             packer.add(root / name)
 
 

@@ -66,7 +66,7 @@ def printed_text(office, page):
     return " ".join(read_pdf(pdf).split())
 
 
-def _open_draft(office, kind):
+def open_draft(office, kind):
     """Return the draft's reader, who has opened its page, and that page's address."""
     if not kind.page:
         raise NotOfferedError
@@ -93,7 +93,7 @@ def edit(office, kind, field, words):
     """
     if kind.name == "typed" and field != "text":
         return {field: words}
-    visitor, page = _open_draft(office, kind)
+    visitor, page = open_draft(office, kind)
     if (editor := f"{page}/text") in links_of(visitor):
         open_page(visitor, editor)
         _add_to_field(visitor, editor, field, words)
@@ -129,9 +129,9 @@ def _edit_line(visitor, page, field, words):
     raise NotOfferedError
 
 
-def finish_in_word(office, kind, old, new):
+def finish_in_word(office, kind, old, new, edit_more=None):
     """Download a draft's DOCX, replace some words in it, and upload it."""
-    visitor, page = _open_draft(office, kind)
+    visitor, page = open_draft(office, kind)
     links, action = links_of(visitor), f"{page}/word"
     if action in links:
         open_page(visitor, action)
@@ -143,6 +143,8 @@ def finish_in_word(office, kind, old, new):
     file = docx.Document(BytesIO(visitor.browser.get(download, follow_redirects=True).content))
     nodes = [node for node in file.element.body.xpath(".//w:t") if old in node.text]
     nodes[-1].text = nodes[-1].text.replace(old, new)
+    if edit_more:
+        edit_more(file)
     file.save(content := BytesIO())
     form = html.fromstring(visitor.page).xpath(f"//form[@action='{action}'][.//*[@type='file']]")
     files, headers = {"file": ("van-ban.docx", content.getvalue())}, {"origin": visitor.origin}

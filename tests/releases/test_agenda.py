@@ -100,7 +100,9 @@ def placer(office, kind, session):
         fields = {"day": f"{10 + len(office.app.site.sessions.schedule().order)}/03/2027"}
         fields["venue"] = "Phòng 1"
     else:
-        [(_, _, page, step, fields)] = (one for one in buttons(2027) if one[0] == kind)
+        [(_, _, page, step, fields)] = (
+            one for one in buttons(2027, "/office/library/n16") if one[0] == kind
+        )
         action = urljoin(f"{page}/", step)
     shown = office.clerk.open(page).text
 

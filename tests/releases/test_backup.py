@@ -29,3 +29,38 @@ def test_a_councils_backup_gives_back_its_rows_files_and_key(tmp_path, monkeypat
     key = "keys/installation.key"
     assert (restored / key).read_bytes() == (original / key).read_bytes()
     assert main(["verify", "--data", str(restored)]) == 0
+
+
+@pytest.mark.no_cover
+@pytest.mark.timeout(120)
+@pytest.mark.parametrize("files", [pytest.param(1, marks=pytest.mark.slow), 2])
+def test_an_encrypted_backup_restores_with_its_recovery_code(files, tmp_path, monkeypatch):
+    """The older backup, with one file, is stored only in blocks."""
+    folder, restored = unpack("6befadfa", "backup", tmp_path), tmp_path / "new"
+    original, backups = folder / "data", sorted(folder.glob("disk/nghitruong-*[0-9]"))
+    on_disk = b"".join(file.read_bytes() for file in folder.glob("disk/**/*") if file.is_file())
+    assert b"SQLite format" not in on_disk
+    monkeypatch.setattr("sys.stdin", io.StringIO((folder / "code.txt").read_text()))
+    assert main(["restore", str(backups[files - 1]), "--keys", "--data", str(restored)]) == 0
+
+    events = {"event": columns_of(original / "live.sqlite3")["event"]}
+    assert rows_of(restored / "live.sqlite3", events) == rows_of(original / "live.sqlite3", events)
+    assert sorted(content.decode() for content in stored_files(restored).values()) == [
+        f"Kính gửi Hội đồng nhân dân: {name}" for name in ("don-to-cao.txt", "tra-loi.txt")[:files]
+    ]
+    key = "keys/installation.key"
+    assert (restored / key).read_bytes() == (original / key).read_bytes()
+    assert main(["verify", "--data", str(restored)]) == 0
+
+
+@pytest.mark.slow
+@pytest.mark.no_cover
+@pytest.mark.timeout(120)
+def test_a_council_that_encrypted_its_backups_goes_on_doing_so(tmp_path, monkeypatch):
+    folder, restored = unpack("6befadfa", "backup", tmp_path), tmp_path / "new"
+    assert main(["backup", "--data", str(folder / "data"), str(folder / "disk")]) == 0
+    assert len(list(folder.glob("disk/nghitruong-*[0-9]"))) == 3
+    assert list(folder.glob("disk/**/*.sqlite3")) == []
+    monkeypatch.setattr("sys.stdin", io.StringIO((folder / "code.txt").read_text()))
+    assert main(["restore", str(folder / "disk"), "--keys", "--data", str(restored)]) == 0
+    assert stored_files(restored) == stored_files(folder / "data") != {}

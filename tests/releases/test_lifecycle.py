@@ -23,8 +23,7 @@ from tests.releases.serving import served
 from tests.releases.test_opening import NOW, unpack
 from tests.releases.test_papers import council_at, manifest, papers_at
 from tests.releases.writing.kinds import list_kinds
-from tests.releases.writing.papers import secret_items
-from tests.releases.writing.sessions import COMING, FIRST
+from tests.releases.writing.sessions import COMING, FIRST, secret_items
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 

@@ -34,10 +34,14 @@ FOLDERS = {
     "80af6fd7": ("demo", "secret", "verifiable"),
     "0e26858e": ("demo", "secret", "verifiable"),
     "f0fb27ca": ("demo", "secret", "verifiable"),
+    "6befadfa": ("demo", "secret", "verifiable"),
 }
 NOW = int(datetime.fromisoformat("2026-12-31T22:00+07:00").timestamp()) * SECOND
 # A time just after each release was frozen, where that is later than NOW.
-WRITTEN = {"f0fb27ca": int(datetime.fromisoformat("2027-01-02T22:00+07:00").timestamp()) * SECOND}
+WRITTEN = {
+    "f0fb27ca": int(datetime.fromisoformat("2027-01-02T22:00+07:00").timestamp()) * SECOND,
+    "6befadfa": int(datetime.fromisoformat("2027-01-05T02:00+07:00").timestamp()) * SECOND,
+}
 REWRITTEN = ("sqlite_", "search_fts", "live_version", "office_migration")  # hold no council data
 
 SESSION_PAGES = {
@@ -72,6 +76,11 @@ PORTAL_OF_2027 = {path.replace("1-271", "1-273"): known for path, known in PORTA
 @cache
 def archive_of(release):
     return lzma.decompress(Path(__file__).with_name(f"{release}.tar.xz").read_bytes())
+
+
+def read_member(release, name):
+    with tarfile.open(fileobj=BytesIO(archive_of(release))) as packed:
+        return packed.extractfile(name).read()
 
 
 def unpack(release, folder, into):
@@ -169,6 +178,7 @@ def assert_verifies_as_then(data, capsys):
         ("80af6fd7", SESSION_PAGES | OFFICE_PAGES | UNCHECKED_FILES, PORTAL_PAGES),
         ("0e26858e", SESSION_PAGES | OFFICE_PAGES, PORTAL_PAGES),
         ("f0fb27ca", SESSION_PAGES | OFFICE_PAGES | PAGES_OF_2027, PORTAL_OF_2027),
+        ("6befadfa", SESSION_PAGES | OFFICE_PAGES | PAGES_OF_2027, PORTAL_OF_2027),
     ],
     ids=FOLDERS,
 )
@@ -187,7 +197,7 @@ def test_pages_show_what_was_stored(release, office_pages, portal_pages, tmp_pat
             assert_shown(citizen, portal_pages)
 
 
-@pytest.mark.parametrize("release", ["0e26858e", "f0fb27ca"])
+@pytest.mark.parametrize("release", ["0e26858e", "f0fb27ca", "6befadfa"])
 def test_a_released_snapshot_leads_to_the_state_that_its_journal_gives(release, tmp_path):
     data = unpack(release, "demo", tmp_path)
     with opened(data) as house:

@@ -2,9 +2,7 @@
 
 import json
 import re
-import tarfile
 from functools import cache
-from io import BytesIO
 
 import pytest
 
@@ -13,10 +11,10 @@ from office.outgoing.operations import State
 from office.paperwork.drafts import paper_path
 from tests.releases.serving import served
 from tests.releases.test_opening import (
-    archive_of,
     assert_rows_survive,
     assert_verifies_as_then,
     opened,
+    read_member,
     unpack,
 )
 from tests.releases.writing import signing
@@ -50,8 +48,7 @@ DRAFT_TITLES = {"bill": "Luật Đất đai (sửa đổi)", "voter-meeting": "S
 
 @cache
 def manifest():
-    with tarfile.open(fileobj=BytesIO(archive_of(RELEASE))) as packed:
-        return json.load(packed.extractfile("papers/manifest.json"))
+    return json.loads(read_member(RELEASE, "papers/manifest.json"))
 
 
 def papers_at(stage):

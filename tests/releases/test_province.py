@@ -19,7 +19,12 @@ from tests.releases.test_opening import unpack
 
 
 @pytest.fixture(
-    scope="module", params=["0e26858e", pytest.param("f0fb27ca", marks=pytest.mark.slow)]
+    scope="module",
+    params=[
+        "0e26858e",
+        pytest.param("f0fb27ca", marks=pytest.mark.slow),
+        pytest.param("6befadfa", marks=pytest.mark.slow),
+    ],
 )
 def folder(request, tmp_path_factory):
     return unpack(request.param, "province", tmp_path_factory.mktemp("released"))
@@ -119,8 +124,9 @@ def test_a_damaged_byte_costs_a_province_one_file_which_it_names(tmp_path, monke
     assert restore() == "Already restored; nothing was changed.\n"
 
 
-def test_the_provinces_own_backup_gives_back_its_settings_councils_and_trays(tmp_path):
-    lost = unpack("f0fb27ca", "province", tmp_path)
+@pytest.mark.parametrize("release", ["f0fb27ca", "6befadfa"])
+def test_the_provinces_own_backup_gives_back_its_settings_councils_and_trays(release, tmp_path):
+    lost = unpack(release, "province", tmp_path)
     code = recovery.parse_code(json.loads((lost / "codes.json").read_bytes())["province"])
     saved = records_backup.read(lost / "backups", code)
     assert saved.settings == (lost / "province.toml").read_bytes()

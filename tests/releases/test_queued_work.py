@@ -95,7 +95,12 @@ def test_an_account_closed_before_the_upgrade_gets_no_queued_mail(tmp_path, monk
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("release", "folder"),
-    [("80af6fd7-queued", "queued"), ("0e26858e", "demo"), ("f0fb27ca", "papers/issued")],
+    [
+        ("80af6fd7-queued", "queued"),
+        ("0e26858e", "demo"),
+        ("f0fb27ca", "papers/issued"),
+        ("6befadfa", "everyday/data"),
+    ],
 )
 def test_stored_arguments_fit_their_kinds_records(release, folder, tmp_path):
     with closing(sqlite3.connect(unpack(release, folder, tmp_path) / OFFICE_FILE)) as database:

@@ -11,7 +11,8 @@ from tests.releases.writing.sessions import APPRAISAL_HELD, COMING, FIRST, STAND
 
 QUESTIONING = APPRAISAL_HELD + 1
 SESSION = f"/office/sessions/{COMING}"
-ACT = "/office/library/n16"  # its page shows the finding on it
+# The page of the act with the second finding, in today's demonstration.
+ACT = "/office/library/n19"
 PROPOSAL = "Quy định mức hỗ trợ giống cây lâm nghiệp"
 
 
@@ -26,7 +27,7 @@ def place_items(office):
     return entries
 
 
-def buttons(year):
+def buttons(year, act=ACT):
     coming, programmes = {"session": str(COMING)}, "/office/supervision/programmes"
     questions, finding = "/office/written-questions", "/office/legal-review/findings/2"
     return (
@@ -36,8 +37,8 @@ def buttons(year):
         ("minutes", COMING, f"/office/sessions/{FIRST}/minutes", "carry", {}),
         ("supervision/programme", COMING, f"{programmes}/{year + 1}/council", "agenda", coming),
         ("supervision/changes", COMING, f"{programmes}/{year}/council", "changes", {}),
-        ("legal_review/standing", STANDING, ACT, f"{finding}/agenda/{STANDING}", {}),
-        ("legal_review/council", COMING, ACT, f"{finding}/agenda/{COMING}", {}),
+        ("legal_review/standing", STANDING, act, f"{finding}/agenda/{STANDING}", {}),
+        ("legal_review/council", COMING, act, f"{finding}/agenda/{COMING}", {}),
         ("written_questions/session", COMING, f"{questions}/3", "agenda", coming),
         (
             "written_questions/meeting",

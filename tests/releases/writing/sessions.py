@@ -50,6 +50,20 @@ VOTES = {
     "normative": "Thông qua dự thảo Nghị quyết quy định mức hỗ trợ trồng rừng",
     "closed": "Thông qua dự thảo Nghị quyết về kế hoạch sơ tán",
 }
+SECRET_ITEMS = {
+    CURRENT: ("i17",),
+    FIRST: ("plain",),
+    SECOND_HELD: ("q", "normative", "ns"),
+    COMING: ("q",),
+    **dict.fromkeys((HEARING, STANDING_HELD, HEARING_HELD, APPRAISAL_HELD), ("1",)),
+}
+
+
+def secret_items(office):
+    """Return the session and the id of each item that a paper tells of."""
+    drafted = (item for item in office.meeting(COMING).items.values() if "bán trú" in item.title)
+    marked = [(session, item) for session, items in SECRET_ITEMS.items() for item in items]
+    return [*marked, (COMING, next(drafted).id)]
 
 
 def add_sessions(data):

@@ -26,12 +26,6 @@ def missing_signers(office, paper):
         return connection.execute(query).all()
 
 
-def is_digital(office, paper):
-    """Return whether all who still have to sign it can do so with a key."""
-    with_keys = all(signer.person for signer in missing_signers(office, paper))
-    return with_keys and office.paper(paper).state in (State.SIGNING, State.SIGNED)
-
-
 def sign(office, paper):
     """Add the next signature or, after the last one, the number and the seal."""
     missing = missing_signers(office, paper)
