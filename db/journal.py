@@ -212,6 +212,16 @@ def head(connection: Connection, meeting: int) -> Head:
     return head_and_receipts(connection, meeting, ())[0]
 
 
+def digest_at(connection: Connection, meeting: int, number: int) -> bytes | None:
+    """Return the digest of one event, or None if the journal does not reach it."""
+    return connection.scalar(select(event.c.digest).filter_by(meeting=meeting, number=number))
+
+
+def contains(connection: Connection, meeting: int, earlier: Head) -> bool:
+    """Return whether the journal still leads through an earlier head."""
+    return earlier.number == 0 or digest_at(connection, meeting, earlier.number) == earlier.digest
+
+
 def head_and_receipts(
     connection: Connection, meeting: int, command_ids: Iterable[str]
 ) -> tuple[Head, dict[tuple[str, str], Receipt]]:

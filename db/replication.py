@@ -68,6 +68,17 @@ def check(connection: Connection) -> None:
         raise UnsuitableServer("GRANT pg_read_all_stats")
 
 
+def has_asynchronous_replica(connection: Connection, *, expected: bool) -> bool:
+    """Return whether there is a replica, or one is `expected`, while no commit waits for any."""
+    query = """
+        SELECT current_setting('synchronous_standby_names') <> '',
+        EXISTS (SELECT FROM pg_stat_replication WHERE application_name <> 'pg_basebackup')
+        OR EXISTS (SELECT FROM pg_replication_slots WHERE NOT temporary)
+    """
+    waits, has_replica = connection.exec_driver_sql(query).one()
+    return not waits and bool(has_replica or expected)
+
+
 def stop_waiting_for_standby(engine: Engine) -> None:
     """Disable synchronous replication, which releases the waiting commits."""
     with engine.connect() as connection:

@@ -47,6 +47,10 @@ class BrokenJournal(Exception):
         self.number = number
 
 
+class JournalDiverged(Exception):
+    """The journal no longer holds the last event that the hub has seen."""
+
+
 class NewerJournal(Exception):
     """The journal holds an event that this version does not know."""
 
@@ -133,6 +137,7 @@ class Batch:
         self.meeting = checkpoint.meeting
         self.chain = journal.Chain(checkpoint.head)
         self.events: list[Event] = list(events)
+        self.rows_read: Sequence[journal.Row] = ()  # what other hubs had written
         self.ballots: list[SealedBallot] = []
         self.outcomes: list[Outcome] = []
         self.role_changes: list[tuple[CommandContext, RoleChange]] = []

@@ -5,7 +5,8 @@ the next batch starts when that ends. Nothing is acknowledged or published befor
 
 If a commit fails, its result is unknown. The journal is then read on a new connection, and each
 command's outcome is looked up by its id. Rows from other hubs arrive over the bus; gaps are filled
-from the journal.
+from the journal. If the journal has lost events, commands are refused and the screens keep their
+state until it is repaired.
 """
 
 from __future__ import annotations
@@ -15,14 +16,23 @@ import logging
 from collections import deque
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
-from time import perf_counter
+from time import perf_counter, sleep
 from typing import TYPE_CHECKING, TypeVar
 
 from msgspec.structs import replace
 from sqlalchemy.exc import SQLAlchemyError
 
-from hub.batch import EMPTY_CHECKPOINT, Batch, BrokenJournal, PendingCommand, replay_rows
+from hub.batch import (
+    EMPTY_CHECKPOINT,
+    Batch,
+    BrokenJournal,
+    JournalDiverged,
+    PendingCommand,
+    replay_rows,
+)
 from hub.clock import JournalClock
+from hub.journal_repair import JournalRepairer, RepairPending
+from hub.journal_tail import JournalTail
 from hub.meeting.base import SECOND, Command, CommandContext, UserError
 from hub.meeting.sitting.clock_checks import resumed
 from hub.meeting.step import decide
@@ -54,6 +64,7 @@ MAX_PROOF_SIZE = 32_000  # characters per batch; checking them holds the lock fo
 MAX_REMOTE_BATCHES = 1_000
 MAX_ROWS_ON_LOOP = 20  # more rows than this are replayed in the writer thread
 RETRY_SECONDS = 0.2
+RECHECK_SECONDS = 1.0
 
 
 class MeetingProcessor:
@@ -62,13 +73,14 @@ class MeetingProcessor:
     In the writer thread, `check(meeting, command)` may refuse a command, and each commit is
     followed by `publish(number, rows)`. `poll_interval()` returns the seconds between reads of the
     journal while idle, or None if no other hub writes. `abort_connections()` interrupts every wait
-    for a database that hangs.
+    for a database that hangs. `tail` keeps the latest rows outside the database.
     """
 
     readable = True  # the last database access succeeded
     _writing = False
     _unblock: Callable[[PendingCommand], None] | None = None
     ready_at = 0.0  # perf_counter() when the current state became ready to publish
+    _read_at = 0.0  # perf_counter() when the journal's head was last read
     _lost: frozenset[str] | None = frozenset()
 
     def __init__(
@@ -83,6 +95,7 @@ class MeetingProcessor:
         metrics: HubMetrics | None = None,
         storage: StorageMonitor | None = None,
         check: Check = lambda *_: None,
+        tail: JournalTail | None = None,
     ) -> None:
         self.number = number
         self.metrics = metrics or HubMetrics()
@@ -90,6 +103,9 @@ class MeetingProcessor:
         self._wall_clock = clock
         self._engine = engine
         self._writer = JournalWriter(number, engine, store_ballots, publish, check)
+        self._tail = tail or JournalTail()
+        shared = engine.dialect.name == "postgresql"
+        self._repairer = JournalRepairer(number, self._tail, clock, shared=shared)
         self._poll_interval = poll_interval
         self._abort_connections = abort_connections
         self._storage = storage or StorageMonitor()
@@ -139,7 +155,12 @@ class MeetingProcessor:
 
     def load(self, checkpoint: Checkpoint = EMPTY_CHECKPOINT) -> None:
         """Replay the journal from `checkpoint`. Call this before submitting commands."""
-        self._checkpoint = self._writer.read(checkpoint).checkpoint
+        while True:
+            try:
+                self._checkpoint = self._writer.load(checkpoint, self._repairer)
+                break
+            except RepairPending:
+                sleep(RETRY_SECONDS)
         self.clock.resume_at(resumed(self.meeting, self._wall_clock.now()))
 
     def set_lost(self, people: frozenset[str] | None) -> None:
@@ -208,6 +229,11 @@ class MeetingProcessor:
 
     async def run(self) -> None:
         """Process batches until cancelled."""
+        async with asyncio.TaskGroup() as tasks:
+            tasks.create_task(self._tail.run(), name="tail")
+            await self._process_batches()
+
+    async def _process_batches(self) -> None:
         while True:
             must_read = not await self._wait_for_work()
             must_read = not self._apply_remote_rows() or must_read
@@ -221,6 +247,7 @@ class MeetingProcessor:
         """Stop the writer thread. Call this after cancelling `run`."""
         self._executor.submit(self._writer.close)
         self._executor.shutdown(wait=True)
+        self._tail.save()
 
     async def _wait_for_work(self) -> bool:
         """Wait for commands or remote rows. Return False if the poll interval passed first."""
@@ -246,14 +273,21 @@ class MeetingProcessor:
         """Apply the rows from the bus. Return False if the journal must be read instead."""
         while self._remote_rows:
             rows = [row for row in self._remote_rows.popleft() if row.number > self.head.number]
-            if len(rows) > MAX_ROWS_ON_LOOP:
+            # Rows with known numbers were read already, or belong to a journal that went back.
+            in_doubt = not rows and perf_counter() - self._read_at > RECHECK_SECONDS
+            if in_doubt or len(rows) > MAX_ROWS_ON_LOOP:
                 return False
             try:
                 self._checkpoint, events = replay_rows(self.number, self._checkpoint, rows)
             except BrokenJournal:
                 return False
+            self._extend_tail(rows, events)
             self._notify_remote(events)
         return True
+
+    def _extend_tail(self, rows: Sequence[journal.Row], events: Sequence[Event]) -> None:
+        if rows:
+            self._tail.add(rows, urgent=not events[-1].paced)
 
     def _notify_remote(self, events: Sequence[Event]) -> None:
         """Publish events that another hub recorded, and measure their lag."""
@@ -266,6 +300,8 @@ class MeetingProcessor:
         work = self._writer.write if batch else self._writer.read
         try:
             result = await self._run_with_timeout(partial(work, self._checkpoint, batch))
+        except JournalDiverged:
+            await self._recover(batch)
         except (SQLAlchemyError, OSError) as error:
             log.error("nothing was recorded: %s", type(error).__name__)
             self.metrics.unknown += bool(batch)
@@ -286,10 +322,12 @@ class MeetingProcessor:
     def _finish(self, batch: list[PendingCommand], result: Batch) -> None:
         self._checkpoint = result.checkpoint
         self.ready_at = result.committed
+        self._read_at = perf_counter()
         for pending, outcome in zip(batch, result.outcomes, strict=True):
             pending.callback(outcome)
+        if not result.reloaded:
+            self._extend_tail([*result.rows_read, *result.chain.rows], result.events)
         if result.reloaded:
-            log.error("session %d: the journal is not what it was, it was read anew", self.number)
             for listener in self._reload_listeners:
                 listener(self.meeting)
         elif result.chain.rows:
@@ -315,9 +353,15 @@ class MeetingProcessor:
         self._on_unreachable()
         while True:
             try:
-                work = partial(self._writer.recover, self._checkpoint, batch, self.refusal_reason)
+                work = partial(
+                    self._writer.recover,
+                    self._checkpoint,
+                    batch,
+                    self.refusal_reason,
+                    self._repairer,
+                )
                 result = await self._run_with_timeout(work)
-            except (SQLAlchemyError, OSError):
+            except (SQLAlchemyError, OSError, RepairPending):
                 await asyncio.sleep(RETRY_SECONDS)
             else:
                 break

@@ -18,6 +18,7 @@ from hub.batch import (
     Batch,
     BrokenJournal,
     Checkpoint,
+    JournalDiverged,
     PendingCommand,
     replay_rows,
     split_bursts,
@@ -28,7 +29,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection, Engine
 
-    from hub.batch import Receipts
+    from hub.journal_repair import JournalRepairer
     from hub.meeting.base import Command, Event
     from hub.meeting.state.meeting import Meeting
 
@@ -62,6 +63,7 @@ class JournalWriter:
         self._proofs = ProofChecker(number)
         self._publish = publish
         self._check = check
+        self._written: journal.Head | None = None
 
     def write(self, checkpoint: Checkpoint, commands: Sequence[PendingCommand]) -> Batch:
         """Decide and append in one transaction, then publish the rows to other hubs.
@@ -78,6 +80,7 @@ class JournalWriter:
         batch.began = began
         batch.committed = perf_counter()
         if batch.chain.rows:
+            self._written = batch.chain.head
             self._publish(self._number, batch.chain.rows)
         return batch
 
@@ -86,16 +89,36 @@ class JournalWriter:
         with self._connection.reading() as connection:
             return self._catch_up(connection, checkpoint, ())
 
+    def load(self, checkpoint: Checkpoint, repairer: JournalRepairer) -> Checkpoint:
+        """Repair the journal if it lost events while the hub was off, and read it to its end."""
+        repairer.repair(self._connection)
+        latest = self.read(checkpoint).checkpoint
+        repairer.follow(self._connection, latest)
+        return latest
+
     def recover(
-        self, checkpoint: Checkpoint, commands: Sequence[PendingCommand], reason: str
+        self,
+        checkpoint: Checkpoint,
+        commands: Sequence[PendingCommand],
+        reason: str,
+        repairer: JournalRepairer,
     ) -> Batch:
         """After a failed append, look up the commands and refuse the missing ones with `reason`.
 
         Takes the meeting's lock on a new connection, so an append still in progress ends first.
+        A journal that has lost events is repaired, and then read from the start.
         """
         self._connection.drop()
-        with self._connection.writing() as connection:
-            batch = self._catch_up(connection, checkpoint, commands)
+        try:
+            with self._connection.writing() as connection:
+                batch = self._catch_up(connection, checkpoint, commands)
+        except JournalDiverged:
+            wrote_last = self._written == checkpoint.head
+            repairer.repair(self._connection, checkpoint, wrote_last=wrote_last)
+            with self._connection.reading() as connection:
+                batch = self._catch_up(connection, EMPTY_CHECKPOINT, commands)
+            repairer.follow(self._connection, batch.checkpoint)
+            batch.reloaded = True
         for pending in commands:
             batch.look_up(pending, reason)
         return batch
@@ -114,29 +137,20 @@ class JournalWriter:
     def _catch_up(
         self, connection: Connection, checkpoint: Checkpoint, commands: Sequence[PendingCommand]
     ) -> Batch:
+        """Read the rows after the checkpoint. Raise JournalDiverged if the journal lacks it."""
         ids = {pending.command_id for pending in commands}
         head, receipts = journal.head_and_receipts(connection, self._number, ids)
         if head == checkpoint.head:
             return Batch(checkpoint, receipts)
+        rows = list(journal.read(connection, self._number, checkpoint.head.number))
         try:
-            latest, events = self._replay(connection, checkpoint)
+            latest, events = replay_rows(self._number, checkpoint, rows)
         except BrokenJournal:
-            latest = checkpoint
-            events = []
-        # More rows may have arrived since the head was read.
-        if latest.head == head or (events and latest.head.number > head.number):
-            return Batch(latest, receipts, events)
-        return self._reload(connection, receipts)
-
-    def _reload(self, connection: Connection, receipts: Receipts) -> Batch:
-        """Replay the journal from the start, because it does not continue from our checkpoint."""
-        latest, _ = self._replay(connection, EMPTY_CHECKPOINT)
-        batch = Batch(latest, receipts)
-        batch.reloaded = True
+            if journal.contains(connection, self._number, checkpoint.head):
+                raise
+            raise JournalDiverged from None
+        if not rows:
+            raise JournalDiverged
+        batch = Batch(latest, receipts, events)
+        batch.rows_read = rows
         return batch
-
-    def _replay(
-        self, connection: Connection, checkpoint: Checkpoint
-    ) -> tuple[Checkpoint, list[Event]]:
-        rows = journal.read(connection, self._number, checkpoint.head.number)
-        return replay_rows(self._number, checkpoint, rows)

@@ -20,6 +20,7 @@ import { Edge } from "./Edge.tsx";
 import { Forms } from "./Forms.tsx";
 import { HallPanel } from "./HallPanel.tsx";
 import { Header } from "./Header.tsx";
+import { LossBanner } from "./LossBanner.tsx";
 import { countsInBreak, fillsMiddle } from "./middle.ts";
 import { remedyFor } from "./only-looks.ts";
 import { ReadAloud } from "./ReadAloud.tsx";
@@ -59,14 +60,16 @@ function Desktop({ desk }: { desk: Desk }): JSX.Element {
   const wide = desk.wide.value;
   const [aside, putAside] = useState(false);
   const clock = past === undefined ? clockTrouble(desk.facts.value, Date.now()) : undefined;
-  const told = clock !== undefined && (clock.asks || !aside);
-  const remedy = fresh && !told ? remedyFor(desk.facts.value, desk.live.welcome.value?.person ?? "") : undefined;
-  const unelected = fresh && !told && !remedy && desk.facts.value.desk?.ahead?.chair_annulled === true;
+  const loss = fresh ? desk.facts.value.desk?.loss : undefined;
+  const told = !loss && clock !== undefined && (clock.asks || !aside);
+  const remedy = fresh && !loss && !told ? remedyFor(desk.facts.value, desk.live.welcome.value?.person ?? "") : undefined;
+  const unelected = fresh && !loss && !told && !remedy && desk.facts.value.desk?.ahead?.chair_annulled === true;
   return (
     <div class={`desk${fresh ? "" : " stale"}${session?.host ? " hosted" : ""}`}>
       <Header desk={desk} />
-      <main class={fresh && !told && !remedy && !unelected ? "" : "away-too"}>
+      <main class={fresh && !loss && !told && !remedy && !unelected ? "" : "away-too"}>
         {!fresh && <Away desk={desk} />}
+        {loss && <LossBanner desk={desk} loss={loss} />}
         {told && <ClockBanner desk={desk} trouble={clock} onClose={() => putAside(true)} />}
         {remedy && <OnlyLooks remedy={remedy} />}
         {unelected && <ChairBanner />}

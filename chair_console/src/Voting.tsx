@@ -29,6 +29,7 @@ import { Interrupted } from "./Interrupted.tsx";
 import { connectionWarning } from "./lists.ts";
 import { fillsMiddle, takesFigures, whoSees } from "./middle.ts";
 import { OwnBallot } from "./OwnBallot.tsx";
+import { isHeld } from "./loss.ts";
 import { QuorumLost } from "./QuorumLost.tsx";
 import { SheetEntries, SheetFigures, SheetList, SheetTerm } from "./SheetStage.tsx";
 import { Head } from "./Stage.tsx";
@@ -81,7 +82,7 @@ function Body(props: VoteProps): JSX.Element {
   switch (desk.phase.value) {
     case "ready": return <Ready {...props} />;
     case "open": return <Open {...props} />;
-    case "interrupted": return vote.halt ? <QuorumLost desk={desk} vote={vote} halt={vote.halt} /> : <Interrupted desk={desk} vote={vote} />;
+    case "interrupted": return isHeld(desk.facts.value, vote.id) ? <p class="interrupted"><b>{say("desk.loss_held")}</b></p> : vote.halt ? <QuorumLost desk={desk} vote={vote} halt={vote.halt} /> : <Interrupted desk={desk} vote={vote} />;
     case "declared": return <Declared {...props} />;
     case "annulled": return <Annulled {...props} />;
     default: return <Closed {...props} />;

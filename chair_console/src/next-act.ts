@@ -11,6 +11,7 @@ import { awaitingChair } from "./change-person.ts";
 import { type Facts, MINUTE, inGroup, itemOf, itemsLeft, nameOf, nextToSpeak, plannedAt, plannedHour, sittingOf, waitingOf } from "./facts.ts";
 import { guided, plainSpeeches, stepsOf } from "./guidance.ts";
 import { hearingAct } from "./hearing-acts.ts";
+import { lossAct } from "./loss.ts";
 import { type Phase, phaseOf } from "./phase.ts";
 import { discreet } from "./privacy.ts";
 import { withProgrammeVote } from "./programme-opening.ts";
@@ -41,7 +42,7 @@ function awaiting(bold: Phrase): NextAct {
 export function nextAct(f: Facts): NextAct | undefined {
   const phase = phaseOf(f);
   if (!f.fresh) return resting(f.rests ?? "stale");
-  const act = afterBox(f, phase) ?? bodyAct(f, phase) ?? (inGroup(f) ? IN_GROUP : ACTS)[phase]?.(f) ?? votingAct(f, phase);
+  const act = lossAct(f, phase) ?? afterBox(f, phase) ?? bodyAct(f, phase) ?? (inGroup(f) ? IN_GROUP : ACTS)[phase]?.(f) ?? votingAct(f, phase);
   return act && permitted(f, withRepeatReason(f, discreet(f, act)));
 }
 

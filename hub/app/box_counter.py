@@ -38,15 +38,20 @@ class BoxCounter:
         self._box = box
         self._submit = send
         self._stages: dict[str, tuple[VoteStage, bool]] = {}
+        self._losses = 0
         self._wakeup = asyncio.Event()
         self._wakeup.set()  # check once at startup
 
     def on_commit(self, meeting: Meeting) -> None:
-        """Wake the task if a commit opened, closed, unlocked or annulled a secret vote."""
+        """Wake the task if a commit opened, closed, unlocked or annulled a secret vote.
+
+        After a loss of events, a key that was destroyed may be back in the database.
+        """
         secret = (vote for vote in meeting.votes.values() if vote.form is Form.SECRET)
         stages = {vote.id: (vote.stage, bool(vote.box and vote.box.missing)) for vote in secret}
-        if stages != self._stages:
+        if stages != self._stages or len(meeting.losses) != self._losses:
             self._stages = stages
+            self._losses = len(meeting.losses)
             self._wakeup.set()
 
     async def run(self) -> None:

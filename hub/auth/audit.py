@@ -59,6 +59,9 @@ class AuditAction(StrEnum):
     BACKED_UP = "backed_up"
     BACKUP_FAILED = "backup_failed"
     KEY_ADDED = "key_added"
+    RECORD_RESTORED = "record_restored"
+    EVENTS_LOST = "events_lost"
+    SESSION_LOST = "session_lost"
 
 
 class ActingUser(Struct, frozen=True):

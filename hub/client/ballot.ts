@@ -68,6 +68,8 @@ export interface State {
   readonly refused: string | undefined;
   /** A vote that was over before what was pressed in it could be settled here. */
   readonly missed: Missed | undefined;
+  /** The record no longer has the ballot that it had acknowledged in this vote, and none has taken its place. */
+  readonly vanished: boolean;
 }
 
 export function isSheet(pressed: Pressed): pressed is `sheet:${string}` {
@@ -93,7 +95,7 @@ export const NOTHING: State = {
   person: "", vote: "", secret: false, verifiable: false, stand: "none", entitled: false, view: undefined, number: -1,
   acked: undefined, flight: undefined, wish: undefined, known: 0, flown: [], ready: false, seen: -1, held: undefined,
   retryAt: 0, superseded: false, late: undefined, refused: undefined,
-  missed: undefined,
+  missed: undefined, vanished: false,
 };
 
 /** What is to be sent: a command under this id. */
@@ -217,7 +219,8 @@ function looked(s: State, { vote, own, number, reach }: View): State {
     entitled: own?.entitled ?? false,
   };
   if (next.acked !== undefined && next.acked.number <= number) next = { ...next, acked: undefined };
-  return account(next);
+  const gone = own !== undefined && (next.stand === "open" || next.stand === "interrupted") && (recorded(next)?.number ?? 0) < next.known;
+  return gone ? { ...next, known: recorded(next)?.number ?? 0, flown: [], vanished: true } : account(next);
 }
 
 function missedIn(s: State): Missed | undefined {
@@ -231,7 +234,7 @@ function account(s: State): State {
   const found = recorded(s);
   if (found === undefined || found.number === s.known) return s;
   const late = s.late === found.choice ? undefined : s.late;
-  const moved = { ...s, known: found.number, flown: [], flight: undefined, late, retryAt: 0 };
+  const moved = { ...s, known: found.number, flown: [], flight: undefined, late, retryAt: 0, vanished: false };
   if (s.secret) return { ...moved, wish: undefined };
   const ours = [...s.flown, ...(s.flight ? [s.flight.choice] : [])];
   if (!ours.some((choice) => choice === found.choice)) return { ...moved, wish: undefined };
@@ -242,7 +245,7 @@ function account(s: State): State {
 function answered(s: State, flight: Flight, number: number, at: number): State {
   const changes = flight.replaces === 0 ? 0 : (recorded(s)?.changes ?? 0) + 1;
   const acked = s.secret || !isPlain(flight.choice) ? { number, at, changes } : { number, at, changes, choice: flight.choice };
-  const done = { ...s, flight: undefined, flown: [] };
+  const done = { ...s, flight: undefined, flown: [], vanished: false };
   const seen = Math.max(s.seen, number);
   return s.number >= number ? done : { ...done, acked, seen, known: number };
 }

@@ -25,6 +25,8 @@ export interface MyBallot {
   readonly refused: string | undefined;
   /** An earlier vote ended before what was pressed in it was settled; the next press or `drop` takes it away. */
   readonly missed: Missed | undefined;
+  /** The record has lost the ballot that it had acknowledged. */
+  readonly vanished: boolean;
 }
 
 /** The six states of a ballot (SCREENS.md §5). */
@@ -51,6 +53,7 @@ export function shown(s: State): MyBallot {
     superseded: s.superseded,
     refused: s.refused,
     missed: s.missed,
+    vanished: s.vanished,
   };
 }
 

@@ -53,6 +53,14 @@ export type ItemKind = "opening" | "report" | "appraisal_report" | "submission" 
 /** Where an agenda item stands. */
 export type ItemStage = "planned" | "under_way" | "finished" | "dropped";
 
+/**
+ * What a loss of events means for a vote.
+ *
+ * `restored`: its events were put back. `annulled`: its secret box may lack ballots. `held`: it
+ * waits for the chair. `missing`: the journal lacks it, or has ended it in another way.
+ */
+export type LossEffect = "restored" | "annulled" | "held" | "missing";
+
 /** Marks a session as a demonstration or a rehearsal, on every screen and printout. */
 export type Mark = "demonstration" | "rehearsal";
 
@@ -506,6 +514,7 @@ export type RefusalReason =
   | "unknown_summary"
   | "unknown_vote"
   | "vote_annulled"
+  | "vote_held"
   | "vote_held_in_private"
   | "vote_interrupted"
   | "vote_not_carried"
@@ -1797,6 +1806,35 @@ export interface CopiesShape {
   readonly reason?: string;
 }
 
+/**
+ * A vote that a loss touched. One that is gone from a closed sitting has no `title`.
+ *
+ * `stage` and `passed` say how far it had come, and are absent if that is unknown. `ballots` are
+ * gone. A held vote is annulled when the chair goes on, unless it `may_continue`.
+ */
+export interface LostVoteShape {
+  readonly effect: LossEffect;
+  readonly ballots: number;
+  readonly vote?: string;
+  readonly title?: string;
+  readonly stage?: VoteStage;
+  readonly passed?: boolean;
+  readonly may_continue?: boolean;
+}
+
+/**
+ * The journal lost events up to the time `until`, and `AcceptLoss` with `number` is awaited.
+ *
+ * `restored`: the events known to be lost were put back. Unless `certain`, more may be missing.
+ */
+export interface LossShape {
+  readonly number: number;
+  readonly until: number;
+  readonly restored: boolean;
+  readonly certain: boolean;
+  readonly votes: readonly LostVoteShape[];
+}
+
 /** A fault of the server's clock: `amiss` is its kind, `count` its size in `unit`. */
 export interface ClockShape {
   readonly amiss: Amiss;
@@ -1886,6 +1924,7 @@ export interface DeskPart {
   readonly skipped: Readonly<Record<string, QueueShape>>;
   readonly undo?: UndoShape;
   readonly copies?: CopiesShape;
+  readonly loss?: LossShape;
   readonly clock?: ClockShape;
   readonly step?: StepShape;
   readonly ahead?: AheadShape;
@@ -1964,6 +2003,7 @@ export interface PastBallotShape {
  * `sent_out` is why they wait at the door again; empty if that was said in a closed sitting.
  * Neither is added while `hands_settled`: the desk has entered the sums of all places itself.
  * `texts` are the vote's restricted texts that this person may read.
+ * `ballot_lost` says that the journal lost a ballot of theirs after it was acknowledged.
  * `credential` is the label of the one enrolled for their next verifiable ballot.
  * `for_chair` names the chair's commands that a body's secretary may send as well.
  * Whoever `questions_as_guest` is a delegate of the council in its Standing Committee's meeting.
@@ -1980,6 +2020,7 @@ export interface OwnPart {
   readonly attendance?: AttendanceShape;
   readonly request?: MyRequestShape;
   readonly ballot?: BallotShape;
+  readonly ballot_lost?: boolean;
   readonly ready?: number;
   readonly speaking?: boolean;
   readonly can_write?: string;
@@ -1997,6 +2038,19 @@ export interface OwnPart {
   readonly credential?: string;
   readonly for_chair?: readonly string[];
   readonly questions_as_guest?: boolean;
+}
+
+/**
+ * Go on after a loss of events. `number` is that of the latest loss that the desk has shown.
+ *
+ * A held vote continues with the ballots that it has. It is annulled if it had ended with more
+ * ballots than that, or if `annul` is set.
+ */
+export interface AcceptLoss {
+  readonly do: "AcceptLoss";
+  readonly number: number;
+  readonly annul?: boolean;
+  readonly room?: string;
 }
 
 /**
@@ -3676,6 +3730,48 @@ export interface RecordExcuses {
   readonly room?: string;
 }
 
+/**
+ * A vote that a loss touched. `stage` and `passed` say how far it had come, if that is known.
+ *
+ * `vote` is empty if the journal no longer has it, and `title` if it was held in a closed sitting.
+ * `voters` are the people whose ballots are gone.
+ */
+export interface LostVote {
+  readonly vote: string;
+  readonly item?: string;
+  readonly title: string;
+  readonly effect: LossEffect;
+  readonly stage?: VoteStage;
+  readonly passed?: boolean;
+  readonly voters?: readonly string[];
+}
+
+/**
+ * Events that were acknowledged, and that the journal no longer held afterwards.
+ *
+ * `last` is the number of the last one known, and `until` its time. `restored` of them were put
+ * back; if none were, they are gone. Unless the loss is `certain`, more may be missing.
+ */
+export interface Loss {
+  readonly last: number;
+  readonly until: number;
+  readonly restored: number;
+  readonly certain: boolean;
+  readonly votes?: readonly LostVote[];
+}
+
+/**
+ * Record that the journal lost acknowledged events. Only the hub sends this.
+ *
+ * `boxes` are the secret votes whose stored ballots it deletes in the same transaction.
+ */
+export interface RecordLoss {
+  readonly do: "RecordLoss";
+  readonly loss: Loss;
+  readonly boxes?: readonly string[];
+  readonly room?: string;
+}
+
 /** Tell what was in the opened box, person by person; asked by the hub alone. */
 export interface RecordSheets {
   readonly do: "RecordSheets";
@@ -4743,6 +4839,7 @@ export const PART_NAMES: readonly PartName[] = ["session", "agenda", "people", "
 
 /** Every command that can be asked. */
 export type Command =
+  | AcceptLoss
   | AddPerson
   | AddRoom
   | AddSitting
@@ -4880,6 +4977,7 @@ export type Command =
   | RecordCopies
   | RecordCount
   | RecordExcuses
+  | RecordLoss
   | RecordSheets
   | RecordSuspensions
   | RecordVoteTexts
@@ -4987,6 +5085,7 @@ export type CommandName = Command["do"];
 
 /** Who may ask what; the hub asks the same table again and decides. */
 export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
+  AcceptLoss: ["presiding"],
   AddPerson: ["administrator", "clerk", "secretary"],
   AddRoom: ["administrator", "clerk", "secretary"],
   AddSitting: ["administrator", "clerk", "presiding", "secretary"],
@@ -5124,6 +5223,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   RecordCopies: ["hub"],
   RecordCount: ["hub"],
   RecordExcuses: ["hub"],
+  RecordLoss: ["hub"],
   RecordSheets: ["hub"],
   RecordSuspensions: ["hub"],
   RecordVoteTexts: ["hub"],
@@ -5396,6 +5496,7 @@ export const BEHIND: { readonly [R in RefusalReason]?: Ground } = {
   undo_too_late: "undo",
   unknown_rule: "voting_rules",
   vote_annulled: "result_stands",
+  vote_held: "interruption",
   vote_held_in_private: "closed_sitting",
   vote_interrupted: "interruption",
   vote_not_carried: "questioning_decided",

@@ -31,6 +31,7 @@ from hub.meeting.speaking.floor_shapes import (
     speaking_times,
     undo_shape,
 )
+from hub.meeting.votes.loss_views import loss_shape
 from hub.meeting.votes.series import in_lists
 from hub.meeting.votes.vote_views import preparing
 
@@ -51,6 +52,7 @@ def desk_part(meeting: Meeting, room: str) -> DeskPart:
         skipped=skipped_requests(meeting, room),
         undo=undo_shape(meeting, room),
         copies=copies_shape(meeting),
+        loss=loss_shape(meeting),
         clock=clock_shape(meeting),
         step=steps[0] if steps else None,
         ahead=_ahead(meeting, room, steps[1:]),

@@ -27,6 +27,7 @@ STANDING = (
     *("people", "groups", "plan", "sittings", "sitting", "attendance", "admitted", "hours"),
     *("deleted", "convener", "host", "leavers", "first_presidium"),
     "credentials",  # tablets enrol them automatically, and need theirs to vote
+    "losses",  # they hold no title from a closed period
     "call",  # who is in it now
     "sent_out",  # holds no reason given in a closed period
     "presentations",  # a closed period ends them, and none starts during one

@@ -23,6 +23,7 @@ class OwnPart(Shape, frozen=True):
     `sent_out` is why they wait at the door again; empty if that was said in a closed sitting.
     Neither is added while `hands_settled`: the desk has entered the sums of all places itself.
     `texts` are the vote's restricted texts that this person may read.
+    `ballot_lost` says that the journal lost a ballot of theirs after it was acknowledged.
     `credential` is the label of the one enrolled for their next verifiable ballot.
     `for_chair` names the chair's commands that a body's secretary may send as well.
     Whoever `questions_as_guest` is a delegate of the council in its Standing Committee's meeting.
@@ -39,6 +40,7 @@ class OwnPart(Shape, frozen=True):
     attendance: AttendanceShape | None = None
     request: MyRequestShape | None = None
     ballot: BallotShape | None = None
+    ballot_lost: bool | None = None
     ready: int | None = None
     speaking: bool | None = None
     can_write: str | None = None

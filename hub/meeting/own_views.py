@@ -18,6 +18,7 @@ from hub.meeting.sitting.for_chair import commands_for_chair
 from hub.meeting.sitting.notices import own_notices
 from hub.meeting.sitting.roll import own_attendance, whereabouts
 from hub.meeting.speaking.floor_shapes import can_write, own_request
+from hub.meeting.votes.loss_views import own_ballot_lost
 from hub.meeting.votes.past_ballots import own_past
 from hub.meeting.votes.remote_hands import on_device
 from hub.meeting.votes.room_hands import own_hands, own_hands_due, own_hands_settled
@@ -66,6 +67,7 @@ def _activity(meeting: Meeting, person: str) -> dict[str, object]:
         "attendance": own_attendance(meeting, person),
         "request": own_request(meeting, person),
         "ballot": own_ballot(meeting, person),
+        "ballot_lost": own_ballot_lost(meeting, person) or None,
         "credential": meeting.credentials.get(person),
         "past": own_past(meeting, person),
         "ready": own_ready(meeting, person),

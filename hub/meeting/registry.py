@@ -71,6 +71,7 @@ from hub.meeting.votes import (
     corrections,
     desk_counts,
     hands,
+    losses,
     room_hands,
     secret_ballots,
     series,
@@ -157,6 +158,7 @@ SUBJECTS: tuple[Any, ...] = (
     key_ceremony,
     encrypted_ballots,
     decryption,
+    losses,
 )
 
 COMMANDS: tuple[type[Command], ...] = tuple(

@@ -8,7 +8,7 @@ them. Times are integer microseconds on the hub's clock. So are durations, unles
 from __future__ import annotations
 
 from hub.meeting.agenda.advice_shapes import AheadShape, StepShape
-from hub.meeting.kinds import AttendanceKind, ItemKind, ItemStage, Mark, SceneKind, Stage
+from hub.meeting.kinds import AttendanceKind, ItemKind, ItemStage, Mark, SceneKind, Stage, VoteStage
 from hub.meeting.people import Sex
 from hub.meeting.personnel.sheet_shapes import CommitteeShape
 from hub.meeting.rules.citations import CitationShape
@@ -16,6 +16,7 @@ from hub.meeting.shape import Shape
 from hub.meeting.speaking.speech_shapes import QueueShape, SpokenShape, UndoShape
 from hub.meeting.state.host_state import Host
 from hub.meeting.state.hour_state import ClockShape, HourShape
+from hub.meeting.state.loss_state import LossEffect
 from hub.meeting.votes.vote_shapes import PreparingShape, StandingShape, VotePart
 
 
@@ -235,6 +236,35 @@ class CopiesShape(Shape, frozen=True):
     reason: str | None = None
 
 
+class LostVoteShape(Shape, frozen=True):
+    """A vote that a loss touched. One that is gone from a closed sitting has no `title`.
+
+    `stage` and `passed` say how far it had come, and are absent if that is unknown. `ballots` are
+    gone. A held vote is annulled when the chair goes on, unless it `may_continue`.
+    """
+
+    effect: LossEffect
+    ballots: int
+    vote: str | None = None
+    title: str | None = None
+    stage: VoteStage | None = None
+    passed: bool | None = None
+    may_continue: bool | None = None
+
+
+class LossShape(Shape, frozen=True):
+    """The journal lost events up to the time `until`, and `AcceptLoss` with `number` is awaited.
+
+    `restored`: the events known to be lost were put back. Unless `certain`, more may be missing.
+    """
+
+    number: int
+    until: int
+    restored: bool
+    certain: bool
+    votes: tuple[LostVoteShape, ...]
+
+
 class DeskPart(Shape, frozen=True):
     """Part `desk`: what only the desk needs.
 
@@ -249,6 +279,7 @@ class DeskPart(Shape, frozen=True):
     skipped: dict[str, QueueShape]
     undo: UndoShape | None = None
     copies: CopiesShape | None = None
+    loss: LossShape | None = None
     clock: ClockShape | None = None
     step: StepShape | None = None
     ahead: AheadShape | None = None

@@ -24,6 +24,7 @@ from hub.meeting.sitting.roll import is_remote
 from hub.meeting.sitting.session import PlanSession
 from hub.meeting.sitting.sittings import SessionClosed
 from hub.meeting.votes.hands import CountConfirmed
+from hub.meeting.votes.losses import refuse_held
 from hub.meeting.votes.unreached import unreached_events
 from hub.meeting.votes.vote_end import VoteClosed
 from hub.meeting.votes.vote_quorum import being_taken, halts
@@ -81,6 +82,8 @@ def _finish_event(meeting: Meeting, event: Event, stamp: Stamp, after: Meeting) 
 def decide(meeting: Meeting, context: CommandContext, command: Command) -> tuple[int, list[Event]]:
     """Decide one command: return the time of its events and the events, or raise UserError."""
     check_permission(meeting, context, command)
+    if meeting.losses:
+        refuse_held(meeting, command)
     at = max(meeting.at, context.now)  # an event's time never runs backwards
     events = command.decide(meeting, context)
     if all(event.paced for event in events):

@@ -375,6 +375,7 @@ VIEWS: dict[str, View] = {
             context.meeting.speaking,
             context.meeting.rules,
             context.meeting.copies,
+            context.meeting.losses,
             context.meeting.hours,
             context.meeting.steps_back,
             context.meeting.notes,

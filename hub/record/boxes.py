@@ -44,6 +44,13 @@ class Box(NamedTuple):
 EMPTY = Box()
 
 
+def is_gone(vote: Vote, boxes: Mapping[str, Box]) -> bool:
+    """Say whether nothing is left of a plain secret box that had ballots."""
+    return (
+        bool(vote.given) and not vote.box and boxes.get(vote.id, EMPTY)._replace(key=False) == EMPTY
+    )
+
+
 def recount_box(vote: Vote, box: Box) -> tuple[Tally, str] | None:
     """Return the opened box's tally and proof; None when it holds what is no ballot."""
     if vote.box:

@@ -46,6 +46,7 @@ from hub.meeting.verifiable.key_ceremony import (
     SealingBegun,
     SealingRejected,
 )
+from hub.meeting.votes.losses import EventsLost, LossAccepted
 
 if TYPE_CHECKING:
     from hub.meeting.base import Event, Stamp
@@ -79,6 +80,8 @@ OF_THE_SESSION = (
     RoomAdded,
     WentOnWithOneCopy,
     TwoCopiesKept,
+    EventsLost,
+    LossAccepted,
 )
 
 

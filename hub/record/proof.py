@@ -28,7 +28,7 @@ class VerifiedSession(NamedTuple):
     meeting: Meeting
     head: journal.Head
     digests: frozenset[str]
-    archived: tuple[str, ...] = ()  # verifiable votes whose ballots are not there
+    archived: tuple[str, ...] = ()  # counted secret votes whose ballots are not there
 
     @property
     def declared(self) -> int:
@@ -60,7 +60,11 @@ def verify_journal(
         see(step)
         meeting = step.after
     recount.finish(meeting, thorough=thorough)
-    archived = tuple(vote for vote in meeting.votes if boxes.get(vote, EMPTY).archived)
+    archived = tuple(
+        vote.id
+        for vote in meeting.votes.values()
+        if boxes.get(vote.id, EMPTY).archived or (vote.box_discarded and vote.is_counted)
+    )
     return VerifiedSession(meeting, last, frozenset(digests | _of_boxes(meeting)), archived)
 
 

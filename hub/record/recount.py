@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from hub.meeting.kinds import Base, Choice, Form, VoteStage
+from hub.meeting.personnel.sheet_ballots import SheetsCounted
 from hub.meeting.personnel.sheet_results import SheetDeclared
 from hub.meeting.rules.thresholds import needed, passes
 from hub.meeting.sitting.attendance import quorum_of
@@ -21,7 +22,7 @@ from hub.meeting.votes.vote_quorum import shortfall
 from hub.meeting.votes.vote_results import ResultDeclared, wins_tie
 from hub.meeting.votes.vote_start import VoteOpened
 from hub.meeting.votes.votes import frozen_of, tally_of
-from hub.record.boxes import EMPTY, check_boxes, recount_box
+from hub.record.boxes import EMPTY, check_boxes, is_gone, recount_box
 from hub.record.recount_sheets import SheetRecount
 from hub.record.replay import VerificationError
 
@@ -46,6 +47,7 @@ class Recount:
         self._counted: dict[str, Tally] = {}
         self._sheets = SheetRecount(boxes)
         self._last: dict[str, int] = {}
+        self._unboxed: dict[str, int] = {}  # the number of each count whose box is empty
 
     def take(self, step: Step) -> None:
         """Check one event that concerns a vote; others pass."""
@@ -54,12 +56,17 @@ class Recount:
             return
         self._last[name] = step.stamp.number
         vote = step.before.votes[name]
+        if isinstance(step.event, VoteCounted | SheetsCounted) and is_gone(vote, self._boxes):
+            self._unboxed[name] = step.stamp.number
         what = self._wrong(step, vote) or self._sheets.wrong(step, vote) or unfounded(step, vote)
         if what:
             raise VerificationError(step.stamp.number, what)
 
     def finish(self, meeting: Meeting, *, thorough: bool) -> None:
         """Check what must hold at the end: every tally and every box."""
+        for name, number in self._unboxed.items():
+            if not meeting.votes[name].box_discarded:
+                raise VerificationError(number, "box")
         for vote in meeting.votes.values():
             if vote.tally is not None and vote.tally != self.tally(vote):
                 raise VerificationError(self._last[vote.id], "tally")
@@ -136,7 +143,14 @@ class Recount:
         return "" if self._counted[vote.id].not_voted >= 0 else "tally"
 
     def _box_counted(self, vote: Vote, told: VoteCounted) -> str:
-        result = recount_box(vote, self._boxes.get(vote.id, EMPTY))
+        if is_gone(vote, self._boxes):  # `finish` asks why
+            figures = {"in_favour": told.in_favour, "against": told.against}
+            result: tuple[Tally, str] | None = (
+                tally_of(vote, **figures, abstain=told.abstain),
+                told.proof,
+            )
+        else:
+            result = recount_box(vote, self._boxes.get(vote.id, EMPTY))
         if result is None or vote.stage is not VoteStage.COUNTING:
             return "box"
         tally, proof = result

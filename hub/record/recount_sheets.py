@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from db.box_lines import SheetCount
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.personnel.sheet_ballots import SheetsCounted, box_tally
 from hub.meeting.personnel.sheet_counts import SheetsConfirmed, SheetsEntered
@@ -11,7 +12,7 @@ from hub.meeting.personnel.sheet_results import SheetDeclared, outcomes
 from hub.meeting.personnel.sheets import sums_wrong
 from hub.meeting.rules.thresholds import needed
 from hub.meeting.votes.votes import frozen_of, sheet_of
-from hub.record.boxes import EMPTY, recount_box_sheets
+from hub.record.boxes import EMPTY, is_gone, recount_box_sheets
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -54,7 +55,12 @@ class SheetRecount:
                 return self._declared(step, vote, declared)
 
     def _box_counted(self, vote: Vote, told: SheetsCounted) -> str:
-        sheet_count = recount_box_sheets(vote, self._boxes.get(vote.id, EMPTY))
+        if is_gone(vote, self._boxes):  # `Recount.finish` asks why
+            sheet_count: SheetCount | None = SheetCount(
+                told.valid, told.invalid, told.lines, told.proof
+            )
+        else:
+            sheet_count = recount_box_sheets(vote, self._boxes.get(vote.id, EMPTY))
         if sheet_count is None or vote.stage is not VoteStage.COUNTING:
             return "box"
         tally = box_tally(vote, sheet_count.valid, sheet_count.invalid, sheet_count.lines)

@@ -13,6 +13,7 @@ from db.box_keys import BoxName, KeyFolder
 from db.engine import LIVE_FILE, OFFICE_FILE, live_engine, read_only_engine
 from db.migrate import upgrade
 from hub import progress
+from hub.journal_repair import record_restore
 from hub.record import backups, disks
 from hub.record.backup_writer import SETTINGS, BackupWriteError, copy_record
 from hub.record.dump import read_back
@@ -75,6 +76,7 @@ def _write(copy: Path, folder: Path) -> None:
         read_back(copy, folder)
     engine = live_engine(folder)
     upgrade(engine)
+    record_restore(engine)
     engine.dispose()
 
 

@@ -28,6 +28,8 @@ from hub.auth.keys import load_key
 from hub.auth.service import AuthService
 from hub.batch import EMPTY_CHECKPOINT
 from hub.bus import Topic, decode_rows
+from hub.journal_repair import sessions_to_repair
+from hub.journal_tail import JournalTail, tail_file
 from hub.meeting.base import NotFound, UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.sitting.clock_checks import sits
@@ -175,7 +177,9 @@ class Application:
     def load(self) -> None:
         """Load the sessions needed at startup. Others are loaded on demand."""
         self.listing.refresh()
-        for number in self.opened.at_start(sessions_to_finalize(self._keys, self.engine)):
+        damaged = sessions_to_repair(self.engine, self.settings.data_dir, self.clock.now())
+        unsettled = [*damaged, *sessions_to_finalize(self._keys, self.engine)]
+        for number in self.opened.at_start(unsettled):
             self.opened.take(self.read(number))
 
     async def run(self, ready: asyncio.Event) -> None:
@@ -361,6 +365,7 @@ class Application:
             metrics=self.figures,
             storage=self.storage_monitor,
             check=partial(self._check_with_office, number),
+            tail=JournalTail(tail_file(self.settings.data_dir, number)),
         )
         if opening:
             processor.load(opening.run(self.engine))

@@ -83,7 +83,7 @@ class SessionCache:
     def at_start(self, unsettled: Iterable[int]) -> list[int]:
         """Return the sessions to load at startup.
 
-        `unsettled` are those whose secret ballot boxes a stopped hub left unfinished.
+        `unsettled` are those that lost events, or whose secret boxes a hub left unfinished.
         """
         glances = self._listing.glances
         since = self._app.clock.now() - UNDER_WAY

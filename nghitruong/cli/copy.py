@@ -16,6 +16,7 @@ from sqlalchemy.exc import DBAPIError
 from db.engine import LIVE_FILE
 from hub import progress
 from hub.catalogue import text
+from hub.journal_repair import record_restore
 from hub.record.folder import RecordLocation, sessions
 from hub.record.integrity import NotReadable
 from hub.record.replay import VerificationError
@@ -93,6 +94,7 @@ def copy_sessions(source: Opened, target: Opened, only: int | None) -> Copied:
         copy_office(open_store(here), there, here.data_dir, here.database_url),
     ):
         heads = transfer_record(old, new)
+    record_restore(new.engine)
     office = verify_office(open_store(there), there.data_dir, there.database_url)
     return Copied(heads, office, store_name(there), store_name(here) == store_name(there))
 

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import os
+import shutil
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy.exc import DBAPIError
 
 from db import journal
 from db.engine import LIVE_FILE, OFFICE_FILE, read_only_engine
+from hub import journal_tail
 from hub.meeting.kinds import Mark
 from hub.meeting.sitting.attendance import total_delegates
 from hub.meeting.sitting.session import SessionPlanned
@@ -61,6 +63,7 @@ def clear(data: Path) -> None:
         for name in (LIVE_FILE, OFFICE_FILE):
             for end in ("", "-wal", "-shm"):
                 (data / f"{name}{end}").unlink(missing_ok=True)
+        shutil.rmtree(data / journal_tail.FOLDER, ignore_errors=True)
     finally:
         os.close(handle)
 

@@ -18,6 +18,7 @@ from hub.meeting.sitting.attendance import ABSENT
 from hub.meeting.sitting.namesakes import with_words
 from hub.meeting.state.election_state import Nomination
 from hub.meeting.state.host_state import Host, Note
+from hub.meeting.state.loss_state import Loss
 from hub.meeting.state.meeting import SeatPlan
 from hub.meeting.state.vote_state import Turnover
 from hub.record.shapes import Export, ItemRecord, PersonRecord, SittingRecord
@@ -160,6 +161,8 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
     unconfirmed: dict[str, tuple[str, ...]] = {}  # by ballot: posts left without their resolution
     amended: dict[str, tuple[str, ...]] = {}  # by vote: the adopted amendments in its text
     outages: dict[int, str] = {}  # by `VoteInterrupted`: the last moment recorded before it
+    losses: dict[int, Loss] = {}  # by `EventsLost`
+    unboxed: frozenset[str] = frozenset()  # the votes whose secret ballots a loss took
     takeovers: dict[int, str] = {}  # the reasons for those `handovers` that were taken, by event
     notes: tuple[Note, ...] = ()
     link_guests: tuple[str, ...] = ()  # the typed names of all who were let into the call

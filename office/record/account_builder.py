@@ -39,6 +39,7 @@ from office.record.mandates import RollKeeper
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
 
+    from hub.meeting.state.loss_state import Loss
     from hub.meeting.state.meeting import Meeting
     from hub.record.proof import VerifiedSession
     from hub.record.replay import Step
@@ -49,10 +50,10 @@ Record = TypeVar("Record")
 BALLOTS = frozenset(
     {"BallotCast", "SecretBallotGiven", "ReadyTold", "CredentialEnrolled", "BallotSpoiled"}
 )
-# The doors and the sitting are seen to open and close, whatever is dealt with behind them.
+# The doors, the sitting and a failure of the server are seen, whatever is dealt with meanwhile.
 OF_THE_SITTING = frozenset(
     {"SittingOpened", "SittingClosed", "SessionClosed", "PrivacyDecided"}
-    | {"SittingSuspended", "SittingResumed"}
+    | {"SittingSuspended", "SittingResumed", "EventsLost", "LossAccepted"}
 )
 OF_ITEMS = frozenset({"ItemStarted", "ItemFinished", "ItemDropped"})
 
@@ -151,6 +152,10 @@ class Teller:
                 for number, since in self._outages.items()
                 if number in told
             },
+            losses={
+                recorded.number: _told_loss(recorded.loss, kept) for recorded in meeting.losses
+            },
+            unboxed=frozenset(key for key, vote in meeting.votes.items() if vote.box_discarded),
             nominees=_nominees(meeting, reader.known, votes, told),
             unconfirmed=_unconfirmed(meeting, votes),
             amended=_amended(meeting, votes, told),
@@ -223,6 +228,12 @@ def happening_of(step: Step) -> Happening:
         vote.id if vote else "",
         room.id if room else HALL,
     )
+
+
+def _told_loss(loss: Loss, secret: frozenset[str]) -> Loss:
+    """Take the titles of votes on secret items out of a loss."""
+    votes = (replace(lost, title="") if lost.item in secret else lost for lost in loss.votes)
+    return replace(loss, votes=tuple(votes))
 
 
 def with_children(meeting: Meeting, items: frozenset[str]) -> frozenset[str]:

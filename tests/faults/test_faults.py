@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 pytestmark = [
     pytest.mark.slow,
-    expects_error("nothing was recorded|the journal is not what it was", always=False),
+    expects_error("nothing was recorded|the journal lost events", always=False),
     expects_error("Error closing cursor: OperationalError", always=False),
     # The database ends the transaction of a hub that is paused or cut off.
     expects_error("Error closing cursor: IdleInTransactionSessionTimeout", always=False),

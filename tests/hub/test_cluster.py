@@ -10,7 +10,6 @@ from contextlib import AsyncExitStack
 from typing import TYPE_CHECKING
 
 import pytest
-from sqlalchemy import delete
 
 from db import journal
 from db.box_keys import wrapped_names
@@ -29,7 +28,6 @@ from hub.settings import Settings
 from office.documents.rules import Kind
 from office.kit.database.engine import open_office
 from tests.cluster import a_cluster
-from tests.failures import expects_error
 from tests.hub.crowd import all_ask, all_see, council, open_vote, prepare_vote, screens
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, CLERK
@@ -225,24 +223,6 @@ async def test_a_session_that_ends_at_one_hub_ends_at_all(
         async with asyncio.timeout(pace.within(1.0)):
             await tablet.closed.wait()
     assert tablet.gone == "revoked"
-
-
-@pytest.mark.slow
-@expects_error("the journal is not what it was")
-async def test_a_journal_that_became_another_is_shown_anew(hubs: list[Hub]) -> None:
-    """Its end is cut off, as by a standby that had not heard of it yet."""
-    hubs[0].prepare()
-    hubs[0].start()
-    async with hubs[0].screen(CHAIR, "desk") as desk, hubs[0].screen("W1", "hall") as hall:
-        kept = (await desk.ask(ShowScene(kind=SceneKind.BLANK)))["number"]
-        lost = await desk.ask(ShowScene(kind=SceneKind.NOTICE, text="mất"))
-        await all_see([hall], "scene", lost["number"])
-        with hubs[0].engine.begin() as connection:
-            connection.execute(delete(journal.event).where(journal.event.c.number > kept))
-        await hall.until(lambda parts: parts["scene"]["kind"] == "blank")
-        told = await desk.ask(ShowScene(kind=SceneKind.NOTICE, text="mới"))
-        assert told["number"] == kept + 1
-        await hall.until(lambda parts: parts["scene"].get("text") == "mới")
 
 
 @pytest.mark.slow

@@ -181,7 +181,7 @@ _BEHIND: dict[str, str] = {
         question_settled question_being_asked kind_of_questioning""",
     "promises": "promise_outside_answer due_before_session",
     "microphones": "microphones_taken limit_out_of_bounds",
-    "interruption": "vote_interrupted",
+    "interruption": "vote_interrupted vote_held",
     "failed_device": """
         corrections_in_named_only vote_not_correctable correction_out_of_date""",
     "latest_device": "signed_in_elsewhere ballot_out_of_date",

@@ -19,7 +19,7 @@ FOR_CHAIR = (
     *("OpenSitting", "SuspendSitting", "ResumeSitting", "CloseSitting", "CloseSession"),
     *("HandOverPresiding", "FinishItem", "ReopenItem", "OpenDebate", "CloseDebate"),
     *("GiveFloor", "GiveFloorTo", "ExtendSpeech", "EndSpeech", "RejectRequest"),
-    *("ExtendVote", "AwaitQuorum", "ContinueVote", "CloseVote", "AnnulVote"),
+    *("ExtendVote", "AwaitQuorum", "ContinueVote", "CloseVote", "AnnulVote", "AcceptLoss"),
     *("AdoptGroups", "CallRound", "ChangeRound", "FinishRound", "CallRespondent", "GiveAnswer"),
 )
 

@@ -29,6 +29,7 @@ from hub.meeting.state.election_state import Election
 from hub.meeting.state.floor_state import Microphones, SpeakingTime
 from hub.meeting.state.host_state import Host, Note
 from hub.meeting.state.hour_state import Hours
+from hub.meeting.state.loss_state import RecordedLoss
 from hub.meeting.state.notice_state import Notice
 from hub.meeting.state.presentation_state import Presentation
 from hub.meeting.state.privacy_state import Privacy
@@ -271,6 +272,7 @@ class Meeting(Struct, frozen=True, kw_only=True):
     notices: dict[str, Notice] = {}
     presentations: dict[str, Presentation] = {}  # by room
     copies: Copies = Copies()
+    losses: tuple[RecordedLoss, ...] = ()
     hours: Hours = Hours()
     privacy: Privacy = Privacy()
     steps_back: dict[str, StepBack] = {}  # by room

@@ -237,6 +237,7 @@ class Vote(Struct, frozen=True, kw_only=True):
     annulled_at: int | None = None
     annulled_from: VoteStage | None = None
     box_lost: bool = False  # annulled because the secret box could not be opened
+    box_discarded: bool = False  # its ballots were deleted after the journal lost events
     reason: str = ""
     verifiable: bool = False
     box: VoteBox | None = None

@@ -44,6 +44,8 @@ _CATEGORIES = {
         AuditAction.DEVICE_LOCKED,
         AuditAction.ACCOUNT_LOCKED,
         AuditAction.BACKUP_FAILED,
+        AuditAction.EVENTS_LOST,
+        AuditAction.SESSION_LOST,
     ),
     Category.CONFIGURATION: (
         AuditAction.ADMINISTERED,
@@ -58,6 +60,7 @@ _CATEGORIES = {
         AuditAction.REHEARSED,
         AuditAction.BACKED_UP,
         AuditAction.KEY_ADDED,
+        AuditAction.RECORD_RESTORED,
     ),
 }
 _CHANGED_FIELDS = {

@@ -33,6 +33,7 @@ from office.admin.backups.status import BACKUPS_PATH, RECOVERY_PATH, backup_stat
 from office.admin.connections import declared_connections, last_error
 from office.admin.health.autoplay import check_autoplay
 from office.admin.health.findings import SKIPPED, Finding, Status, ok, problem, warning
+from office.admin.health.journal import check_journal
 from office.admin.health.recordings import check_recordings
 from office.admin.pages import CONNECTIONS_PATH, MODELS_PATH, SERVER_JOBS_PATH
 from office.documents.pipeline import parts
@@ -479,6 +480,7 @@ def check_ports(installation: Installation) -> Iterator[Finding]:
 CHECKS: dict[str, Callable[[Installation], Iterator[Finding]]] = {
     "settings": check_settings,
     "database": check_database,
+    "journal": check_journal,
     "disk": check_disk,
     "clock": check_clock,
     "backup": check_backup,

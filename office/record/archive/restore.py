@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING
 from db import journal
 from db.box import counted_ballot
 from db.box_lines import counted_line
+from db.box_loss import store_bare_trackers
 from db.engine import live_engine, write
 from db.migrate import upgrade
-from db.verifiable_tables import encrypted_ballot
 from hub.meeting.base import UserError
 from office.kit.database.engine import open_office
 from office.record.archive import verify
@@ -77,11 +77,5 @@ def _fill_boxes(connection: Connection, session: int, boxes: Mapping[str, Box]) 
 
 def _fill_trackers(connection: Connection, session: int, meeting: Meeting) -> None:
     """An archive outlives today's encryption, so it has no ballots; empty ones say so."""
-    rows = [
-        {"meeting": session, "vote": vote.id, "tracker": tracker, "filed": True, "ballot": b""}
-        for vote in meeting.votes.values()
-        if vote.box and not vote.box.missing
-        for tracker in vote.box.trackers
-    ]
-    if rows:
-        connection.execute(encrypted_ballot.insert(), rows)
+    for vote in meeting.votes.values():
+        store_bare_trackers(connection, session, vote)

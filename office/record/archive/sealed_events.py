@@ -21,6 +21,7 @@ if TYPE_CHECKING:
 PREPARATIONS = frozenset(
     {"SessionPlanned", "AgendaChangeProposed", "AgendaChangeWithdrawn", "SeriesPrepared"}
     | {"SeriesDropped", "GroupProposed", "GroupChanged", "MessageSent", "CallMade"}
+    | {"EventsLost"}  # it names votes of any item
 )
 # The events that begin a matter, whose id is their number, and the field that names it later.
 BEGINNINGS = {

@@ -54,6 +54,7 @@ class Vote:
         self.corrections: dict[str, Any] = {}
         self.entries: dict[str, Any] = {}  # by who entered them, or by remote room
         self.tally: Any = None
+        self.unboxed = self.discarded = False
 
     def VoteOpened(self, e: Any) -> None:
         self.roll, self.total, self.base = set(e["roll"]), e["total"], e["base"]
@@ -93,6 +94,9 @@ class Vote:
         self.stage = "annulled"
 
     BoxLost = VoteAnnulled
+
+    def BoxDiscarded(self, e: Any) -> None:  # after a failure of the server; the count stands alone
+        self.discarded, self.recounted = True, False
 
     def PaperEntered(self, e: Any) -> None:
         self.entries[e.get("place", e["actor"])] = e.get("counted") or e["tally"]
@@ -172,7 +176,8 @@ class Vote:
 
     def opened(self, e: Any, box: bytes, same: bool) -> None:
         proven = self.tracked if self.verifiable else same and sha256(box).hexdigest() == e["proof"]
-        require(proven and self.stage == "closed", BOX)
+        self.unboxed = not (proven or self.verifiable or self.counts["box"] or self.counts["lines"])
+        require((proven or self.unboxed) and self.stage == "closed", BOX)
 
     def sheets(self, tally: Any, form: str) -> None:
         sums = [sum(entry["counts"].values()) + entry.get("invalid", 0) for entry in tally["lines"]]
@@ -259,6 +264,7 @@ def read_journal(folder: Path, heads: list[str]) -> Journal:
     try:
         for line in lines:
             journal.take(json.loads(line))
+        require(all(vote.discarded for vote in journal.votes.values() if vote.unboxed), BOX)
         require(all(head in journal.digests[1:] for head in heads), HEAD)
     except (Misfit, *BROKEN) as wrong:
         reason = wrong if isinstance(wrong, Misfit) else UNREADABLE

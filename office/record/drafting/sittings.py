@@ -11,6 +11,7 @@ from office.kit.text import capfirst
 from office.official.document import Style
 from office.record.account import Part, substitutes_at, to_local_time
 from office.record.drafting.lines import DraftLine, as_clause, join_clauses, sentence
+from office.record.drafting.losses import loss_lines
 from office.record.drafting.repeats import handover_line, handovers_during, told_handovers
 
 if TYPE_CHECKING:
@@ -141,7 +142,8 @@ def _mandate_changes(
 
 
 def interruptions(account: Account, wording: Wording) -> Iterator[DraftLine]:
-    """Return breaks, reopened items and the changes in the chair that no vote's lines tell of."""
+    """Return losses of data, breaks, reopened items and the changes in the chair outside votes."""
+    yield from loss_lines(account, wording)
     for entry in account.happenings:
         if block := BREAKS.get(entry.name):
             text = wording.block(block, hour=wording.hour(entry.at))

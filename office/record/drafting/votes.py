@@ -58,7 +58,8 @@ def vote_lines(
         "form": wording.word("record.form_verifiable" if vote.box else f"record.form_{vote.form}"),
     }
     if vote.stage is VoteStage.ANNULLED:
-        text = wording.block("vote_annulled", reason=sentence(vote.reason or "…"), **named)
+        reason = wording.word("record.box_lost") if vote.box_lost else vote.reason
+        text = wording.block("vote_annulled", reason=sentence(reason or "…"), **named)
         yield replace(line, text=text)
     elif vote.stage is VoteStage.DECLARED and vote.frozen:
         frozen = {"present": vote.frozen.present, "total": vote.frozen.total}

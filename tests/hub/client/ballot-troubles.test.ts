@@ -154,3 +154,19 @@ test("who is not on the roll, and who raises a hand, presses nothing", () => {
   tablet.happens({ ...view, vote: { ...view.vote, form: "hands" } });
   assert.equal(told(tablet).mayPress, false);
 });
+
+test("a recorded ballot that the record no longer has is told as vanished, until another is recorded", () => {
+  const tablet = seated();
+  tablet.press("for");
+  arrives(tablet);
+  tablet.show();
+  tablet.hear();
+  assert.deepEqual([told(tablet).phase, told(tablet).vanished], ["recorded", false]);
+  tablet.hub.happen({ ballot: undefined });
+  tablet.show();
+  tablet.hear();
+  assert.deepEqual([told(tablet).phase, told(tablet).vanished], ["not_chosen", true]);
+  tablet.press("against");
+  arrives(tablet);
+  assert.deepEqual([told(tablet).phase, told(tablet).vanished], ["recorded", false]);
+});

@@ -22,6 +22,7 @@ from hub.meeting.state.meeting import Seat, SeatPlan
 from hub.meeting.state.vote_state import Rule, VoteText
 from hub.meeting.step import decide
 from hub.meeting.verifiable import decryption, encrypted_ballots, key_ceremony
+from hub.meeting.votes import losses
 from tests.hub.meeting import anybody_questions, eagerness, personnel_crowd, procedure_wishes
 from tests.hub.meeting.field_types import inner, is_choice, optional
 
@@ -41,6 +42,8 @@ PROVEN = (*key_ceremony.COMMANDS, *encrypted_ballots.COMMANDS, *decryption.COMMA
 FOR_BODIES = (ReplanMeeting, *notes.COMMANDS, *call.COMMANDS)  # the council refuses these
 # The hub sends these by the calendar and the replies; see `sitting/test_roll_updates.py`.
 UNPLAYED = (PlanSession, DeleteSession, SetConvener, *roll_updates.COMMANDS)
+# These follow a failure of the database; see `votes/test_losses.py`.
+UNPLAYED += losses.COMMANDS
 KINDS = tuple(command for command in COMMANDS if command not in (*UNPLAYED, *PROVEN, *FOR_BODIES))
 FIELDS = {kind: [one for one in fields(kind) if one.name != "verifiable"] for kind in KINDS}
 WORDS = ("Ý kiến", "Đề nghị", "Lý do", "Nội dung", "Bổ sung")

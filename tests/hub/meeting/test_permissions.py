@@ -14,6 +14,7 @@ from tests.hub.meeting.sentences import START, Sitting85
 # fmt: off
 GRANTED = {
     "presiding": """
+        AcceptLoss
         OpenSitting SuspendSitting ResumeSitting CloseSitting CloseSession DecidePrivacy
         HandOverPresiding StartItem FinishItem ReopenItem OpenDebate CloseDebate RejectRequest
         EndGroupDiscussions RecordCall
@@ -78,7 +79,7 @@ GRANTED = {
         CloseVoteByClock CompareClocks MarkInterrupted RecordCopies RecordCount RecordSheets
         ReportBoxLost AutoPauseClock AutoResumeClock ReleaseFloor Present
         DeleteSession SetConvener RecordVoteTexts ReplanMeeting RecordExcuses ExpireCheckIns
-        RecordSuspensions""",
+        RecordSuspensions RecordLoss""",
     "presiding secretary clerk group_secretary delegate behalf invitee": "ShowPage BlankWall",
     "presiding secretary clerk group_secretary delegate behalf invitee hub": "StopPresenting",
     "delegate behalf invitee presidium secretary": "YieldFloor",

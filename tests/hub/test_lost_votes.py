@@ -1,0 +1,253 @@
+"""An SQLite record that goes back is repaired or held, and Health and the minutes say so."""
+
+import json
+import shutil
+import sqlite3
+from contextlib import closing
+
+import pytest
+from sqlalchemy import func, select
+
+from db.box_keys import KeyFolder
+from db.box_loss import BOX_TABLES
+from db.engine import LIVE_FILE
+from hub.journal_repair import sessions_to_repair
+from hub.journal_tail import (
+    FOLDER,
+    JournalTail,
+    SavedTail,
+    read_tail,
+    tail_file,
+    write_tail,
+)
+from hub.meeting.base import SECOND
+from hub.meeting.kinds import Choice, Form, VoteStage
+from hub.meeting.personnel.sheet_ballots import DropSheet
+from hub.meeting.personnel.sheet_setup import PrepareRating
+from hub.meeting.personnel.sheets import SheetLine
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.losses import AcceptLoss
+from hub.meeting.votes.secret_ballots import DropSecretBallot
+from hub.meeting.votes.vote_start import PrepareVote
+from hub.processor import MeetingProcessor
+from hub.record.folder import RecordLocation, boxes_of, verify_session
+from hub.record.replay import VerificationError
+from hub.record.restore import install_record, stage
+from office.admin.health.installation import Installation
+from office.admin.health.runner import run_checks
+from office.record.account import Part
+from office.record.account_builder import Teller
+from office.record.archive import verify
+from office.record.archive.record import record_in, write_record
+from office.record.drafting.lines import Wording
+from office.record.drafting.minutes import draft
+from tests.failures import expects_error
+from tests.hub.meeting.sentences import CHAIR
+from tests.hub.verifiable.council import PRESENT, Council
+
+LOSS = expects_error("the journal lost events")
+EARLY, LATE = PRESENT[:10], PRESENT[10:50]
+RATED = (SheetLine(name="Lê Văn An", posts="Chủ tịch UBND"),)
+DAY = 24 * 3600 * SECOND
+
+
+class Sitting(Council):
+    """A council whose database can be copied and brought back."""
+
+    def restart(self):
+        """Load the session as a starting hub does."""
+        tail = JournalTail(tail_file(self.hub.data, self.number))
+        processor = MeetingProcessor(self.number, self.hub.engine, self.hub.clock, None, tail=tail)
+        processor.load()
+        processor.close()
+        self._standing = processor._checkpoint
+        return self.settled()
+
+    def copy(self):
+        self._transfer(LIVE_FILE, "copy")
+        return self.restart()
+
+    def go_back(self):
+        self.restart()._transfer("copy", LIVE_FILE)
+        return self
+
+    def _transfer(self, *names):
+        source, target = (sqlite3.connect(self.hub.data / name) for name in names)
+        with closing(source), closing(target):
+            source.backup(target)
+
+    def begin(self, form=Form.NAMED):
+        return self.opened(PrepareVote(title="Ngân sách", form=form, seconds=900))
+
+    def vote_for(self, people):
+        command = CastBallot if self.vote.form is Form.NAMED else DropSecretBallot
+        return self.ask_all((who, command(vote=self.vote_id, choice=Choice.FOR)) for who in people)
+
+    def verified(self, see=lambda _: None):
+        place = RecordLocation(self.hub.engine, self.hub.data / "keys")
+        return verify_session(place, self.number, see, thorough=True)
+
+    def account(self):
+        teller = Teller()
+        return teller.account(self.number, self.verified(teller.see), Part.WHOLE, ())
+
+    def minutes(self):
+        return " ".join(line.text for line in draft(self.account(), Wording("en")))
+
+    def stored_ballots(self):
+        with self.hub.engine.connect() as connection:
+            counts = (select(func.count()).select_from(table) for table in BOX_TABLES)
+            return sum(connection.scalar(count) for count in counts)
+
+
+def health(hub, later=0):
+    settings = hub.doors.settings
+    with closing(Installation(settings, hub.clock.now() + later, "en", running=False)) as checked:
+        findings = run_checks(checked, ["journal"])["journal"]
+    return [(finding.status.value, finding.code) for finding in findings]
+
+
+@pytest.fixture
+def sitting(hub):
+    return Sitting(hub, members=())
+
+
+@LOSS
+def test_a_declared_result_is_put_back_at_the_start(sitting, hub):
+    sitting.begin().vote_for(EARLY).copy().vote_for(LATE).closed().declared()
+    result = sitting.vote.result
+    sitting.go_back()
+    assert ("problem", "journal_behind") in health(hub)
+    assert sessions_to_repair(hub.engine, hub.data, hub.clock.now()) == [sitting.number]
+    assert sitting.restart().vote.result == result
+    assert len(sitting.restart().meeting.losses) == 1
+    assert health(hub, 2 * DAY) == [("warning", "journal_lost")]
+    assert health(hub, 31 * DAY) == [("ok", "journal_ok")]
+    sitting.ask(CHAIR, AcceptLoss(number=sitting.meeting.losses[0].number))
+    assert "The vote “Ngân sách” was restored. Whether anything else" in sitting.minutes()
+    assert "the chair took note of the loss of data and decided to go on" in sitting.minutes()
+
+
+@LOSS
+def test_a_result_that_cannot_be_put_back_is_named_in_the_minutes(sitting, hub):
+    sitting.begin().vote_for(EARLY).copy()
+    earlier = sitting._standing
+    sitting.vote_for(LATE).closed().declared().go_back()
+    sitting._standing = earlier
+    sitting.vote_for(PRESENT[-1:]).restart()
+    assert sitting.vote.interrupted_at is not None
+    sitting.ask(CHAIR, AcceptLoss(number=sitting.meeting.losses[0].number))
+    assert sitting.vote.stage is VoteStage.ANNULLED
+    assert "its declared result, adopted, was lost; 40 ballots were lost." in sitting.minutes()
+    assert ("problem", "journal_lost") in health(hub)
+
+
+@LOSS
+@pytest.mark.parametrize("harm", ["short", "altered"])
+def test_a_tail_that_does_not_fit_leaves_the_loss_unknown(sitting, hub, harm):
+    sitting.begin().vote_for(EARLY).copy().vote_for(LATE).closed().declared().go_back()
+    file = tail_file(hub.data, sitting.number)
+    header, rows = read_tail(file)
+    altered = [*rows[:-5], rows[-5]._replace(body=b"{}"), *rows[-4:]]
+    write_tail(file, SavedTail(header, rows[-1:] if harm == "short" else altered))
+    assert len(sitting.restart().vote.ballots) == len(EARLY)
+    assert sitting.vote.interrupted_at is not None
+    assert "it is unknown whether ballots were lost" in sitting.minutes()
+
+
+def secret(sitting):
+    sitting.begin(Form.SECRET).vote_for(EARLY).copy().vote_for(LATE)
+    return lambda: sitting.closed().settled()
+
+
+def rating(sitting):
+    sitting.chosen(PRESENT[:3])
+    rated = PrepareRating(title="Tín nhiệm", form=Form.SECRET, persons=RATED, seconds=900)
+    sitting.opened(rated)
+    sheet = DropSheet(vote=sitting.vote_id, marks="h")
+    sitting.ask_all((who, sheet) for who in EARLY).copy().ask_all((who, sheet) for who in LATE)
+    return lambda: sitting.closed().settled()
+
+
+def verifiable(sitting):
+    sitting.chosen(PRESENT[:3]).sealed().enrolled().opened()
+    sitting.cast(people=PRESENT[:5]).copy().cast(people=PRESENT[5:8])
+    return lambda: sitting.closed().counted()
+
+
+@LOSS
+@pytest.mark.parametrize("is_counted", [False, True])
+@pytest.mark.parametrize("fill", [secret, rating, verifiable])
+def test_a_box_that_lost_ballots_is_annulled_and_emptied(sitting, hub, fill, is_counted):
+    count = fill(sitting)
+    if is_counted:
+        count()
+    assert sitting.go_back().restart().vote.box_lost
+    assert sitting.ballots == [b""] * len(sitting.ballots)
+    assert sitting.stored_ballots() == len(sitting.ballots)
+    assert KeyFolder(hub.data / "keys").names() == set()
+    assert "because its secret box might have lacked ballots" in sitting.minutes()
+
+
+@LOSS
+@pytest.mark.parametrize("fill", [secret, rating, verifiable])
+def test_a_declared_secret_result_is_restored_and_said_not_to_be_recounted(sitting, hub, fill):
+    declared = fill(sitting)().declared().vote
+    restored = sitting.go_back().restart().vote
+    assert (restored.result, restored.sheet_result) == (declared.result, declared.sheet_result)
+    assert sitting.verified().archived == (restored.id,)
+    assert "its secret ballots can no longer be recounted" in sitting.minutes()
+    write_record(hub.data, record_in(hub.doors.settings, sitting.account()))
+    assert not verify.read_journal(hub.data, []).votes[restored.id].recounted
+
+
+def test_an_empty_box_without_a_recorded_loss_still_fails_both_checks(sitting, hub):
+    secret(sitting)().declared()
+    write_record(hub.data, record_in(hub.doors.settings, sitting.account()))
+    counts = json.loads((hub.data / "counts.json").read_text())
+    counts["votes"][sitting.vote_id]["box"] = []
+    (hub.data / "counts.json").write_text(json.dumps(counts))
+    with pytest.raises(verify.Misfit, match="differs from the box"):
+        verify.read_journal(hub.data, [])
+    with hub.engine.begin() as connection:
+        connection.exec_driver_sql("DELETE FROM counted_ballot")
+        assert boxes_of(connection, sitting.number) == {}
+    with pytest.raises(VerificationError, match="box"):
+        sitting.verified()
+
+
+def test_an_ordered_restore_raises_no_alarm(sitting, hub, tmp_path_factory):
+    backup, staged = tmp_path_factory.mktemp("backup"), tmp_path_factory.mktemp("staged")
+    sitting.begin().vote_for(EARLY).copy().vote_for(LATE).restart()
+    shutil.copy(hub.data / "copy", backup / LIVE_FILE)
+    hub.engine.dispose()
+    stage(backup, staged)
+    install_record(staged, backup, hub.data)
+    assert health(hub) == [("unused", "journal_no_tails")]
+    assert sessions_to_repair(hub.engine, hub.data, hub.clock.now()) == []
+    assert (sitting.restart().meeting.losses, len(sitting.vote.ballots)) == ((), len(EARLY))
+    assert health(hub) == [("ok", "journal_ok")]
+
+
+def test_a_missing_tail_only_warns_for_a_day(sitting, hub):
+    sitting.begin().copy().vote_for(EARLY).go_back()
+    shutil.rmtree(hub.data / FOLDER)
+    assert sitting.restart().meeting.losses == ()
+    assert health(hub) == [("warning", "journal_unchecked")]
+    assert health(hub, 2 * DAY) == [("ok", "journal_ok")]
+
+
+@expects_error("lost the whole session")
+def test_a_session_that_is_gone_whole_is_reported_and_not_brought_back(sitting, hub):
+    sitting.restart()
+    with hub.engine.begin() as connection:
+        connection.exec_driver_sql("DELETE FROM event")
+    assert sessions_to_repair(hub.engine, hub.data, hub.clock.now()) == []
+    assert health(hub) == [("problem", "journal_session_lost")]
+
+
+def test_an_old_tail_shrinks_to_its_head(sitting, hub):
+    sitting.restart().begin().vote_for(EARLY).restart()
+    sessions_to_repair(hub.engine, hub.data, hub.clock.now() + 8 * DAY)
+    [row] = read_tail(tail_file(hub.data, sitting.number)).rows
+    assert row.number == sitting.meeting.number
