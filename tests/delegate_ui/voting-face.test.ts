@@ -23,6 +23,7 @@ const OWN: OwnPart = {
   attendance: { kind: "present", at: OPENED, room: "hall", how: "tablet" },
 };
 const MINE: MyBallot = {
+  vanished: false,
   vote: "90", secret: false, phase: "not_chosen", choice: undefined, recorded: undefined, mayBeIn: false, mayDrop: false,
   mayPress: true, superseded: false, refused: undefined, missed: undefined,
 };
