@@ -73,7 +73,7 @@ def test_a_start_replays_only_the_events_after_the_snapshot(hub, store, monkeypa
     read, starts = journal.read, []
     monkeypatch.setattr(journal, "read", lambda *args: starts.append(args[2]) or read(*args))
     assert started(hub) == whole
-    assert starts == [50]
+    assert starts == [50, whole.number - 1]  # the second read gives the tail its last row
 
 
 def test_the_demonstrations_whole_story_survives_a_snapshot(hub, store):

@@ -45,8 +45,9 @@ def everything_of(data: Path) -> dict[str, list[tuple[object, ...]]]:
         known = record.execute("SELECT name FROM sqlite_master WHERE type = 'table'")
         tables = [name for (name,) in known if not name.startswith("sqlite")]
         rows = {name: record.execute(f"SELECT * FROM {name}").fetchall() for name in tables}
-    # That it was copied is written down once it is.
-    return rows | {"audit": [row for row in rows["audit"] if "backed_up" not in row]}
+    # That it was copied or restored is written down once it is.
+    afterwards = {"backed_up", "record_restored"}
+    return rows | {"audit": [row for row in rows["audit"] if afterwards.isdisjoint(row)]}
 
 
 @pytest.mark.no_cover
