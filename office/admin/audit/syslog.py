@@ -1,10 +1,12 @@
 """Write entries as syslog messages (RFC 5424), and deliver them over TLS (RFC 5425)."""
 
+import fcntl
+import json
 import socket
 import ssl
-from codecs import BOM_UTF8
+import sys
+import termios
 from collections.abc import Iterable, Iterator, Mapping
-from contextlib import suppress
 from urllib.parse import urlsplit
 
 import msgspec
@@ -20,6 +22,7 @@ FACILITY = 13  # log audit
 APP_NAME = "nghitruong"
 MAX_MESSAGE_BYTES = 8000  # RFC 5425 recommends that collectors take 8192; rsyslog takes 8096
 MAX_VALUE_LENGTH = 500
+MAX_VALUE_BYTES = 1500  # an escaped letter takes six, or twelve
 TIMEOUT_SECONDS = 5.0
 HANG_UP_SECONDS = 0.5
 
@@ -50,8 +53,7 @@ def format_messages(entry: LogEntry, host: str, names: Mapping[str, str]) -> Ite
 def deliver(settings: Settings, messages: Iterable[bytes]) -> None:
     """Send messages on a connection of their own, or raise `ServiceError`.
 
-    Syslog has no acknowledgement. A collector that closes the connection in order, and only after
-    we did, has read all that came before.
+    Syslog has no acknowledgement, so the way in which the connection ends must stand for one.
     """
     context = _context(settings)
     host = settings.syslog_host
@@ -63,8 +65,7 @@ def deliver(settings: Settings, messages: Iterable[bytes]) -> None:
             for message in messages:
                 connection.sendall(b"%d %b" % (len(message), message))
             _require_still_open(connection)
-            with suppress(ssl.SSLEOFError):  # some collectors close without their own close_notify
-                connection.unwrap()
+            _close_in_order(connection)
     except (OSError, UnicodeError) as error:
         if fault := certificate_fault(error):
             raise ServiceError("audit.untrusted", fault, host=host) from None
@@ -92,6 +93,26 @@ def _require_still_open(connection: ssl.SSLSocket) -> None:
     raise ConnectionError("Not a syslog collector" if answer else "Closed by the collector")
 
 
+def _close_in_order(connection: ssl.SSLSocket) -> None:
+    """Send close_notify. Raise unless the collector, or at least its machine, has every byte.
+
+    A collector that closes only after we did has read all that came before. Some never answer,
+    and RFC 5425, 4.4, lets a sender close without waiting.
+    """
+    try:
+        connection.unwrap()
+    except ssl.SSLEOFError:  # it closed without its own close_notify
+        pass
+    except TimeoutError:
+        if _unacknowledged_bytes(connection):
+            raise
+
+
+def _unacknowledged_bytes(connection: socket.socket) -> int:
+    """Return how many sent bytes the other side's TCP has not confirmed."""
+    return int.from_bytes(fcntl.ioctl(connection, termios.TIOCOUTQ, bytes(4)), sys.byteorder)
+
+
 def _message(
     entry: LogEntry, host: str, names: Mapping[str, str], changes: list[FieldChange]
 ) -> bytes:
@@ -110,10 +131,15 @@ def _message(
         "details": {name: _shorten(value) for name, value in entry.details.items()},
         "changes": changes,
     }
-    return header.encode() + BOM_UTF8 + msgspec.json.encode(body)
+    # RFC 5424 wants a byte order mark before UTF-8, which collectors pass on to their JSON
+    # parsers. ASCII needs none.
+    return (header + json.dumps(msgspec.to_builtins(body), separators=(",", ":"))).encode()
 
 
 def _shorten(value: Value) -> Value:
-    if isinstance(value, str) and len(value) > MAX_VALUE_LENGTH:
-        return f"{value[:MAX_VALUE_LENGTH]}…"
-    return value
+    if not isinstance(value, str):
+        return value
+    kept = value[:MAX_VALUE_LENGTH]
+    while len(json.dumps(kept)) > MAX_VALUE_BYTES:
+        kept = kept[:-10]
+    return value if kept == value else f"{kept}…"

@@ -2,10 +2,12 @@
 
 import json
 import socket
+import ssl
 import subprocess
 import time
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from tests.pace import PATIENCE
@@ -55,8 +57,8 @@ class Collector:
     def received(self, at_least: int) -> list[tuple[list[str], dict]]:
         """Return each message's header, as rsyslog has parsed it, and its body."""
         wait_until(lambda: len(self._lines()) >= at_least)
-        parts = (line.split(" \ufeff") for line in self._lines())
-        return [(header.split(), json.loads(body)) for header, body in parts]
+        parts = (line.split(" ", 6) for line in self._lines())
+        return [(header, json.loads(body)) for *header, body in parts]
 
     def _lines(self) -> list[str]:
         file = self.folder / "received"
@@ -69,6 +71,32 @@ class Collector:
         ):
             return True
         return False
+
+
+@contextmanager
+def silent_collector(files: Collector, *, reads: bool) -> Iterator[bytearray]:
+    """Play a collector that stays connected and never answers close_notify. Give what it read."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(files.certificate, files.key)
+    received = bytearray()
+
+    def serve() -> ssl.SSLSocket:
+        connection = context.wrap_socket(listener.accept()[0], server_side=True)
+        while reads and (chunk := connection.recv(1 << 16)):
+            received.extend(chunk)
+        return connection
+
+    with socket.socket() as listener, ThreadPoolExecutor() as pool:
+        if not reads:  # so that a small message is enough to fill it
+            listener.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1)
+        listener.settimeout(PATIENCE)
+        listener.bind(("127.0.0.1", files.port))
+        listener.listen()
+        serving = pool.submit(serve)
+        try:
+            yield received
+        finally:
+            serving.result(PATIENCE).close()
 
 
 def wait_until(condition: Callable[[], bool]) -> None:

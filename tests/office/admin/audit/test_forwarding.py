@@ -16,9 +16,11 @@ from office.admin.audit.entries import FieldChange, LogEntry, Position
 from office.admin.audit.queries import LogFilter, read_log
 from office.admin.health.checks import check_connections
 from office.admin.health.installation import Installation
+from office.kit.connections import ServiceError
 from office.kit.jobs.queue import run_now
 from office.kit.jobs.worker import Worker
 from tests.hub.auth.hall import ADMIN, CLERK, HA
+from tests.office.admin.audit.collector import silent_collector
 from tests.office.letters.counter import permit
 from tests.pace import PATIENCE
 
@@ -126,6 +128,38 @@ def test_a_collector_that_hangs_holds_no_lock(backoffice):
                 permit(backoffice)  # writes to both databases
                 assert not running.done()
         assert running.result(PATIENCE) == "failing"
+
+
+@pytest.mark.slow
+def test_a_collector_that_ignores_our_goodbye_gets_each_entry_once(backoffice, collector):
+    with silent_collector(collector, reads=True) as received:
+        assert forward(backoffice) == "working"
+    assert sorted(re.findall(r'"id":"([\d.]+)"', received.decode())) == logged_ids(backoffice)
+    assert forward(backoffice) == "working"  # nobody listens now, and nothing is left to send
+
+
+@pytest.mark.slow
+def test_a_collector_that_stops_reading_does_not_count_as_reached(backoffice, collector):
+    with silent_collector(collector, reads=False), pytest.raises(ServiceError) as failure:
+        syslog.deliver(backoffice.doors.settings, [b"x" * syslog.MAX_MESSAGE_BYTES])
+    assert failure.value.reason == "audit.unreachable"
+
+
+@pytest.mark.parametrize("subject", ["Đỗ Thị Huệ", "ệ" * 500, "🙂" * 500], ids=len)
+def test_a_message_is_json_in_ascii_and_fits_however_its_letters_are_escaped(subject):
+    entry = LogEntry(
+        place=Position(1_796_058_000_000_123, 7, 0),
+        actor="a",
+        address="",
+        action="unit",
+        subject=subject,
+        details={},
+        changes=[FieldChange("name", subject, subject)],
+    )
+    [message] = syslog.format_messages(entry, "hub.example", {"a": "Lê Thị Hoa"})
+    assert len(message) <= syslog.MAX_MESSAGE_BYTES
+    body = json.loads(message.decode("ascii").split(" ", 7)[7])
+    assert (body["actor_name"], body["subject"][:100]) == ("Lê Thị Hoa", subject[:100])
 
 
 def test_a_long_entry_is_split_and_a_line_break_forges_nothing():
