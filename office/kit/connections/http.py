@@ -12,6 +12,8 @@ from functools import cache
 from io import BytesIO
 from time import monotonic
 from typing import IO, Any, TypeVar, overload
+from urllib.parse import urlsplit
+from urllib.request import getproxies, proxy_bypass
 
 import httpx2
 import msgspec
@@ -123,14 +125,8 @@ def stream(
     """Yield a response whose body is unread. The caller must limit its size."""
     host = _checked_host(url, allow_http)
     try:
-        # A compressed body could exceed the limit before it is counted.
         with (
-            httpx2.Client(
-                headers={"Accept-Encoding": "identity", "User-Agent": "nghitruong"},
-                verify=_tls_context(),
-                trust_env=host not in LOOPBACK,
-                timeout=httpx2.Timeout(timeout, connect=min(timeout, CONNECT_SECONDS)),
-            ) as client,
+            _client(host, timeout) as client,
             client.stream(method, url.strip(), **options) as response,
         ):
             yield response
@@ -143,6 +139,32 @@ def stream(
 def join_url(base: str, path: str) -> str:
     """Join pasted parts, whatever spaces and slashes they end with."""
     return f"{base.strip().rstrip('/')}/{path.strip().lstrip('/')}"
+
+
+def _client(host: str, timeout: float) -> httpx2.Client:
+    """Return a client that uses the environment's proxies, or raise if it cannot use one."""
+    context, uses_proxies = _tls_context(), host not in LOOPBACK
+    try:
+        if uses_proxies:
+            _check_proxy_addresses(host)
+        return httpx2.Client(
+            # A compressed body could exceed the limit before it is counted.
+            headers={"Accept-Encoding": "identity", "User-Agent": "nghitruong"},
+            verify=context,
+            trust_env=uses_proxies,
+            timeout=httpx2.Timeout(timeout, connect=min(timeout, CONNECT_SECONDS)),
+        )
+    except (ValueError, ImportError, httpx2.InvalidURL):  # their texts may quote the password
+        raise ServiceError("connections.bad_proxy", temporary=True) from None
+
+
+def _check_proxy_addresses(host: str) -> None:
+    """Raise ValueError for what httpx2 would misread, as the port 12 in `user:12#34@proxy`."""
+    proxies = {} if proxy_bypass(host) else getproxies()
+    for address in filter(None, map(proxies.get, ("http", "https", "all"))):
+        url = urlsplit(address if "://" in address else f"//{address}")
+        if url.port == 0 or not url.hostname or "@" in url.path + url.query + url.fragment:
+            raise ValueError("not the address of a proxy")
 
 
 def _checked_host(url: str, allow_http: bool) -> str:
