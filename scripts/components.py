@@ -3,16 +3,23 @@
 from __future__ import annotations
 
 import json
+import re
+import sys
 import tomllib
 from base64 import b64decode
+from collections import defaultdict
+from importlib.metadata import distributions
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 from urllib.parse import quote
 
+from packaging.licenses import InvalidLicenseExpression, canonicalize_license_expression
 from packaging.requirements import Requirement
+from packaging.utils import canonicalize_name
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
+    from importlib.metadata import PackageMetadata
 
 ROOT = Path(__file__).resolve().parents[1]
 
@@ -41,16 +48,53 @@ def pins(lock: Iterable[str]) -> list[Pin]:
     return sorted({Pin(it.name, str(it.specifier).removeprefix("==")) for it in requirements})
 
 
-def bill_of_materials(version: str) -> dict[str, object]:
-    """Return the CycloneDX document for a version of the program."""
+def bill_of_materials(version: str, search_path: list[str]) -> dict[str, object]:
+    """Return the CycloneDX document for a version of the program.
+
+    The locks name no Python licences, so these come from the wheels or folders in `search_path`.
+    """
     program = _component("generic", "nghitruong", version, _project()["license"])
     return {
         "bomFormat": "CycloneDX",
         "specVersion": "1.6",
         "version": 1,
         "metadata": {"component": program | {"type": "application"}},
-        "components": [*(_component("pypi", *pin) for pin in pins(locked())), *_npm_components()],
+        "components": [*_python_components(search_path), *_npm_components()],
     }
+
+
+def _python_components(search_path: list[str]) -> Iterator[dict[str, object]]:
+    """Yield each locked version, with the hashes of all the files that the lock accepts for it."""
+    licences = {
+        Pin(canonicalize_name(found.name), found.version): _licence_in(found.metadata)
+        for found in distributions(path=search_path)
+    }
+    digests: dict[Pin, set[str]] = defaultdict(set)
+    for entry in locked():
+        digests[pins([entry])[0]].update(re.findall(r"--hash=sha256:(\w+)", entry))
+    for pin in sorted(digests):
+        hashes = [{"alg": "SHA-256", "content": digest} for digest in sorted(digests[pin])]
+        yield _component("pypi", *pin, licences.get(pin, "")) | {"hashes": hashes}
+
+
+def _licence_in(metadata: PackageMetadata) -> str:
+    """Return a package's licence, as SPDX if it gives one. `License` may hold the whole text."""
+    fields = metadata.get_all("License-Expression") or metadata.get_all("License") or [""]
+    stated: str = fields[0].strip().partition("\n")[0]
+    classified = [
+        classifier.rpartition(" :: ")[2]
+        for classifier in metadata.get_all("Classifier") or ()
+        if classifier.startswith("License :: ")
+    ]
+    return _spdx(stated) or ", ".join(classified) or stated
+
+
+def _spdx(licence: str) -> str:
+    """Return a licence as an SPDX expression, or "" if it is none."""
+    try:
+        return canonicalize_license_expression(licence)
+    except InvalidLicenseExpression:
+        return ""
 
 
 def _npm_components() -> Iterator[dict[str, object]]:
@@ -69,7 +113,9 @@ def _npm_components() -> Iterator[dict[str, object]]:
 
 def _component(registry: str, name: str, version: str, licence: str = "") -> dict[str, object]:
     url = f"pkg:{registry}/{quote(name)}@{quote(version)}"
-    licences = {"licenses": [{"expression": licence}]} if licence else {}
+    expression = _spdx(licence)
+    stated = {"expression": expression} if expression else {"license": {"name": licence}}
+    licences = {"licenses": [stated]} if licence else {}
     return {
         "type": "library",
         "bom-ref": url,
@@ -86,4 +132,4 @@ def _project() -> dict[str, str]:
 
 
 if __name__ == "__main__":
-    print(json.dumps(bill_of_materials(_project()["version"]), indent=1))
+    print(json.dumps(bill_of_materials(_project()["version"], sys.path), indent=1))

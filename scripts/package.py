@@ -110,9 +110,11 @@ def add_program(tree: Path) -> str:
 
 
 def add_components(tree: Path, version: str) -> None:
-    """Add the CycloneDX list of components."""
+    """Add the CycloneDX list of components, with the licences that the tree's wheels state."""
+    wheels = [str(wheel) for wheel in (tree / LIBRARY).glob("wheels/*.whl")]
     (tree / COMPONENTS).parent.mkdir(parents=True, exist_ok=True)
-    (tree / COMPONENTS).write_text(json.dumps(bill_of_materials(version), indent=1), "utf-8")
+    components = bill_of_materials(version, wheels)
+    (tree / COMPONENTS).write_text(json.dumps(components, indent=1), "utf-8")
 
 
 def add_files(tree: Path) -> None:
