@@ -14,6 +14,7 @@ from hub.auth.audit import ActingUser, AuditAction, record_audit, record_roles
 from hub.auth.keys import token_digest
 from hub.auth.service import AuthService
 from hub.auth.totp import Enrolment
+from hub.auth.unicode_forms import all_forms, canonical
 from hub.meeting.base import UserError
 from hub.meeting.people import Role
 
@@ -253,14 +254,16 @@ def get_row(connection: Connection, person: str) -> RowMapping:
 
 def row_by_identifier(connection: Connection, identifier: str) -> RowMapping | None:
     """Return the row for a login, a delegate's number or a card's digits, if any."""
-    name = "".join(identifier.split()).casefold()
+    typed = "".join(identifier.split()).casefold()
+    name = canonical(typed)
     if len(name) == CARD_DIGITS and name.isdecimal():
         condition = account.c.card == token_digest(name)
     elif name.isdecimal() and len(name) < 10:
         condition = account.c.number == int(name)
     else:
-        condition = account.c.login == name
-    return connection.execute(select(account).where(condition)).mappings().one_or_none()
+        condition = account.c.login.in_(all_forms(typed))
+    query = select(account).where(condition).order_by(account.c.login != typed)
+    return connection.execute(query).mappings().first()
 
 
 def _enrol(connection: Connection, new: NewAccount, acting_user: ActingUser, now: int) -> bool:

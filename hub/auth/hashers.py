@@ -13,6 +13,7 @@ from argon2 import PasswordHasher
 from argon2.exceptions import InvalidHashError, VerificationError
 
 from hub.auth.keys import Key
+from hub.auth.unicode_forms import all_forms, canonical
 from hub.meeting.base import UserError
 
 WAIT_SECONDS = 20
@@ -25,12 +26,18 @@ _decoys: dict[int, str] = {}
 def hash_password(password: str) -> str:
     """Hash a password for storage."""
     with _hashing_slot():
-        return _password_hasher.hash(password)
+        return _password_hasher.hash(canonical(password))
 
 
 def verify_password(stored: str | None, password: str) -> bool:
     """Check a password. It takes equally long if there is no stored hash."""
-    return _verify(_password_hasher, stored, password)
+    return matching_form(stored, password) is not None
+
+
+def matching_form(stored: str | None, password: str) -> str | None:
+    """Return the Unicode form in which a password was hashed, or None if it is a wrong one."""
+    forms = all_forms(password)
+    return next((form for form in forms if _verify(_password_hasher, stored, form)), None)
 
 
 def hash_pin(key: Key, person: str, pin: str) -> str:
@@ -48,7 +55,7 @@ def verify_pin(key: Key, person: str, stored: str | None, pin: str) -> bool:
 
 
 def _peppered(key: Key, person: str, pin: str) -> bytes:
-    return key.digest("pin", f"{person}\0{pin}".encode())
+    return key.digest("pin", f"{person}\0{canonical(pin)}".encode())
 
 
 def _verify(hasher: PasswordHasher, stored: str | None, given: str | bytes) -> bool:

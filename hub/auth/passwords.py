@@ -8,6 +8,7 @@ from hub.auth import hashers
 from hub.auth.common_passwords import is_guessable
 from hub.auth.policy import password_length, policy_of
 from hub.auth.service import DAY
+from hub.auth.unicode_forms import canonical
 from hub.meeting.base import UserError
 from hub.meeting.people import Role
 from hub.settings import Settings
@@ -17,11 +18,11 @@ _KINDS = {"Ll": "lower", "Lu": "upper", "Nd": "digit"}  # by Unicode category
 
 def weakness(settings: Settings, row: RowMapping, password: str) -> UserError | None:
     """Return why a password is too weak for an account, if it is."""
+    password = canonical(password)  # an accent is no character of its own
     length, kinds = password_length(settings), policy_of(settings).password_kinds
     if len(password) < length:
         return UserError("doors.password_short", length=length)
-    composed = unicodedata.normalize("NFC", password)  # an accent is no symbol
-    if len({_KINDS.get(unicodedata.category(letter), "other") for letter in composed}) < kinds:
+    if len({_KINDS.get(unicodedata.category(letter), "other") for letter in password}) < kinds:
         return UserError("doors.password_kinds", kinds=kinds)
     if settings.has_security_level and is_guessable(password, (row["login"], row["name"])):
         return UserError("doors.password_common")

@@ -16,6 +16,7 @@ from hub.auth.lockout import IsExempt, Lock
 from hub.auth.policy import policy_of
 from hub.auth.service import AuthService, ClientInfo, Door
 from hub.auth.sessions import NewSession
+from hub.auth.unicode_forms import canonical
 from hub.meeting.base import UserError
 
 
@@ -88,7 +89,8 @@ def by_password(
     lock = None if lock and is_exempt(person) else lock
     # A locked account answers as a wrong password does, so guessing on reveals nothing.
     stored = None if row is None or row["closed"] or lock is Lock.WRONG_TRIES else row["password"]
-    if not hashers.verify_password(stored, password) or row is None:
+    hashed_form = hashers.matching_form(stored, password)
+    if hashed_form is None or row is None:
         raise _refuse_password(auth, row, client, now)
     try:
         require_enrolment(auth, row)
@@ -98,12 +100,22 @@ def by_password(
         raise _refuse_password(auth, row, client, now)
     if lock:
         raise record_failure(auth, person, client, "doors.lock_dormant", now)
+    if hashed_form != canonical(password):
+        _rehash(auth, row, password)
     # Only now can a password from before the level be judged. A weak one counts as expired.
     is_weak = auth.settings.has_security_level and passwords.weakness(auth.settings, row, password)
     with write(auth.engine) as connection:
         expiry = {"password_set_at": 0} if is_weak else {}
         accounts.update_row(connection, person, wrong=0, locked_at=0, **expiry)
     return _complete(auth, person, Door.DESK, client, now, way="password", limit_key=limit_key)
+
+
+def _rehash(auth: AuthService, row: RowMapping, password: str) -> None:
+    """Store a password in the canonical form, unless it was changed meanwhile. Its age stays."""
+    stored = hashers.hash_password(password)
+    unchanged = update(account).filter_by(person=row["person"], password=row["password"])
+    with write(auth.engine) as connection:
+        connection.execute(unchanged.values(password=stored))
 
 
 def _refuse_password(
