@@ -10,7 +10,7 @@ from hub.auth.limits import address_key
 from hub.web.users import Site, User
 
 MAX_PATH = 200
-KEY_PARAMETERS = frozenset({"key", "token", "link"})
+KEY_PARAMETERS = frozenset({"key", "token", "link", "election"})
 
 
 def audit_denial(site: Site, user: User) -> None:
