@@ -42,7 +42,7 @@ def append_batch(connection: Connection, number: int, batch: Batch) -> None:
     """Append a batch's rows to a meeting's journal, and audit the roles that they change."""
     journal.append(connection, number, batch.chain.rows)
     for context, (person, before, after) in batch.role_changes:
-        user = ActingUser(context.actor, context.address)
+        user = ActingUser(context.requested_by or context.actor, context.address)
         record_roles(connection, user, person, context.now, before, after, meeting=number)
 
 

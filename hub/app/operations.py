@@ -90,7 +90,9 @@ def _decide(
     return batch.meeting
 
 
-def enrol(auth: AuthService, meeting: Meeting, now: int) -> int:
+def enrol(
+    auth: AuthService, meeting: Meeting, now: int, acting_user: ActingUser | None = None
+) -> int:
     """Create accounts for a session's people, and return how many are new.
 
     A body's list is kept by people without rights over accounts, so it renames none.
@@ -107,7 +109,7 @@ def enrol(auth: AuthService, meeting: Meeting, now: int) -> int:
         for person in meeting.people.values()
         if person.id not in unchanged
     ]
-    return accounts.enrol(auth, people, ActingUser(HUB_ACTOR, ""), now)
+    return accounts.enrol(auth, people, acting_user or ActingUser(HUB_ACTOR, ""), now)
 
 
 def without_account(auth: AuthService, meeting: Meeting) -> list[str]:

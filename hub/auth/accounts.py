@@ -28,7 +28,6 @@ _STANDING_OF = select(account.c.standing).where(
     account.c.person == bindparam("person"), ~account.c.closed
 )
 # Built once: building a statement takes longer than running it, and a session has hundreds.
-_RENAME = update(account).where(account.c.person == bindparam("who"))
 _WITH_LOGIN = select(account.c.person).where(account.c.login == bindparam("login"))
 _WITH_NUMBER = select(account.c.person).where(account.c.number == bindparam("number"))
 CARD_DIGITS = 26  # digits only: a Vietnamese input method alters letters from a scanner
@@ -81,6 +80,21 @@ def add(auth: AuthService, new: NewAccount, acting_user: ActingUser, now: int) -
     with write(auth.engine) as connection:
         if not _enrol(connection, new, acting_user, now):
             raise UserError("doors.login_taken", login=new.login or new.person)
+
+
+def rename(
+    connection: Connection, person: str, name: str, acting_user: ActingUser, now: int
+) -> bool:
+    """Give an account a name, and return whether there is such an account.
+
+    Rename in no other way: the audit log tells the names of earlier days from these entries.
+    """
+    before = connection.scalar(_NAME_OF, {"person": person})
+    if before not in (None, name):
+        update_row(connection, person, name=name)
+        action = AuditAction.ACCOUNT_RENAMED
+        record_audit(connection, action, acting_user, person, now, before=before, after=name)
+    return before is not None
 
 
 def list_accounts(auth: AuthService) -> list[Account]:
@@ -267,7 +281,7 @@ def row_by_identifier(connection: Connection, identifier: str) -> RowMapping | N
 
 
 def _enrol(connection: Connection, new: NewAccount, acting_user: ActingUser, now: int) -> bool:
-    if connection.execute(_RENAME, {"who": new.person, "name": new.name}).rowcount:
+    if rename(connection, new.person, new.name, acting_user, now):
         return False
     login = (new.login or new.person).casefold()
     if connection.execute(_WITH_LOGIN, {"login": login}).first():

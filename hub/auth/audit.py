@@ -1,5 +1,6 @@
 """The audit log of sign-ins, refusals, revocations, exports and settings. It holds no secrets."""
 
+import os
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, nullcontext
 from enum import StrEnum
@@ -11,6 +12,7 @@ from sqlalchemy import Connection, Executable, insert, select
 from db import replication
 from db.audit import audit
 from hub.auth.service import AuthService
+from hub.catalogue.errors import login_name
 
 
 class AuditAction(StrEnum):
@@ -30,6 +32,7 @@ class AuditAction(StrEnum):
     DESK_MADE = "desk_made"
     DESK_ENDED = "desk_ended"
     ACCOUNT_MADE = "account_made"
+    ACCOUNT_RENAMED = "account_renamed"
     ACCOUNT_CLOSED = "account_closed"
     ACCOUNT_OPENED = "account_opened"
     ACCOUNT_LOCKED = "account_locked"
@@ -81,6 +84,12 @@ class AuditEntry(Struct, frozen=True, kw_only=True):
     subject: str
     address: str
     detail: dict[str, str | int | bool]
+
+
+def shell_user() -> ActingUser:
+    """Return whoever runs this command, by their name on this machine and before any `sudo`."""
+    names = (os.environ.get(variable) for variable in ("SUDO_USER", "LOGNAME", "USER"))
+    return ActingUser(f"shell:{next(filter(None, names), None) or login_name()}", "")
 
 
 def record_audit(

@@ -44,7 +44,7 @@ def start(
     """Complete the first account and start the guide. Return the sign-in sessions that ended."""
     acting_user = ActingUser(person, client.address)
     roles = {Role.ADMINISTRATOR, Role.CLERK} if first.clerk else {Role.ADMINISTRATOR}
-    accounts.update_row(connection, person, name=first.name)
+    accounts.rename(connection, person, first.name, acting_user, now)
     accounts.store_standing(connection, person, frozenset(roles), acting_user, now)
     record_audit(connection, AuditAction.GUIDE_STARTED, acting_user, "", now)
     if not first.desk:

@@ -55,6 +55,7 @@ class CommandContext(Struct, frozen=True, gc=False):
     private: bool = True
     lost: frozenset[str] | None = frozenset()
     address: str = ""  # for the audit log; no rule reads it
+    requested_by: str = ""  # likewise: the person for whom the hub sends a command as its own
 
     def roles(self, meeting: Meeting, room: str = HALL) -> frozenset[Role]:
         """Return the actor's current roles, limited by their kind of sign-in."""

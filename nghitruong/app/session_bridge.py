@@ -11,6 +11,7 @@ from msgspec.structs import replace
 
 from db import journal
 from hub.app.operations import DuplicateSession, create_session, enrol
+from hub.auth.audit import ActingUser
 from hub.batch import BrokenJournal, Checkpoint, replay_rows
 from hub.meeting.base import UserError
 from hub.web.sessions import SessionLoading
@@ -116,7 +117,12 @@ class SessionBridge:
             created = create_session(self._app.engine, script, wish)
         except DuplicateSession as duplicate:
             return duplicate.number
-        enrol(self._app.doors, created.meeting, context.now)
+        enrol(
+            self._app.doors,
+            created.meeting,
+            context.now,
+            ActingUser(context.actor, context.address),
+        )
         self._run_on_loop(self._app.add(created.number))
         return created.number
 

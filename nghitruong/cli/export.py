@@ -19,11 +19,10 @@ from db.box_keys import BoxName
 from db.engine import live_engine, write
 from db.verifiable_tables import ballots_in
 from hub import progress
-from hub.auth.audit import ActingUser, AuditAction, record_audit
+from hub.auth.audit import AuditAction, record_audit, shell_user
 from hub.catalogue import text
 from hub.catalogue.errors import login_name
 from hub.clock import Clock
-from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import VoteStage
 from hub.record.chronicle import Chronicle
 from hub.record.export import as_bytes, export
@@ -148,7 +147,7 @@ def note_export(arguments: Namespace, number: int, proven: VerifiedSession) -> N
 
 def audit_export(arguments: Namespace, number: int, **detail: str | int | bool) -> None:
     """Write the row of the audit table; where it can't be written nothing is exported."""
-    acting_user, subject = ActingUser(HUB_ACTOR, ""), f"session {number}"
+    acting_user, subject = shell_user(), f"session {number}"
     try:
         engine = live_engine(arguments.data, load_settings(arguments.data).database_url)
         with write(engine) as connection:

@@ -15,6 +15,7 @@ from db.summaries import read_outline_rows
 from hub.app.operations import change_session, create_session, enrol
 from hub.app.session_index import SessionIndex
 from hub.auth import accounts
+from hub.auth.audit import shell_user
 from hub.auth.keys import load_key
 from hub.auth.service import AuthService
 from hub.batch import EMPTY_CHECKPOINT, replay_rows
@@ -125,13 +126,13 @@ class ImportRecord:
             stored_session = create_session(
                 engine, partial(_plan_new, plan, self._council_rules(), now)
             )
-        enrol(self._doors, stored_session.meeting, now)
+        enrol(self._doors, stored_session.meeting, now, shell_user())
         return stored_session.number
 
     def let_in(self, number: int) -> None:
         """Give an account to everybody of a session that is stored already."""
         if meeting := self.meeting(number):
-            enrol(self._doors, meeting, Clock().now())
+            enrol(self._doors, meeting, Clock().now(), shell_user())
 
     def _council_rules(self) -> RuleSet | None:
         if not self._has_office:

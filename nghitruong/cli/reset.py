@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-import getpass
 import json
-import os
 from typing import TYPE_CHECKING
 
 from db.engine import live_engine, office_engine, write
 from hub.auth import keys, links
-from hub.auth.audit import ActingUser, AuditAction, record_audit
+from hub.auth.audit import ActingUser, AuditAction, record_audit, shell_user
 from hub.auth.service import AuthService
 from hub.catalogue import text
 from hub.clock import Clock
@@ -42,7 +40,7 @@ def run(arguments: Namespace) -> int:
     if key is None:
         raise CommandError("cli.reset_no_record", data=arguments.data)
     # Not the hub, which ends its own set-up links when it starts.
-    issuer = ActingUser(f"shell:{os.environ.get('SUDO_USER') or getpass.getuser()}", "")
+    issuer = shell_user()
     engine = live_engine(settings.data_dir, settings.database_url)
     try:
         auth = AuthService(engine, key, settings)

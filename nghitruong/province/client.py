@@ -12,6 +12,7 @@ import httpx2
 import msgspec
 
 from hub import progress
+from hub.auth.audit import shell_user
 from hub.meeting.base import UserError
 from nghitruong.app.storage import is_locked
 from nghitruong.province.status import ProvinceStatus
@@ -82,7 +83,7 @@ class ProvinceClient:
 
     def _request(self, method: str, path: str, content: bytes | None = None) -> bytes:
         transport = httpx2.HTTPTransport(uds=str(self._settings.control_socket), verify=False)
-        params = {"language": self._language}
+        params = {"language": self._language, "actor": shell_user().actor}
         not_running = UserError("province.not_running", folder=str(self._settings.folder))
         if not self._wait_for_start():
             raise not_running

@@ -14,12 +14,12 @@ from starlette.concurrency import run_in_threadpool
 from starlette.responses import PlainTextResponse, Response
 from starlette.routing import Route
 
+from hub.auth.audit import ActingUser
 from hub.meeting.base import UserError
 from nghitruong.province.actions import Action
 from nghitruong.province.audit_log import AuditLog
 from nghitruong.province.settings import PAGE_HOST
 from nghitruong.province.status import province_status
-from nghitruong.province.technicians import SHELL
 from nghitruong.province.watch import save_records
 
 if TYPE_CHECKING:
@@ -34,7 +34,8 @@ def control_application(province: Province, sign_in: SignIn, technicians: Techni
     async def status(request: Request) -> Response:
         if request.method == "POST":
             action = msgspec.json.decode(await request.body(), type=Action)
-            await AuditLog(technicians).perform(province, action, SHELL)
+            user = ActingUser(request.query_params.get("actor", "shell"), "")
+            await AuditLog(technicians).perform(province, action, user)
         if not province.pending:  # so that a command ends with its changes backed up
             await save_records(province)
         language = request.query_params.get("language", province.settings.language)

@@ -10,7 +10,7 @@ from sqlalchemy import select
 from db.engine import live_engine
 from db.migrate import upgrade
 from hub.auth import accounts, first_run, links
-from hub.auth.audit import ActingUser
+from hub.auth.audit import ActingUser, shell_user
 from hub.auth.keys import load_key
 from hub.auth.service import AuthService
 from hub.catalogue import text
@@ -30,8 +30,6 @@ if TYPE_CHECKING:
     from sqlalchemy import Engine
 
     from hub.settings import Settings
-
-TECHNICIAN = "shell:province"  # not the hub, which ends its own set-up links when it starts
 
 
 def prepare_council(settings: Settings, name: str = "", *, link: bool = False) -> Prepared:
@@ -56,7 +54,7 @@ def reset_link(settings: Settings, login: str) -> str:
     try:
         auth = AuthService(live, load_key(settings.keys_dir), settings)
         if person := links.administrators(auth).get(login.strip().casefold()):
-            issuer = ActingUser(TECHNICIAN, "")
+            issuer = shell_user()  # not the hub, which ends its own set-up links when it starts
             token = links.issue(auth, person, links.Purpose.SET_UP, issuer, machine_time())
             return f"{settings.public_origins[0]}/set-up/{token}"
     finally:

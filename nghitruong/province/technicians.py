@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from db.engine import LIVE_FILE, live_engine
 from db.migrate import upgrade
 from hub.auth import accounts, cleanup, idle, keys, links, sessions
-from hub.auth.audit import ActingUser
+from hub.auth.audit import shell_user
 from hub.auth.service import AuthService
 from hub.clock import machine_time
 from hub.meeting.base import UserError
@@ -23,7 +23,6 @@ if TYPE_CHECKING:
     from hub.auth.sessions import Session
     from nghitruong.province.settings import ProvinceSettings
 
-SHELL = ActingUser("shell", "")
 LOGIN = re.compile(r"[a-z][a-z0-9._-]{1,39}")
 IDLE_MINUTES = 5
 
@@ -81,17 +80,17 @@ class Technicians:
         if not LOGIN.fullmatch(login):
             raise UserError("province.bad_login")
         new = accounts.NewAccount(person=login, name=login, standing=(Role.ADMINISTRATOR,))
-        accounts.enrol(self.auth, [new], SHELL, self.now())
+        accounts.enrol(self.auth, [new], shell_user(), self.now())
         if accounts.find(self.auth, login).closed:
-            accounts.set_closed(self.auth, login, False, SHELL, self.now())
-        token = links.issue(self.auth, login, links.Purpose.SET_UP, SHELL, self.now())
+            accounts.set_closed(self.auth, login, False, shell_user(), self.now())
+        token = links.issue(self.auth, login, links.Purpose.SET_UP, shell_user(), self.now())
         return f"{self.settings.origins[0]}/set-up/{token}"
 
     def close_account(self, login: str) -> None:
         """Close an account, and end its links and sign-ins."""
-        accounts.set_closed(self.auth, login, True, SHELL, self.now())
-        links.revoke_links(self.auth, login, SHELL, self.now())
-        sessions.revoke_person(self.auth, login, SHELL, self.now())
+        accounts.set_closed(self.auth, login, True, shell_user(), self.now())
+        links.revoke_links(self.auth, login, shell_user(), self.now())
+        sessions.revoke_person(self.auth, login, shell_user(), self.now())
 
     def find_session(self, token: str, address: str, *, by_user: bool) -> Session | None:
         """Return a token's session, unless it has ended or was idle for too long."""

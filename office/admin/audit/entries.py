@@ -64,6 +64,7 @@ _CATEGORIES = {
     ),
 }
 _CHANGED_FIELDS = {
+    AuditAction.ACCOUNT_RENAMED: "name",
     AuditAction.ROLES_CHANGED: "roles",
     AuditAction.DEVICE_BOUND: "person",
     AuditAction.DEVICE_ENROLLED: "person",

@@ -18,9 +18,9 @@ from office.admin.audit.entries import (
     from_audit_row,
     from_changed_row,
 )
+from office.admin.audit.names import AccountNames
 from office.admin.audit.tables import syslog_cursor
 from office.admin.audit.tracked import TRACKED
-from office.admin.audit.wording import account_names
 from office.kit.connections import ServiceConnection, ServiceError, recording
 from office.kit.connections.tables import connection_status
 from office.kit.database.tables import changed_rows, changes
@@ -90,9 +90,11 @@ def _send_batches(job: Job, live: Engine) -> None:
 
 def send_entries(settings: Settings, live: Engine, entries: list[LogEntry]) -> None:
     """Deliver entries to the collector, or raise `ServiceError`."""
-    host, names = syslog.sender_name(settings), account_names(live)
+    host, names = syslog.sender_name(settings), AccountNames(live)
     messages = [
-        message for entry in entries for message in syslog.format_messages(entry, host, names)
+        message
+        for entry in entries
+        for message in syslog.format_messages(entry, host, names.at(entry.place))
     ]
     syslog.deliver(settings, messages)
 

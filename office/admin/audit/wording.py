@@ -3,14 +3,14 @@
 import re
 
 from msgspec import Struct
-from sqlalchemy import Engine, select
+from sqlalchemy import Engine
 
-from db.accounts import account
 from hub.auth.audit import AuditAction
 from hub.catalogue import catalogue, text
 from hub.meeting.base import HUB_ACTOR
 from hub.web.rendering import format_audit_detail, format_timestamp
-from office.admin.audit.entries import FieldChange, LogEntry, Value
+from office.admin.audit.entries import FieldChange, LogEntry, Position, Value
+from office.admin.audit.names import AccountNames, ColumnHistory
 from office.admin.audit.tracked import TRACKED
 from office.kit.rights.tables import post, unit
 
@@ -35,27 +35,16 @@ class Line(Struct, frozen=True, kw_only=True):
     severity: str
 
 
-def account_names(live: Engine) -> dict[str, str]:
-    """Return each person's name and login, ordered by name."""
-    query = select(account.c.person, account.c.name, account.c.login).order_by(account.c.name)
-    with live.connect() as connection:
-        return {person: f"{name} ({login})" for person, name, login in connection.execute(query)}
-
-
 class Wording:
-    """Names people and units as they are called today."""
+    """Names people and units as they were called when each entry was made."""
 
     def __init__(self, live: Engine, office: Engine | None, language: str) -> None:
-        self.people = account_names(live)
+        self._names = AccountNames(live)
+        self.people = self._names.today
         self._language = language
         self._texts = catalogue(language)
-        self._units: dict[int, str] = {}
-        self._holders: dict[int, str] = {}
-        if office is None:
-            return
-        with office.connect() as connection:
-            self._units = {row.id: row.name for row in connection.execute(select(unit))}
-            self._holders = {row.id: row.person for row in connection.execute(select(post))}
+        self._units = ColumnHistory(office, unit, "name")
+        self._holders = ColumnHistory(office, post, "person")
 
     def action(self, name: str) -> str:
         key = f"audit.table_{name}" if name in TRACKED else f"doors.act_{name}"
@@ -69,22 +58,24 @@ class Wording:
         elif entry.action == AuditAction.ADMINISTERED and "what" in details:
             what = self._label(str(details.pop("what")))
         setting = str(details.pop("setting", ""))
-        subject = [self._name(entry.subject), self._setting(setting)]
+        subject = [self._name(entry.place, entry.subject), self._setting(setting)]
         return Line(
             id=entry.place.id,
             when=format_timestamp(entry.place.at),
-            who=self._name(entry.actor),
+            who=self._name(entry.place, entry.actor),
             what=what,
             subject=" · ".join(filter(None, subject)),
-            changes=[self._change(setting, change) for change in entry.changes],
+            changes=[self._change(entry.place, setting, change) for change in entry.changes],
             details=[self._detail(entry, name, value) for name, value in details.items()],
             address=entry.address,
             category=self._texts[f"audit.category_{entry.category}"],
             severity=self._texts[f"audit.severity_{entry.severity.name.lower()}"],
         )
 
-    def _name(self, person: str) -> str:
-        return self._texts["audit.hub"] if person == HUB_ACTOR else self.people.get(person, person)
+    def _name(self, place: Position, person: str) -> str:
+        if person == HUB_ACTOR:
+            return self._texts["audit.hub"]
+        return self._names.at(place).get(person, person)
 
     def _setting(self, name: str) -> str:
         """Return a setting's label, and for one of the server's also its name in the file."""
@@ -101,14 +92,14 @@ class Wording:
 
     def _detail(self, entry: LogEntry, name: str, value: Value) -> str:
         if entry.operation:
-            return f"{self._label(name)}: {self._value(name, value)}"
+            return f"{self._label(name)}: {self._value(entry.place, name, value)}"
         if name == "reason":  # a refusal's values are not logged
             value = _PLACEHOLDER.sub("…", self._texts.get(str(value), str(value)))
         return format_audit_detail(self._language, name, value)
 
-    def _change(self, setting: str, change: FieldChange) -> str:
+    def _change(self, place: Position, setting: str, change: FieldChange) -> str:
         before, after = (
-            self._value(change.field, value) for value in (change.before, change.after)
+            self._value(place, change.field, value) for value in (change.before, change.after)
         )
         if f"admin.name_{setting}" in self._texts:
             kind = "level" if setting == "security_level" else "choice"
@@ -116,19 +107,19 @@ class Wording:
         field = self._label(change.field)
         return text(self._language, "audit.change", field=field, before=before, after=after)
 
-    def _value(self, field: str, value: Value) -> str:
+    def _value(self, place: Position, field: str, value: Value) -> str:
         if value is None or value == "":
             return "–"
         if isinstance(value, bool) or value in ("true", "false"):
             return self._texts["audit.yes" if value in (True, "true") else "audit.no"]
         if isinstance(value, int):
-            return self._number(field, value)
+            return self._number(place, field, value)
         if field == "roles":
             return ", ".join(self._texts.get(f"doors.role_{role}", role) for role in value.split())
         if field == "modules_off":
             return ", ".join(self._texts.get(f"profile.module_{it}", it) for it in value.split())
         if field in _PEOPLE:
-            return self._name(value)
+            return self._name(place, value)
         choices = {
             "level": f"profile.level_{value}",
             "rank": f"units.rank_{value}",
@@ -141,9 +132,9 @@ class Wording:
         day = _ISO_DAY.fullmatch(value)
         return day.expand(r"\3/\2/\1") if day else value
 
-    def _number(self, field: str, value: int) -> str:
+    def _number(self, place: Position, field: str, value: int) -> str:
         if field in _UNITS:
-            return self._units.get(value, f"#{value}")
+            return self._units.at(value, place)
         if field == "post":
-            return self._name(self._holders.get(value, f"#{value}"))
+            return self._name(place, self._holders.at(value, place))
         return format_timestamp(value) if field == "revoked_at" else str(value)

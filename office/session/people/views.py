@@ -71,7 +71,13 @@ def add_clerk(request: PageRequest) -> Response:
             else AddPerson(person=clerk, reason=reason)
         )
         # Nobody may change their own roles, but an administrator has already given this one.
-        hub = CommandContext(HUB_ACTOR, request.now, standing=ADMINISTRATOR)
+        hub = CommandContext(
+            HUB_ACTOR,
+            request.now,
+            standing=ADMINISTRATOR,
+            address=request.user.address,
+            requested_by=request.session.person,
+        )
         request.site.sessions.ask(context.number, hub, [(command_id(request), command)])
     return request.redirect(context.path)
 

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 import msgspec
 import pytest
 
+from hub.auth import audit
 from hub.record.shapes import Export
 from tests.hub.record.exported import file_of
 from tests.hub.record.records import everything
@@ -64,6 +65,12 @@ def test_each_export_is_on_record(folder: Path, tmp_path: Path) -> None:
     assert subject == "session 1"
     assert (first["public"], first["head"], second["public"]) == (False, head, True)
     assert first["user"]
+
+
+def test_an_export_is_logged_under_the_user_who_typed_it(folder: Path, hub: Hub) -> None:
+    done(asked("export", "--data", folder, SUDO_USER="nam"))
+    exports = audit.entries_about(hub.doors, audit.AuditAction.EXPORTED, "session 1")
+    assert [entry.actor for entry in exports] == ["shell:nam"]
 
 
 def test_the_latest_session_unless_another_is_named(folder: Path, hub: Hub) -> None:

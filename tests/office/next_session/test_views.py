@@ -7,6 +7,7 @@ from lxml.html import fromstring
 from msgspec.structs import replace
 
 from hub.auth import accounts
+from hub.auth.audit import AuditAction, entries_about
 from hub.clock import localtime
 from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import Convener
@@ -158,6 +159,8 @@ def test_a_clerk_joins_a_session_with_one_button(office):
     clerk.follow(clerk.fill_in(f"{ONE}/clerks"))
     assert step not in open_steps(clerk, ONE)
     assert office.meeting().people["lan"].name == "Đỗ Thị Lan"
+    joined = entries_about(office.hub.doors, AuditAction.ROLES_CHANGED, "lan")[-1]
+    assert (joined.actor, joined.detail["meeting"]) == ("lan", 1)
 
 
 @pytest.mark.slow
