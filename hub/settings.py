@@ -231,7 +231,7 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     staff_session_hours: Hours = 12
     seat_session_hours: Hours = 14
     offline_hours: Hours = 72
-    display_session_days: Days = 90
+    display_session_days: Days = 400  # the longest that a browser keeps a cookie
     set_up_link_hours: Hours = 24
 
     oidc_issuer: Service = ""  # empty: no single sign-on

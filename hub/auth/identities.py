@@ -42,6 +42,13 @@ def linked_people(auth: AuthService) -> frozenset[str]:
         return frozenset(connection.scalars(select(identity.c.person)))
 
 
+def has_ended_on(auth: AuthService, device: str) -> bool:
+    """Return whether a device's latest single sign-on was ended, as by signing out."""
+    query = select(session.c.ended_at).filter_by(device=device, by_sso=True)
+    with auth.engine.connect() as connection:
+        return connection.scalar(query.order_by(session.c.created_at.desc()).limit(1)) is not None
+
+
 def link(
     auth: AuthService, person: str, outside: Identity, acting_user: ActingUser, now: int
 ) -> None:
@@ -88,7 +95,7 @@ def authenticate(
     """Sign in with a verified identity. `multi_factor` says that the provider checked a second."""
     row = _open_account(auth, outside, client, now)
     person = row["person"]
-    if (lock := lockout.lock_of(auth.settings, row, now)) and not is_exempt(person):
+    if (lock := lockout.lock_of(auth.settings, row, now)) and not is_exempt(person, lock):
         devices.record_seen(auth, client, now)
         raise sign_in.record_failure(auth, person, client, f"doors.lock_{lock}", now)
     sign_in.require_enrolment(auth, row)
@@ -103,6 +110,7 @@ def authenticate(
         new = sessions.create_session(connection, auth.settings, person, Door.DESK, client, now)
         id = new.session.id
         accounts.update_row(connection, person, wrong=0, locked_at=0)
+        lockout.record_exemption(connection, auth.settings, row, now)
         connection.execute(update(session).filter_by(id=id).values(by_sso=True))
         way = "sso_multi_factor" if multi_factor else "sso"
         record_audit(connection, AuditAction.SIGNED_IN, user, person, now, way=way, session=id)

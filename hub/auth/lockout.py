@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from enum import StrEnum
 
-from sqlalchemy import RowMapping, update
+from sqlalchemy import Connection, RowMapping, update
 
 from db.accounts import account
 from db.engine import write
@@ -11,10 +11,8 @@ from hub.auth import accounts
 from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.policy import policy_of
 from hub.auth.service import DAY, MINUTE, AuthService
+from hub.meeting.base import HUB_ACTOR
 from hub.settings import Settings
-
-# Takes a person, and says whether a sitting needs them today.
-IsExempt = Callable[[str], bool]
 
 
 class Lock(StrEnum):
@@ -24,7 +22,11 @@ class Lock(StrEnum):
     DORMANT = "dormant"
 
 
-def nobody(_person: str) -> bool:
+# Takes a person and their lock, and says whether they may sign in all the same.
+IsExempt = Callable[[str, Lock], bool]
+
+
+def nobody(_person: str, _lock: Lock) -> bool:
     """Exempt nobody."""
     return False
 
@@ -34,10 +36,13 @@ def lock_of(settings: Settings, row: RowMapping, now: int) -> Lock | None:
     policy = policy_of(settings)
     if policy.lockout_tries and _is_locked_out(settings, row["locked_at"], now):
         return Lock.WRONG_TRIES
-    used_at = row["staff_seen_at"]
-    if policy.dormant_days and used_at and now - used_at >= policy.dormant_days * DAY:
-        return Lock.DORMANT
-    return None
+    return Lock.DORMANT if is_dormant(settings, row["staff_seen_at"], now) else None
+
+
+def is_dormant(settings: Settings, used_at: int, now: int) -> bool:
+    """Return whether a last staff sign-in is too long ago. 0 means that there never was one."""
+    days = policy_of(settings).dormant_days
+    return bool(days and used_at and now - used_at >= days * DAY)
 
 
 def find_lock(auth: AuthService, person: str, now: int) -> Lock | None:
@@ -65,6 +70,13 @@ def unlock(auth: AuthService, person: str, acting_user: ActingUser, now: int) ->
     with write(auth.engine) as connection:
         accounts.update_row(connection, person, wrong=0, locked_at=0, staff_seen_at=now)
         record_audit(connection, AuditAction.ACCOUNT_UNLOCKED, acting_user, person, now)
+
+
+def record_exemption(connection: Connection, settings: Settings, row: RowMapping, now: int) -> None:
+    """Log that an accepted sign-in has lifted the lock that the account's row had, if any."""
+    if lock_of(settings, row, now):
+        action, hub = AuditAction.ACCOUNT_UNLOCKED, ActingUser(HUB_ACTOR, "")
+        record_audit(connection, action, hub, row["person"], now, reason="doors.lock_exempt")
 
 
 def _is_locked_out(settings: Settings, locked_at: int, now: int) -> bool:

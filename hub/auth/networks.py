@@ -7,7 +7,7 @@ from db.sessions import session
 from hub.addresses import in_networks
 from hub.auth import devices
 from hub.auth.limits import address_key
-from hub.auth.service import AuthService, ClientInfo, Door
+from hub.auth.service import DAY, AuthService, ClientInfo, Door
 from hub.meeting.base import UserError
 from hub.settings import Settings
 
@@ -15,6 +15,7 @@ PRIVATE_NETWORKS = (
     "10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, 169.254.0.0/16, 127.0.0.0/8, "
     "fc00::/7, fe80::/10, ::1"
 )
+ADDRESS_KEPT = 90 * DAY  # a display stays paired for longer than its address stays the hall's
 
 
 def may_administer(settings: Settings, address: str) -> bool:
@@ -59,6 +60,7 @@ def _is_hall(auth: AuthService, address: str, now: int) -> bool:
         (session.c.door == Door.WALL) | at_desk | session.c.desk_of.is_not(None),
         session.c.ended_at.is_(None),
         session.c.expires_at > now,
+        session.c.seen_at > now - ADDRESS_KEPT,
     )
     with auth.engine.connect() as connection:
         halls = set(map(address_key, connection.scalars(query)))

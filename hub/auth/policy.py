@@ -54,6 +54,11 @@ def password_length(settings: Settings) -> int:
     return settings.password_length
 
 
+def requires_fresh_sign_on(settings: Settings) -> bool:
+    """Return whether an identity provider must prove that it has just asked for credentials."""
+    return bool(policy_of(settings).idle_minutes)  # every level has an idle limit
+
+
 def weaker_than_level(settings: Settings) -> list[str]:
     """Return the names of the account rules that ask for less than the chosen level does."""
     if not settings.has_security_level:

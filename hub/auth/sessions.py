@@ -145,6 +145,23 @@ def renew_session(
     return token if connection.execute(renewal).rowcount else None
 
 
+def extend(auth: AuthService, current: Session, address: str, now: int) -> int:
+    """Give a session its whole lifetime again, and return that. Return 0 if it was not extended.
+
+    It is extended at most once an hour, never shortened, and left as it is on a full disk.
+    """
+    lifetime = _lifetime(auth.settings, current.door)
+    if now + lifetime - current.expires_at < HOUR:
+        return 0
+    own = update(session).filter_by(id=current.id)
+    try:
+        with write(auth.engine) as connection:
+            connection.execute(own.values(expires_at=now + lifetime, address=address))
+    except DBAPIError:
+        return 0
+    return lifetime
+
+
 def replace_token(auth: AuthService, id: str) -> str:
     """Give a session a new token and return it. The old one ends; open sockets go on."""
     token = new_token()

@@ -86,7 +86,7 @@ def by_password(
     limit_key = f"Password:{person or login.casefold()}"
     devices.count_attempt(auth, person or login.casefold(), client, now, limit_key)
     lock = lockout.lock_of(auth.settings, row, now) if row else None
-    lock = None if lock and is_exempt(person) else lock
+    lock = None if lock and is_exempt(person, lock) else lock
     # A locked account answers as a wrong password does, so guessing on reveals nothing.
     stored = None if row is None or row["closed"] or lock is Lock.WRONG_TRIES else row["password"]
     hashed_form = hashers.matching_form(stored, password)
@@ -107,6 +107,7 @@ def by_password(
     with write(auth.engine) as connection:
         expiry = {"password_set_at": 0} if is_weak else {}
         accounts.update_row(connection, person, wrong=0, locked_at=0, **expiry)
+        lockout.record_exemption(connection, auth.settings, row, now)
     return _complete(auth, person, Door.DESK, client, now, way="password", limit_key=limit_key)
 
 

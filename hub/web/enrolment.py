@@ -4,10 +4,10 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from hub.auth import accounts, desks, devices
+from hub.auth.exemptions import is_held_today
 from hub.meeting.base import UserError
 from hub.web.access import SCREENS, session_number
 from hub.web.requests import PageRequest, get_endpoint, post_endpoint
-from hub.web.users import is_held_today
 
 PATH = "/desk/enrol"
 
@@ -32,7 +32,7 @@ def _meeting_number(request: PageRequest) -> int:
     site, number = request.site, session_number(request.query.get("session", ""))
     if not request.user.roles_in(number) & SCREENS["desk"]:
         raise UserError("doors.not_allowed")
-    is_today = is_held_today(site.sessions.schedule(), number, request.now)
+    is_today = is_held_today(site.auth.engine, site.sessions.schedule(), number, request.now)
     if not (is_today and site.auth.settings.has_security_level):
         raise UserError("doors.enrol_in_office")
     return number

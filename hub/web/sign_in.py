@@ -100,7 +100,7 @@ def submit_password(request: PageRequest) -> Response:
             code,
             request.user.visit,
             request.now,
-            is_exempt=partial(users.is_needed_today, request.site),
+            is_exempt=partial(users.is_exempt, request.site),
         )
     except UserError as error:
         return render_staff_form(request, login, error)

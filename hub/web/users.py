@@ -8,16 +8,17 @@ from msgspec import Struct, field, structs
 from sqlalchemy import Engine
 from starlette.requests import HTTPConnection
 
-from hub.auth import accounts, forms, idle, networks, offline_keys, rights, sessions
+from hub.auth import accounts, exemptions, forms, idle, networks, offline_keys, rights, sessions
 from hub.auth.devices import new_cookie
 from hub.auth.keys import token_digest
+from hub.auth.lockout import Lock
 from hub.auth.policy import policy_of
 from hub.auth.posts import DELEGATION_POSTS, POST_HOLDERS, Post, PostRole
-from hub.auth.service import DAY, HOUR, AuthService, ClientInfo, Door
+from hub.auth.service import DAY, AuthService, ClientInfo, Door
 from hub.auth.sessions import NewSession, Session
 from hub.catalogue import LANGUAGES
 from hub.meeting.base import SECOND, UserError
-from hub.meeting.kinds import Mark, Stage
+from hub.meeting.kinds import Mark
 from hub.meeting.people import Role
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.schedule import DUTIES, Schedule
@@ -50,7 +51,6 @@ NEXT_PATH_SECONDS = 15 * 60
 OWN_ACCOUNT_PATHS = re.compile(r"/|/set-up|/sign-out|/(sign-in|account)(/.*)?")
 ACTIVITY_HEADER = "x-user-active"
 UNATTENDED_PATHS = (*SITTING_PATHS, "/watch")  # watched for hours without a click
-LONGEST_BREAK = 12 * HOUR
 OPEN_SECONDS = 10.0  # for a session that is not in memory
 SEAT_FIRST = (Door.SEAT, Door.DESK)
 SCREEN_DOORS = {
@@ -257,6 +257,8 @@ def authenticate(
         if session and session.door is door and _stays_signed_in(site, connection, user, session):
             candidates.append(structs.replace(user))
             _attach_session(site, candidates[-1], session)
+            if session.is_display and opens_page(connection):
+                _keep_paired(site, user, session, token)
         elif token:
             ended.append(name)
     # An ended session's cookie must not shadow another. Otherwise it stays: this answer may
@@ -290,6 +292,13 @@ def _stays_signed_in(site: Site, connection: HTTPConnection, user: User, session
     return True
 
 
+def _keep_paired(site: Site, user: User, session: Session, token: str) -> None:
+    """Start a display's time anew, so that one in use does not lose its pairing."""
+    if lifetime := sessions.extend(site.auth, session, user.address, site.now()):
+        name = cookie_name(site, session.door)
+        user.cookies.append(Cookie(name=name, value=token, seconds=lifetime // SECOND))
+
+
 def _is_by_user(connection: HTTPConnection) -> bool:
     """Tell a user's action from a page that polls or reloads by itself."""
     headers = connection.headers
@@ -301,28 +310,14 @@ def _is_by_user(connection: HTTPConnection) -> bool:
 
 
 def is_needed_today(site: Site, person: str, *, on_screen: bool = False) -> bool:
-    """Return whether a person has a desk or seat in a meeting that is open or due today.
-
-    Staff whom a body's meeting does not list count for it only once they are `on_screen`.
-    """
+    """Return whether a meeting suspends the security level's rules for a person."""
     schedule = site.sessions.schedule()
-    standing = accounts.standing_roles(site.auth, person) - {Role.ADMINISTRATOR}
-    return any(
-        schedule.roles_in(
-            person, number, standing if on_screen or number not in schedule.private else frozenset()
-        )
-        for number in schedule.outlines
-        if is_held_today(schedule, number, site.now())
-    )
+    return exemptions.is_needed_today(site.auth, schedule, person, site.now(), on_screen=on_screen)
 
 
-def is_held_today(schedule: Schedule, number: int, now: int) -> bool:
-    """Return whether a meeting is running, due today, or in a break whatever its dates say."""
-    outline = schedule.outlines.get(number)
-    if outline is None or outline.session.stage is Stage.CLOSED:
-        return False
-    last_closed = max((sitting.closed_at or 0 for sitting in outline.timetable), default=0)
-    return schedule.is_today(number) or now - last_closed < LONGEST_BREAK
+def is_exempt(site: Site, person: str, lock: Lock) -> bool:
+    """Return whether a person may sign in despite a lock."""
+    return exemptions.is_exempt(site.auth, site.sessions.schedule(), site.now(), person, lock)
 
 
 def user_of_session(site: Site, anonymous: User, person: str, session_id: str) -> User | None:

@@ -133,6 +133,7 @@ class SimulatedProvider(ThreadingTCPServer):
             "sub": grant["user"],
             "email": f"{grant['user']}@mo-phong.example",
             "nonce": grant["nonce"],
+            "auth_time": now,
             "iat": now,
             "exp": now + 300,
         }

@@ -5,6 +5,7 @@ Nothing is cached, so a new or withdrawn key counts at once on every hub.
 
 from contextlib import suppress
 from functools import partial
+from time import monotonic
 from typing import Annotated, Any
 from urllib.parse import quote_plus
 
@@ -18,6 +19,7 @@ from msgspec import Meta, Struct
 
 from hub.auth.identities import Identity
 from hub.auth.keys import Key, new_token
+from hub.auth.policy import requires_fresh_sign_on
 from hub.meeting.base import SECOND, UserError
 from hub.settings import Settings
 from office.kit.connections import ServiceError, http
@@ -26,6 +28,7 @@ from office.sso.urls import DISCOVERY, issuer_of
 
 TIMEOUT = 10.0
 LEEWAY_SECONDS = 120
+SLACK_SECONDS = 5  # a token's times are rounded, and the hubs' clocks differ a little
 # No HMAC: whoever knows the client's secret could then make tokens.
 ALGORITHMS = [f"{family}{bits}" for family in ("RS", "PS", "ES") for bits in (256, 384, 512)]
 AMR_PREFIX = "amr:"  # marks a value of `oidc_mfa_acr` that is looked for in `amr`
@@ -60,6 +63,7 @@ class _Claims(Struct, frozen=True):
     sub: Annotated[str, Meta(pattern=r"^[^\x00]+\Z", max_length=255)]
     iat: float
     exp: float
+    auth_time: object = None
     acr: object = None
     amr: object = None
     email: object = None
@@ -79,6 +83,7 @@ class Provider:
         self._amr_values = [
             value.removeprefix(AMR_PREFIX) for value in accepted if value.startswith(AMR_PREFIX)
         ]
+        self._needs_auth_time = requires_fresh_sign_on(settings)
         self._redirect_uri = redirect_uri
         self._metadata = _discover(self._issuer)
 
@@ -95,11 +100,18 @@ class Provider:
             code_challenge=create_s256_code_challenge(_verifier(key, state)),
             code_challenge_method="S256",
             prompt="login" if fresh else None,
+            max_age="0" if fresh else None,  # obliges the provider to send `auth_time`
             acr_values=" ".join(self._acr_values) or None,
         )
 
-    def redeem(self, key: Key, query: dict[str, str], now: int) -> tuple[Identity, bool]:
-        """Return who has signed in, and whether with a second factor that the settings accept."""
+    def redeem(
+        self, key: Key, query: dict[str, str], now: int, asked_at: int | None = None
+    ) -> tuple[Identity, bool]:
+        """Return who has signed in, and whether with a second factor that the settings accept.
+
+        With `asked_at`, the provider must have checked the credentials since then.
+        """
+        started = monotonic()
         metadata = self._metadata
         names_issuer = metadata.authorization_response_iss_parameter_supported or "iss" in query
         if not query.get("code") or (names_issuer and query.get("iss") != metadata.issuer):
@@ -108,6 +120,8 @@ class Provider:
         if tokens is None:  # anybody can send a wrong code, so this is not the service's error
             raise UserError("sso.expired")
         claims = self._verify(tokens, _nonce(key, query["state"]), now // SECOND)
+        if asked_at is not None:
+            self._check_auth_time(claims, (now - asked_at) / SECOND + monotonic() - started)
         label = claims.email or claims.preferred_username or claims.name or claims.sub
         identity = Identity(self._issuer, claims.sub, clean_answer(str(label)))
         methods = claims.amr if isinstance(claims.amr, list) else []
@@ -118,6 +132,14 @@ class Provider:
         """Try the keys and the secret. A provider checks the client before a made-up code."""
         self._keys()
         self._exchange(new_token(), new_token())
+
+    def _check_auth_time(self, claims: _Claims, seconds: float) -> None:
+        """Refuse an older authentication. Its age is read on the provider's clock alone."""
+        if not isinstance(claims.auth_time, int | float):
+            if self._needs_auth_time:
+                raise ServiceError("sso.no_auth_time")
+        elif claims.iat - claims.auth_time > seconds + SLACK_SECONDS:
+            raise ServiceError("sso.not_asked_again")
 
     def _exchange(self, code: str, verifier: str) -> _Tokens | None:
         """Return the tokens, or None if the code is not valid."""

@@ -9,14 +9,14 @@ from threading import BoundedSemaphore
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
-from hub.auth import identities, rights, sessions
+from hub.auth import identities, policy, rights, sessions
 from hub.auth.identities import CodeRequired, Identity
 from hub.auth.limits import address_key
 from hub.meeting.base import UserError
 from hub.web.desks import is_desk
 from hub.web.requests import RATE_LIMIT_REASONS
 from hub.web.sign_in import complete_staff_sign_in, render_staff_form
-from hub.web.users import is_needed_today
+from hub.web.users import is_exempt
 from office.accounts.reauthentication import reauthenticated
 from office.kit.connections import ServiceError, current_settings, record_error, record_success
 from office.kit.rendering import render
@@ -91,7 +91,9 @@ def finish(request: PageRequest) -> Response:
     with _connect(request, settings) as provider:
         if not attempts.end(request):
             raise UserError("sso.expired")
-        identity, multi_factor = provider.redeem(auth.key, request.query, request.now)
+        fresh = _must_ask_again(request, settings, linking=bool(attempt.session))
+        asked_at = attempt.expires_at - attempts.LIFETIME if fresh else None
+        identity, multi_factor = provider.redeem(auth.key, request.query, request.now, asked_at)
     record_success(request.site.office, CONNECTION, request.now)
     if attempt.session:
         return _finish_linking(request, attempt.session, identity)
@@ -102,7 +104,7 @@ def finish(request: PageRequest) -> Response:
             request.user.visit,
             request.now,
             multi_factor=multi_factor,
-            is_exempt=partial(is_needed_today, request.site),
+            is_exempt=partial(is_exempt, request.site),
         )
     except CodeRequired:
         state = attempts.begin(request, identity.issuer, subject=identity.subject)
@@ -127,7 +129,7 @@ def submit_code(request: PageRequest) -> Response:
             request.user.visit,
             request.now,
             code=code,
-            is_exempt=partial(is_needed_today, request.site),
+            is_exempt=partial(is_exempt, request.site),
         )
     except UserError as error:
         return _render_code_form(request, 429 if error.reason in RATE_LIMIT_REASONS else 400, error)
@@ -137,12 +139,21 @@ def submit_code(request: PageRequest) -> Response:
 
 def _leave(request: PageRequest, linking_session: str | None) -> Response:
     settings = _settings(request)
-    # On a shared PC, the provider may remember somebody else.
-    fresh = linking_session is not None or is_desk(request)
+    fresh = _must_ask_again(request, settings, linking=linking_session is not None)
     with _connect(request, settings) as provider:
         state = attempts.begin(request, issuer_of(settings), session=linking_session)
         url = provider.authorization_url(request.site.auth.key, state, fresh=fresh)
     return _forward(request, url)  # `form-action` forbids a redirect to another site
+
+
+def _must_ask_again(request: PageRequest, settings: Settings, *, linking: bool) -> bool:
+    """Return whether the provider's own session will not do: another person may sit there now."""
+    return (
+        linking
+        or policy.requires_fresh_sign_on(settings)
+        or is_desk(request)
+        or identities.has_ended_on(request.site.auth, request.user.visit.device)
+    )
 
 
 def _finish_linking(request: PageRequest, session_id: str, identity: Identity) -> Response:

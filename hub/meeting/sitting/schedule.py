@@ -19,6 +19,7 @@ JOBS = STAFF - {Role.SECRETARY}  # held in the Office, whereas each session has 
 DUTIES = STAFF - {Role.ADMINISTRATOR}  # they end with a person's last post
 SIGNERS = frozenset({Role.PRESIDIUM, Role.PRESIDING, Role.SECRETARY})
 NO_ROLES = frozenset[Role]()
+AFTER_ITS_DATES = "T24:01"  # sorts after everything that is due today
 
 
 class Timing(IntEnum):
@@ -55,6 +56,12 @@ class Schedule:
         self.council = next((number for number in ahead + past if number in self.plenary), None)
         tomorrow = f"{now + timedelta(days=1):%Y-%m-%d}"
         self._today = {number for number in ahead if times[number][1] < tomorrow}
+        self._left_open = {
+            number
+            for number in ahead
+            if times[number][1].endswith(AFTER_ITS_DATES) and _sits(self.outlines[number])
+        }
+        self._now = now
         in_force = self.plenary & {*ahead, self.council}
         self._lists = [self.outlines[number].roles for number in self.order if number in in_force]
 
@@ -126,6 +133,18 @@ class Schedule:
         """Say whether a meeting is running or still due today."""
         return number in self._today
 
+    def is_left_open(self, number: int) -> bool:
+        """Say whether a meeting counts as today's only because an old sitting was never closed."""
+        return number in self._left_open
+
+    def is_due_within(self, number: int, days: int) -> bool:
+        """Say whether a meeting has a date from today until so many days ahead."""
+        first, last = (f"{self._now + timedelta(days=ahead):%Y-%m-%d}" for ahead in (0, days))
+        return self.timing[number] <= Timing.UPCOMING and any(
+            starts[:DAY] <= last and ends[:DAY] >= first
+            for starts, ends in _spans(self.outlines[number])
+        )
+
     def unopened_private(self) -> list[int]:
         """Return the bodies' meetings that have yet to open, the next one first."""
         private = (number for number in self.order if number in self.private)
@@ -162,6 +181,10 @@ def first_day(outline: Outline) -> str:
     return min(days, default=outline.session.starts)
 
 
+def _sits(outline: Outline) -> bool:
+    return any(sitting.stage is Stage.OPEN for sitting in outline.timetable)
+
+
 def _last_sat(outline: Outline) -> int:
     return max(
         (sitting.closed_at or sitting.opened_at or 0 for sitting in outline.timetable), default=0
@@ -172,7 +195,7 @@ def _timing(outline: Outline, now: datetime) -> tuple[Timing, str]:
     """Return how a session stands, with the time by which upcoming sessions are sorted."""
     if outline.session.stage is Stage.CLOSED or not (outline.roles or outline.session.name):
         return Timing.CLOSED, ""  # a damaged journal has an empty outline
-    sits = any(sitting.stage is Stage.OPEN for sitting in outline.timetable)
+    sits = _sits(outline)
     recent = now.timestamp() - _last_sat(outline) / SECOND < RECENT_SECONDS
     if sits and recent:
         return Timing.RUNNING, ""
@@ -181,7 +204,7 @@ def _timing(outline: Outline, now: datetime) -> tuple[Timing, str]:
     if any(ends[:DAY] == today for _, ends in spans):
         times.append(f"{today}T24:00")  # late, so after today's meetings that are still to come
     if sits or (recent and not times):
-        times.append(f"{today}T24:01")
+        times.append(today + AFTER_ITS_DATES)
     if not (spans or outline.begun):
         times.append("undated")  # sorts after every date
     return (Timing.UPCOMING, min(times)) if times else (Timing.OVERDUE, "")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from contextlib import suppress
+from functools import cache
 from typing import TYPE_CHECKING, Any
 
 from msgspec import MsgspecError
@@ -12,14 +13,17 @@ from sqlalchemy.exc import SQLAlchemyError
 from db import journal
 from db.audit import audit
 from db.engine import LIVE_FILE, OFFICE_FILE, read_only_engine
+from hub.app.session_index import SessionIndex
 from hub.auth.service import DAY
+from hub.clock import localtime
 from hub.meeting.registry import decode_event
+from hub.meeting.sitting.schedule import Schedule
 from hub.meeting.sitting.session import SessionPlanned
 from office.kit.stored_settings.store import with_stored
 from office.kit.stored_settings.tables import stored_setting
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Callable, Sequence
 
     from sqlalchemy import Engine, Row, Select, Table
 
@@ -30,11 +34,20 @@ SCAN_SECONDS = 2.0
 
 
 class Installation:
-    def __init__(self, settings: Settings, now: int, language: str, *, running: bool) -> None:
+    def __init__(
+        self,
+        settings: Settings,
+        now: int,
+        language: str,
+        *,
+        running: bool,
+        schedule: Callable[[], Schedule] | None = None,
+    ) -> None:
         self.settings = settings
         self.now = now
         self.language = language
         self.running = running
+        self.schedule = cache(schedule or self._read_schedule)  # a hub has it in memory
         self.scan_seconds = SCAN_SECONDS  # for the pages of each SQLite file
         self.live = self._open(LIVE_FILE)
         self.office = self._open(OFFICE_FILE)
@@ -72,6 +85,9 @@ class Installation:
                 first = decode_event(body)
                 return isinstance(first, SessionPlanned) and first.plan.marked is not None
         return False
+
+    def _read_schedule(self) -> Schedule:
+        return Schedule(SessionIndex(self.live).outlines(), localtime(self.now))
 
     def _open(self, name: str) -> Engine:
         settings = self.settings

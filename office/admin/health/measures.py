@@ -5,38 +5,48 @@ from __future__ import annotations
 import sqlite3
 from collections import Counter
 from contextlib import suppress
+from datetime import timedelta
 from enum import StrEnum, auto
 from typing import TYPE_CHECKING, NamedTuple
+from urllib.parse import urlsplit
 
 from msgspec import Struct, structs
+from sqlalchemy import func, select
 from sqlalchemy.exc import SQLAlchemyError
 
+from db.audit import audit
 from hub.addresses import LOOPBACK, covers_internet
-from hub.auth import recovery
+from hub.auth import exemptions, recovery
+from hub.auth.backups import last_backup
 from hub.auth.networks import PRIVATE_NETWORKS
 from hub.auth.policy import password_length, policy_of, weaker_than_level
+from hub.auth.service import DAY
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.meeting.kinds import Stage
 from office.admin.audit.forwarding import forwarding_state
 from office.admin.backups.status import BACKUPS_PATH
 from office.admin.health.findings import Status
 from office.admin.health.plain_connections import unencrypted_connections
 from office.admin.pages import CONNECTIONS_PATH, SECURITY_PATH, SETTINGS_PATH
 from office.kit.council.profile import LOOK_PAGE
+from office.kit.text import format_timestamp
 from office.publishing.look.public import look_of
 from office.record.recordings.queries import retention_days
+from office.record.recordings.retention import WARNING, Hold, read_meetings, recordings_of
 from office.submissions.data_requests import count_overdue
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Iterable
 
-    from sqlalchemy import Connection
+    from sqlalchemy import Connection, Engine
 
     from hub.settings import Settings
     from office.admin.health.findings import Report
     from office.admin.health.installation import Installation
 
-CHECKS_USED = ("database", "files", "backup", "certificate", "scanner")
+CHECKS_USED = ("database", "files", "backup", "certificate", "scanner", "disk")
+VERIFIED_WITHIN = 31 * DAY
 RECORDINGS_PATH = "/office/recordings"
 REQUESTS_PATH = "/office/erasure"
 SAVED_BACKUPS = ("backup_ok", "backup_readable", "backup_some_readable")
@@ -96,10 +106,15 @@ class Facts(NamedTuple):
     def not_met(self, code: str, link: str = "", **values: str | int) -> Assessment:
         return Assessment(Verdict.NOT_MET, self.say(code, **values), link)
 
-    def office(self) -> Connection:
-        """Connect to the office's database, unless its check has failed: it might never answer."""
-        if self.failed_check("database"):
+    def live(self) -> Engine:
+        """Return the live database, or raise if its check has found a problem."""
+        if not _is_readable(self.report):
             raise SQLAlchemyError
+        return self.installation.live
+
+    def office(self) -> Connection:
+        """Connect to the office's database, on the same condition."""
+        self.live()
         return self.installation.office.connect()
 
     def failed_check(self, name: str, *acceptable: str) -> Assessment | None:
@@ -124,36 +139,95 @@ class Requirement(NamedTuple):
     source: str = "standard"
 
 
-def _account_rule(code: str, *names: str) -> Callable[[Facts], Assessment]:
-    """Return an assessment that states the values in force, and names those that are too weak."""
-
-    def assess(facts: Facts) -> Assessment:
-        settings = facts.settings
-        values = structs.asdict(policy_of(settings))
-        description = facts.say(code, password_length=password_length(settings), **values)
-        weaker = [name for name in weaker_than_level(settings) if name in names]
-        if not weaker:
-            return Assessment(Verdict.MET, description)
-        labels = "; ".join(
-            text(facts.installation.language, f"admin.name_{name}") for name in weaker
-        )
+def _account_rule(facts: Facts, code: str, *names: str, notes: Iterable[str] = ()) -> Assessment:
+    """State a rule's values. It is not met if one is too weak, or while a meeting suspends it."""
+    installation, settings = facts.installation, facts.settings
+    values = structs.asdict(policy_of(settings))
+    sentences = [facts.say(code, password_length=password_length(settings), **values), *notes]
+    link = ""
+    if weaker := [name for name in weaker_than_level(settings) if name in names]:
+        labels = "; ".join(text(installation.language, f"admin.name_{name}") for name in weaker)
+        sentences.append(facts.say("weaker", names=labels))
         link = f"{SETTINGS_PATH}/sign_in" if weaker == ["password_length"] else SECURITY_PATH
-        return Assessment(
-            Verdict.NOT_MET, f"{description} {facts.say('weaker', names=labels)}", link
-        )
-
-    return assess
+    if held := exemptions.held_today(facts.live(), installation.schedule(), installation.now):
+        sentences.append(facts.say("suspended", meetings=_meeting_names(facts, held)))
+    return Assessment(Verdict.NOT_MET if weaker or held else Verdict.MET, " ".join(sentences), link)
 
 
-def _built_in(code: str) -> Callable[[Facts], Assessment]:
-    """Return the assessment of a measure that no setting turns off."""
-    return lambda facts: facts.met(code)
+def _meeting_names(facts: Facts, numbers: Iterable[int]) -> str:
+    """Name sessions with their open sittings. A body's meeting is private, so it has no name."""
+    schedule, names = facts.installation.schedule(), []
+    for number in numbers:
+        outline = schedule.outlines[number]
+        sittings = (it.title or it.id for it in outline.timetable if it.stage is Stage.OPEN)
+        if number in schedule.private:
+            names.append(facts.say("private_meeting", number=number))
+        else:
+            names.append(" – ".join((outline.session.name, *sittings)))
+    return "; ".join(names)
+
+
+def _provider_notes(facts: Facts, code: str) -> list[str]:
+    """Return a sentence that names the provider of single sign-on, if there is one."""
+    settings = facts.settings
+    if not settings.has_sso:
+        return []
+    host = urlsplit(settings.oidc_issuer).hostname or ""
+    provider = f"{settings.oidc_name} ({host})" if settings.oidc_name else host
+    return [facts.say(code, provider=provider, values=settings.oidc_mfa_acr)]
+
+
+def _password_strength(facts: Facts) -> Assessment:
+    names, notes = ("password_length", "password_kinds"), _provider_notes(facts, "sso_passwords")
+    return _account_rule(facts, "password_strength_is", *names, notes=notes)
+
+
+def _password_age(facts: Facts) -> Assessment:
+    names = "password_days", "admin_password_days", "password_history"
+    notes = _provider_notes(facts, "sso_passwords")
+    return _account_rule(facts, "password_age_is", *names, notes=notes)
+
+
+def _lockout(facts: Facts) -> Assessment:
+    notes = _provider_notes(facts, "sso_passwords")
+    return _account_rule(facts, "lockout_is", "lockout_tries", "lockout_minutes", notes=notes)
+
+
+def _idle(facts: Facts) -> Assessment:
+    notes = _provider_notes(facts, "sso_asks_again")
+    return _account_rule(facts, "idle_is", "idle_minutes", "admin_confirm_minutes", notes=notes)
+
+
+def _dormancy(facts: Facts) -> Assessment:
+    """Name the sessions that are being prepared, and the unused accounts that could sign in now."""
+    schedule, now = facts.installation.schedule(), facts.installation.now
+    spared = exemptions.spared_accounts(facts.live(), facts.settings, schedule, now)
+    notes = [facts.say("dormancy_exceptions", days=exemptions.PREPARATION_DAYS)]
+    if prepared := exemptions.in_preparation(schedule):
+        notes.append(facts.say("dormancy_prepared", meetings=_meeting_names(facts, prepared)))
+    if spared:
+        notes.append(facts.say("dormancy_spared", logins=", ".join(spared.values())))
+    assessment = _account_rule(facts, "dormancy_is", "dormant_days", notes=notes)
+    return assessment._replace(verdict=Verdict.NOT_MET) if spared else assessment
 
 
 def _second_factor(facts: Facts) -> Assessment:
-    if facts.settings.totp_required:
-        return facts.met("second_factor_on")
-    return facts.not_met("second_factor_off")
+    if not facts.settings.totp_required:
+        return facts.not_met("second_factor_off")
+    code = "sso_second_factor" if facts.settings.oidc_mfa_acr.strip() else "sso_own_code"
+    sentences = facts.say("second_factor_on"), *_provider_notes(facts, code)
+    return Assessment(Verdict.MET, " ".join(sentences))
+
+
+def _audit_log(facts: Facts) -> Assessment:
+    refusing = (it.values["place"] for it in facts.report["disk"] if it.code == "disk_refuses")
+    if str(facts.settings.data_dir) in refusing:
+        return facts.not_met("audit_log_unwritable")
+    with facts.live().connect() as connection:
+        count, latest = connection.execute(select(func.count(), func.max(audit.c.at))).one()
+    if not count:
+        return facts.not_met("audit_log_empty")
+    return facts.met("audit_log_on", count=count, time=format_timestamp(latest))
 
 
 def _outside_devices(facts: Facts) -> Assessment:
@@ -174,9 +248,7 @@ def _admin_networks(facts: Facts) -> Assessment:
 
 def _collector(facts: Facts) -> Assessment:
     installation, settings = facts.installation, facts.settings
-    if facts.failed_check("database"):
-        return facts.not_met("unknown")
-    state = forwarding_state(installation.live, installation.office, settings, installation.now)
+    state = forwarding_state(facts.live(), installation.office, settings, installation.now)
     if state == "working" and settings.syslog_host in LOOPBACK:
         return Assessment(Verdict.COUNCIL, facts.say("collector_local"))
     verdict = Verdict.MET if state == "working" else Verdict.NOT_MET
@@ -207,8 +279,13 @@ def _encrypted_backups(facts: Facts) -> Assessment:
 
 
 def _integrity(facts: Facts) -> Assessment:
-    failed = facts.failed_check("database") or facts.failed_check("files")
-    return failed or facts.met("integrity_on")
+    """Rely on the last backup, because it recomputes the chains and no quick check does."""
+    if failed := facts.failed_check("database") or facts.failed_check("files"):
+        return failed
+    last = last_backup(facts.live())
+    if last.failed or last.at is None or facts.installation.now - last.at > VERIFIED_WITHIN:
+        return facts.not_met("integrity_unverified", BACKUPS_PATH)
+    return facts.met("integrity_on", time=format_timestamp(last.at))
 
 
 def _virus_scan(facts: Facts) -> Assessment:
@@ -216,6 +293,8 @@ def _virus_scan(facts: Facts) -> Assessment:
 
 
 def _data_protection(facts: Facts) -> Assessment:
+    if facts.settings.portal == "off":
+        return Assessment(Verdict.COUNCIL, facts.say("data_protection_job"))
     with facts.office() as connection:
         name = look_of(connection).data_protection
     if any(map(str.isalpha, name)):
@@ -232,46 +311,34 @@ def _data_requests(facts: Facts) -> Assessment:
 
 
 def _retention(facts: Facts) -> Assessment:
+    settings, today = facts.settings, localtime(facts.installation.now).date()
     with facts.office() as connection:
         days = retention_days(connection)
-    if days is None:
-        return Assessment(Verdict.COUNCIL, facts.say("retention_job"), RECORDINGS_PATH)
+        if days is None:
+            return Assessment(Verdict.COUNCIL, facts.say("retention_job"), RECORDINGS_PATH)
+        recordings = list(recordings_of(connection, settings, read_meetings(settings), days, today))
+    # Without the job, nobody is warned and `delete_on` moves ahead with every day.
+    earliest_end = today - timedelta(days) - WARNING
+    is_late = [
+        it.hold is not Hold.CHOSEN and it.ended_on is not None and it.ended_on < earliest_end
+        for it in recordings
+    ]
+    if any(is_late):
+        return facts.not_met("retention_late", RECORDINGS_PATH, count=sum(is_late), days=days)
     return facts.met("retention_on", days=days)
 
 
 REQUIREMENTS = (
-    Requirement(
-        "password_strength",
-        "4.6.2.2",
-        "5.6.2.2",
-        _account_rule("password_strength_is", "password_length", "password_kinds"),
-    ),
-    Requirement(
-        "password_age",
-        "4.6.2.2",
-        "5.6.2.2",
-        _account_rule(
-            "password_age_is", "password_days", "admin_password_days", "password_history"
-        ),
-    ),
-    Requirement(
-        "lockout",
-        "4.5.2.2",
-        "5.5.2.2",
-        _account_rule("lockout_is", "lockout_tries", "lockout_minutes"),
-    ),
-    Requirement(
-        "idle",
-        "4.5.2.2",
-        "5.5.2.2",
-        _account_rule("idle_is", "idle_minutes", "admin_confirm_minutes"),
-    ),
-    Requirement("dormancy", "4.6.2.3", "5.6.2.3", _account_rule("dormancy_is", "dormant_days")),
+    Requirement("password_strength", "4.6.2.2", "5.6.2.2", _password_strength),
+    Requirement("password_age", "4.6.2.2", "5.6.2.2", _password_age),
+    Requirement("lockout", "4.5.2.2", "5.5.2.2", _lockout),
+    Requirement("idle", "4.5.2.2", "5.5.2.2", _idle),
+    Requirement("dormancy", "4.6.2.3", "5.6.2.3", _dormancy),
     Requirement("second_factor", "4.6.2.4", "5.6.2.4", _second_factor),
     Requirement("outside_devices", "4.6.2.4", "5.6.2.4", _outside_devices),
     Requirement("admin_networks", "4.12.2.4", "5.12.2", _admin_networks),
-    Requirement("roles", "4.6.2.4", "5.6.2.4", _built_in("roles_on")),
-    Requirement("audit_log", "4.8.2.1", "5.8.2.1", _built_in("audit_log_on")),
+    Requirement("roles", "4.6.2.4", "5.6.2.4"),
+    Requirement("audit_log", "4.8.2.1", "5.8.2.1", _audit_log),
     Requirement("collector", "", "5.8.2.1", _collector),
     Requirement("transport", "4.5.2.1", "5.4.2.4", _transport),
     Requirement("virus_scan", "4.10", "5.10", _virus_scan),
@@ -298,7 +365,7 @@ REQUIREMENTS = (
 def assess_level(installation: Installation, report: Report) -> LevelReport:
     """Assess the chosen level's measures. The report must hold the results of `CHECKS_USED`."""
     settings = installation.settings
-    if not any(finding.is_bad for finding in report["database"]):  # it might never answer
+    if _is_readable(report):
         with suppress(SQLAlchemyError, sqlite3.Error):
             settings = installation.effective_settings()
     if not settings.has_security_level:
@@ -320,6 +387,11 @@ def assess_level(installation: Installation, report: Report) -> LevelReport:
         )
         measures.append(measure)
     return LevelReport(settings, measures)
+
+
+def _is_readable(report: Report) -> bool:
+    """Return whether the databases may be asked. After a problem they might never answer."""
+    return not any(finding.status is Status.PROBLEM for finding in report["database"])
 
 
 def _assess(requirement: Requirement, facts: Facts) -> Assessment:

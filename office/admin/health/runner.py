@@ -75,7 +75,9 @@ def _without_shell(finding: Finding) -> Finding:
 
 
 def installation_of(site: Site, language: str) -> Installation:
-    return Installation(site.auth.settings, site.now(), language, running=True)
+    return Installation(
+        site.auth.settings, site.now(), language, running=True, schedule=site.sessions.schedule
+    )
 
 
 def _run_check(name: str, installation: Installation) -> list[Finding]:

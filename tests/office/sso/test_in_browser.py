@@ -4,7 +4,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from msgspec.structs import replace
+from msgspec.structs import force_setattr, replace
 from playwright.sync_api import expect
 
 from office.kit.connections import ServiceError
@@ -35,12 +35,13 @@ def hub(request, backoffice):
         yield backoffice
 
 
-def sign_in_at_provider(page):
+def sign_in_at_provider(page, is_first=True):
     page.wait_for_url("**/interaction/*")
     page.fill("[name=login]", "quantri")
     page.fill("[name=password]", "any")
     page.get_by_role("button", name="Sign-in").click()
-    page.get_by_role("button", name="Continue").click()
+    if is_first:
+        page.get_by_role("button", name="Continue").click()
 
 
 def device_cookie(page):
@@ -76,9 +77,9 @@ def test_link_and_sign_in_through_an_outside_provider(page, hub):
     look_at(page, "sso-account")
 
     press(page, "[action^='/sign-out'] button")
-    page.context.clear_cookies(domain="127.0.0.1")
+    force_setattr(hub.doors.settings, "idle_minutes", 15)  # which needs `auth_time`
     page.click("[form=sso]")
-    sign_in_at_provider(page)
+    sign_in_at_provider(page, is_first=False)  # although the provider remembers the user
     page.wait_for_url("**/sso/code?*")
     look_at(page, "sso-code")
     hub.later(30)

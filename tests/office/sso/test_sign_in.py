@@ -47,7 +47,7 @@ class FaultyProvider(SimulatedProvider):
 
     def sign(self, claims):
         now = self.hub.now // SECOND
-        claims |= {"iat": now, "exp": now + 300} | self.claims
+        claims |= {"auth_time": now, "iat": now, "exp": now + 300} | self.claims
         given = {name: value for name, value in claims.items() if value is not None}
         return self.alter_token(super().sign(given))
 
@@ -387,3 +387,43 @@ def test_the_browser_returns_to_its_own_host_until_switched_off(hub, provider):
     guest.open(finish)
     assert_refused(guest, "sso.off")
     assert START not in guest.page
+
+
+def sign_out(guest):
+    guest.send(re.search(r'action="(/sign-out[^"]*)"', guest.open("/account").text)[1])
+
+
+def asks_again(guest):
+    return {"prompt=login", "max_age=0"} <= set(target(leave(guest)).split("&"))
+
+
+def test_the_provider_must_ask_again_after_a_sign_out_and_always_at_a_level(hub):
+    guest = sign_in(hub)
+    sign_out(guest)
+    assert (asks_again(guest), asks_again(hub.guest())) == (True, False)
+    for settings in ({"idle_minutes": 1}, {"idle_minutes": 0, "security_level": "2"}):
+        restart(hub, **settings)
+        assert asks_again(hub.guest())
+
+
+@pytest.mark.parametrize(
+    ("age", "error"),
+    [(61, "sso.not_asked_again"), (None, "sso.no_auth_time"), (20, None)],
+)
+def test_at_a_level_only_a_new_authentication_counts(hub, provider, age, error):
+    restart(hub, security_level="3")
+    guest = leave(hub.guest())
+    issued = hub.later(30) // SECOND + 100  # the provider's clock is ahead
+    provider.claims = {"iat": issued, "auth_time": age and issued - age}
+    guest.open(come_back(guest))
+    assert is_signed_in(guest) == (error is None)
+    assert error is None or error == last_error(hub)["reason"]
+
+
+def test_without_a_level_a_provider_may_leave_out_the_time_but_not_give_an_old_one(hub, provider):
+    guest = sign_in(hub)
+    for auth_time, is_accepted in ((None, True), (hub.now // SECOND - 60, False)):
+        sign_out(guest)
+        provider.claims = {"auth_time": auth_time}
+        guest.open(come_back(leave(guest)))
+        assert is_signed_in(guest) == is_accepted

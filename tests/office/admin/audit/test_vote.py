@@ -114,8 +114,11 @@ async def test_a_sitting_opens_and_votes_despite_every_rule_and_the_log_follows(
     assert [visitor.open(path).status_code for visitor, path in screens] == [200] * 3
     with write(hub.engine) as connection:
         connection.execute(update(session).values(active_at=now() - HOUR, seen_at=now() - HOUR))
+        soon = update(session).filter_by(door=Door.WALL).values(expires_at=now() + HOUR)
+        connection.execute(soon)
     screens.append((clerk, "/office/devices"))
     assert [visitor.open(path).status_code for visitor, path in screens] == [200] * 4
+    assert "Max-Age=34560000" in display.answer.headers["set-cookie"]
 
     # A delegate outside is refused, until the chair enrols the device at the desk.
     away = hall.stranger()
@@ -131,7 +134,7 @@ async def test_a_sitting_opens_and_votes_despite_every_rule_and_the_log_follows(
     async with AsyncExitStack() as stack:
 
         async def screen(visitor: Visitor, kind: str):
-            cookies = dict(visitor.browser.cookies)
+            cookies = {cookie.name: cookie.value for cookie in visitor.browser.cookies.jar}
             return await stack.enter_async_context(hub.screen_with(cookies, kind))
 
         desk, clerks_desk = await screen(chair, "desk"), await screen(clerk, "desk")

@@ -11,6 +11,7 @@ from msgspec import structs
 from db.engine import write
 from hub.auth import recovery
 from hub.auth.audit import ActingUser
+from hub.auth.backups import record_backup
 from hub.auth.service import Door
 from hub.catalogue import text
 from hub.settings import Settings
@@ -97,6 +98,7 @@ def test_measures_follow_the_health_checks(backoffice):
     def failing(**report):
         return not_met(backoffice, report, security_level="3") - {"collector"}
 
+    record_backup(backoffice.doors.engine, "disk", backoffice.now, proven=True)
     assert failing() == {"encrypted_backups"}
     recovery.start_encrypting(backoffice.doors.settings.keys_dir)
     assert failing() == set()
@@ -105,7 +107,8 @@ def test_measures_follow_the_health_checks(backoffice):
     assert failing(certificate=[problem("certificate_invalid")]) == {"transport"}
     assert failing(backup=[checks.TRIAL]) == {"backups", "encrypted_backups"}
     assert failing(scanner=[Finding(Status.UNUSED, "scanner_unused")]) == {"virus_scan"}
-    assert failing(files=[SKIPPED]) == failing(database=[problem("no_answer")]) == {"integrity"}
+    assert failing(files=[SKIPPED]) == {"integrity"}
+    assert failing(database=[problem("no_answer")]) >= {"integrity", "audit_log", "lockout"}
 
 
 def test_a_collector_on_the_server_itself_is_not_central(backoffice, monkeypatch):
