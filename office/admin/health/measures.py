@@ -45,7 +45,13 @@ if TYPE_CHECKING:
     from office.admin.health.findings import Report
     from office.admin.health.installation import Installation
 
-CHECKS_USED = ("database", "files", "backup", "certificate", "scanner", "disk")
+CHECKS_USED = ("database", "files", "backup", "certificate", "scanner", "disk", "journal")
+NO_KNOWN_LOSS = (
+    "journal_no_tails",
+    "journal_unchecked",
+    "journal_restored",
+    "journal_async_replica",
+)
 VERIFIED_WITHIN = 31 * DAY
 RECORDINGS_PATH = "/office/recordings"
 REQUESTS_PATH = "/office/erasure"
@@ -282,6 +288,8 @@ def _integrity(facts: Facts) -> Assessment:
     """Rely on the last backup, because it recomputes the chains and no quick check does."""
     if failed := facts.failed_check("database") or facts.failed_check("files"):
         return failed
+    if lost := facts.failed_check("journal", *NO_KNOWN_LOSS):
+        return lost
     last = last_backup(facts.live())
     if last.failed or last.at is None or facts.installation.now - last.at > VERIFIED_WITHIN:
         return facts.not_met("integrity_unverified", BACKUPS_PATH)

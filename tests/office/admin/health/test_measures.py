@@ -108,6 +108,7 @@ def test_measures_follow_the_health_checks(backoffice):
     assert failing(backup=[checks.TRIAL]) == {"backups", "encrypted_backups"}
     assert failing(scanner=[Finding(Status.UNUSED, "scanner_unused")]) == {"virus_scan"}
     assert failing(files=[SKIPPED]) == {"integrity"}
+    assert failing(journal=[problem("journal_behind", session=1, time="")]) == {"integrity"}
     assert failing(database=[problem("no_answer")]) >= {"integrity", "audit_log", "lockout"}
 
 
