@@ -13,7 +13,8 @@ import pytest
 from lxml import html
 from sqlalchemy import select
 
-from hub.auth import sign_in
+from hub.auth import accounts, sign_in
+from hub.auth.audit import ActingUser
 from hub.auth.service import SECOND, Door
 from hub.meeting.base import UserError
 from office.documents.compare.clauses import Place
@@ -154,7 +155,22 @@ def test_the_audit_log_has_every_entry_that_the_release_exported(office):
     then = list(csv.reader(kept("audit.csv").decode("utf-8-sig").splitlines(keepends=True)))[1:]
     today = {row[0]: row for row in exported(office.visitor(ADMINISTRATOR))}
     assert len(then) == 601
-    assert [today.get(row[0]) for row in then] == then
+    # That release showed a unit's latest name also in the entries from before it was renamed.
+    old, new = "đơn vị: – → Sở Y tế\n", "đơn vị: – → Sở Y tế và Dân số\n"
+    assert any(new in row[5] for row in then)
+    assert [today.get(row[0]) for row in then] == [
+        [cell.replace(new, old) for cell in row] for row in then
+    ]
+
+
+def test_the_entries_of_that_release_keep_their_names_after_a_renaming(own_office):
+    administrator = own_office.visitor(ADMINISTRATOR)
+    before = exported(administrator, person="hue")
+    renamed = accounts.NewAccount(person="hue", name="Người Khác")
+    accounts.enrol(own_office.app.doors, [renamed], ActingUser("lan", ""), own_office.now)
+    assert [
+        row for row in exported(administrator, person="hue") if row[3] != "Đổi tên tài khoản"
+    ] == before
 
 
 def test_the_audit_log_finds_people_and_units_that_were_renamed(office):
@@ -165,9 +181,10 @@ def test_the_audit_log_finds_people_and_units_that_were_renamed(office):
     assert exported(administrator, action="unit")[0][5] == "tên: Sở Y tế → Sở Y tế và Dân số"
 
 
+@pytest.mark.parametrize("stored", STAFF)
 @pytest.mark.parametrize("form", STAFF)
-def test_a_password_with_accents_works_as_it_was_typed(form, office):
-    login, auth, now = STAFF[form][0], office.app.doors, office.now
+def test_a_password_with_accents_works_in_either_form(stored, form, own_office):
+    login, auth, now = STAFF[stored][0], own_office.app.doors, own_office.now
     code, client = pyotp.TOTP(PHONE_SECRET).at(now // SECOND), at(login, Door.DESK)
     with pytest.raises(UserError, match="wrong_password"):
         sign_in.by_password(auth, login, "Duong ve Hue 2027!", code, client, now)
