@@ -160,7 +160,7 @@ def test_an_archive_has_no_ballots_and_its_restored_session_says_so(held, tmp_pa
     assert held.vote.box.trackers[0].encode() in files
     assert not any(it in files for it in (b64encode(held.ballots[0]), hexlify(held.ballots[0])))
     done(asked("restore", out, "--data", data))
-    absent = f"vote {held.rating}, {held.vote_id}: the encrypted ballots are not there"
+    absent = f"vote {held.rating}, {held.vote_id}: the secret ballots are not there"
     assert absent in done(asked("verify", "--data", data))
     assert "not there" in stopped(asked("export", "--data", data, "--vote", held.vote_id))
     with pytest.raises(UserError, match="box_no_record"):
